@@ -216,10 +216,14 @@ class DumpIT {
           CREATE EXTENSION timescaledb;
           CREATE TABLE grown (at timestamptz) WITH (tsdb.hypertable);
           CREATE TABLE emptied (at timestamptz) WITH (tsdb.hypertable);
+          CREATE TABLE cut (at timestamptz) WITH (tsdb.hypertable);
           CREATE TABLE marks (at timestamptz);
           INSERT INTO grown VALUES ('2020-01-01Z');
           INSERT INTO emptied TABLE grown;
+          INSERT INTO cut TABLE grown;
           INSERT INTO marks TABLE grown;
+          CREATE MATERIALIZED VIEW nothing WITH (tsdb.continuous) AS
+            SELECT time_bucket('1 day', at), count(*) FROM cut GROUP BY 1;
           CREATE MATERIALIZED VIEW more WITH (tsdb.continuous) AS
             SELECT time_bucket('1 day', at), count(*) FROM marks JOIN grown USING (at) GROUP BY 1;
           CREATE MATERIALIZED VIEW fewer WITH (tsdb.continuous) AS
@@ -228,7 +232,7 @@ class DumpIT {
     }
     Path dump = dump(subject().port(), "followed", "followed.sql");
     String writes = "INSERT INTO public.grown VALUES ('2020-01-01Z'); DELETE FROM public.emptied;";
-    Files.writeString(dump, Files.readString(dump) + writes);
+    Files.writeString(dump, Files.readString(dump) + "TRUNCATE public.cut;" + writes);
 
     String _ = load(subject().port(), "followed_copy", dump);
 
@@ -236,9 +240,50 @@ class DumpIT {
         Statement statement = connection.createStatement()) {
       statement.execute("CALL refresh_continuous_aggregate('more', NULL, NULL)");
       statement.execute("CALL refresh_continuous_aggregate('fewer', NULL, NULL)");
+      statement.execute("CALL refresh_continuous_aggregate('nothing', NULL, NULL)");
+      assertThat(RowSet.of(connection, "TABLE nothing").rows()).isEmpty();
       assertThat(
               RowSet.of(connection, "SELECT count, (SELECT count(*) FROM fewer) FROM more").rows())
           .containsExactly(List.of("2", "0"));
+    }
+  }
+
+  @Test
+  void aCleanDumpReplacesHypertablesAggregatesAndJobs() throws Exception {
+    subject().execute("CREATE DATABASE cleaned");
+    try (Connection connection = connect("cleaned");
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE EXTENSION timescaledb;
+          CREATE TABLE d (id int PRIMARY KEY);
+          CREATE TABLE m (at timestamptz UNIQUE, id serial REFERENCES d) WITH (tsdb.hypertable);
+          INSERT INTO d VALUES (1);
+          INSERT INTO m VALUES ('2020-01-01Z');
+          CREATE MATERIALIZED VIEW days WITH (tsdb.continuous) AS
+            SELECT time_bucket('1 day', at) AS at, count(*) FROM m GROUP BY 1;
+          CREATE SCHEMA "Early";
+          CREATE MATERIALIZED VIEW "Early".weeks WITH (tsdb.continuous) AS
+            SELECT time_bucket('7 days', at), sum(count) FROM days GROUP BY 1;
+          CREATE PROCEDURE act(id int, config jsonb) LANGUAGE sql AS '';
+          SELECT add_job('act', '1 day', scheduled => false);
+          """);
+      Path dump = dump(subject().port(), "cleaned", "clean.sql", "--clean", "--if-exists");
+      statement.execute("INSERT INTO m VALUES ('2021-01-01Z', 1)");
+
+      String _ = load(subject().port(), "cleaned", dump);
+    }
+
+    try (Connection connection = connect("cleaned")) {
+      String question =
+          """
+          SELECT sum, (SELECT count(*) FROM m), (SELECT count(*) FROM show_chunks('m')),
+            (SELECT count(*) FROM timescaledb_information.continuous_aggregates),
+            (SELECT count(*) FROM timescaledb_information.jobs WHERE proc_name = 'act')
+          FROM "Early".weeks
+          """;
+      assertThat(RowSet.of(connection, question).rows())
+          .containsExactly(List.of("1", "1", "1", "2", "1"));
     }
   }
 
@@ -301,6 +346,10 @@ class DumpIT {
               + " 1000) FROM kept";
       assertThat(RowSet.of(connection, question).rows())
           .containsExactly(List.of("2", "1", "{kept}"));
+    }
+    if (!Subject.isCluster()) {
+      assertThat(subject().log())
+          .containsPattern("dump.incomplete database=partial message=.*gone was not restored");
     }
   }
 

@@ -1,9 +1,12 @@
 package org.orrery.it.harness;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.orrery.bench.process.OrreryServer;
@@ -78,6 +81,11 @@ public final class Subject implements AutoCloseable {
   /** Whether it is Orrery, as it should be. */
   public boolean isOrrery() {
     return server != null;
+  }
+
+  /** What Orrery has logged. */
+  public String log() throws IOException {
+    return Files.readString(Objects.requireNonNull(server).log());
   }
 
   /** A new session. */

@@ -14,6 +14,7 @@ import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRows;
+import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.storage.api.Snapshot;
 
 /**
@@ -75,6 +76,13 @@ public final class AggregateAdoption {
         && !TableRows.exist(session, table)) {
       // The aggregate was made after the dump had taken its snapshot.
       new AggregateChanges(session).truncated(table);
+    }
+  }
+
+  /** Logs that all rows of a hypertable went, if aggregates of the dump have read any. */
+  public static void sourceEmptied(SessionAccess session, int id) {
+    if (!StateTable.thresholds(session).about(id, session.transaction().newest()).isEmpty()) {
+      StateTable.changes(session).add(id, InternalTime.MIN, InternalTime.MAX);
     }
   }
 

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
@@ -17,6 +19,7 @@ import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
+import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.ObjectKind;
@@ -280,6 +283,22 @@ public final class AggregateChanges {
     int id = ContinuousAggregate.idOf(table);
     StateTable.watermarks(session).add(id, AggregateSql.first(Tracking.timeColumn(table).type()));
     StateTable.invalidations(session).add(id, InternalTime.MIN, InternalTime.MAX);
+  }
+
+  /** Makes plain views and a plain hypertable of an aggregate, and of those on top of it. */
+  public void takeApart(ContinuousAggregateEntry entry) {
+    ContinuousAggregate aggregate = ContinuousAggregate.of(session, entry.oid());
+    session.lock(aggregate.view(), LockMode.ACCESS_EXCLUSIVE);
+    session.lock(aggregate.table(), LockMode.ACCESS_EXCLUSIVE);
+    List.copyOf(session.catalog().aggregatesOver(entry.tableOid())).forEach(this::takeApart);
+    new JobStore(session).deleteOf(aggregate.id());
+    dropped(aggregate.table());
+    session.apply(new CatalogChange(session.catalog()).remove(entry));
+    session.notice(
+        Notice.warning(
+                SqlState.WARNING,
+                "continuous aggregate \"" + aggregate.view().name() + "\" is taken apart")
+            .withHint("Only a dump of the whole database restores it."));
   }
 
   /** A hypertable goes, maybe with an aggregate whose rows it keeps. */

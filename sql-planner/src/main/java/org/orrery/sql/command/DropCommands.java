@@ -27,6 +27,7 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.drop.Drops;
+import org.orrery.sql.dump.DumpCleaning;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.ast.DdlStatement.Drop;
 import org.orrery.sql.parser.ast.ObjectKind;
@@ -136,6 +137,7 @@ final class DropCommands {
           throw Cascade.builtIn("extension " + extension.name());
         }
         new HypertableRemoval(session).before(extension, drop.cascade());
+        new DumpCleaning(session).beforeDrop(extension);
         yield ObjectAddress.of(extension);
       }
       case TYPE, DOMAIN -> findType(drop, reference);
@@ -213,6 +215,9 @@ final class DropCommands {
           noun,
           name);
       return null;
+    }
+    if ((kind == ObjectKind.VIEW || kind == ObjectKind.TABLE) && !drop.cascade()) {
+      new DumpCleaning(session).beforeDrop(relation);
     }
     boolean isAggregate =
         relation != null && AggregateChanges.isAggregate(session.catalog(), relation);

@@ -160,12 +160,26 @@ public final class DumpLoading {
 
   /** Whether a load was announced, or the session is set as a dump of pg_dump sets it. */
   private boolean isOfDump() {
+    return hasPreamble(session)
+        || isRestoring()
+        || session.settings().isOn(EncodedNumbers.RESTORING);
+  }
+
+  static boolean hasPreamble(SessionAccess session) {
     // Migrations switch the check off, too. Users edit the path out of dumps, or keep row security.
-    boolean hasPreamble =
-        !session.settings().isOn("check_function_bodies")
-            && (!session.settings().isOn("row_security")
-                || session.settings().text("search_path").isEmpty());
-    return hasPreamble || isRestoring() || session.settings().isOn(EncodedNumbers.RESTORING);
+    return !session.settings().isOn("check_function_bodies")
+        && (!session.settings().isOn("row_security")
+            || session.settings().text("search_path").isEmpty());
+  }
+
+  /** Tells the continuous aggregates to come that a loaded hypertable has lost all rows. */
+  public static void truncated(SessionAccess session, TableEntry table) {
+    for (LoadedRow hypertable : LoadedCatalog.rows(session, DumpedCatalog.HYPERTABLE, "id")) {
+      TableEntry loaded = LoadedCatalog.table(session, hypertable);
+      if (loaded != null && loaded.oid() == table.oid()) {
+        AggregateAdoption.sourceEmptied(session, (int) hypertable.number("id"));
+      }
+    }
   }
 
   /**

@@ -26,6 +26,7 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.role.Ownership;
+import org.orrery.sql.dump.DumpCleaning;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionRegistry;
@@ -330,9 +331,13 @@ public final class RoutineCommands {
 
   /**
    * Jobs know what they run by its schema and name. As in TimescaleDB, only a DROP that gives both
-   * is refused; after another one the job waits for a new routine of that name.
+   * is refused; after another one the job waits for a new routine of that name. So it does after
+   * the DROP of a dump, which brings that routine.
    */
   private void checkJobs(RoutineEntry routine) {
+    if (new DumpCleaning(session).isOfDump()) {
+      return;
+    }
     var jobs = new JobStore(session);
     for (Job job : jobs.jobs()) {
       if (jobs.isUsedBy(job, routine)) {

@@ -18,6 +18,7 @@ import org.orrery.sql.command.role.Ownership;
 import org.orrery.sql.command.role.PolicyCommands;
 import org.orrery.sql.command.routine.TriggerCommands;
 import org.orrery.sql.command.table.Alteration.Pass;
+import org.orrery.sql.dump.DumpCleaning;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterTableCommand;
@@ -69,6 +70,9 @@ public final class AlterTableCommands {
         case TableEntry table -> alter(table, alter);
         case ViewEntry view -> alter.commands().forEach(each -> alterView(view.oid(), each, alter));
         case SequenceEntry sequence -> alter.commands().forEach(each -> alter(sequence, each));
+        case ChunkRelation _ when new DumpCleaning(session).strips(alter) -> {
+          // The chunk has them from its hypertable, of which the dump says the same.
+        }
         case ChunkRelation chunk -> new ChunkCommands(session).alter(chunk, alter);
         case SystemRelation system -> throw Names.ofSystem(system);
         case null -> alter.commands().forEach(each -> alterIndex(alter.name(), each));
@@ -123,7 +127,9 @@ public final class AlterTableCommands {
   }
 
   private void alter(TableEntry table, AlterStatement.AlterTable alter) {
-    if (alter.only()) {
+    boolean isOnly =
+        alter.only() && !(table.hypertable() != null && new DumpCleaning(session).strips(alter));
+    if (isOnly) {
       refuseOnly(table);
     }
     PendingWork.requireNone(session, table, "ALTER TABLE");
@@ -138,7 +144,7 @@ public final class AlterTableCommands {
       throw OrreryException.notSupported("cannot have multiple SET ACCESS METHOD subcommands");
     }
     var alteration =
-        new Alteration(session, table.oid(), alter.only(), AlterActions.lock(alter.commands()));
+        new Alteration(session, table.oid(), isOnly, AlterActions.lock(alter.commands()));
     var types = new ArrayList<AlterTableCommand.AlterColumnType>();
     for (AlterTableCommand command : alter.commands()) {
       TypedTables.requireFree(session.catalog(), table, command);
