@@ -104,3 +104,13 @@ DROP MATERIALIZED VIEW IF EXISTS w;
 --> NOTICE | 00000 | materialized view "w" does not exist, skipping
 DROP MATERIALIZED VIEW w;
 --> ERROR | 42P01 | materialized view "w" does not exist
+
+-- An aggregate and the one on top of it go together without CASCADE, in either order.
+CREATE TABLE stacked (at timestamptz NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+CREATE MATERIALIZED VIEW below WITH (tsdb.continuous) AS SELECT time_bucket('1 hour', at) AS at, count(*) FROM stacked GROUP BY 1 WITH NO DATA;
+CREATE MATERIALIZED VIEW above WITH (tsdb.continuous) AS SELECT time_bucket('1 day', at) AS at, sum(count) FROM below GROUP BY 1 WITH NO DATA;
+BEGIN;
+DROP MATERIALIZED VIEW above, below;
+ROLLBACK;
+DROP MATERIALIZED VIEW below, above;
+DROP TABLE stacked;

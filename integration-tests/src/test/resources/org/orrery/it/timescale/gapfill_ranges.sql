@@ -199,3 +199,13 @@ SELECT r.id, g.* FROM (VALUES (1, timestamptz '2026-01-01 01:00'), (2, '2026-01-
 --> 1 | 2026-01-01 04:00:00+00 | null
 --> 2 | 2026-01-01 04:00:00+00 | 1
 --> 2 | 2026-01-01 06:00:00+00 | null
+
+-- A view needs its range when it is read, not when it is made or shown.
+CREATE VIEW unbounded AS SELECT time_bucket_gapfill('1 day', time) AS day, locf(sum(value)) FROM m GROUP BY day;
+SELECT pg_get_viewdef('unbounded') LIKE '%time_bucket_gapfill(%' AS shown;
+--> (shown bool)
+--> t
+SELECT * FROM unbounded WHERE day >= '2026-01-01' AND day < '2026-01-04';
+--> ERROR | 22023 | missing time_bucket_gapfill argument: could not infer start from WHERE clause
+--> hint: Specify start and finish as arguments or in the WHERE clause.
+DROP VIEW unbounded;

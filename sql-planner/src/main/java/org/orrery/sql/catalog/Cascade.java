@@ -84,7 +84,7 @@ public final class Cascade {
         visit(object.whole(), Way.NEEDING, targets.get(i).cause);
       }
       for (ObjectAddress companion : graph.dependents(object, Kind.COMPANION)) {
-        if (find(companion) == null) {
+        if (find(companion) == null || this.named.contains(object)) {
           visit(companion, Way.SILENT, object);
         }
       }

@@ -178,6 +178,14 @@ public final class Analysis {
     this.resolver = new FunctionResolver(this);
   }
 
+  /**
+   * Whether the statement will run. A definition does not: it names a tree's root alone, and
+   * neither reads nor locks the other tables.
+   */
+  public boolean isRun() {
+    return storedNames == null && context.use() != PlanningContext.Use.DEFINITION;
+  }
+
   /** Whether one more call may be replaced by its function's expression. */
   boolean mayInline() {
     return ++inlined <= INLINED_MAX;

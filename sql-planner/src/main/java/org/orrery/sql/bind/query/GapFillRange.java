@@ -51,15 +51,16 @@ final class GapFillRange {
   }
 
   RexNode start(RexNode argument) {
-    return given(argument) ? argument : inferred("start", true);
+    return stands(argument) ? argument : inferred("start", true);
   }
 
   RexNode finish(RexNode argument) {
-    return given(argument) ? argument : inferred("finish", false);
+    return stands(argument) ? argument : inferred("finish", false);
   }
 
-  private static boolean given(RexNode argument) {
-    return !Folding.isConstant(argument) || Folding.value(argument) != null;
+  /** Whether an argument is taken as it is. A view needs its bounds only when it is read. */
+  private boolean stands(RexNode argument) {
+    return !analysis.isRun() || !Folding.isConstant(argument) || Folding.value(argument) != null;
   }
 
   /** Refuses arguments that read the rows. */

@@ -202,7 +202,8 @@ public final class RelationBinder {
     TableRef.TableSample sample = reference.sample();
 
     var tree = new TreeBinder(analysis, root);
-    List<TableEntry> tables = tree.isRun() ? TableTree.withRows(analysis.catalog, root) : List.of();
+    List<TableEntry> tables =
+        analysis.isRun() ? TableTree.withRows(analysis.catalog, root) : List.of();
     boolean isLocked = locking != null && locking.covers(itemName, root, tables);
     RelNode all = sampled(tree.read(), root, sample, scope);
     RelNode rows =

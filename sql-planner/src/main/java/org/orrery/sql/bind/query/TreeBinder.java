@@ -27,7 +27,6 @@ import org.orrery.sql.inheritance.PartitionOrder;
 import org.orrery.sql.inheritance.Partitions;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.plan.RowExpressions;
-import org.orrery.sql.session.PlanningContext;
 import org.orrery.storage.api.lock.LockMode;
 
 /** Binds a table that stands for several, which is read as their union. */
@@ -60,7 +59,9 @@ public final class TreeBinder {
     List<String> names = new ArrayList<>(root.columns().stream().map(ColumnEntry::name).toList());
     names.addAll(List.of(Rels.CHUNK_COLUMN, Rels.ROW_COLUMN, TABLE_COLUMN));
     for (TableEntry table :
-        isRun() ? PartitionOrder.withRows(analysis.catalog, root) : List.<TableEntry>of()) {
+        analysis.isRun()
+            ? PartitionOrder.withRows(analysis.catalog, root)
+            : List.<TableEntry>of()) {
       analysis.depend(table, LockMode.ACCESS_SHARE);
       RelNode scan = relations.read(table, true);
       var expressions = new ArrayList<RexNode>();
@@ -77,13 +78,6 @@ public final class TreeBinder {
       return Relations.noRows(analysis, rowType(names));
     }
     return inputs.size() == 1 ? inputs.getFirst() : LogicalUnion.create(inputs, true);
-  }
-
-  /**
-   * False in a definition, which names the root alone, and neither reads nor locks other tables.
-   */
-  boolean isRun() {
-    return analysis.storedNames == null && analysis.context.use() != PlanningContext.Use.DEFINITION;
   }
 
   /** Items with the row ids of each table, NULL in the rows of other tables. */
