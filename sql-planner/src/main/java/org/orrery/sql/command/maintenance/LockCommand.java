@@ -4,12 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RoleEntry;
+import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.inheritance.TableTree;
@@ -25,6 +28,7 @@ import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.routine.Routines;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
+import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.SessionLocks.Scope;
@@ -56,13 +60,11 @@ public final class LockCommand {
       } else {
         relation = Names.relation(session, target.name(), mode);
       }
-      if (relation instanceof ViewEntry view) {
-        lockRead(view, mode, lock.noWait());
-      } else if (relation instanceof TableEntry table && !target.only()) {
-        if (lock.noWait()) {
-          TableTree.all(session.catalog(), table).forEach(part -> lockNow(part, mode));
-        }
-        session.lockTree(table, mode);
+      int oid = relation.oid();
+      if (relation instanceof ViewEntry) {
+        lockAll(catalog -> readBy(catalog, oid, mode), mode, lock.noWait());
+      } else if (relation instanceof TableEntry && !target.only()) {
+        lockAll(catalog -> TableTree.all(catalog, oid), mode, lock.noWait());
       }
     }
     return "LOCK TABLE";
@@ -89,12 +91,12 @@ public final class LockCommand {
     }
   }
 
-  private void lock(Relation relation, LockMode mode, boolean noWait) {
+  private <R extends Relation> void lockAll(
+      Function<CatalogValue, List<R>> listing, LockMode mode, boolean noWait) {
     if (noWait) {
-      lockNow(relation, mode);
-    } else {
-      session.lock(relation, mode);
+      listing.apply(session.catalog()).forEach(each -> lockNow(each, mode));
     }
+    List<R> _ = session.lockAll(listing, mode);
   }
 
   private void lockNow(Relation relation, LockMode mode) {
@@ -105,22 +107,33 @@ public final class LockCommand {
     }
   }
 
-  /** What a view reads is locked like the view, in the names of the owners of the views. */
-  private void lockRead(ViewEntry view, LockMode mode, boolean noWait) {
-    String schema = requireNonNull(session.catalog().schema(view.schemaOid())).name();
+  /**
+   * The tables and views that a view reads, if the owners of the views may lock them. Nothing is
+   * locked for reading on the way: to raise such a lock would invite deadlocks.
+   */
+  private List<Relation> readBy(CatalogValue catalog, int viewOid, LockMode mode) {
+    Relation view = requireNonNull(catalog.relation(viewOid));
+    String schema = requireNonNull(catalog.schema(view.schemaOid())).name();
     String query = "SELECT FROM " + Deparser.qualifiedName(List.of(schema, view.name()));
     var select = (PreparableStatement) PgParser.parse(query).getFirst().statement();
-    for (RelationAccess each : session.plan(select, List.of()).privileges().relations()) {
-      Relation relation = session.catalog().relation(each.relationOid());
-      if (relation == null || relation.oid() == view.oid()) {
-        continue;
+    PlannedStatement plan = session.planner().plan(select, List.of(), session.planning());
+    for (RelationAccess each : plan.privileges().relations()) {
+      Relation relation = catalog.relation(each.relationOid());
+      if (relation != null && relation.oid() != viewOid && isLockable(catalog, relation)) {
+        RoleEntry owner = catalog.role(each.roleOid());
+        requireAny(
+            relation,
+            mode,
+            owner == null ? session.permissions() : new Permissions(catalog, owner));
       }
-      RoleEntry owner = session.catalog().role(each.roleOid());
-      requireAny(
-          relation,
-          mode,
-          owner == null ? session.permissions() : new Permissions(session.catalog(), owner));
-      lock(relation, mode, noWait);
     }
+    return plan.dependencies().stream()
+        .map(PlannedStatement.Dependency::relation)
+        .filter(each -> !(each instanceof SystemRelation) && isLockable(catalog, each))
+        .toList();
+  }
+
+  private static boolean isLockable(CatalogValue catalog, Relation relation) {
+    return LOCKABLE.contains(RelationKind.of(catalog, relation));
   }
 }

@@ -84,6 +84,13 @@ public final class TruncateCommand {
     if (truncate.cascade()) {
       addReferencing(oids);
     }
+    if (truncate.restartIdentity()) {
+      List<SequenceEntry> _ =
+          session.lockAll(
+              catalog ->
+                  oids.stream().flatMap(oid -> catalog.ownedSequences(oid).stream()).toList(),
+              LockMode.ACCESS_EXCLUSIVE);
+    }
     chunks.removeIf(chunk -> oids.contains(chunk.table().oid()));
     var triggers = new ArrayList<FiringTriggers>();
     for (int oid : oids) {

@@ -62,10 +62,14 @@ public final class VacuumCommand {
     }
     vacuum.targets().forEach(target -> add(target, options, targets));
     for (Target target : targets) {
-      if (!options.skipsLocked()) {
-        round.approach(target.relation(), LockMode.SHARE_UPDATE_EXCLUSIVE);
+      LockMode mode = LockMode.SHARE_UPDATE_EXCLUSIVE;
+      if (options.isFull()) {
+        mode = new ReindexCommand(session).lockToRecompute(target.relation(), mode);
       }
-      if (lock(target.relation(), options)) {
+      if (!options.skipsLocked()) {
+        round.approach(target.relation(), mode);
+      }
+      if (lock(target.relation(), mode, options)) {
         look(target, options);
       }
     }
@@ -114,11 +118,9 @@ public final class VacuumCommand {
         || session.permissions().owns(session.database());
   }
 
-  private boolean lock(Relation relation, VacuumOptions options) {
+  private boolean lock(Relation relation, LockMode mode, VacuumOptions options) {
     LockTag tag = session.lockTag(relation.oid());
-    if (session
-        .locks()
-        .acquire(tag, LockMode.SHARE_UPDATE_EXCLUSIVE, Scope.TRANSACTION, !options.skipsLocked())) {
+    if (session.locks().acquire(tag, mode, Scope.TRANSACTION, !options.skipsLocked())) {
       return true;
     }
     session.notice(

@@ -218,7 +218,7 @@ final class ColumnTypeChange {
       refuseDependents(table, each.before());
       requireDefaultFits(table, each.after());
       changed = changed.withColumn(keepsRows ? each.after() : each.after().withMissing(null));
-      SequenceEntry identity = session.catalog().identity(table.oid(), each.before().number());
+      SequenceEntry identity = new SequenceCommands(session).lockedIdentity(table, each.before());
       if (identity != null) {
         SqlType type = TableDefinition.declared(session.catalog(), each.after());
         change.put(new SequenceCommands(session).with(identity, type, SequenceOptions.NONE, false));

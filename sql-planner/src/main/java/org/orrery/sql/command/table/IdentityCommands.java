@@ -49,7 +49,7 @@ final class IdentityCommands {
   }
 
   void alter(TableEntry table, ColumnEntry column, AlterTableCommand.AlterIdentity alter) {
-    SequenceEntry sequence = sequence(table, column);
+    SequenceEntry sequence = new SequenceCommands(session).lockedIdentity(table, column);
     if (sequence == null) {
       throw refused(table, column, "is not an identity column");
     }

@@ -200,6 +200,16 @@ public final class ReindexCommand {
   }
 
   /**
+   * The lock for a command that ends in {@link #recomputeKeys} for all of a table's indexes. To
+   * raise a weaker one only then would invite deadlocks.
+   */
+  public LockMode lockToRecompute(Relation relation, LockMode otherwise) {
+    return session.catalog().indexes(relation.oid()).stream().anyMatch(this::mayBeStale)
+        ? LockMode.ACCESS_EXCLUSIVE
+        : otherwise;
+  }
+
+  /**
    * Rewrites a table whose rows are kept with keys that may be stale: a function or a text search
    * configuration that computes them may have been redefined.
    *

@@ -21,6 +21,7 @@ import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.inheritance.TableTree;
@@ -34,6 +35,7 @@ import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TemporaryTables;
+import org.orrery.storage.api.lock.LockMode;
 
 /** CREATE and ALTER SEQUENCE, and the sequences of serial and identity columns. */
 public final class SequenceCommands {
@@ -331,7 +333,7 @@ public final class SequenceCommands {
   }
 
   public String alter(AlterStatement.AlterSequence alter) {
-    Relation relation = Names.find(session, alter.name());
+    Relation relation = Names.findLocked(session, alter.name(), LockMode.SHARE_ROW_EXCLUSIVE);
     if (relation == null && alter.ifExists()) {
       session.notice(
           Notice.notice("relation \"" + alter.name().name() + "\" does not exist, skipping"));
@@ -352,6 +354,18 @@ public final class SequenceCommands {
     apply(change, sequence, owned(with(sequence, alter.options(), false), owner));
     session.apply(change);
     return "ALTER SEQUENCE";
+  }
+
+  /**
+   * The sequence of an identity column of a locked table, once nobody else takes values from it;
+   * null for another column.
+   */
+  @Nullable SequenceEntry lockedIdentity(TableEntry table, ColumnEntry column) {
+    SequenceEntry sequence = session.catalog().identity(table.oid(), column.number());
+    if (sequence != null) {
+      session.lock(sequence, LockMode.SHARE_ROW_EXCLUSIVE);
+    }
+    return session.catalog().identity(table.oid(), column.number());
   }
 
   /** Adds a changed sequence to a change; a restarted one leaves its old position behind. */

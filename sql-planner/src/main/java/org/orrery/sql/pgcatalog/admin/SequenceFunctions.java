@@ -17,8 +17,10 @@ import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.lock.LockMode;
 
 /** {@code nextval}, {@code currval}, {@code lastval}, {@code setval}. */
 public final class SequenceFunctions {
@@ -73,6 +75,12 @@ public final class SequenceFunctions {
         SqlState.WRONG_OBJECT_TYPE, "\"%s\" is not a sequence", relation.name());
   }
 
+  /** A sequence that nobody else alters or drops until the transaction ends. */
+  private static SequenceEntry locked(EvaluationContext context, int oid) {
+    context.session(SessionAccess.class).lock(find(context, oid), LockMode.ROW_EXCLUSIVE);
+    return find(context, oid);
+  }
+
   /** Refuses with {@code 42501} a role that has none of some privileges. */
   private static void requireAny(
       EvaluationContext context, SequenceEntry sequence, int privileges) {
@@ -84,14 +92,14 @@ public final class SequenceFunctions {
   }
 
   private static Long next(EvaluationContext context, int oid) {
-    SequenceEntry sequence = find(context, oid);
+    SequenceEntry sequence = locked(context, oid);
     requireAny(context, sequence, Privilege.set(Privilege.USAGE, Privilege.UPDATE));
     return next(context, sequence);
   }
 
   /** The next value of an identity column, whatever the role may do with its sequence. */
   static long nextOfIdentity(EvaluationContext context, int oid) {
-    return next(context, find(context, oid));
+    return next(context, locked(context, oid));
   }
 
   private static long next(EvaluationContext context, SequenceEntry sequence) {
@@ -153,7 +161,7 @@ public final class SequenceFunctions {
   }
 
   private static Long set(EvaluationContext context, int oid, long value, boolean isCalled) {
-    SequenceEntry sequence = find(context, oid);
+    SequenceEntry sequence = locked(context, oid);
     requireAny(context, sequence, Privilege.UPDATE.bit());
     checkWritable(context, sequence, "setval()");
     if (value < sequence.min() || value > sequence.max()) {
