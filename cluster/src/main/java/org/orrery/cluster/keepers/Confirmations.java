@@ -51,9 +51,9 @@ final class Confirmations {
             answers.put(keeper, new Question(afterIndex, scrutiny, paths).send(nodes, keeper)));
   }
 
-  /** Whether {@link #await} would return at once. */
-  boolean isAnswered() {
-    return answers.values().stream().allMatch(CompletableFuture::isDone);
+  /** What {@link #await} waits for, by keeper. */
+  Map<String, CompletableFuture<byte[]>> answers() {
+    return answers;
   }
 
   /** Waits until all keepers have answered or failed. */

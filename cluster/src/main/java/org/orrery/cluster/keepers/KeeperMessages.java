@@ -71,7 +71,15 @@ final class KeeperMessages {
    */
   record Question(long afterIndex, Scrutiny scrutiny, List<Path> files) {
 
+    /** Why a node that is known to be silent has no answer. */
+    static IOException silence() {
+      return new IOException("it is silent");
+    }
+
     CompletableFuture<byte[]> send(KeeperNodes nodes, String node) {
+      if (nodes.isSilent(node)) {
+        return CompletableFuture.failedFuture(silence());
+      }
       byte[] request =
           Wire.encode(
               sink -> {

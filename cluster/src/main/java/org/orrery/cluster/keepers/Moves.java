@@ -59,6 +59,20 @@ final class Moves {
     clock.pause(nanos, "canceling statement due to user request");
   }
 
+  /** Fails the answer of a node that falls silent: its call would last for half a minute. */
+  private void awaitAnswers(Map<String, CompletableFuture<byte[]>> answers) {
+    answers.forEach(
+        (node, answer) -> {
+          while (!answer.isDone()) {
+            if (nodes.isSilent(node)) {
+              answer.completeExceptionally(Question.silence());
+            } else {
+              pause(POLL_NANOS);
+            }
+          }
+        });
+  }
+
   /** The files among {@code paths} of which a node has a copy, or may have one. */
   List<Path> heldBy(String node, List<Path> paths) {
     List<Path> held = new ArrayList<>();
@@ -67,9 +81,7 @@ final class Moves {
           paths.subList(from, Math.min(paths.size(), from + KeeperMessages.FILES_MAX));
       CompletableFuture<byte[]> answer =
           new Question(nodes.horizonIndex(), Scrutiny.LIGHT, step).send(nodes, node);
-      while (!answer.isDone()) {
-        pause(POLL_NANOS);
-      }
+      awaitAnswers(Map.of(node, answer));
       try {
         List<Finding> findings = Report.await(answer).findings();
         for (int each = 0; each < step.size(); each++) {
@@ -125,9 +137,7 @@ final class Moves {
   private long fetchedBytes(String keeper) {
     CompletableFuture<byte[]> answer =
         new Question(0, Scrutiny.LIGHT, List.of()).send(nodes, keeper);
-    while (!answer.isDone()) {
-      pause(POLL_NANOS);
-    }
+    awaitAnswers(Map.of(keeper, answer));
     try {
       return Report.await(answer).fetchedBytes();
     } catch (IOException _) {
@@ -169,9 +179,7 @@ final class Moves {
 
   private List<Path> ask(Map<Path, KeeperSet> step, Scrutiny scrutiny) {
     var said = new Confirmations(nodes, step, nodes.horizonIndex(), scrutiny);
-    while (!said.isAnswered()) {
-      pause(POLL_NANOS);
-    }
+    awaitAnswers(said.answers());
     Map<String, IOException> failures = said.await().failures();
     List<Path> lacking = new ArrayList<>();
     for (Path path : step.keySet()) {

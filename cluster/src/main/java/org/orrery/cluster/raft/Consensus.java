@@ -86,6 +86,9 @@ final class Consensus {
       if (leadership != null) {
         leadership.wake();
       }
+      if (leadership != null || following != null) {
+        LOG.warn("cluster.stood_still millis={}", (now - tickNanos) / 1_000_000);
+      }
     }
     tickNanos = now;
     Leadership leading = leadership;

@@ -42,6 +42,7 @@ class KeeperDeskTest {
   private static final Path FILE = DIRECTORY.resolve("1-1.oseg");
   private static final byte[] CONTENT = SampleSegments.of(1, 100_000);
   private static final List<String> NAMES = List.of("a", "b", "x", "y");
+  private static final long SECOND_NANOS = 1_000_000_000L;
 
   private final SimClock clock = new SimClock();
   private final SimRng rng = new SimRng(1);
@@ -59,6 +60,9 @@ class KeeperDeskTest {
     private long appliedIndex = 5;
     private double load;
     private @Nullable IOException failure;
+
+    /** From then on questions about files hang; the others know a second later. */
+    private long frozenNanos = Long.MAX_VALUE;
 
     Machine(String name) throws IOException {
       this.name = name;
@@ -101,7 +105,7 @@ class KeeperDeskTest {
 
     @Override
     public boolean isSilent(String node) {
-      return false;
+      return clock.nanos() - at(node).frozenNanos > SECOND_NANOS;
     }
 
     @Override
@@ -139,6 +143,9 @@ class KeeperDeskTest {
 
     @Override
     public CompletableFuture<byte[]> ask(String node, Call call, byte[] request) {
+      if (call == Call.INSPECT && clock.nanos() >= at(node).frozenNanos) {
+        return new CompletableFuture<>();
+      }
       try {
         if (at(node).failure != null) {
           throw at(node).failure;
@@ -380,6 +387,20 @@ class KeeperDeskTest {
 
     at("x").load = 3;
     assertThat(NAMES).filteredOn(surveyed(survey)::isBusy).isEmpty();
+  }
+
+  @Test
+  void aRemovalBesideAFrozenKeeperFailsAfterAMinute() {
+    Placer placer = new Leadership().placer;
+    at("b").frozenNanos = clock.nanos();
+
+    var removal = CompletableFuture.runAsync(() -> placer.vacate("y", () -> {}, () -> {}));
+    while (!removal.isDone() && clock.nanos() < 100 * SECOND_NANOS) {
+      boolean _ = clock.advanceToNextDeadline();
+    }
+
+    assertThat(clock.nanos()).isBetween(60 * SECOND_NANOS, 62 * SECOND_NANOS);
+    assertThatThrownBy(removal::join).hasMessageContaining("does not get its copy");
   }
 
   /** A term of node a, whose one hypertable gets chunks when a test asks for their keepers. */
