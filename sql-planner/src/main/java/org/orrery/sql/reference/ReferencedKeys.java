@@ -29,6 +29,7 @@ import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.inheritance.ReferencedParts;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
@@ -91,6 +92,10 @@ final class ReferencedKeys {
   }
 
   private boolean[] find(ForeignKey key, KeySet keys, Lookup lookup) {
+    if (TableTree.isPartitioned(session.catalog(), key.referenced())) {
+      // A partition that is waited for may be none afterwards.
+      session.lockTree(key.referenced(), LockMode.ROW_SHARE);
+    }
     boolean[] present = new boolean[keys.size()];
     for (ForeignKeyEntry part : ReferencedParts.withRows(session.catalog(), key.entry())) {
       boolean[] found = findIn(ForeignKey.of(part, session.catalog()), keys, lookup);

@@ -100,6 +100,7 @@ public final class TableRows {
         table.columns().stream().map(ColumnEntry::type).toList(),
         computed,
         List.of(),
+        List.of(),
         false,
         List.of(),
         null,

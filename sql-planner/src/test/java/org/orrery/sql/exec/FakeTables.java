@@ -245,6 +245,10 @@ public final class FakeTables extends TablesDouble {
         columnTypes,
         List.of(),
         checks,
+        schema.uniqueKeys().stream()
+            .flatMap(key -> key.columnIds().stream())
+            .map(schema::indexOf)
+            .toList(),
         false,
         List.of(),
         null,

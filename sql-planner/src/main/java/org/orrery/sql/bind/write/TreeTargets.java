@@ -47,10 +47,12 @@ final class TreeTargets {
    * The tables that a statement writes.
    *
    * @param inserts whether it has new rows
+   * @param deletes whether it deletes rows
    * @param changed columns of the named table that it assigns to
    * @param isArbiter whether the index with an OID decides ON CONFLICT
    */
-  TreeTarget write(Kind kind, boolean inserts, Set<Integer> changed, IntPredicate isArbiter) {
+  TreeTarget write(
+      Kind kind, boolean inserts, boolean deletes, Set<Integer> changed, IntPredicate isArbiter) {
     boolean isPartitioned = TableTree.isPartitioned(analysis.catalog, root);
     List<TableEntry> tables = TableTree.withRows(analysis.catalog, root);
     boolean mayLeave =
@@ -69,7 +71,8 @@ final class TreeTargets {
               analysis,
               table,
               changed.stream().map(places::get),
-              mayLeave || WriteTarget.hasBefore(analysis, table, Event.INSERT));
+              mayLeave || WriteTarget.hasBefore(analysis, table, Event.INSERT),
+              deletes || mayMove);
       // A row that moves is deleted in one table and inserted into another, as by MERGE.
       parts.add(part(table, target.tableTarget(mayMove ? Kind.MERGE : kind), isArbiter));
     }

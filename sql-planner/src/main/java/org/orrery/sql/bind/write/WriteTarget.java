@@ -47,6 +47,7 @@ import org.orrery.sql.cagg.Tracking;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
@@ -77,6 +78,10 @@ public final class WriteTarget {
   private final Map<Integer, RexNode> defaults = new HashMap<>();
   private final Set<Integer> changed = new HashSet<>();
   private final Set<PhysicalPlan.Modify.Kind> merged = new HashSet<>();
+
+  /** For a part: whether the statement may delete its rows, or move them to another part. */
+  private boolean losesRows;
+
   private @Nullable ViewTarget view;
   private boolean isPart;
   private boolean isTree;
@@ -106,10 +111,15 @@ public final class WriteTarget {
    * @param mayLeave whether a row may be outside of the table's bounds
    */
   static WriteTarget part(
-      Analysis analysis, TableEntry table, Stream<Integer> changed, boolean mayLeave) {
+      Analysis analysis,
+      TableEntry table,
+      Stream<Integer> changed,
+      boolean mayLeave,
+      boolean losesRows) {
     var part = new WriteTarget(analysis, table, table);
     part.isPart = true;
     part.isInBounds = !mayLeave;
+    part.losesRows = losesRows;
     changed.forEach(part.changed::add);
     return part;
   }
@@ -390,12 +400,21 @@ public final class WriteTarget {
         || changed.stream().anyMatch(index -> read.contains(columns().get(index).name()));
   }
 
-  /** Whether none of the columns assigned to is in a unique key of columns. */
-  private boolean keepsKeys(TableSchema schema) {
-    return schema.uniqueKeys().stream()
-        .filter(schema::isOfColumns)
-        .flatMap(key -> key.columnIds().stream())
-        .noneMatch(id -> changed.contains(schema.indexOf(id)));
+  /**
+   * The columns of unique keys, also where storage compares a sort key or a hash in their stead.
+   */
+  private List<Integer> keyColumns(TableSchema schema) {
+    Stream<Integer> stored =
+        schema.uniqueKeys().stream()
+            .filter(schema::isOfColumns)
+            .flatMap(key -> key.columnIds().stream());
+    Stream<Integer> declared =
+        analysis.catalog.indexes(table.oid()).stream()
+            .filter(index -> index.isUnique() && index.predicateSql() == null)
+            .map(index -> index.keys().stream().map(IndexEntry.Key::column).toList())
+            .filter(numbers -> !numbers.contains(0))
+            .flatMap(List::stream);
+    return Stream.concat(stored, declared).distinct().map(schema::indexOf).toList();
   }
 
   TableTarget tableTarget(PhysicalPlan.Modify.Kind kind) {
@@ -437,6 +456,11 @@ public final class WriteTarget {
     TableSchema schema = analysis.catalog.storageSchema(table);
     boolean inserts =
         kind == PhysicalPlan.Modify.Kind.INSERT || merged.contains(PhysicalPlan.Modify.Kind.INSERT);
+    boolean deletes =
+        kind == PhysicalPlan.Modify.Kind.DELETE
+            || merged.contains(PhysicalPlan.Modify.Kind.DELETE)
+            || losesRows;
+    List<Integer> keyColumns = keyColumns(schema);
     return new TableTarget(
         schema,
         relation.name(),
@@ -446,13 +470,14 @@ public final class WriteTarget {
             .map(each -> each.lowered(analysis.rex, analysis.catalog))
             .toList(),
         checks,
-        (kind == PhysicalPlan.Modify.Kind.INSERT || kind == PhysicalPlan.Modify.Kind.UPDATE)
-            && !isRewritten
-            && keepsKeys(schema),
+        keyColumns,
+        !deletes && keyColumns.stream().noneMatch(changed::contains),
         WatchedKeys.of(analysis.catalog, table, kind, written),
         Tracking.of(analysis.catalog, table, written),
         triggered(),
-        isTree ? new TreeTargets(analysis, table).write(kind, inserts, changed, isArbiter) : null,
+        isTree
+            ? new TreeTargets(analysis, table).write(kind, inserts, deletes, changed, isArbiter)
+            : null,
         ShownRow.of(schema, names, given));
   }
 

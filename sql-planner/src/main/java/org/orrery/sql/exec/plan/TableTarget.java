@@ -21,7 +21,9 @@ import org.orrery.storage.api.schema.TableSchema;
  * @param columnTypes types of the table's columns, in the schema's order
  * @param computed what the columns of generated columns and stored keys hold, in their order
  * @param checks CHECK constraints over a row of the table's columns
- * @param keepsKeys whether the rows that take the places of others have their keys of columns
+ * @param keyColumns the places of the columns of unique keys that a foreign key can reference
+ * @param keepsKeys whether the statement neither deletes rows nor assigns to these columns; a
+ *     trigger may still change them
  * @param watched keys of foreign keys that the statement may change, in the foreign keys' order
  * @param tracked in what ranges of time changes are told of; null for nowhere
  * @param triggered what its triggers depend on; null for a table without
@@ -35,6 +37,7 @@ public record TableTarget(
     List<SqlType> columnTypes,
     List<Computed> computed,
     List<Check> checks,
+    List<Integer> keyColumns,
     boolean keepsKeys,
     List<WatchedKey> watched,
     @Nullable TrackedTime tracked,
@@ -47,6 +50,7 @@ public record TableTarget(
     columnTypes = List.copyOf(columnTypes);
     computed = List.copyOf(computed);
     checks = List.copyOf(checks);
+    keyColumns = List.copyOf(keyColumns);
     watched = List.copyOf(watched);
   }
 
@@ -79,6 +83,7 @@ public record TableTarget(
         columnTypes,
         computed,
         checks,
+        keyColumns,
         keepsKeys,
         watched,
         tracked,
@@ -96,6 +101,7 @@ public record TableTarget(
         columnTypes,
         computed,
         checks,
+        keyColumns,
         keepsKeys,
         watched,
         time,
@@ -109,14 +115,14 @@ public record TableTarget(
     return triggered != null && triggered.isInstead();
   }
 
-  /** Whether updated rows have all unique keys of the rows they replace, computed keys too. */
-  public boolean keepsAllKeys() {
+  /** Whether no unique key is computed of the columns. */
+  public boolean hasOnlyKeysOfColumns() {
     for (int i = 0; i < schema.uniqueKeys().size(); i++) {
       if (!schema.isOfColumns(schema.uniqueKeys().get(i))) {
         return false;
       }
     }
-    return keepsKeys;
+    return true;
   }
 
   /** Whether a column of the schema is computed of others, which may change it. */

@@ -3,12 +3,8 @@ package org.orrery.sql.exec.write;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.DoubleVector;
-import org.orrery.data.LongVector;
-import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
@@ -168,28 +164,11 @@ final class KeyWatch implements AutoCloseable {
 
     private boolean isSame(Batch old, int oldRow, Batch rows, int row) {
       for (int column : key.columns()) {
-        if (!isSame(old.column(column), oldRow, rows.column(column), row)) {
+        if (!FormerKeys.isSame(old.column(column), oldRow, rows.column(column), row)) {
           return false;
         }
       }
       return true;
-    }
-
-    private static boolean isSame(Vector a, int rowA, Vector b, int rowB) {
-      if (a.isNull(rowA) || b.isNull(rowB)) {
-        return a.isNull(rowA) && b.isNull(rowB);
-      }
-      if (a instanceof LongVector longs && b instanceof LongVector others) {
-        return longs.getLong(rowA) == others.getLong(rowB);
-      }
-      if (a instanceof DoubleVector doubles && b instanceof DoubleVector others) {
-        return Double.compare(doubles.getDouble(rowA), others.getDouble(rowB)) == 0;
-      }
-      Object value = a.get(rowA);
-      Object other = b.get(rowB);
-      // A new form of an equal value is a change too, which ON UPDATE CASCADE passes on.
-      return Objects.deepEquals(value, other)
-          && (!(value instanceof Numeric) || value.toString().equals(String.valueOf(other)));
     }
 
     /** Deletions come first, since an update may take a deleted row's key. */

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -22,7 +21,6 @@ import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.schema.TableSchema;
-import org.orrery.storage.api.schema.UniqueKey;
 
 /**
  * Writes the rows of one table for one statement. Each row takes these steps, in PostgreSQL's
@@ -61,6 +59,12 @@ final class TableWriter implements AutoCloseable {
   private @Nullable ComputedColumns ofInserted;
 
   private @Nullable ComputedColumns ofUpdated;
+
+  /** Null until an update may have changed a key. */
+  private @Nullable FormerKeys formerKeys;
+
+  /** Whether one of the rows in {@link #replaced} gets no successor with its keys. */
+  private boolean losesKeys;
 
   /** Null until a large batch is spread over partitions. */
   private @Nullable GatheredRows gathered;
@@ -271,34 +275,39 @@ final class TableWriter implements AutoCloseable {
   private void replace(Batch rows, @Nullable Batch former) {
     Batch now = computed(Kind.UPDATE).generated(rows);
     Batch stored = checkedUpdate(now);
-    boolean isAlone = now.size() == 1 && !write.hasRetired();
-    if (isAlone && (target.keepsAllKeys() || (former != null && hasKeysOf(former, now)))) {
+    boolean keepsKeys = !write.hasRetired() && keepsKeys(now, former);
+    if (keepsKeys && now.size() == 1 && target.hasOnlyKeysOfColumns()) {
       if (!replaceRow(now, stored)) {
         throw write.changedTwice(now, width, Kind.UPDATE);
       }
       write.retired(now, width);
     } else {
-      retire(now, Kind.UPDATE, target.keepsKeys());
-      append(stored, target.keepsAllKeys());
+      retire(now, Kind.UPDATE, keepsKeys);
+      // A row that MERGE inserts may have taken the key of a row that was deleted ahead.
+      append(stored, leavesKeys() && target.hasOnlyKeysOfColumns() && !write.isMerge());
     }
     updated(now, stored);
   }
 
-  /** Whether a single row has the very values of the former one in all unique keys. */
-  private boolean hasKeysOf(Batch former, Batch row) {
-    for (UniqueKey key : schema.uniqueKeys()) {
-      if (!schema.isOfColumns(key)) {
-        return false;
-      }
-      for (int columnId : key.columnIds()) {
-        int column = schema.indexOf(columnId);
-        Object value = row.column(column).get(row.position(0));
-        if (!Objects.deepEquals(former.column(column).get(0), value)) {
-          return false;
-        }
-      }
+  /** Whether neither the statement nor a trigger can change a unique key of columns. */
+  private boolean leavesKeys() {
+    return target.keepsKeys() && !hasBefore(Kind.UPDATE);
+  }
+
+  /**
+   * Whether updated rows have the unique keys of columns that the rows they name have.
+   *
+   * @param former those rows, if they have been read
+   */
+  boolean keepsKeys(Batch rows, @Nullable Batch former) {
+    return leavesKeys() || formerKeys().areKept(rows, former);
+  }
+
+  private FormerKeys formerKeys() {
+    if (formerKeys == null) {
+      formerKeys = new FormerKeys(target, context.transaction());
     }
-    return true;
+    return formerKeys;
   }
 
   /**
@@ -519,8 +528,8 @@ final class TableWriter implements AutoCloseable {
 
   private void retire(Batch rows, Kind kind, boolean isReplaced) {
     if (!write.hasRetired()) {
-      name(rows, width);
-      if (!deleteNamed(isReplaced)) {
+      name(rows, width, isReplaced);
+      if (!deleteNamed()) {
         throw write.changedTwice(rows, width, kind);
       }
       write.retired(rows, width);
@@ -531,26 +540,35 @@ final class TableWriter implements AutoCloseable {
    * Notes stored rows for {@link #deleteNamed}.
    *
    * @param rowIdColumn where their names begin
+   * @param isReplaced whether other rows with their keys take their places
    * @return how many rows are noted now
    */
-  int name(Batch rows, int rowIdColumn) {
+  int name(Batch rows, int rowIdColumn, boolean isReplaced) {
     replaced.add(rows, rowIdColumn);
+    losesKeys |= !isReplaced;
     return replaced.count();
+  }
+
+  /**
+   * Notes rows of the statement's input, to be deleted before anything else is written.
+   *
+   * @param areNew whether they are the new rows of an UPDATE, in this table's own layout
+   */
+  int nameAhead(Batch rows, int rowIdColumn, boolean areNew) {
+    boolean isReplaced =
+        leavesKeys() || (areNew && !formerKeys().areComputed() && keepsKeys(rows, null));
+    return name(rows, rowIdColumn, isReplaced);
   }
 
   /**
    * Deletes the rows that were noted.
    *
-   * @param isReplaced whether other rows with their keys take their places
    * @return false when the transaction had deleted one of them before, or one was noted twice
    */
-  boolean deleteNamed(boolean isReplaced) {
+  boolean deleteNamed() {
+    boolean isReplaced = !losesKeys;
+    losesKeys = false;
     return replaced.delete(context, schema, isReplaced, upsert != null);
-  }
-
-  /** Deletes the rows that were noted, before anything else of the statement is written. */
-  boolean deleteAhead(Kind kind) {
-    return deleteNamed(kind == Kind.UPDATE && target.keepsKeys() && !write.mayMove());
   }
 
   /** Writes what is left, and adds the keys that were changed. */

@@ -377,7 +377,7 @@ final class Upsert implements AutoCloseable {
       }
       return;
     }
-    int pendingCount = table.name(rows, width);
+    int pendingCount = table.name(rows, width, target.keepsKeys() && table.keepsKeys(rows, null));
     successors.append(stored);
     if (!keepsKeys
         || pendingCount >= PENDING_ROWS_MAX
@@ -419,7 +419,7 @@ final class Upsert implements AutoCloseable {
     if (successors.rowCount() == 0) {
       return;
     }
-    if (!table.deleteNamed(target.keepsKeys())) {
+    if (!table.deleteNamed()) {
       throw Write.changedByTrigger(Kind.UPDATE);
     }
     RowStore.Reader rows = successors.reader();

@@ -276,12 +276,8 @@ public final class Write implements AutoCloseable {
           tree == null
               ? writer(0).hasBefore(Kind.UPDATE) || writer(0).hasBefore(Kind.DELETE)
               : !tree.triggered().isEmpty();
-      // A single row that keeps its keys is deleted and appended in one step.
-      boolean isOneStep =
-          rows.rowCount() == 1
-              && plan.kind() == Kind.UPDATE
-              && tree == null
-              && target.keepsAllKeys();
+      // A single row is deleted and appended in one step, if it turns out to keep its keys.
+      boolean isOneStep = rows.rowCount() == 1 && plan.kind() == Kind.UPDATE && tree == null;
       if (!isAsked && !isOneStep) {
         rows.forEach(this::retire);
         eachWriter(this::deleteAhead);
@@ -298,14 +294,15 @@ public final class Write implements AutoCloseable {
         plan.kind() == Kind.MERGE ? BatchViews.where(rows, at -> !chunks.isNull(at)) : rows,
         false,
         (writer, some) -> {
-          if (writer.name(some, width) > RowIdsByChunk.MANY) {
+          boolean areNew = plan.kind() == Kind.UPDATE && tree == null;
+          if (writer.nameAhead(some, width, areNew) > RowIdsByChunk.MANY) {
             deleteAhead(writer);
           }
         });
   }
 
   private void deleteAhead(TableWriter writer) {
-    if (!writer.deleteAhead(plan.kind())) {
+    if (!writer.deleteNamed()) {
       throw plan.kind() == Kind.MERGE ? mergedTwice() : changedByTrigger(plan.kind());
     }
   }
@@ -491,6 +488,10 @@ public final class Write implements AutoCloseable {
   /** Whether an updated row that leaves its partition goes to another. */
   boolean mayMove() {
     return tree != null && tree.mayMove();
+  }
+
+  boolean isMerge() {
+    return plan.kind() == Kind.MERGE;
   }
 
   /** Whether the former rows of the whole statement are deleted already. */
