@@ -49,6 +49,7 @@ SELECT pg_advisory_lock(1), pg_advisory_lock_shared(1), pg_advisory_unlock(1), p
 SELECT pg_advisory_xact_lock(1), pg_advisory_xact_lock_shared(1), pg_advisory_unlock_all();
 SELECT pg_try_advisory_lock(1), pg_try_advisory_lock_shared(1), pg_advisory_unlock_all();
 SELECT pg_try_advisory_xact_lock(1), pg_try_advisory_xact_lock_shared(1);
+SELECT amvalidate(1978), pg_stat_get_xact_blocks_fetched(0), pg_stat_get_xact_blocks_hit(0);
 SELECT pg_blocking_pids(0), pg_export_snapshot(), pg_xact_status('3'), txid_status(3);
 SELECT pg_is_in_recovery(), pg_jit_available(), pg_stat_clear_snapshot(), pg_stat_force_next_flush();
 SELECT pg_stat_get_xact_function_calls(1), pg_stat_get_xact_function_self_time(1), pg_stat_get_xact_function_total_time(1);

@@ -250,6 +250,22 @@ public final class OperatorClasses {
     return null;
   }
 
+  /** A user's default B-tree class that orders a type as its values are kept; else null. */
+  public static OperatorGroupEntry.@Nullable OperatorClass madeForKeys(
+      Catalog catalog, SqlType type) {
+    var made = madeDefault(catalog, IndexEntry.BTREE, type);
+    return made != null && hasOrderOfType(catalog, made) ? made : null;
+  }
+
+  /** The operator that the class of {@link #madeForKeys} has in the place of a symbol, or null. */
+  public static @Nullable OperatorDef comparison(Catalog catalog, String symbol, SqlType type) {
+    var made = madeForKeys(catalog, type);
+    int number = List.of("<", "<=", "=", ">=", ">").indexOf(symbol) + LESS;
+    var place = new OperatorGroupEntry.Member(0, true, number, type.oid(), type.oid(), 0, 0);
+    var member = made == null ? null : member(catalog, made.familyOid(), place);
+    return member == null ? null : catalog.functions().operator(member.objectOid());
+  }
+
   /** The member that takes a place in a family, of users' members; null when there is none. */
   public static OperatorGroupEntry.@Nullable Member member(
       Catalog catalog, int familyOid, OperatorGroupEntry.Member place) {
@@ -274,14 +290,25 @@ public final class OperatorClasses {
             .map(each -> catalog.functions().operator(each.objectOid()))
             .orElse(null);
 
-    return made.method().equals(IndexEntry.BTREE)
-        && less != null
+    SqlType type = catalog.type(made.typeOid());
+    if (less == null || type == null || !made.method().equals(IndexEntry.BTREE)) {
+      return false;
+    }
+    // The values of a user's base type are kept, and ordered, as those of its built-in type.
+    SqlType kept = BuiltInBodies.seen(type);
+    RoutineEntry alias = type.isUsersBase() ? catalog.routine(less.function().oid()) : null;
+    FunctionDef body =
+        alias == null || !alias.language().equals(RoutineEntry.INTERNAL)
+            ? less.function()
+            : BuiltInBodies.find(catalog.functions(), alias);
+    return body != null
         && catalog.functions().operators("<").stream()
             .anyMatch(
                 each ->
                     !each.isUsers()
-                        && each.right().oid() == made.typeOid()
-                        && each.function().oid() == less.function().oid());
+                        && each.left() == kept
+                        && each.right() == kept
+                        && each.function().oid() == body.oid());
   }
 
   /** Whether one of PostgreSQL's own members takes a place in a family. */

@@ -88,6 +88,17 @@ final class StandardRoutines {
           BuiltinTypes.INT4,
           "SELECT CASE $2.typtype WHEN 'd' THEN $2.typtypmod ELSE $1.atttypmod END");
 
+  /** Given an index and the number of a table's column, the column's place in the index. */
+  private static final RoutineEntry INDEX_POSITION =
+      query(
+          14_910,
+          "_pg_index_position",
+          List.of(input(BuiltinTypes.OID), input(BuiltinTypes.INT2)),
+          BuiltinTypes.INT4,
+          Volatility.STABLE,
+          "SELECT pg_catalog.array_position(indkey::pg_catalog.int2[], $2) + 1"
+              + " FROM pg_catalog.pg_index WHERE indexrelid = $1");
+
   /** Sets the column that its argument names to the time of the transaction. */
   private static final String MODIFICATION_TIME =
       """
@@ -126,7 +137,8 @@ final class StandardRoutines {
         BY_NAMED_CONFIGURATION,
         BY_CONFIGURATION_COLUMN,
         TRUE_TYPE,
-        TRUE_MODIFIER);
+        TRUE_MODIFIER,
+        INDEX_POSITION);
   }
 
   /** Whether a routine is in every database. */
@@ -161,6 +173,17 @@ final class StandardRoutines {
 
   /** A function of rows of pg_attribute and pg_type. */
   private static RoutineEntry ofColumn(int oid, String name, SqlType result, String source) {
+    List<Parameter> rows = List.of(row(SystemClasses.PG_ATTRIBUTE), row(SystemClasses.PG_TYPE));
+    return query(oid, name, rows, result, Volatility.IMMUTABLE, source);
+  }
+
+  private static RoutineEntry query(
+      int oid,
+      String name,
+      List<Parameter> parameters,
+      SqlType result,
+      Volatility volatility,
+      String source) {
     return new RoutineEntry(
         oid,
         SystemSchemas.INFORMATION_SCHEMA,
@@ -169,10 +192,10 @@ final class StandardRoutines {
         false,
         RoutineEntry.SQL,
         0,
-        List.of(row(SystemClasses.PG_ATTRIBUTE), row(SystemClasses.PG_TYPE)),
+        parameters,
         result,
         false,
-        Volatility.IMMUTABLE,
+        volatility,
         true,
         false,
         false,
@@ -186,6 +209,10 @@ final class StandardRoutines {
   }
 
   private static Parameter row(int relationOid) {
-    return new Parameter('i', "", RowTypes.unresolved(RowTypes.ofRelation(relationOid)), null);
+    return input(RowTypes.unresolved(RowTypes.ofRelation(relationOid)));
+  }
+
+  private static Parameter input(SqlType type) {
+    return new Parameter('i', "", type, null);
   }
 }

@@ -354,3 +354,29 @@ TABLE pg_shmem_allocations
 
 -- name: pg_show_replication_origin_status() rows
 TABLE pg_replication_origin_status
+
+-- An extension has one version, so no path leads to another.
+-- name: pg_extension_update_paths(name) rows
+SELECT a.version, b.version, NULL::text
+FROM pg_available_extension_versions a JOIN pg_available_extension_versions b USING (name)
+WHERE name = $1 AND a.version <> b.version
+
+-- name: pg_stat_get_xact_blocks_fetched(oid)
+SELECT pg_stat_get_blocks_fetched($1)
+
+-- name: pg_stat_get_xact_blocks_hit(oid)
+SELECT pg_stat_get_blocks_hit($1)
+
+-- A family of B-trees or hashes needs all its operators and its first function for each pair of types that it names.
+-- name: amvalidate(oid)
+SELECT amname NOT IN ('btree', 'hash') OR NOT EXISTS (
+  SELECT FROM (
+      SELECT opcintype, opcintype
+      UNION SELECT amoplefttype, amoprighttype FROM pg_amop WHERE amopfamily = opcfamily
+      UNION SELECT amproclefttype, amprocrighttype FROM pg_amproc WHERE amprocfamily = opcfamily AND amprocnum = 1) pair (l, r)
+  WHERE (SELECT count(*) FROM pg_amop WHERE (amopfamily, amoplefttype, amoprighttype) = (opcfamily, l, r))
+      < CASE amname WHEN 'btree' THEN 5 ELSE 1 END
+    OR NOT EXISTS (
+      SELECT FROM pg_amproc
+      WHERE (amprocfamily, amproclefttype, amprocrighttype, amprocnum) = (opcfamily, l, CASE amname WHEN 'btree' THEN r ELSE l END, 1)))
+FROM pg_opclass c JOIN pg_am a ON a.oid = opcmethod WHERE c.oid = $1

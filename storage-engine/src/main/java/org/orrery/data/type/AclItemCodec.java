@@ -18,6 +18,9 @@ import org.orrery.data.system.AclItem;
  */
 final class AclItemCodec implements TypeCodec {
 
+  /** The first superuser, who has granted what names no grantor. */
+  private static final int GRANTOR_DEFAULT = 10;
+
   @Override
   public void parseText(
       byte[] text,
@@ -28,19 +31,19 @@ final class AclItemCodec implements TypeCodec {
       Vector target,
       int row) {
     String item = TypeErrors.string(text, offset, length).strip();
-    int equals = endOfName(item, 0);
-    if (equals >= item.length() || item.charAt(equals) != '=') {
+    int start = startOfGrantee(item);
+    int equals = endOfName(item, start);
+    if (!item.startsWith("=", equals)) {
       throw invalid("missing \"=\" sign");
-    }
-    int slash = item.indexOf('/', equals);
-    if (slash < 0) {
-      throw invalid("a name must follow the \"/\" sign");
     }
     int privileges = 0;
     int options = 0;
     int last = 0;
-    for (int i = equals + 1; i < slash; i++) {
-      char letter = item.charAt(i);
+    int at = equals + 1;
+    for (;
+        at < item.length() && (Character.isLetter(item.charAt(at)) || item.charAt(at) == '*');
+        at++) {
+      char letter = item.charAt(at);
       if (letter == '*') {
         options |= last;
         continue;
@@ -52,25 +55,63 @@ final class AclItemCodec implements TypeCodec {
       last = 1 << bit;
       privileges |= last;
     }
-    int grantee = equals == 0 ? 0 : role(settings, item.substring(0, equals));
-    int grantor = role(settings, item.substring(slash + 1));
+    int grantee = equals == 0 ? 0 : role(settings, item.substring(start, equals));
+    int grantor = GRANTOR_DEFAULT;
+    if (item.startsWith("/", at)) {
+      int end = endOfName(item, at + 1);
+      if (item.substring(at + 1, end).isBlank()) {
+        throw invalid("a name must follow the \"/\" sign");
+      }
+      grantor = role(settings, item.substring(at + 1, end));
+      at = end;
+    }
+    if (at < item.length()) {
+      throw invalid("extra garbage at the end of the ACL specification");
+    }
     target.setNotNull(row);
     target.set(row, new AclItem(grantee, grantor, privileges, options).bytes());
   }
 
-  /** Where a name that may be quoted ends. */
-  private static int endOfName(String text, int start) {
-    boolean isQuoted = false;
-    int at = start;
-    while (at < text.length() && (isQuoted || text.charAt(at) != '=')) {
-      isQuoted ^= text.charAt(at) == '"';
-      at++;
+  /** Where the grantee's name begins, behind the word {@code group} or {@code user}. */
+  private static int startOfGrantee(String item) {
+    int end = endOfName(item, 0);
+    if (item.startsWith("=", end)) {
+      return 0;
     }
-    return at;
+    String word = item.substring(0, end).strip();
+    if (!word.equals("group") && !word.equals("user")) {
+      throw invalid("unrecognized key word: \"" + word + "\"")
+          .withHint("ACL key word must be \"group\" or \"user\".");
+    } else if (endOfName(item, end) == end) {
+      throw invalid("missing name")
+          .withHint("A name must follow the \"group\" or \"user\" key word.");
+    }
+    return end;
   }
 
-  private static int role(FormatSettings settings, String name) {
-    long oid = settings.names().oidOf(BuiltinTypes.REGROLE, name);
+  /** Where a name that may be quoted ends, with the blanks around it. */
+  private static int endOfName(String text, int start) {
+    boolean isQuoted = false;
+    int at = afterBlanks(text, start);
+    for (; at < text.length(); at++) {
+      char c = text.charAt(at);
+      if (!isQuoted && c != '"' && c != '_' && c < 128 && !Character.isLetterOrDigit(c)) {
+        break;
+      }
+      isQuoted ^= c == '"';
+    }
+    return afterBlanks(text, at);
+  }
+
+  private static int afterBlanks(String text, int start) {
+    return text.length() - text.substring(start).stripLeading().length();
+  }
+
+  /** Capitals count also without quotes, as {@link #quoted} writes them. */
+  private static int role(FormatSettings settings, String written) {
+    String name = written.strip();
+    boolean hasCapitals = !name.contains("\"") && name.chars().anyMatch(Character::isUpperCase);
+    long oid = settings.names().oidOf(BuiltinTypes.REGROLE, hasCapitals ? '"' + name + '"' : name);
     if (oid == 0) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT, "role \"%s\" does not exist", name.replace("\"", ""));

@@ -38,9 +38,7 @@ final class ComparedElements {
       return;
     }
     SqlType element = PgRelType.typeOf(operands.getFirst().getType()).element();
-    if (element != null
-        && element.variety() == SqlType.Variety.BASE
-        && new OperatorResolver(analysis).onType(symbol, element) == null) {
+    if (element != null && !new OperatorResolver(analysis).comparesInside(symbol, element)) {
       throw OrreryException.of(
           SqlState.UNDEFINED_FUNCTION,
           "could not identify %s for type %s",

@@ -13,6 +13,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.StoredFunction;
 import org.orrery.sql.catalog.SystemSchemas;
@@ -162,7 +163,19 @@ public final class OperatorResolver {
       }
     }
     if (possible.isEmpty()) {
-      throw undefined(name, left, right, position);
+      boolean isServers =
+          name.schema().isEmpty()
+              ? analysis.searchPath().isOfCatalog()
+              : name.schema().getLast().equals("pg_catalog");
+      // The texts that check keys and bounds mean the comparisons of the type's class.
+      OperatorDef ofClass =
+          isServers && exactLeft == exactRight
+              ? OperatorClasses.comparison(analysis.catalog, name.symbol(), exactRight)
+              : null;
+      if (ofClass == null) {
+        throw undefined(name, left, right, position);
+      }
+      return ofClass;
     }
     OperatorDef best =
         possible.size() == 1
@@ -333,19 +346,18 @@ public final class OperatorResolver {
     };
   }
 
+  /** Whether arrays and rows can compare the values of a type that they hold. */
+  boolean comparesInside(String symbol, SqlType part) {
+    return part.variety() != SqlType.Variety.BASE
+        || onType(symbol, part) != null
+        || OperatorClasses.madeForKeys(analysis.catalog, part) != null;
+  }
+
   /** The operator of a symbol on two values of a type, or null. */
   @Nullable OperatorDef onType(String symbol, SqlType type) {
     SqlType element = type.isArray() ? type.element() : null;
-    if (element != null
-        && element.variety() == SqlType.Variety.BASE
-        && onType(symbol, element) == null) {
-      return null;
-    }
-    if (type.attributes().stream()
-        .anyMatch(
-            field ->
-                field.type().variety() == SqlType.Variety.BASE
-                    && onType(symbol, field.type()) == null)) {
+    if ((element != null && !comparesInside(symbol, element))
+        || !type.attributes().stream().allMatch(field -> comparesInside(symbol, field.type()))) {
       return null;
     }
     if (HashKeys.isGeometric(type)) {

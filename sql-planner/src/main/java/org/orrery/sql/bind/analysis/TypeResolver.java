@@ -29,9 +29,6 @@ import org.orrery.sql.session.NamedRelation;
 /** Types as written to types with modifiers, in queries and in DDL. */
 public final class TypeResolver {
 
-  private static final int LENGTH_MAX = 10_485_760;
-  private static final int BITS_MAX = 83_886_080;
-
   private final Catalog catalog;
   private final SearchPath searchPath;
 
@@ -161,21 +158,24 @@ public final class TypeResolver {
     boolean isAlias =
         users != null && users.definition() instanceof TypeEntry.Base base && base.hasModifiers();
     String builtIn = isAlias ? type.stored().name() : type.isDefined() ? "" : type.name();
-    return switch (builtIn) {
-      case "varchar" -> length(modifiers, "varchar", name.position());
-      case "bpchar" -> length(modifiers, "char", name.position());
-      case "bit", "varbit" -> bits(modifiers, builtIn, name.position());
-      case "numeric" -> numeric(modifiers, name.position());
-      case "time", "timetz" -> precision(modifiers, "TIME", name);
-      case "timestamp", "timestamptz" -> precision(modifiers, "TIMESTAMP", name);
-      default ->
-          throw OrreryException.of(
-                  SqlState.SYNTAX_ERROR,
-                  "type modifier is not allowed for type \"%s%s\"",
-                  String.join(".", name.names()),
-                  name.arrayBounds().isEmpty() ? "" : "[]")
-              .at(name.position());
-    };
+    int typmod = encoded(builtIn, modifiers, name);
+    if (typmod == Typmods.NONE) {
+      throw OrreryException.of(
+              SqlState.SYNTAX_ERROR,
+              "type modifier is not allowed for type \"%s%s\"",
+              String.join(".", name.names()),
+              name.arrayBounds().isEmpty() ? "" : "[]")
+          .at(name.position());
+    }
+    return typmod;
+  }
+
+  private static int encoded(String builtIn, List<Integer> modifiers, TypeName name) {
+    try {
+      return Typmods.of(builtIn, modifiers);
+    } catch (OrreryException e) {
+      throw e.at(name.position());
+    }
   }
 
   private static int integer(String text, TypeName name) {
@@ -222,72 +222,6 @@ public final class TypeResolver {
     return values;
   }
 
-  private static OrreryException invalid(String message, int position) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message).at(position);
-  }
-
-  private static int bits(List<Integer> modifiers, String spelling, int position) {
-    int length = modifiers.size() == 1 ? modifiers.getFirst() : 0;
-    if (length < 1) {
-      throw invalid("length for type " + spelling + " must be at least 1", position);
-    }
-    if (length > BITS_MAX) {
-      throw invalid("length for type " + spelling + " cannot exceed " + BITS_MAX, position);
-    }
-    return length;
-  }
-
-  private static int length(List<Integer> modifiers, String spelling, int position) {
-    if (modifiers.size() != 1) {
-      throw invalid("invalid type modifier", position);
-    }
-    int length = modifiers.getFirst();
-    if (length < 1) {
-      throw invalid("length for type " + spelling + " must be at least 1", position);
-    }
-    if (length > LENGTH_MAX) {
-      throw invalid("length for type " + spelling + " cannot exceed " + LENGTH_MAX, position);
-    }
-    return Typmods.length(length);
-  }
-
-  private static int numeric(List<Integer> modifiers, int position) {
-    if (modifiers.size() > 2) {
-      throw invalid("invalid NUMERIC type modifier", position);
-    }
-    int precision = modifiers.getFirst();
-    int scale = modifiers.size() > 1 ? modifiers.get(1) : 0;
-    if (precision < 1 || precision > Typmods.NUMERIC_PRECISION_MAX) {
-      throw invalid(
-          "NUMERIC precision "
-              + precision
-              + " must be between 1 and "
-              + Typmods.NUMERIC_PRECISION_MAX,
-          position);
-    }
-    if (Math.abs(scale) > Typmods.NUMERIC_PRECISION_MAX) {
-      throw invalid("NUMERIC scale " + scale + " must be between -1000 and 1000", position);
-    }
-    return Typmods.numeric(precision, scale);
-  }
-
-  private static int precision(List<Integer> modifiers, String spelling, TypeName name) {
-    if (modifiers.size() != 1) {
-      throw invalid("invalid type modifier", name.position());
-    }
-    if (modifiers.getFirst() < 0) {
-      throw invalid(
-          spelling
-              + "("
-              + modifiers.getFirst()
-              + ")"
-              + (name.name().endsWith("tz") ? " WITH TIME ZONE" : "")
-              + " precision must not be negative",
-          name.position());
-    }
-    return Math.min(modifiers.getFirst(), Typmods.TIME_PRECISION_MAX);
-  }
-
   private static int interval(TypeName name) {
     TypeName.IntervalFields fields = name.intervalFields();
     if (fields == null && name.modifiers().isEmpty()) {
@@ -295,7 +229,7 @@ public final class TypeResolver {
     }
     int precision = IntervalTypmods.FULL_PRECISION;
     if (!name.modifiers().isEmpty()) {
-      precision = precision(integers(name), "INTERVAL", name);
+      precision = encoded("interval", integers(name), name);
     }
     return IntervalTypmods.encode(
         fields == null ? IntervalTypmods.FULL_RANGE : range(fields), precision);

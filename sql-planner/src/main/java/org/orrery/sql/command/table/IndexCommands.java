@@ -9,6 +9,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.AccessMethodEntry;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -16,6 +17,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.IndexLookups;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RowExclusion;
@@ -363,8 +365,7 @@ public final class IndexCommands {
                 key.isPrimary() ? "primary key" : "unique")
             .at(key.position());
       }
-      IndexDefinition.requireClass(session.catalog(), IndexEntry.BTREE, null, column.type());
-      keys.add(new IndexEntry.Key(column.number(), null, false, false));
+      keys.add(IndexDefinition.ofConstraint(session.catalog(), column));
     }
     List<Integer> included =
         key.included().stream().map(each -> keyColumn(table, key, each).number()).toList();
@@ -489,7 +490,12 @@ public final class IndexCommands {
    * @param name of the constraint and from now on of the index
    */
   static IndexEntry adopted(
-      TableEntry table, IndexEntry index, String name, boolean isPrimary, int constraintOid) {
+      Catalog catalog,
+      TableEntry table,
+      IndexEntry index,
+      String name,
+      boolean isPrimary,
+      int constraintOid) {
     if (index.constraintOid() != 0) {
       throw OrreryException.of(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -518,8 +524,11 @@ public final class IndexCommands {
     for (int i = 0; flaw == null && i < index.keys().size(); i++) {
       IndexEntry.Key key = index.keys().get(i);
       SqlType type = table.column(key.column()).type();
+      var usual = OperatorClasses.madeForKeys(catalog, type);
       boolean hasOwnClass =
-          (key.classOid() != 0 && key.operatorClass() == null)
+          (key.classOid() != 0
+                  && key.operatorClass() == null
+                  && (usual == null || usual.oid() != key.classOid()))
               || IndexDefinition.CLASSES.find(index.method(), key.operatorClass(), type)
                   != IndexDefinition.CLASSES.find(index.method(), null, type);
       if (key.isDescending() || key.nullsFirst() || hasOwnClass) {

@@ -300,6 +300,17 @@ final class IndexDefinition {
     }
   }
 
+  /** A column of a primary key or a UNIQUE constraint, which has its type's default class. */
+  static IndexEntry.Key ofConstraint(Catalog catalog, ColumnEntry column) {
+    var key = new IndexEntry.Key(column.number(), null, false, false);
+    var made = OperatorClasses.madeForKeys(catalog, column.type());
+    if (made != null) {
+      return key.withClass(made.oid());
+    }
+    requireClass(catalog, IndexEntry.BTREE, null, column.type());
+    return key;
+  }
+
   /** A key whose values get a type: a default class gives way, and any other must take the type. */
   static IndexEntry.Key withClassFor(
       Catalog catalog, IndexEntry index, IndexEntry.Key key, SqlType type) {
@@ -314,7 +325,9 @@ final class IndexDefinition {
       return key;
     }
     var usual = OperatorClasses.madeDefault(catalog, index.method(), type);
-    if (usual != null && !index.isUnique() && index.exclusion() == null) {
+    if (usual != null
+        && index.exclusion() == null
+        && (!index.isUnique() || OperatorClasses.hasOrderOfType(catalog, usual))) {
       return key.withClass(usual.oid());
     }
     requireClass(catalog, index.method(), null, type);

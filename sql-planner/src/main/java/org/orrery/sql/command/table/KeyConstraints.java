@@ -115,7 +115,9 @@ final class KeyConstraints {
     IndexEntry adopted;
     try {
       int oid = (int) session.tables().catalog().allocateOids(1);
-      adopted = key.timed(IndexCommands.adopted(table, index, name, key.isPrimary(), oid));
+      adopted =
+          key.timed(
+              IndexCommands.adopted(session.catalog(), table, index, name, key.isPrimary(), oid));
     } catch (OrreryException e) {
       throw e.at(key.position());
     }

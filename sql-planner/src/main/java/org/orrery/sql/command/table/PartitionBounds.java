@@ -167,7 +167,9 @@ final class PartitionBounds {
     QualifiedName named = element.operatorClass();
     OperatorGroupEntry.OperatorClass made =
         named == null
-            ? null
+            ? (strategy == Strategy.HASH
+                ? null
+                : OperatorClasses.madeForKeys(session.catalog(), type))
             : OperatorClasses.made(session.catalog(), session.searchPath(), method, named);
     if (made != null) {
       requireUsable(strategy, made, type);

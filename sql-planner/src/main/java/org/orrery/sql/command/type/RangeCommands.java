@@ -104,7 +104,7 @@ public final class RangeCommands {
     QualifiedName named = options.name("subtype_opclass");
     var made =
         named == null
-            ? null
+            ? OperatorClasses.madeForKeys(session.catalog(), subtype.base())
             : OperatorClasses.made(session.catalog(), session.searchPath(), "btree", named);
     if (made != null && made.typeOid() == subtype.base().oid()) {
       if (!OperatorClasses.hasOrderOfType(session.catalog(), made)) {

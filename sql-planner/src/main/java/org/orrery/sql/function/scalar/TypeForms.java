@@ -25,7 +25,7 @@ final class TypeForms {
       int2vector tsvector tsquery regclass regtype regproc regprocedure regoper regoperator \
       regnamespace regrole regcollation regconfig regdictionary date_ uuid_ json_ jsonb_ jsonpath_ \
       inet_ cidr_ macaddr_ macaddr8_ point_ box_ line_ lseg_ path_ poly_ circle_ cash_ pg_lsn_ \
-      pg_snapshot_ txid_snapshot_ xml_\
+      pg_snapshot_ txid_snapshot_ xml_ cstring_ void_ aclitem\
       """;
 
   /** The input functions of these types take a modifier too. */
@@ -69,6 +69,7 @@ final class TypeForms {
       to.scalar(OUTPUT, kind + "_out(" + kind + ")");
     }
     to.scalar(SEND, "anyarray_send(anyarray)");
+    ModifierForms.bind(to);
   }
 
   private static void bind(Bindings to, String prefix, String more) {
@@ -90,6 +91,8 @@ final class TypeForms {
             }),
         prefix + "in(cstring" + more + ")");
     to.scalar(OUTPUT, prefix + "out(" + name + ")");
-    to.scalar(SEND, prefix + "send(" + name + ")");
+    if (!name.equals("aclitem")) {
+      to.scalar(SEND, prefix + "send(" + name + ")");
+    }
   }
 }

@@ -124,9 +124,9 @@ final class PartitionFunctions {
     }
     int classOid = part.comparing().classOid();
     var made = catalog.find(OperatorGroupEntry.OperatorClass.class, classOid);
-    if (made != null) {
+    if (made != null && !(made.isDefault() && made.method().equals(IndexEntry.BTREE))) {
       text.append(' ').append(qualified(catalog, path, made.schemaOid(), made.name()));
-    } else if (classOid != 0) {
+    } else if (made == null && classOid != 0) {
       text.append(' ').append(CLASSES.nameOf(classOid));
     }
     return text.toString();

@@ -6,6 +6,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Resources;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.CastDef;
@@ -86,6 +87,18 @@ final class OperatorRows {
           .set("castfunc", function == null ? 0 : function.oid())
           .set("castcontext", cast.context().code())
           .set("castmethod", cast.method().code());
+    }
+    // The cast of a user's range to its multirange has no OID but its function's.
+    for (RoutineEntry routine : catalog.routines()) {
+      if (routine.isRangeConstructor() && routine.source().equals("multirange_constructor1")) {
+        rows.row()
+            .set("oid", routine.oid())
+            .set("castsource", routine.inputTypes().getFirst().oid())
+            .set("casttarget", routine.returnType().oid())
+            .set("castfunc", routine.oid())
+            .set("castcontext", CastDef.Context.EXPLICIT.code())
+            .set("castmethod", CastDef.Method.FUNCTION.code());
+      }
     }
   }
 }

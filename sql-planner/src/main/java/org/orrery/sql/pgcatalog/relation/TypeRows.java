@@ -151,9 +151,7 @@ final class TypeRows {
         int schema = relation.schemaOid();
         int owner = SecuredObject.owner(relation);
         row(rows, type, schema, owner).set("typrelid", relation.oid()).set("typtypmod", -1);
-        boolean hasArray =
-            !(relation instanceof SystemRelation) && !catalog.isChunk(relation.oid());
-        int arrayOid = hasArray ? RowTypes.arrayOid(oid) : 0;
+        int arrayOid = catalog.isChunk(relation.oid()) ? 0 : RowTypes.arrayOid(oid);
         if (arrayOid != 0) {
           rows.set("typarray", arrayOid);
           row(rows, type(catalog, arrayOid), schema, owner)
