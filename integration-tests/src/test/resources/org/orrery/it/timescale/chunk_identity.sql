@@ -321,3 +321,21 @@ SELECT conname FROM pg_constraint WHERE conrelid = 'early'::regclass AND contype
 --> (conname name)
 --> made_maker_fkey
 --> made_site_fkey
+
+-- Rows may break a check that is not valid, in the chunk, in the detached table and in the chunk again.
+CREATE TABLE lax (n int NOT NULL, note text);
+SELECT created FROM create_hypertable('lax', by_range('n', 10));
+--> (created bool)
+--> t
+INSERT INTO lax VALUES (1, '');
+--> 1 rows
+ALTER TABLE lax ADD CONSTRAINT told CHECK (note <> '') NOT VALID, ADD CONSTRAINT small CHECK (n < 100), ALTER note SET STORAGE EXTERNAL;
+DO $$ DECLARE chunk regclass := show_chunks('lax'); BEGIN CALL detach_chunk(chunk); EXECUTE format('ALTER TABLE %s SET SCHEMA chunk_identity', chunk); EXECUTE format('ALTER TABLE %s RENAME TO loose', chunk); END $$;
+SELECT conname, convalidated, attstorage FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attname = 'note' WHERE conrelid = 'loose'::regclass ORDER BY 1;
+--> (conname name, convalidated bool, attstorage char)
+--> small | t | e
+--> told | f | e
+CALL attach_chunk('lax', 'loose', '{"n": [0, 10]}');
+SELECT n FROM lax;
+--> (n int4)
+--> 1

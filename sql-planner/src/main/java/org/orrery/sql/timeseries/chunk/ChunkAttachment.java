@@ -8,7 +8,9 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -33,9 +35,11 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PublishedTableEntry;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TableEntry.CheckEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -109,7 +113,8 @@ public final class ChunkAttachment {
 
     CatalogValue catalog = session.catalog();
     TableEntry detached =
-        made.withOid(chunk.oid())
+        made.with(made.columns(), made.lastColumnNumber(), checksOf(made, hypertable))
+            .withOid(chunk.oid())
             .withPlace(chunk.schemaOid(), chunk.name(), hypertable.ownerOid())
             .nextVersion();
     ChunkMove move = ChunkMove.between(chunk, detached);
@@ -131,6 +136,7 @@ public final class ChunkAttachment {
     change.put(
         StorageSettingsEntry.none(chunk.oid())
             .withParameters(ChunkObjects.settings(catalog, chunk).parameters()));
+    change.put(move.moved(RelationStorageEntry.of(catalog, chunk.oid())));
     // The chunk has these names until the transaction ends, so that no command would give them.
     var names = new ArrayList<>(catalog.indexes(chunk.oid()));
     for (IndexEntry index : catalog.indexes(made.oid())) {
@@ -155,6 +161,21 @@ public final class ChunkAttachment {
     session.apply(change);
     catalog.referencing(hypertable.oid()).forEach(ReferentialIntegrity.of(session)::validate);
     return null;
+  }
+
+  /** LIKE makes valid checks, but the rows may break one that the hypertable has not validated. */
+  private static List<CheckEntry> checksOf(TableEntry made, TableEntry hypertable) {
+    Set<String> unchecked =
+        hypertable.checks().stream()
+            .filter(each -> !each.isValidated())
+            .map(CheckEntry::name)
+            .collect(Collectors.toSet());
+    return made.checks().stream()
+        .map(
+            each ->
+                new CheckEntry(
+                    each.oid(), each.name(), each.conditionSql(), !unchecked.contains(each.name())))
+        .toList();
   }
 
   private List<TableEntry> referenced(TableEntry hypertable) {
@@ -325,7 +346,9 @@ public final class ChunkAttachment {
     chunk.columns().stream()
         .filter(ColumnEntry::isNotNull)
         .forEach(column -> rows.notNull(table, column));
-    chunk.table().checks().forEach(check -> rows.check(table, check));
+    chunk.table().checks().stream()
+        .filter(CheckEntry::isValidated)
+        .forEach(check -> rows.check(table, check));
     for (ChunkSlices.Named slice : ChunkSlices.of(chunk)) {
       String condition = slice.condition();
       // Storage puts NULL where the hash is 0.
