@@ -208,6 +208,10 @@ CALL _timescaledb_functions.policy_retention(own.job('policy_retention'), '{"hyp
 --> ERROR | 42501 | must be owner of hypertable "measure"
 CALL _timescaledb_functions.policy_compression(own.job('policy_compression'), '{"hypertable_id": 1, "compress_after": "1 day"}');
 --> ERROR | 42501 | must be owner of hypertable "measure"
+CALL _timescaledb_functions.policy_compression_execute(own.job('policy_compression'), 1, interval '1 day', 0, false, true, true, false);
+--> ERROR | 42501 | must be owner of hypertable "measure"
+CALL _timescaledb_functions.chunk_rewrite_cleanup();
+--> NOTICE | 00000 | cleaned up 0 orphaned rewrite relations, skipped 0
 CALL _timescaledb_functions.policy_recompression(own.job('policy_compression'), '{"hypertable_id": 1, "compress_after": "1 day"}');
 --> ERROR | 42501 | must be owner of hypertable "measure"
 CALL _timescaledb_functions.policy_reorder(own.job('policy_reorder'), '{"hypertable_id": 1, "index_name": "by_time"}');

@@ -121,3 +121,19 @@ SELECT remove_reorder_policy('sorted');
 TABLE reordered;
 --> (count int8, sum int8)
 --> 0 | null
+
+-- The columnstore policy's work, with its configuration as arguments.
+CREATE TABLE aging (at timestamptz NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+INSERT INTO aging VALUES ('2020-01-01'), ('2020-02-01'), ('2020-03-01'), (now());
+--> 4 rows
+CREATE FUNCTION aging_id() RETURNS int LANGUAGE sql AS $$SELECT id FROM _timescaledb_catalog.hypertable WHERE table_name = 'aging'$$;
+CREATE VIEW aged AS SELECT count(*) FROM timescaledb_information.chunks WHERE hypertable_name = 'aging' AND is_compressed;
+CALL _timescaledb_functions.policy_compression_execute(0, aging_id(), interval '1 year', 0, false, true, true, use_creation_time => true);
+CALL _timescaledb_functions.policy_compression_execute(0, aging_id(), interval '1 year', 2, false, true, true, false);
+TABLE aged;
+--> (count int8)
+--> 2
+CALL _timescaledb_functions.policy_compression_execute(0, aging_id(), NULL::interval, 0, false, true, true, false);
+--> ERROR | 22023 | could not find compress_after in config for job
+CALL _timescaledb_functions.chunk_rewrite_cleanup();
+--> NOTICE | 00000 | cleaned up 0 orphaned rewrite relations, skipped 0

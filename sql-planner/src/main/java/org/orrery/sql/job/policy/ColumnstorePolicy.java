@@ -7,6 +7,7 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Interval;
+import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -91,6 +92,24 @@ public final class ColumnstorePolicy {
   private static Interval schedule(PolicyTarget target) {
     long half = Hypertables.of(target.table()).chunkInterval() / 2;
     return target.isInteger() ? DAILY : new Interval(0, 0, Math.clamp(half, 1, MICROS_MAX));
+  }
+
+  /**
+   * One run with the members of a configuration as arguments.
+   *
+   * @param a job, hypertable's number, age, most chunks, verbose_log, recompress, reindex, whether
+   *     the age is by creation
+   */
+  static void run(EvaluationContext context, @Nullable Object[] a) {
+    FormatSettings format = context.format();
+    String age = HypertableFunctions.isTrue(a[7]) ? AGE.byCreation() : AGE.byTime();
+    run(
+        context,
+        JobConfig.EMPTY
+            .with("hypertable_id", a[1], format)
+            .with(age, a[2], format)
+            .with("maxchunks_to_compress", a[3], format)
+            .with("recompress", HypertableFunctions.isTrue(a[5]), format));
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.orrery.sql.job.policy;
 
 import static org.orrery.data.type.BuiltinTypes.ANY;
+import static org.orrery.data.type.BuiltinTypes.ANYELEMENT;
 import static org.orrery.data.type.BuiltinTypes.BOOL;
 import static org.orrery.data.type.BuiltinTypes.INT4;
 import static org.orrery.data.type.BuiltinTypes.INT8;
@@ -62,6 +63,21 @@ public final class PolicyFunctions {
             INT8,
             Volatility.STABLE,
             (context, a, _) -> beforeNow(SessionAccess.of(context), a[0], a[1]));
+    internal.procedure(
+        "policy_compression_execute",
+        List.of(
+            required("job_id", INT4),
+            required("htid", INT4),
+            required("lag", ANYELEMENT),
+            required("maxchunks", INT4),
+            required("verbose_log", BOOL),
+            required("recompress_enabled", BOOL),
+            required("reindex_enabled", BOOL),
+            required("use_creation_time", BOOL)),
+        (context, a, _) -> {
+          ColumnstorePolicy.run(context, a);
+          return null;
+        });
     var all = new ArrayList<>(list.functions());
     all.addAll(internal.functions());
     all.addAll(ExperimentalPolicies.functions());

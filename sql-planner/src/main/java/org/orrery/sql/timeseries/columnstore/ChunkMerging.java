@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.setting.SettingValue;
 import org.orrery.data.ByteSink;
@@ -98,6 +99,17 @@ public final class ChunkMerging {
         "split_chunk",
         List.of(required("chunk", REGCLASS), optional("split_at", ANY, "NULL")),
         (context, a, types) -> new ChunkMerging(context).split(a[0], a[1], types[1]));
+  }
+
+  /** Declares the cleaning up after merges. A merge is one transaction, so it leaves nothing. */
+  public static void declareCleanup(FunctionList list) {
+    list.procedure(
+        "chunk_rewrite_cleanup",
+        List.of(),
+        (context, _, _) -> {
+          context.notice(Notice.notice("cleaned up 0 orphaned rewrite relations, skipped 0"));
+          return null;
+        });
   }
 
   private static List<@Nullable Object> two(@Nullable Object first, @Nullable Object second) {

@@ -12,6 +12,7 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.timeseries.bucket.TimeBucketKernels;
 import org.orrery.sql.timeseries.bucket.UuidFunctions;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
+import org.orrery.sql.timeseries.columnstore.ChunkMerging;
 import org.orrery.sql.timeseries.columnstore.ColumnstoreFunctions;
 import org.orrery.sql.timeseries.multinode.MultiNodeFunctions;
 import org.orrery.sql.timeseries.multinode.NodeChecks;
@@ -53,6 +54,7 @@ public final class InternalFunctions {
     internal.strict(
         "generate_uuid", List.of(), BuiltinTypes.UUID, Volatility.VOLATILE, UuidOssp.RANDOM);
     NodeChecks.declare(internal);
+    ChunkMerging.declareCleanup(internal);
     var toolkit = new FunctionList("public", AvailableExtension.TIMESCALEDB_TOOLKIT.oidFirst());
     ToolkitFunctions.declare(toolkit);
     var trials = new FunctionList(SystemSchemas.TOOLKIT_SCHEMA, TOOLKIT_EXPERIMENTAL_OID_FIRST);
