@@ -13,6 +13,7 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.catalog.EventTriggerEntry;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.command.CommandRunner;
 import org.orrery.sql.copy.CopyCommand;
 import org.orrery.sql.exec.plan.Expr;
@@ -268,9 +269,14 @@ final class StatementRouter {
     }
     // Triggers must not fire twice.
     boolean isRepeatable =
-        !(statement instanceof DdlStatement.Truncate)
+        !(statement instanceof DdlStatement.Truncate && hasTruncateTriggers())
             && transaction.catalog().all(EventTriggerEntry.class).isEmpty();
     return transaction.races().define(command, isRepeatable);
+  }
+
+  private boolean hasTruncateTriggers() {
+    return transaction.catalog().all(TriggerEntry.class).stream()
+        .anyMatch(trigger -> trigger.events().contains(TriggerEntry.Event.TRUNCATE));
   }
 
   /** Starts a planned statement. */
