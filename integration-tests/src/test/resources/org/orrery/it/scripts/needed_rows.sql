@@ -199,6 +199,17 @@ SELECT count(g) FROM divisors LEFT JOIN generate_series(n, 3) g ON n <> 0 AND 4 
 --> (count int8)
 --> 2
 
+-- So does a test of both inputs, beside the OR or in its branch.
+SELECT count(*) FROM divisors JOIN guarded ON n >= id AND (id + 1 = 4 / n OR id + 1 = 6 / n);
+--> (count int8)
+--> 2
+SELECT count(*) FROM divisors JOIN guarded ON n >= id AND id + 1 = 4 / n OR id = n + 1;
+--> (count int8)
+--> 3
+SELECT count(*) FROM divisors JOIN guarded ON n >= id AND id IS NOT DISTINCT FROM 4 / n;
+--> (count int8)
+--> 1
+
 -- A guard reaches into the subqueries of FROM.
 SELECT n, (SELECT count(*) FROM (SELECT * FROM guarded WHERE id = 10 / n) q WHERE n <> 0),
   (SELECT count(*) FROM guarded JOIN (SELECT max(id / n) AS top FROM guarded) m ON id < top WHERE n <> 0)

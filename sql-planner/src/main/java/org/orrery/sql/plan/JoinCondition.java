@@ -144,11 +144,10 @@ record JoinCondition(
         (addKey(conjunct, false, keys) ? equalities : residual).add(conjunct);
       }
       if (!equalities.isEmpty()) {
-        List<RexNode> unguarded = residual.stream().filter(each -> mayBeKey(each, true)).toList();
-        var others = new Others(equalities, membership(unguarded), branches(residual, keys));
+        var others = new Others(equalities, membership(residual, true), branches(residual, keys));
         return new JoinCondition(List.of(keys), false, residual, others);
       }
-      boolean isGuarded = conjuncts.stream().anyMatch(this::isOfOneInput);
+      boolean isGuarded = conjuncts.size() > 1;
       for (RexNode conjunct : conjuncts) {
         List<Keys> alternatives = alternatives(conjunct, isGuarded);
         if (alternatives != null) {
@@ -158,7 +157,7 @@ record JoinCondition(
       residual.removeIf(conjunct -> mayBeKey(conjunct, isGuarded) && addKey(conjunct, true, keys));
       return keys.left().isEmpty()
           ? new JoinCondition(
-              List.of(), true, residual, new Others(List.of(), membership(residual), List.of()))
+              List.of(), true, residual, new Others(List.of(), membership(residual, isGuarded), List.of()))
           : new JoinCondition(List.of(keys), true, residual);
     }
 
@@ -175,8 +174,9 @@ record JoinCondition(
       return List.of();
     }
 
-    private @Nullable Membership membership(List<RexNode> conjuncts) {
+    private @Nullable Membership membership(List<RexNode> conjuncts, boolean isGuarded) {
       return conjuncts.stream()
+          .filter(each -> mayBeKey(each, isGuarded))
           .map(this::membership)
           .filter(Objects::nonNull)
           .findFirst()
@@ -215,7 +215,7 @@ record JoinCondition(
       return isOnSide(condition, 0, leftWidth) || isOnSide(condition, leftWidth, Integer.MAX_VALUE);
     }
 
-    /** A key is computed for all rows, also for those that a test of one input keeps from it. */
+    /** A key is computed for all rows, also for those that another test keeps from it. */
     private static boolean mayBeKey(RexNode condition, boolean isGuarded) {
       return !isGuarded || !Failures.needsGuard(condition);
     }
@@ -232,8 +232,9 @@ record JoinCondition(
       for (RexNode branch : branches) {
         var keys = new Keys();
         List<RexNode> conjuncts = RelOptUtil.conjunctions(branch);
-        for (RexNode each : conjuncts) {
-          if (mayBeKey(each, isGuarded)) {
+        for (int i = 0; i < conjuncts.size(); i++) {
+          RexNode each = conjuncts.get(i);
+          if (mayBeKey(each, isGuarded || i > 0)) {
             addKey(each, false, keys);
           }
           isGuarded |= isOfOneInput(each);
