@@ -351,3 +351,13 @@ order by i, j;
 --> NaN | 5, 5, 1 | 2201G operand, lower bound, and upper bound cannot be NaN | 2201G operand, lower bound, and upper bound cannot be NaN
 --> NaN | 0, 'Infinity', 2 | 2201G operand, lower bound, and upper bound cannot be NaN | 2201G operand, lower bound, and upper bound cannot be NaN
 --> NaN | 0, 10, 2147483647 | 2201G operand, lower bound, and upper bound cannot be NaN | 2201G operand, lower bound, and upper bound cannot be NaN
+SELECT x::int2, (-x)::int2, x::int8 FROM unnest('{0.5, 1.49, 2.5, 32767.4, 1e-24, 1e3}'::numeric[]) x;
+--> (x int2, int2 int2, x int8)
+--> 1 | -1 | 1
+--> 1 | -1 | 1
+--> 3 | -3 | 3
+--> 32767 | -32767 | 32767
+--> 0 | 0 | 0
+--> 1000 | -1000 | 1000
+SELECT x::int2 FROM unnest('{32767.5}'::numeric[]) x;
+--> ERROR | 22003 | smallint out of range

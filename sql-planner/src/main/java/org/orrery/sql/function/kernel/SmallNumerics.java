@@ -243,6 +243,24 @@ public final class SmallNumerics {
     return a.getNumeric(rowA).compareTo(b.getNumeric(rowB));
   }
 
+  /** A numeric rounded to a whole number of {@code bits} bits, as {@link Numerics#toLong} does. */
+  public static ScalarKernel toLong(int bits, String title) {
+    int unused = Long.SIZE - bits;
+    return (_, arguments, selection, count, result) -> {
+      var values = (NumericVector) arguments[0];
+      long[] target = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        long whole =
+            values.isBig(row) ? TOO_LARGE : rounded(values.mantissas()[row], values.scales()[row]);
+        target[row] =
+            whole == TOO_LARGE || whole << unused >> unused != whole
+                ? Numerics.toLong(values.getNumeric(row), bits, title)
+                : whole;
+      }
+    };
+  }
+
   /** A numeric as the nearest double. */
   public static ScalarKernel toDouble() {
     return (_, arguments, selection, count, result) -> {

@@ -54,13 +54,9 @@ public final class Casts {
     to.scalar(Kernels.doubleToLong(a -> round(a, 16, "smallint")), "int2(float4)", "int2(float8)");
     to.scalar(Kernels.doubleToLong(a -> round(a, 32, "integer")), "int4(float4)", "int4(float8)");
     to.scalar(Kernels.doubleToLong(a -> round(a, 64, "bigint")), "int8(float4)", "int8(float8)");
-    to.scalar(fromNumeric(16, "smallint"), "int2(numeric)");
-    to.scalar(fromNumeric(32, "integer"), "int4(numeric)");
-    to.scalar(fromNumeric(64, "bigint"), "int8(numeric)");
-  }
-
-  private static ScalarKernel fromNumeric(int bits, String title) {
-    return Kernels.toLong((_, a, row) -> Numerics.toLong(numericAt(a, 0, row), bits, title));
+    to.scalar(SmallNumerics.toLong(16, "smallint"), "int2(numeric)");
+    to.scalar(SmallNumerics.toLong(32, "integer"), "int4(numeric)");
+    to.scalar(SmallNumerics.toLong(64, "bigint"), "int8(numeric)");
   }
 
   /** The value, or {@code 22003} when it needs more than {@code bits} bits. */
