@@ -1,6 +1,7 @@
 package org.orrery.sql.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.orrery.sql.exec.Lab.INT;
 import static org.orrery.sql.exec.Lab.TEXT;
 import static org.orrery.sql.exec.Lab.in;
@@ -12,13 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.join.JoinCandidates;
+import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin.Keys;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.rows.RowStore;
 
 /** Joins against every pair tried one by one. */
 class JoinTest {
@@ -51,6 +56,22 @@ class JoinTest {
       assertThat(lab.sorted(hash)).as("hash, seed %d", seed).isEqualTo(expected);
       assertThat(lab.sorted(nested)).as("nested, seed %d", seed).isEqualTo(expected);
     }
+  }
+
+  @Test
+  void aCancelEndsTheBuildOfAnIndexByTerms() {
+    var right = new RowStore(TYPES);
+    right.append(Lab.batch(TYPES, List.of(rows(new Random(1), 100))));
+    PhysicalPlan side = literals(TYPES);
+    Expr equal = op(in(1, TEXT), "=", in(3, TEXT));
+    var join = new PhysicalPlan.NestedLoop(JoinKind.INNER, side, side, -1, equal);
+    var factory = new OperatorFactory(lab.context());
+    assertThat(JoinCandidates.of(join, right, factory)).isNotNull();
+
+    lab.session.isCancelled.set(true);
+
+    assertThatThrownBy(() -> JoinCandidates.of(join, right, factory))
+        .hasMessage("canceling statement due to user request");
   }
 
   @ParameterizedTest
