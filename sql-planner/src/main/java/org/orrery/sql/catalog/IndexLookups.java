@@ -100,7 +100,7 @@ public final class IndexLookups {
    * the index lie together in that order, as if storage kept no others.
    */
   private static List<Integer> behindFixedColumns(TableEntry table, IndexEntry index) {
-    if (!isPartialByColumns(table, index)) {
+    if (!isPartialByColumns(index)) {
       return List.of();
     }
     var columns = new LinkedHashSet<>(inCondition(table, index, IndexLookups::fixed));
@@ -110,13 +110,13 @@ public final class IndexLookups {
 
   /** The columns that a partial index's condition gives a list or a range, which finds its rows. */
   private static List<Integer> narrowedColumns(TableEntry table, IndexEntry index) {
-    return isPartialByColumns(table, index)
+    return isPartialByColumns(index)
         ? inCondition(table, index, IndexLookups::narrowed)
         : List.of();
   }
 
-  private static boolean isPartialByColumns(TableEntry table, IndexEntry index) {
-    return index.predicateSql() != null && table.hypertable() == null && !index.hasStoredKeys();
+  private static boolean isPartialByColumns(IndexEntry index) {
+    return index.predicateSql() != null && !index.hasStoredKeys();
   }
 
   /** The columns that a function finds in the conjuncts of an index's condition. */

@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
@@ -62,7 +63,9 @@ final class StorageSchemas {
         keys,
         partitioning(table, numbers),
         sortColumns(table, indexes),
+        // Of two that suit a query alike the first is taken, and a partial one is for rare values.
         indexes.stream()
+            .sorted(Comparator.comparing(index -> index.predicateSql() != null))
             .flatMap(index -> IndexLookups.of(table, index).stream())
             .filter(each -> isForLookups(table, each))
             .toList());

@@ -147,11 +147,15 @@ public final class ImpliedBounds {
     if (!(conjunct instanceof Expr.IsNull(Expr.Input(int index, SqlType type), boolean isNegated))
         || !isNegated
         || index >= scan.columns().size()
-        || scan.table().partitioning() != null
         || !ScanOrder.isKept(type)) {
       return List.of();
     }
     ColumnSchema column = scan.table().columns().get(scan.columns().get(index));
+    // What a hypertable's rows are sorted by names its series, and is seldom NULL.
+    if (scan.table().partitioning() != null
+        && scan.table().sortColumnIds().contains(column.columnId())) {
+      return List.of();
+    }
     Object least =
         switch (type.kind()) {
           case LONG -> Long.MIN_VALUE;

@@ -416,7 +416,8 @@ public final class HotIndex {
     private int compare(int row, int bound) {
       for (int i = 0; i < columns.length; i++) {
         if (bounds[i].isNull(bound) && !wanted.pruners().get(i).wantsNull()) {
-          return 0;
+          // An open range ends before the NULLs.
+          return bound == 1 && columns[i].isNull(row) ? 1 : 0;
         }
         int order = compare(i, row, bound);
         if (order != 0) {
