@@ -55,6 +55,9 @@ public final class RepeatedOrder {
   /** The same where a start reads an index of a plain table. */
   private static final int ROWS_PER_LOOKUP = 256;
 
+  /** The same for each chunk where a start merges the chunks' indexes. */
+  private static final int ROWS_PER_MERGED_CHUNK = 64;
+
   /** Starts that each scan a chunk, in the time in which one is read and sorted, roughly. */
   private static final long STARTS_A_CHUNK = 8;
 
@@ -187,8 +190,11 @@ public final class RepeatedOrder {
         rows += split.rowsEstimate();
       }
       long opened = opensAllChunks() ? Math.max(1, chunks.size()) : 1;
-      startsMin = STARTS_MIN + rows / (isLookup() ? ROWS_PER_LOOKUP : ROWS_PER_START * opened);
-      if (scan.table().partitioning() != null && keyColumns.isEmpty()) {
+      boolean isMerged =
+          opensAllChunks() && FewRows.leadsOrder(scan.table(), scan.columns().get(sortColumn(0)));
+      int rowsAChunk = isMerged ? ROWS_PER_MERGED_CHUNK : ROWS_PER_START;
+      startsMin = STARTS_MIN + rows / (isLookup() ? ROWS_PER_LOOKUP : rowsAChunk * opened);
+      if (scan.table().partitioning() != null && keyColumns.isEmpty() && !isMerged) {
         startsMin = Math.min(startsMin, STARTS_MIN + STARTS_A_CHUNK * chunks.size());
       }
     }
