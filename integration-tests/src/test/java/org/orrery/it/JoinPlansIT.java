@@ -87,6 +87,13 @@ class JoinPlansIT extends HypertableSession {
   }
 
   @Test
+  void aLeftJoinThatKeepsOnlyPaddedRowsIsAnAntiJoin() throws SQLException {
+    String join = "EXPLAIN SELECT * FROM events LEFT JOIN spans ON id = low WHERE ";
+    assertThat(rows(join + "low IS NULL").toString()).contains("Anti Join");
+    assertThat(rows(join + "high IS NULL").toString()).doesNotContain("Anti Join");
+  }
+
+  @Test
   void aBranchOfAUnionThatIsNoScanRunsOnce() throws SQLException {
     assertThat(callsIn("SELECT id, 0 AS n FROM events UNION ALL SELECT 1, nextval('calls')"))
         .isEqualTo("1");

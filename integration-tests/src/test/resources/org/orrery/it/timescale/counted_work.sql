@@ -139,3 +139,37 @@ CREATE INDEX ON alarms (device);
 SELECT answer, scans < 300 AS few FROM work_of('SELECT sum((SELECT min(b.at) FROM alarms b WHERE b.device = g AND b.at > g)) FROM generate_series(1, 200) g', 'alarms');
 --> (answer text, few bool)
 --> {(320100)} | t
+
+-- The first row of a key decides EXISTS, IN, and a LEFT JOIN that keeps only its padded rows.
+CREATE TABLE sent AS SELECT g AS at, g % 3 AS device, CASE WHEN g % 2500 = 7 THEN 'fault' END AS state FROM generate_series(1, 12000) g;
+--> 12000 rows
+CREATE INDEX ON sent (device, at);
+CREATE TABLE senders AS SELECT generate_series(0, 3) AS id;
+--> 4 rows
+CREATE VIEW silence AS SELECT answer, rows_read < 10 AS few FROM unnest(ARRAY[
+  'SELECT id FROM senders WHERE NOT EXISTS (SELECT FROM sent WHERE device = id)',
+  'SELECT id FROM senders LEFT JOIN sent ON device = id WHERE device IS NULL',
+  'SELECT count(*) FROM senders WHERE id IN (SELECT device FROM sent)']) q, work_of(q, 'sent');
+SELECT * FROM silence;
+--> (answer text, few bool)
+--> {(3)} | t
+--> {(3)} | t
+--> {(3)} | t
+SELECT table_name FROM create_hypertable('sent', 'at', chunk_time_interval => 7000, migrate_data => true);
+--> NOTICE | 00000 | migrating data to chunks | Migration might take a while depending on the amount of data.
+--> (table_name name)
+--> sent
+SELECT * FROM silence;
+--> (answer text, few bool)
+--> {(3)} | t
+--> {(3)} | t
+--> {(3)} | t
+
+-- A partial index finds its rows in a hypertable.
+CREATE INDEX ON sent (at) WHERE state = 'fault';
+SELECT answer, rows_read < 10 AS few FROM work_of('SELECT sum(at) FROM sent WHERE state = ''fault''', 'sent');
+--> (answer text, few bool)
+--> {(25035)} | t
+SELECT answer, rows_read < 10 AS few FROM work_of('SELECT sum(at) FROM sent WHERE state IS NOT NULL', 'sent');
+--> (answer text, few bool)
+--> {(25035)} | t

@@ -157,7 +157,10 @@ record JoinCondition(
       residual.removeIf(conjunct -> mayBeKey(conjunct, isGuarded) && addKey(conjunct, true, keys));
       return keys.left().isEmpty()
           ? new JoinCondition(
-              List.of(), true, residual, new Others(List.of(), membership(residual, isGuarded), List.of()))
+              List.of(),
+              true,
+              residual,
+              new Others(List.of(), membership(residual, isGuarded), List.of()))
           : new JoinCondition(List.of(keys), true, residual);
     }
 

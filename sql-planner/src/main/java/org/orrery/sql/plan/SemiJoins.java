@@ -10,9 +10,11 @@ import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.SubqueryFinder;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.sql.rule.SubqueryJoin;
@@ -26,6 +28,9 @@ final class SemiJoins {
 
   /** How many rows are joined in the time of running a subquery with a join once. */
   private static final double ROWS_A_LOOKUP = 1_000;
+
+  /** With so many partners for a row, IN asks only for the first, as EXISTS does. */
+  private static final double PARTNERS_MIN = 250;
 
   /** Rows without a key are compared with each outer row, if they are no more than these. */
   private static final double ROWS_COMPARED_MAX = 10_000;
@@ -97,6 +102,16 @@ final class SemiJoins {
     JoinCondition condition = joins.condition(input, right, conditions);
     JoinKind kind = inner.isNegated() ? JoinKind.ANTI : JoinKind.SEMI;
     if (condition.hasKeys()) {
+      RexNode exists =
+          subquery.kind() == Expr.Subquery.Kind.ANY
+                  && !isWorthAll(input.plan(), right.plan())
+                  && hasManyPartners(right.plan(), condition)
+              ? SubqueryJoin.exists(inner.rows(), conditions, input.columns().length, context)
+              : null;
+      if (exists != null) {
+        Expr test = expressions.over(List.of(input.plan())).lower(exists, input::column);
+        return input.over(new PhysicalPlan.Filter(input.plan(), test));
+      }
       boolean mayEndEarly =
           SubqueryJoin.read(subquery) instanceof LogicalJoin
               || (subquery.kind() == Expr.Subquery.Kind.EXISTS
@@ -128,6 +143,22 @@ final class SemiJoins {
         if (scan.table().indexes().stream().anyMatch(each -> each.getFirst() == id)) {
           return true;
         }
+      }
+    }
+    return false;
+  }
+
+  /** Whether an index has many rows for a key, which a join would all read. */
+  private boolean hasManyPartners(PhysicalPlan rows, JoinCondition condition) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(rows);
+    if (scan == null || condition.alternatives().size() > 1 || condition.nullsMatch()) {
+      return false;
+    }
+    for (Expr key : condition.alternatives().getFirst().right()) {
+      int column = key instanceof Expr.Input(int at, var _) ? Pipelines.scanColumn(rows, at) : -1;
+      if (column >= 0 && FewRows.leadsOrder(scan.table(), scan.columns().get(column))) {
+        return context.estimates().rows(rows) * context.estimates().valueShare(rows, key)
+            >= PARTNERS_MIN;
       }
     }
     return false;

@@ -161,7 +161,9 @@ public final class LogicalOptimizer {
             .accept(new LinkedJoins(context))
             .accept(new EarlyLaterals())
             .accept(new LateOuterJoins());
-    return moved.equals(optimized) ? optimized : rewrite(moved, context);
+    RelNode joined = moved.equals(optimized) ? optimized : rewrite(moved, context);
+    RelNode anti = joined.accept(new AntiJoins(context));
+    return anti.equals(joined) ? joined : pushed(anti, context);
   }
 
   /** Rewrites a plan; the row type stays the same. */
@@ -192,7 +194,7 @@ public final class LogicalOptimizer {
     return admitted.equals(filter) ? filter : pushed(admitted, context);
   }
 
-  private static RelNode pushed(RelNode plan, PlanContext context) {
+  static RelNode pushed(RelNode plan, PlanContext context) {
     RelNode admitted = plan;
     RelNode pushed;
     do {

@@ -94,7 +94,7 @@ final class StrictJoins {
   }
 
   /** The columns that must not be NULL for a condition to be true. */
-  private static ImmutableBitSet compared(RexNode condition) {
+  static ImmutableBitSet compared(RexNode condition) {
     if (!(condition instanceof RexCall call)) {
       return nulling(condition);
     }

@@ -3,15 +3,22 @@ package org.orrery.sql.rule;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.function.FunctionDef;
@@ -53,6 +60,49 @@ public record SubqueryJoin(
     return conditions == null
         ? null
         : new SubqueryJoin(subquery, isNegated, inner.rows(), conditions);
+  }
+
+  /**
+   * EXISTS for the partners of a row of so many columns; null when the conditions need their places
+   * or the rows may differ between runs.
+   *
+   * @param conditions over the row's columns and then those of {@code rows}
+   */
+  public static @Nullable RexNode exists(
+      RelNode rows, List<RexNode> conditions, int width, PlanContext context) {
+    RexBuilder rex = context.rexBuilder();
+    RexNode all = RexUtil.composeConjunction(rex, conditions);
+    if (SubqueryFinder.hasSubquery(all)
+        || Failures.needsGuard(all)
+        || !RexUtil.isDeterministic(all)
+        || !OuterValues.isRepeatable(rows)) {
+      return null;
+    }
+    int correlation = context.nextCorrelation();
+    var captured = new ArrayList<RexNode>();
+    RexNode inner =
+        all.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitInputRef(RexInputRef column) {
+                if (column.getIndex() >= width) {
+                  return new RexInputRef(column.getIndex() - width, column.getType());
+                }
+                if (!captured.contains(column)) {
+                  captured.add(column);
+                }
+                var outer = new PgForm.Outer(correlation, captured.indexOf(column));
+                return rex.makeCall(
+                    column.getType(), new PgForm(outer, column.getType()), List.of());
+              }
+            });
+    if (captured.isEmpty()) {
+      return null;
+    }
+    RelNode plan = LogicalOptimizer.pushed(LogicalFilter.create(rows, inner), context);
+    var form = new PgForm.Subquery(Expr.Subquery.Kind.EXISTS, plan, correlation, List.of());
+    RelDataType bool = context.types().of(BuiltinTypes.BOOL);
+    return rex.makeCall(bool, new PgForm(form, bool), captured);
   }
 
   /** The plan of a subquery, without the select list of an EXISTS. */

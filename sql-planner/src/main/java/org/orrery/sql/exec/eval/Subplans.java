@@ -17,6 +17,9 @@ public interface Subplans {
   /** Starts the operator of a plan node and the operators of its inputs. */
   Operator create(PhysicalPlan plan);
 
+  /** Starts a plan of which any one row is enough. It may end after its first batch. */
+  Operator anyRow(PhysicalPlan plan);
+
   /** The rows that a subquery finds by keys, shared within one execution. */
   Keyed keyed(PhysicalPlan.KeyedRows rows);
 

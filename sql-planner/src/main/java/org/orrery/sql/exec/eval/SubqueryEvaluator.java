@@ -346,8 +346,9 @@ final class SubqueryEvaluator implements Evaluator {
   private RowStore run(PhysicalPlan plan, boolean mayEnd) {
     List<SqlType> types = plan.types();
     var rows = new RowStore(types);
+    boolean isOneEnough = mayEnd && subquery.kind() == Expr.Subquery.Kind.EXISTS;
     try (QueryMemory.Share memory = context.memory().share(WHAT);
-        Operator operator = operators.create(plan)) {
+        Operator operator = isOneEnough ? operators.anyRow(plan) : operators.create(plan)) {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
         context.checkCancelled();
         rows.append(batch);

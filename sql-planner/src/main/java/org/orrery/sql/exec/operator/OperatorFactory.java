@@ -47,6 +47,7 @@ import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
+import org.orrery.sql.exec.top.AnyRow;
 import org.orrery.sql.exec.top.NearestRows;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.RepeatedOrder;
@@ -236,6 +237,12 @@ public final class OperatorFactory implements Operators {
       case PhysicalPlan.Modify modify -> new ModifyOperator(modify, this);
       case GapFill gapFill -> new GapFillOperator(gapFill, this);
     };
+  }
+
+  @Override
+  public Operator anyRow(PhysicalPlan plan) {
+    Operator first = pieces == null ? AnyRow.of(plan, this) : null;
+    return first == null ? create(plan) : first;
   }
 
   @Override
