@@ -173,3 +173,15 @@ SELECT answer, rows_read < 10 AS few FROM work_of('SELECT sum(at) FROM sent WHER
 SELECT answer, rows_read < 10 AS few FROM work_of('SELECT sum(at) FROM sent WHERE state IS NOT NULL', 'sent');
 --> (answer text, few bool)
 --> {(25035)} | t
+
+-- EXISTS reads the rows of a rare value once for all keys.
+SELECT answer, scans FROM work_of('SELECT count(*) FROM (VALUES (0), (1), (2), (3), (4), (5), (6), (7)) k (g)
+  WHERE g < 0 OR EXISTS (SELECT FROM sent WHERE device = g AND state = ''fault'')', 'sent');
+--> (answer text, scans int8)
+--> {(3)} | 1
+
+-- A join by a range reads only the chunks between the first start and the last end.
+SELECT answer, rows_read <= 5001 AS few FROM work_of('SELECT count(*) FROM (VALUES (1, 9000), (2, 9500), (2, NULL)) e (id, start)
+  LEFT JOIN sent ON device = id AND at >= start AND at < start + 30', 'sent');
+--> (answer text, few bool)
+--> {(21)} | t

@@ -69,7 +69,7 @@ final class AntiJoins extends PlanShuttle {
   }
 
   private static boolean isOfOneTable(RelNode rows) {
-    return rows instanceof LogicalFilter || rows instanceof LogicalProject
+    return (rows instanceof LogicalFilter || rows instanceof LogicalProject)
         ? isOfOneTable(rows.getInput(0))
         : rows instanceof ScanRel scan && scan.relation() instanceof TableEntry;
   }

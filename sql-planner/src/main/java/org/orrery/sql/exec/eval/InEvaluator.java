@@ -14,13 +14,12 @@ final class InEvaluator implements Evaluator {
 
   InEvaluator(Evaluator operand, Expr.In in) {
     this.operand = operand;
-    this.values = new ValueSet(in.operand().type());
     List<Object> constants = in.values();
     Vector vector = Vector.allocate(in.operand().type().kind(), constants.size());
     for (int i = 0; i < constants.size(); i++) {
       vector.set(i, constants.get(i));
     }
-    values.addAll(vector, constants.size());
+    this.values = new ValueSet(in.operand().type(), vector, constants.size());
     if (in.hasNull()) {
       values.addNull();
     }

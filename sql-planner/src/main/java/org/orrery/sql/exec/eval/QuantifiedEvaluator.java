@@ -137,8 +137,7 @@ final class QuantifiedEvaluator implements Evaluator {
   private void takeApart(BytesVector arrays, int row) {
     ArrayValue value = ArrayValue.read(elementType, arrays, row);
     if (isHashed) {
-      set = new ValueSet(operandType);
-      set.addAll(value.elements(), value.count());
+      set = new ValueSet(operandType, value.elements(), value.count());
     } else {
       tests = new ElementTests(context, kernel, value, isAll);
     }

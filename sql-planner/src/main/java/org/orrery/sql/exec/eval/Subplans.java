@@ -20,6 +20,9 @@ public interface Subplans {
   /** Starts a plan of which any one row is enough. It may end after its first batch. */
   Operator anyRow(PhysicalPlan plan);
 
+  /** Whether a plan is a scan for which storage finds at most so many rows. Reads none. */
+  boolean findsAtMost(PhysicalPlan plan, long rowsMax);
+
   /** The rows that a subquery finds by keys, shared within one execution. */
   Keyed keyed(PhysicalPlan.KeyedRows rows);
 

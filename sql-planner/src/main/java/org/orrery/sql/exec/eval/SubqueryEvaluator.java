@@ -29,6 +29,12 @@ final class SubqueryEvaluator implements Evaluator {
   /** In errors. */
   private static final String WHAT = "A subquery";
 
+  /** Fewer runs take about as long as counting the rows for all keys does. */
+  private static final int COUNTED_RUNS_MIN = 8;
+
+  /** So many rows that an index finds are read in the time of one run, roughly. */
+  private static final int COUNTED_ROWS_A_RUN = 128;
+
   private final ExecutionContext context;
   private final Subplans operators;
   private final Expr.Subquery subquery;
@@ -46,6 +52,9 @@ final class SubqueryEvaluator implements Evaluator {
   private @Nullable MemberRows members;
   private final double rowsARun;
   private double runs;
+
+  /** After how many runs storage is next asked how many rows there are for all keys. */
+  private double runsAtCount = COUNTED_RUNS_MIN;
 
   /** Whether EXISTS looks the keys of a batch up together; not after that has failed once. */
   private boolean isListing;
@@ -222,7 +231,18 @@ final class SubqueryEvaluator implements Evaluator {
   private boolean isWorthAll(Expr.Subquery.Membership membership, int count) {
     boolean mayList = isListing && count >= Subplans.LISTED_MIN;
     runs += mayList ? Plans.runsOfListed(count, rowsARun) : count;
-    return membership.residual() == null && runs * rowsARun >= membership.rows();
+    if (membership.residual() != null) {
+      return false;
+    }
+    if (members != null || runs * rowsARun >= membership.rows()) {
+      return true;
+    }
+    if (runs < runsAtCount) {
+      return false;
+    }
+    // Estimates take all values of a column to be equally frequent, but 'open' may be rare.
+    runsAtCount = 4 * runs;
+    return operators.findsAtMost(membership.plan(), (long) (runs * COUNTED_ROWS_A_RUN));
   }
 
   /** Answers EXISTS from its rows for the keys of a batch; false when it must run for each row. */

@@ -26,9 +26,6 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
   /** A table with fewer rows is read as fast as it is asked by an index. */
   static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
 
-  /** A short range of time lies in one chunk, or on both sides of an edge. */
-  private static final int COUNTED_CHUNKS_MAX = 2;
-
   public boolean of(PhysicalPlan plan, List<KeyFilter> filters) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan ->
@@ -119,10 +116,10 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
   }
 
   /** Whether the blocks that a scan's ranges leave have at most so many rows. Decodes none. */
-  boolean hasAtMost(ScanSplits splits, long rowsMax) {
+  public boolean hasAtMost(ScanSplits splits, long rowsMax) {
     ScanRequest request = splits.request();
-    if (request == null || splits.all().size() > COUNTED_CHUNKS_MAX) {
-      return request == null;
+    if (request == null) {
+      return true;
     }
     long rows = 0;
     for (Split split : splits.all()) {
@@ -131,8 +128,11 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
           rows += blocks.visibleCount();
         }
       }
+      if (rows > rowsMax) {
+        return false;
+      }
     }
-    return rows <= rowsMax;
+    return true;
   }
 
   /** Whether a column leads an index. In a hypertable only a time stands for few rows. */

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.join;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
@@ -50,6 +51,15 @@ public record JoinFilters(List<KeyFilter> left, List<KeyFilter> right) {
   public List<KeyFilter> leftWith(HashJoin join, JoinTable table) {
     var all = new ArrayList<KeyFilter>(isNarrowing(join) ? table.filters() : List.of());
     all.addAll(left);
+    return all;
+  }
+
+  /** The same for a build with one table, and what the ranges of its rows add. */
+  public List<KeyFilter> leftWith(JoinBuild build, Operators factory) {
+    var all = new ArrayList<>(leftWith(build.join(), build.tables().getFirst()));
+    if (build.join().residual() != null && isNarrowing(build.join())) {
+      BandFilters.add(build, factory, all);
+    }
     return all;
   }
 

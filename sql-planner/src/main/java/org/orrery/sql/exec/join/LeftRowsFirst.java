@@ -14,6 +14,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 
 /**
@@ -23,6 +24,9 @@ import org.orrery.sql.exec.scan.TableScanOperator;
 public final class LeftRowsFirst implements Operator {
   /** So many rows go into a hash table while one is looked up, roughly. */
   private static final int RIGHT_ROWS_A_LOOKUP = 8;
+
+  /** A short range of time lies in one chunk, or on both sides of an edge. */
+  private static final int COUNTED_CHUNKS_MAX = 2;
 
   private final HashJoin join;
   private final Operator input;
@@ -81,8 +85,11 @@ public final class LeftRowsFirst implements Operator {
         Math.min(
             KeyFilter.LISTED_MAX,
             (long) few.tables().rowsEstimate(right.table().storageId()) / RIGHT_ROWS_A_LOOKUP);
-    return rowsMax >= Batch.ROWS_MAX
-        && few.hasAtMost(TableScanOperator.splits(left, factory), rowsMax);
+    if (rowsMax < Batch.ROWS_MAX) {
+      return false;
+    }
+    ScanSplits splits = TableScanOperator.splits(left, factory);
+    return splits.all().size() <= COUNTED_CHUNKS_MAX && few.hasAtMost(splits, rowsMax);
   }
 
   /** Reads the rows; returns the filters of the right input, with their keys if they are few. */

@@ -21,12 +21,14 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.gapfill.GapFillOperator;
 import org.orrery.sql.exec.group.DistinctOnOperator;
 import org.orrery.sql.exec.group.SetOperationOperator;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.join.RowsByKey;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBound;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.SystemScanOperator;
@@ -243,6 +245,17 @@ public final class OperatorFactory implements Operators {
   public Operator anyRow(PhysicalPlan plan) {
     Operator first = pieces == null ? AnyRow.of(plan, this) : null;
     return first == null ? create(plan) : first;
+  }
+
+  @Override
+  public boolean findsAtMost(PhysicalPlan plan, long rowsMax) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
+    // A serializable transaction would count the rows as read.
+    return scan != null
+        && !scan.bounds().isEmpty()
+        && context.snapshot().watch() == null
+        && new FewRows(context.access(), List.of())
+            .hasAtMost(TableScanOperator.splits(scan, this), rowsMax);
   }
 
   @Override

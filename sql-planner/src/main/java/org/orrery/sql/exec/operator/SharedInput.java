@@ -307,11 +307,13 @@ final class SharedInput implements AutoCloseable {
                   wanted),
           null);
     }
-    Chain left =
-        chain(
-            join.left(),
-            tables.size() == 1 ? handed.leftWith(join, tables.getFirst()) : handed.left(),
-            null);
+    List<KeyFilter> ofLeft = handed.left();
+    if (tables.size() == 1) {
+      // The rows of a kept build are not gone through again for each run.
+      ofLeft =
+          kept == null ? handed.leftWith(build, factory) : handed.leftWith(join, tables.getFirst());
+    }
+    Chain left = chain(join.left(), ofLeft, null);
     return new Chain(
         () -> new HashJoinOperator(build, factory, _ -> left.start.get(), false, wanted),
         join.residual() == null || Pipelines.isParallelSafe(join.residual()) ? left.splits : null);
