@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Credits;
 import org.orrery.base.actor.StackRoom;
 import org.orrery.base.error.Invariant;
@@ -55,7 +57,7 @@ public final class LocalLog implements ReplicatedLog {
   private final LogIntake intake = new LogIntake();
   private final Map<GroupId, LogGroup> groups = new ConcurrentHashMap<>();
   private final Map<GroupId, Long> purged = new ConcurrentHashMap<>();
-  private final AtomicBoolean hasFailed = new AtomicBoolean();
+  private final AtomicReference<@Nullable OrreryException> failure = new AtomicReference<>();
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final boolean isNew;
   private final LogWriter writer;
@@ -246,8 +248,9 @@ public final class LocalLog implements ReplicatedLog {
 
   @Override
   public void requireIntact() {
-    if (hasFailed.get()) {
-      throw OrreryException.of(SqlState.IO_ERROR, "the log has failed");
+    OrreryException cause = failure.get();
+    if (cause != null) {
+      throw OrreryException.of(SqlState.IO_ERROR, "the log has failed").causedBy(cause);
     }
   }
 
@@ -289,7 +292,7 @@ public final class LocalLog implements ReplicatedLog {
   }
 
   private void fail(OrreryException error) {
-    if (hasFailed.compareAndSet(false, true)) {
+    if (failure.compareAndSet(null, error)) {
       LOG.error("log.failed state={}", error.state(), error);
       intake.close(error);
       credits.refuse(error);

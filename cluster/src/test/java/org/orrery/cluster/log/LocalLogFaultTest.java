@@ -112,6 +112,8 @@ class LocalLogFaultTest {
       }
       assertThat(state).isEqualTo(SqlState.IO_ERROR);
       assertThat(failures.join().state()).isEqualTo(SqlState.IO_ERROR);
+      // By its cause the failure of a deposed leader's log is told from a disk's.
+      assertThatThrownBy(log::sync).hasCause(failures.join());
       assertThatThrownBy(() -> log.append(META, Recorder.bytes("later"), Durability.SYNC))
           .isInstanceOfSatisfying(
               OrreryException.class, e -> assertThat(e.state()).isEqualTo(SqlState.IO_ERROR));
