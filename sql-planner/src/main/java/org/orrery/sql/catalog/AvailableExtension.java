@@ -93,7 +93,17 @@ public enum AvailableExtension {
       "1.0",
       "TABLESAMPLE method which accepts number of rows as a limit",
       11_330,
-      10);
+      10),
+  /** A trigger that notes who wrote a row. */
+  INSERT_USERNAME("insert_username", "1.0", "functions for tracking who changed a table", 11_810, 10),
+  /** A trigger that numbers rows. */
+  AUTOINC("autoinc", "1.0", "functions for autoincrementing fields", 11_820, 10),
+  /** A trigger that notifies of changed rows. */
+  TCN("tcn", "1.0", "Triggered change notifications", 11_830, 10),
+  /** A domain for references to large objects, and a trigger that removes them with their rows. */
+  LO("lo", "1.1", "Large Object maintenance", 11_840, 10),
+  /** What {@code pg_stat_ssl} says of the session's connection. */
+  SSLINFO("sslinfo", "1.2", "information about SSL certificates", 11_850, 20);
 
   private static final int OBJECTS_MAX = 100;
 
@@ -140,7 +150,10 @@ public enum AvailableExtension {
 
   /** Whether who may create in the database may create it, too; superusers create the others. */
   public boolean isTrusted() {
-    return this != PG_STAT_STATEMENTS && this != MODDATETIME && this != EARTHDISTANCE;
+    return switch (this) {
+      case PG_STAT_STATEMENTS, MODDATETIME, EARTHDISTANCE, INSERT_USERNAME, AUTOINC, SSLINFO -> false;
+      default -> true;
+    };
   }
 
   /** The extension that must be created before this one, or null. */
@@ -253,14 +266,16 @@ public enum AvailableExtension {
 
   /** Its domains, which are entries of the catalog while the extension is. */
   public List<TypeEntry> domains(int schemaOid) {
-    return this == EARTHDISTANCE ? List.of(StandardDomains.earth(schemaOid)) : List.of();
+    return switch (this) {
+      case EARTHDISTANCE -> List.of(StandardDomains.earth(schemaOid));
+      case LO -> List.of(StandardDomains.largeObject(schemaOid));
+      default -> List.of();
+    };
   }
 
-  /** Its routines in PL/pgSQL, which are entries of the catalog while the extension is. */
+  /** Its routines in SQL and PL/pgSQL, which are entries of the catalog while the extension is. */
   public List<RoutineEntry> routines(int schemaOid) {
-    return this == MODDATETIME
-        ? List.of(StandardRoutines.modificationTime(oidFirst, schemaOid))
-        : List.of();
+    return ExtensionRoutines.of(this, schemaOid);
   }
 
   /**
@@ -309,7 +324,9 @@ public enum AvailableExtension {
       case INTARRAY -> List.of(LabelTypes.QUERY_INT.oid(), LabelTypes.QUERY_INT_ARRAY.oid());
       case CUBE -> List.of(GeometricTypes.CUBE.oid(), GeometricTypes.CUBE_ARRAY.oid());
       case EARTHDISTANCE -> List.of(StandardDomains.EARTH_OID, StandardDomains.EARTH_OID - 1);
+      case LO -> List.of(StandardDomains.LO_OID, StandardDomains.LO_OID - 1);
       case PLPGSQL,
+          INSERT_USERNAME, AUTOINC, TCN, SSLINFO,
           MODDATETIME,
           TSM_SYSTEM_ROWS,
           UUID_OSSP,

@@ -15,8 +15,15 @@ final class StandardDomains {
   private static final int THREE_CHARACTERS = 7;
 
   static final int EARTH_OID = 11_321;
+  static final int LO_OID = 11_849;
 
   private StandardDomains() {}
+
+  /** The domain of the extension {@code lo}. */
+  static TypeEntry largeObject(int schemaOid) {
+    return new TypeEntry(
+        LO_OID, schemaOid, "lo", SystemSchemas.POSTGRES_ROLE, LO_OID - 1, "_lo", of(BuiltinTypes.OID, -1));
+  }
 
   /** The domain of the extension {@code earthdistance}: the points on the earth's surface. */
   static TypeEntry earth(int schemaOid) {

@@ -99,37 +99,7 @@ final class StandardRoutines {
           "SELECT pg_catalog.array_position(indkey::pg_catalog.int2[], $2) + 1"
               + " FROM pg_catalog.pg_index WHERE indexrelid = $1");
 
-  /** Sets the column that its argument names to the time of the transaction. */
-  private static final String MODIFICATION_TIME =
-      """
-      DECLARE
-        stamp pg_catalog.oid;
-      BEGIN
-        IF TG_LEVEL <> 'ROW' OR TG_WHEN <> 'BEFORE' OR TG_OP <> 'UPDATE' OR TG_NARGS <> 1 THEN
-          RAISE internal_error USING MESSAGE =
-            'moddatetime: must be fired before update, for each row, with one argument';
-        END IF;
-        SELECT atttypid INTO stamp FROM pg_catalog.pg_attribute
-          WHERE attrelid = TG_RELID AND attname = TG_ARGV[0]::pg_catalog.name AND attnum > 0;
-        IF NOT FOUND THEN
-          RAISE triggered_action_exception USING MESSAGE =
-            pg_catalog.format('"%s" has no attribute "%s"', TG_TABLE_NAME, TG_ARGV[0]);
-        ELSIF stamp NOT IN (1114, 1184) THEN
-          RAISE triggered_action_exception USING MESSAGE = pg_catalog.format(
-            'attribute "%s" of "%s" must be type TIMESTAMP or TIMESTAMPTZ', TG_ARGV[0], TG_TABLE_NAME);
-        END IF;
-        RETURN pg_catalog.jsonb_populate_record(NEW,
-          pg_catalog.jsonb_build_object(TG_ARGV[0], pg_catalog.now()));
-      END\
-      """;
-
   private StandardRoutines() {}
-
-  /** The function of the extension {@code moddatetime}. */
-  static RoutineEntry modificationTime(int oid, int schemaOid) {
-    return trigger(oid, "", MODIFICATION_TIME)
-        .with(schemaOid, "moddatetime", SystemSchemas.POSTGRES_ROLE);
-  }
 
   static List<RoutineEntry> all() {
     return List.of(
@@ -146,7 +116,7 @@ final class StandardRoutines {
     return Oids.isBuiltIn(routine.oid());
   }
 
-  private static RoutineEntry trigger(int oid, String name, String source) {
+  static RoutineEntry trigger(int oid, String name, String source) {
     return new RoutineEntry(
         oid,
         SystemSchemas.PG_CATALOG,
@@ -177,7 +147,8 @@ final class StandardRoutines {
     return query(oid, name, rows, result, Volatility.IMMUTABLE, source);
   }
 
-  private static RoutineEntry query(
+  /** A strict function in SQL. */
+  static RoutineEntry query(
       int oid,
       String name,
       List<Parameter> parameters,
@@ -212,7 +183,7 @@ final class StandardRoutines {
     return input(RowTypes.unresolved(RowTypes.ofRelation(relationOid)));
   }
 
-  private static Parameter input(SqlType type) {
+  static Parameter input(SqlType type) {
     return new Parameter('i', "", type, null);
   }
 }
