@@ -95,7 +95,8 @@ public enum AvailableExtension {
       11_330,
       10),
   /** A trigger that notes who wrote a row. */
-  INSERT_USERNAME("insert_username", "1.0", "functions for tracking who changed a table", 11_810, 10),
+  INSERT_USERNAME(
+      "insert_username", "1.0", "functions for tracking who changed a table", 11_810, 10),
   /** A trigger that numbers rows. */
   AUTOINC("autoinc", "1.0", "functions for autoincrementing fields", 11_820, 10),
   /** A trigger that notifies of changed rows. */
@@ -151,7 +152,8 @@ public enum AvailableExtension {
   /** Whether who may create in the database may create it, too; superusers create the others. */
   public boolean isTrusted() {
     return switch (this) {
-      case PG_STAT_STATEMENTS, MODDATETIME, EARTHDISTANCE, INSERT_USERNAME, AUTOINC, SSLINFO -> false;
+      case PG_STAT_STATEMENTS, MODDATETIME, EARTHDISTANCE, INSERT_USERNAME, AUTOINC, SSLINFO ->
+          false;
       default -> true;
     };
   }
@@ -326,7 +328,10 @@ public enum AvailableExtension {
       case EARTHDISTANCE -> List.of(StandardDomains.EARTH_OID, StandardDomains.EARTH_OID - 1);
       case LO -> List.of(StandardDomains.LO_OID, StandardDomains.LO_OID - 1);
       case PLPGSQL,
-          INSERT_USERNAME, AUTOINC, TCN, SSLINFO,
+          INSERT_USERNAME,
+          AUTOINC,
+          TCN,
+          SSLINFO,
           MODDATETIME,
           TSM_SYSTEM_ROWS,
           UUID_OSSP,

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
+import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
@@ -39,10 +41,26 @@ public final class BuiltInBodies {
    * @return null when there is none of that name whose arguments and result fit
    */
   public static @Nullable FunctionDef find(FunctionRegistry functions, RoutineEntry routine) {
+    FunctionDef found = find(functions, routine, false);
+    return found == null ? find(functions, routine, true) : found;
+  }
+
+  /**
+   * The first function that fits.
+   *
+   * @param resolves whether the routine's types may be what polymorphic types stand for
+   */
+  private static @Nullable FunctionDef find(
+      FunctionRegistry functions, RoutineEntry routine, boolean resolves) {
     boolean isOfExtension = routine.language().equals(RoutineEntry.C);
+    List<SqlType> own = routine.inputTypes();
     for (FunctionDef function : named(functions, routine)) {
       List<SqlType> declared = function.argumentTypes();
-      List<SqlType> own = routine.inputTypes();
+      BiPredicate<SqlType, SqlType> isFor =
+          (type, builtIn) ->
+              (resolves && PolymorphicTypes.isPolymorphic(builtIn))
+                  ? standsFor(type, builtIn, declared, own)
+                  : isAlike(type, builtIn);
       boolean fits =
           (isOfExtension
                   ? AvailableExtension.ofBuiltIn(function.oid()) != null
@@ -54,13 +72,33 @@ public final class BuiltInBodies {
                       || function.returnsSet())
               && function.returnsSet() == routine.returnsSet()
               && (declared.size() == own.size() || omitsModifier(own, declared))
-              && isAlike(routine.returnType(), function.returnType())
-              && IntStream.range(0, own.size()).allMatch(i -> isAlike(own.get(i), declared.get(i)));
+              && isFor.test(routine.returnType(), function.returnType())
+              && IntStream.range(0, own.size())
+                  .allMatch(i -> isFor.test(own.get(i), declared.get(i)));
       if (fits) {
         return function;
       }
     }
     return null;
+  }
+
+  /** Whether a polymorphic type is a plain one when a function gets arguments of these types. */
+  private static boolean standsFor(
+      SqlType type, SqlType polymorphic, List<SqlType> declared, List<SqlType> arguments) {
+    boolean hasForm =
+        switch (PolymorphicTypes.form(polymorphic)) {
+          case ARRAY -> type.isArray();
+          case NONARRAY -> !type.isArray();
+          case ENUM -> type.variety() == SqlType.Variety.ENUM;
+          case RANGE -> type.variety() == SqlType.Variety.RANGE;
+          case MULTIRANGE -> type.variety() == SqlType.Variety.MULTIRANGE;
+          case null, default -> true;
+        };
+    return hasForm
+        && type.variety() != SqlType.Variety.PSEUDO
+        && !type.isConstrained()
+        && !type.isUsersBase()
+        && type == PolymorphicTypes.actual(polymorphic, declared, arguments);
   }
 
   /** Whether an input function's alias takes the text alone, without a type and its modifier. */

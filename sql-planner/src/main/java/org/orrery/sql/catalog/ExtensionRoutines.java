@@ -153,7 +153,12 @@ final class ExtensionRoutines {
       case TCN -> all.trigger("triggered_change_notification", CHANGE_NOTIFICATION);
       case LO -> {
         all.trigger("lo_manage", OBJECT_REMOVAL);
-        all.query("lo_oid", List.of(BuiltinTypes.OID), BuiltinTypes.OID, Volatility.IMMUTABLE, "SELECT $1");
+        all.query(
+            "lo_oid",
+            List.of(BuiltinTypes.OID),
+            BuiltinTypes.OID,
+            Volatility.IMMUTABLE,
+            "SELECT $1");
       }
       case SSLINFO -> {
         all.ofConnection("ssl_is_used", BuiltinTypes.BOOL, "ssl");
@@ -194,15 +199,20 @@ final class ExtensionRoutines {
   }
 
   private void ofConnection(String name, SqlType result, String value) {
-    String source =
-        "SELECT %s FROM pg_catalog.pg_stat_ssl WHERE pid = pg_catalog.pg_backend_pid()";
-    query(name, List.of(), result, Volatility.STABLE, source.formatted(value));
+    query(
+        name,
+        List.of(),
+        result,
+        Volatility.STABLE,
+        "SELECT " + value + " FROM pg_catalog.pg_stat_ssl WHERE pid = pg_catalog.pg_backend_pid()");
   }
 
   private void query(
       String name, List<SqlType> types, SqlType result, Volatility volatility, String source) {
     var parameters = types.stream().map(StandardRoutines::input).toList();
-    add(StandardRoutines.query(oidFirst + routines.size(), name, parameters, result, volatility, source));
+    add(
+        StandardRoutines.query(
+            oidFirst + routines.size(), name, parameters, result, volatility, source));
   }
 
   private void add(RoutineEntry routine) {

@@ -10,6 +10,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
+import org.orrery.sql.parser.ast.SortItem;
 import org.orrery.sql.parser.ast.TypeName;
 
 /** Notes the types, functions and operators that stored text names. No scope bears on them. */
@@ -92,6 +93,8 @@ final class ObjectsInText {
 
   /** Notes what a call names and returns whether it is an aggregate. */
   boolean function(Expression.FunctionCall call) {
+    order(call.orderBy());
+    order(call.over() == null ? List.of() : call.over().orderBy());
     List<String> name = call.name();
     FunctionDef meant = catalog.functions().function(StoredFunction.oid(name));
     // The text has only the name of a built-in function. The number of arguments tells
@@ -114,6 +117,15 @@ final class ObjectsInText {
       found.add(ObjectAddress.function(meant.oid()));
     }
     return meant.implementation() instanceof FunctionDef.Implementation.Aggregate;
+  }
+
+  /** Notes the operators after USING. */
+  void order(List<SortItem> items) {
+    for (SortItem item : items) {
+      if (item.using() != null) {
+        operator(item.using());
+      }
+    }
   }
 
   /** Notes an operator. */

@@ -22,7 +22,13 @@ final class StandardDomains {
   /** The domain of the extension {@code lo}. */
   static TypeEntry largeObject(int schemaOid) {
     return new TypeEntry(
-        LO_OID, schemaOid, "lo", SystemSchemas.POSTGRES_ROLE, LO_OID - 1, "_lo", of(BuiltinTypes.OID, -1));
+        LO_OID,
+        schemaOid,
+        "lo",
+        SystemSchemas.POSTGRES_ROLE,
+        LO_OID - 1,
+        "_lo",
+        of(BuiltinTypes.OID, -1));
   }
 
   /** The domain of the extension {@code earthdistance}: the points on the earth's surface. */

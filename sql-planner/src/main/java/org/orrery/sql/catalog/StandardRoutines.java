@@ -108,7 +108,8 @@ final class StandardRoutines {
         BY_CONFIGURATION_COLUMN,
         TRUE_TYPE,
         TRUE_MODIFIER,
-        INDEX_POSITION);
+        INDEX_POSITION,
+        commonCombinations());
   }
 
   /** Whether a routine is in every database. */
@@ -137,6 +138,43 @@ final class StandardRoutines {
         0,
         List.of(),
         source,
+        null,
+        null);
+  }
+
+  /** Reads {@code stxdmcv}: for each combination its two shares, then its values. */
+  private static RoutineEntry commonCombinations() {
+    return new RoutineEntry(
+        3427,
+        SystemSchemas.PG_CATALOG,
+        "pg_mcv_list_items",
+        SystemSchemas.POSTGRES_ROLE,
+        false,
+        RoutineEntry.SQL,
+        0,
+        List.of(
+            new Parameter('i', "mcv_list", BuiltinTypes.TEXT, null),
+            new Parameter('o', "index", BuiltinTypes.INT4, null),
+            new Parameter('o', "values", BuiltinTypes.TEXT_ARRAY, null),
+            new Parameter('o', "nulls", BuiltinTypes.BOOL_ARRAY, null),
+            new Parameter('o', "frequency", BuiltinTypes.FLOAT8, null),
+            new Parameter('o', "base_frequency", BuiltinTypes.FLOAT8, null)),
+        BuiltinTypes.RECORD,
+        true,
+        Volatility.STABLE,
+        true,
+        false,
+        false,
+        's',
+        1,
+        1000,
+        List.of(),
+        """
+        SELECT i - 1, ARRAY(SELECT pg_catalog.unnest(a[i:i][3:])),
+          ARRAY(SELECT v IS NULL FROM pg_catalog.unnest(a[i:i][3:]) AS v),
+          a[i][1]::pg_catalog.float8, a[i][2]::pg_catalog.float8
+        FROM (SELECT $1::pg_catalog.text[]) AS list (a), pg_catalog.generate_subscripts(a, 1) AS i\
+        """,
         null,
         null);
   }

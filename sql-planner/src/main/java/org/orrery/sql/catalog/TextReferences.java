@@ -146,6 +146,7 @@ public final class TextReferences {
       case SelectStatement query -> {
         with(query.with(), scope);
         List<TextColumn> result = body(query.body(), query.orderBy(), scope);
+        objects.order(query.orderBy());
         visit(query.limit(), scope);
         visit(query.offset(), scope);
         return result;
@@ -295,6 +296,7 @@ public final class TextReferences {
     int first = ungrouped.size();
     List<TextColumn> result = targets(select.targets(), scope);
     visit(select.having(), scope);
+    select.windows().forEach(window -> objects.order(window.orderBy()));
     select.windows().forEach(window -> Operands.of(window).forEach(each -> visit(each, scope)));
     var keys = new ArrayList<>(select.distinct().on());
     orderBy.forEach(item -> keys.add(item.expression()));

@@ -10,6 +10,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
 import org.orrery.sql.catalog.Catalog;
@@ -93,7 +94,8 @@ public record RoutineAggregate(
   @Override
   public AggregateFunction moving() {
     AggregateParts.Moving moving = parts.moving();
-    return moving == null
+    // An opaque moving state is that of the built-in aggregate which runs anyway.
+    return moving == null || moving.stateTypeOid() == BuiltinTypes.INTERNAL.oid()
         ? this
         : (context, types, result) -> accumulator(moving, context, types, result);
   }

@@ -62,6 +62,9 @@ public final class StoredNames implements NamesInQuery {
 
   private final IdentityHashMap<Expression, OperatorDef> operators = new IdentityHashMap<>();
 
+  /** Users' operators after USING. */
+  private final IdentityHashMap<OperatorName, OperatorDef> orders = new IdentityHashMap<>();
+
   /** Calls that are written like columns: {@code t.f} for {@code f(t)}. */
   private final IdentityHashMap<Expression, Expression.FunctionCall> columnCalls =
       new IdentityHashMap<>();
@@ -149,6 +152,16 @@ public final class StoredNames implements NamesInQuery {
 
   public void note(Expression call, OperatorDef operator) {
     operators.put(call, operator);
+  }
+
+  public void noteOrder(OperatorName using, OperatorDef operator) {
+    orders.put(using, operator);
+  }
+
+  @Override
+  public OperatorName operator(OperatorName written) {
+    OperatorDef order = orders.get(written);
+    return order == null ? written : name(order, written);
   }
 
   /** Whether an operator is a user's or an extension's, so that the text must tell which it is. */

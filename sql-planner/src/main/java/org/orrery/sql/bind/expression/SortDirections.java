@@ -50,6 +50,9 @@ public final class SortDirections {
         UsersOrder.Directed directed = directed(analysis, operator, item.position());
         order = directed.order();
         isDescending = directed.isDescending();
+        if (operator.isUsers() && analysis.storedNames != null) {
+          analysis.storedNames.noteOrder(using, operator);
+        }
       }
     }
     if (order == null) {
@@ -73,11 +76,6 @@ public final class SortDirections {
               "operator %s is not a valid ordering operator",
               operator.name())
           .withHint("Ordering operators must be \"<\" or \">\" members of btree operator families.")
-          .at(position);
-    }
-    if (operator.isUsers() && analysis.storedNames != null) {
-      throw OrreryException.notSupported(
-              "USING with an operator of a user is not supported in stored queries")
           .at(position);
     }
     return directed;

@@ -23,7 +23,6 @@ import org.orrery.sql.catalog.OperatorGroupEntry.OperatorFamily;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.command.drop.Drops;
-import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
@@ -423,10 +422,14 @@ final class OperatorClassCommands {
   private Member function(
       FamilyMember written, ObjectReference object, String method, @Nullable SqlType indexed) {
     List<TypeName> arguments = Objects.requireNonNullElse(object.argumentTypes(), List.of());
-    FunctionDef function =
-        named.function(object.name(), arguments.stream().map(this::type).toList());
+    List<SqlType> inputs = arguments.stream().map(this::type).toList();
+    var function = ServerCalledFunction.find(session, object.name(), inputs);
     List<SqlType> types = associated(written.types());
-    List<SqlType> implied = implied(method, written.number(), function);
+    List<SqlType> implied =
+        implied(
+            method,
+            written.number(),
+            new Signature(inputs.stream().map(SqlType::base).toList(), function.resultOid()));
     if (types.isEmpty()) {
       types = !implied.isEmpty() ? implied : indexed == null ? List.of() : List.of(indexed);
     }
@@ -446,8 +449,10 @@ final class OperatorClassCommands {
         0);
   }
 
+  private record Signature(List<SqlType> argumentTypes, int resultOid) {}
+
   /** Checks the signature of a support function, and returns the types that it tells. */
-  private static List<SqlType> implied(String method, int number, FunctionDef function) {
+  private static List<SqlType> implied(String method, int number, Signature function) {
     List<SqlType> arguments = function.argumentTypes();
     switch (method + number) {
       case "btree1" ->
@@ -458,6 +463,14 @@ final class OperatorClassCommands {
               "btree comparison functions",
               "have two arguments",
               "integer");
+      case "btree2" -> {
+        if (!arguments.equals(List.of(BuiltinTypes.INTERNAL))) {
+          throw invalid("btree sort support functions must accept type \"internal\"");
+        } else if (function.resultOid() != BuiltinTypes.VOID.oid()) {
+          throw invalid("btree sort support functions must return void");
+        }
+        return List.of();
+      }
       case "btree3" ->
           requireSignature(
               function,
@@ -491,7 +504,7 @@ final class OperatorClassCommands {
   }
 
   private static void requireSignature(
-      FunctionDef function,
+      Signature function,
       int count,
       SqlType result,
       String subject,
@@ -500,7 +513,7 @@ final class OperatorClassCommands {
     if (function.argumentTypes().size() != count) {
       throw invalid(subject + " must " + arguments);
     }
-    if (function.returnType() != result) {
+    if (function.resultOid() != result.oid()) {
       throw invalid(subject + " must return " + resultName);
     }
   }

@@ -259,8 +259,9 @@ public final class AggregateCommands {
     }
     char modify = finalModify("");
     FunctionDef transition = transition("", "sfunc", "transition", parameters, state);
-    AggregateParts.Moving moving = items.containsKey("mstype") ? moving(parameters) : null;
     CalledFunction finisher = finisher("", parameters, state);
+    String same = finisher == null ? null : OpaqueStates.aggregate(transition, finisher.function());
+    AggregateParts.Moving moving = items.containsKey("mstype") ? moving(parameters, same) : null;
     int combiner = helper("combinefunc", "combine", List.of(state, state), state);
     int serial = helper("serialfunc", "serialization", List.of(state), BuiltinTypes.BYTEA);
     int deserial =
@@ -317,7 +318,12 @@ public final class AggregateCommands {
         .oid();
   }
 
-  private AggregateParts.Moving moving(List<Parameter> parameters) {
+  /**
+   * The moving mode.
+   *
+   * @param builtIn the name of the built-in aggregate that the plain mode runs, or null
+   */
+  private AggregateParts.Moving moving(List<Parameter> parameters, @Nullable String builtIn) {
     SqlType state = state("m", parameters);
     FunctionDef forward = transition("m", "msfunc", "transition", parameters, state);
     FunctionDef inverse = transition("m", "minvfunc", "inverse transition", parameters, state);
@@ -325,10 +331,17 @@ public final class AggregateCommands {
       throw invalid(
           "strictness of aggregate's forward and inverse transition functions must match");
     }
-    if (isOpaque(state)) {
-      throw OrreryException.notSupported("moving states of type internal are not supported");
-    }
     CalledFunction finisher = finisher("m", parameters, state);
+    boolean isBuiltIn =
+        builtIn != null
+            && finisher != null
+            && builtIn.equals(OpaqueStates.aggregate(forward, finisher.function()))
+            && OpaqueStates.isInverse(inverse);
+    if (isOpaque(state) && !isBuiltIn) {
+      throw OrreryException.notSupported(
+          "moving states of type internal are supported only with the functions of the same"
+              + " built-in aggregate");
+    }
     return new AggregateParts.Moving(
         forward.oid(),
         inverse.oid(),

@@ -17,7 +17,7 @@ public final class OpaqueStates {
 
   private static final String ORDERED = "ordered_set_transition(internal,any)";
 
-  private static final List<Opaque> OPAQUE = Stream.concat(variances(), others().stream()).toList();
+  private static final List<Opaque> OPAQUE = Stream.concat(moments(), others().stream()).toList();
 
   /** They serve parallel plans, which users' aggregates never have. */
   private static final List<String> OF_PARTS =
@@ -30,13 +30,24 @@ public final class OpaqueStates {
                       state + "_deserialize(bytea,internal)"))
           .toList();
 
+  /** They take rows out of a moving state; the built-in aggregate has its own way. */
+  private static final List<String> INVERSES =
+      List.of(
+          "numeric_accum_inv(internal,numeric)",
+          "int2_accum_inv(internal,int2)",
+          "int4_accum_inv(internal,int4)",
+          "int8_accum_inv(internal,int8)",
+          "int8_avg_accum_inv(internal,int8)",
+          "bool_accum_inv(internal,bool)");
+
   private static final List<String> RANKS =
       List.of("rank", "dense_rank", "percent_rank", "cume_dist");
 
   private OpaqueStates() {}
 
-  private static Stream<Opaque> variances() {
-    return Stream.of("var_pop", "var_samp", "stddev_pop", "stddev_samp")
+  /** A state with squares serves sums and averages too. */
+  private static Stream<Opaque> moments() {
+    return Stream.of("sum", "avg", "var_pop", "var_samp", "stddev_pop", "stddev_samp")
         .flatMap(
             name ->
                 Stream.of(
@@ -46,7 +57,9 @@ public final class OpaqueStates {
                     new Opaque(
                         "int4_accum(internal,int4)", "numeric_poly_" + name + "(internal)", name),
                     new Opaque(
-                        "int2_accum(internal,int2)", "numeric_poly_" + name + "(internal)", name)));
+                        "int2_accum(internal,int2)", "numeric_poly_" + name + "(internal)", name)))
+        // The built-in sum of small integers is no numeric.
+        .filter(each -> !each.finisher().startsWith("numeric_poly_sum"));
   }
 
   private static List<Opaque> others() {
@@ -81,6 +94,16 @@ public final class OpaqueStates {
             "json_agg_transfn(internal,anyelement)", "json_agg_finalfn(internal)", "json_agg"),
         new Opaque(
             "jsonb_agg_transfn(internal,anyelement)", "jsonb_agg_finalfn(internal)", "jsonb_agg"),
+        new Opaque("bool_accum(internal,bool)", "bool_alltrue(internal)", "bool_and"),
+        new Opaque("bool_accum(internal,bool)", "bool_anytrue(internal)", "bool_or"),
+        new Opaque(
+            "range_agg_transfn(internal,anyrange)",
+            "range_agg_finalfn(internal,anyrange)",
+            "range_agg"),
+        new Opaque(
+            "multirange_agg_transfn(internal,anymultirange)",
+            "multirange_agg_finalfn(internal,anymultirange)",
+            "range_agg"),
         new Opaque(ORDERED, "percentile_disc_final(internal,float8,anyelement)", "percentile_disc"),
         new Opaque(
             ORDERED, "percentile_disc_multi_final(internal,_float8,anyelement)", "percentile_disc"),
@@ -106,6 +129,12 @@ public final class OpaqueStates {
     return null;
   }
 
+  /** Whether a function is PostgreSQL's own for taking rows out of an opaque state. */
+  public static boolean isInverse(FunctionDef function) {
+    return function.implementation() instanceof Implementation.Planned
+        && INVERSES.stream().anyMatch(each -> each.startsWith(function.name() + "("));
+  }
+
   /** The name of the built-in hypothetical-set aggregate with a final function; null for none. */
   public static @Nullable String rank(FunctionDef finisher) {
     return RANKS.stream()
@@ -124,6 +153,7 @@ public final class OpaqueStates {
             OF_PARTS.stream())
         .distinct()
         .forEach(signature -> to.bind(signature, opaque));
+    INVERSES.forEach(signature -> to.bind(signature, opaque));
     to.bind("ordered_set_transition_multi(internal,any)", opaque);
     RANKS.forEach(each -> to.bind(each + "_final(internal,any)", opaque));
   }

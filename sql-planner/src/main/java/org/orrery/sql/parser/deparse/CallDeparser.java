@@ -14,6 +14,8 @@ import org.orrery.sql.parser.ast.WindowDefinition;
 /** Writes calls of functions for {@link Deparser}, with their orders and windows. */
 final class CallDeparser {
 
+  private static final List<String> BUILT_IN_ORDERS = List.of("~<~", "~>~");
+
   private static final Set<String> NORMAL_FORMS = Set.of("NFC", "NFD", "NFKC", "NFKD");
 
   private final IndentedText out;
@@ -145,18 +147,30 @@ final class CallDeparser {
       out.append(i == 0 ? "" : ", ");
       expressions.key(item.expression());
       OperatorName using = item.using();
+      if (using != null && !(isPlain(using) && expressions.names.operator(using).equals(using))) {
+        using(using, item.nulls());
+        continue;
+      }
       boolean isDescending =
           item.direction() == SortItem.Direction.DESC || OperatorName.of(">").equals(using);
       SortItem.Nulls implied = isDescending ? SortItem.Nulls.FIRST : SortItem.Nulls.LAST;
-      if (isDescending) {
-        out.append(" DESC");
-      } else if (using != null && !using.equals(OperatorName.of("<"))) {
-        out.append(" USING ").append(Deparser.operatorName(using));
-        implied = SortItem.Nulls.DEFAULT;
-      }
+      out.append(isDescending ? " DESC" : "");
       if (item.nulls() != SortItem.Nulls.DEFAULT && item.nulls() != implied) {
         out.append(" NULLS ").append(item.nulls());
       }
+    }
+  }
+
+  private static boolean isPlain(OperatorName using) {
+    return using.equals(OperatorName.of("<")) || using.equals(OperatorName.of(">"));
+  }
+
+  private void using(OperatorName using, SortItem.Nulls nulls) {
+    out.append(" USING ").append(Deparser.operatorName(expressions.names.operator(using)));
+    if (nulls != SortItem.Nulls.DEFAULT) {
+      out.append(" NULLS ").append(nulls);
+    } else if (using.schema().isEmpty() && BUILT_IN_ORDERS.contains(using.symbol())) {
+      out.append(using.symbol().contains(">") ? " NULLS FIRST" : " NULLS LAST");
     }
   }
 

@@ -69,8 +69,18 @@ final class JointStatisticsRows {
           .set("stxdinherit", found.joint.isInherited())
           .set("stxdndistinct", found.joint.distinct())
           .set("stxddependencies", found.joint.dependencies())
-          .set("stxdmcv", table(found.joint, JointStatisticsRows::values));
+          .set("stxdmcv", items(found.joint));
     }
+  }
+
+  /** The common combinations as an array of arrays, which {@code pg_mcv_list_items} reads. */
+  private static @Nullable String items(TableAnalysis.Joint joint) {
+    return table(
+        joint,
+        each ->
+            Stream.concat(
+                Stream.of(each.share(), each.independentShare()).map(String::valueOf),
+                values(each)));
   }
 
   private static RowWriter row(Catalog catalog, Found found, RowWriter rows) {

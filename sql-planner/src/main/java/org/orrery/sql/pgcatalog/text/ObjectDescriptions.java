@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog.text;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.KeyTrigger;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.role.SecuredObject;
 
 /** Objects in words, as {@code pg_describe_object} and messages about dependencies name them. */
@@ -78,7 +80,7 @@ public final class ObjectDescriptions implements ObjectNaming {
     int oid = object.oid();
     return switch (object.classOid()) {
       case SystemClasses.PG_CLASS -> relation(object, holder);
-      case SystemClasses.PG_PROC -> words(catalog.functions().function(oid), this::function);
+      case SystemClasses.PG_PROC -> function(oid);
       case SystemClasses.PG_TRIGGER ->
           holder == null
               ? words(
@@ -195,16 +197,23 @@ public final class ObjectDescriptions implements ObjectNaming {
   }
 
   /** PostgreSQL calls procedures and aggregates functions, too. */
-  private String function(FunctionDef function) {
-    return catalog.signature(function).stream()
+  private @Nullable String function(int oid) {
+    FunctionDef function = catalog.functions().function(oid);
+    if (function != null) {
+      String name = Deparser.qualifiedName(SqlNames.function(catalog, path, function));
+      return function(name, catalog.signature(function));
+    }
+    List<SqlType> types =
+        UncallableFunctions.argumentTypes(oid).stream().map(catalog::type).toList();
+    return types.stream().anyMatch(Objects::isNull)
+        ? null
+        : words(UncallableFunctions.name(oid), name -> function(Deparser.identifier(name), types));
+  }
+
+  private String function(String name, List<SqlType> types) {
+    return types.stream()
         .map(this::type)
-        .collect(
-            Collectors.joining(
-                ",",
-                "function "
-                    + Deparser.qualifiedName(SqlNames.function(catalog, path, function))
-                    + "(",
-                ")"));
+        .collect(Collectors.joining(",", "function " + name + "(", ")"));
   }
 
   private @Nullable String relation(ObjectAddress object, @Nullable CatalogEntry holder) {
