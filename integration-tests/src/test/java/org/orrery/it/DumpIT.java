@@ -249,6 +249,41 @@ class DumpIT {
   }
 
   @Test
+  void aggregatesLearnOfChangesBeforeALoadEnds() throws Exception {
+    subject().execute("CREATE DATABASE busy", "CREATE DATABASE busy_copy");
+    try (Connection connection = connect("busy");
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE EXTENSION timescaledb;
+          CREATE TABLE cut (at timestamptz) WITH (tsdb.hypertable);
+          CREATE TABLE raised (at timestamptz, n int) WITH (tsdb.hypertable);
+          INSERT INTO cut VALUES ('2020-01-01Z'), ('2021-01-01Z');
+          INSERT INTO raised SELECT at, 1 FROM cut;
+          CREATE MATERIALIZED VIEW days WITH (tsdb.continuous) AS
+            SELECT time_bucket('1 day', at) FROM cut GROUP BY 1;
+          CREATE MATERIALIZED VIEW sums WITH (tsdb.continuous) AS
+            SELECT time_bucket('1 day', at), sum(n) AS n FROM raised GROUP BY 1;
+          """);
+    }
+    Path dump = dump(subject().port(), "busy", "busy.sql");
+    try (Connection connection = connect("busy_copy");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE EXTENSION timescaledb; SELECT timescaledb_pre_restore()");
+      String _ = load(subject().port(), "busy_copy", dump);
+
+      statement.execute("TRUNCATE _timescaledb_internal._hyper_1_1_chunk; UPDATE raised SET n = 5");
+      statement.execute("SELECT timescaledb_post_restore()");
+      statement.execute("CALL refresh_continuous_aggregate('days', NULL, NULL)");
+      statement.execute("CALL refresh_continuous_aggregate('sums', NULL, NULL)");
+
+      assertThat(
+              RowSet.of(connection, "SELECT sum(n), (SELECT count(*) FROM days) FROM sums").rows())
+          .containsExactly(List.of("10", "1"));
+    }
+  }
+
+  @Test
   void aCleanDumpReplacesHypertablesAggregatesAndJobs() throws Exception {
     subject().execute("CREATE DATABASE cleaned");
     try (Connection connection = connect("cleaned");

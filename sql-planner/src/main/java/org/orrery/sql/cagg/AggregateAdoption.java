@@ -14,7 +14,6 @@ import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRows;
-import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.storage.api.Snapshot;
 
 /**
@@ -79,10 +78,14 @@ public final class AggregateAdoption {
     }
   }
 
-  /** Logs that all rows of a hypertable went, if aggregates of the dump have read any. */
-  public static void sourceEmptied(SessionAccess session, int id) {
+  /**
+   * Logs that rows of a hypertable have changed, if aggregates of the dump have read any.
+   *
+   * @param lowest in internal time, like {@code greatest}; both belong to the range
+   */
+  public static void sourceChanged(SessionAccess session, int id, long lowest, long greatest) {
     if (!StateTable.thresholds(session).about(id, session.transaction().newest()).isEmpty()) {
-      StateTable.changes(session).add(id, InternalTime.MIN, InternalTime.MAX);
+      StateTable.changes(session).add(id, lowest, greatest);
     }
   }
 

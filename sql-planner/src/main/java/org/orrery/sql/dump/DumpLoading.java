@@ -172,16 +172,6 @@ public final class DumpLoading {
             || session.settings().text("search_path").isEmpty());
   }
 
-  /** Tells the continuous aggregates to come that a loaded hypertable has lost all rows. */
-  public static void truncated(SessionAccess session, TableEntry table) {
-    for (LoadedRow hypertable : LoadedCatalog.rows(session, DumpedCatalog.HYPERTABLE, "id")) {
-      TableEntry loaded = LoadedCatalog.table(session, hypertable);
-      if (loaded != null && loaded.oid() == table.oid()) {
-        AggregateAdoption.sourceEmptied(session, (int) hypertable.number("id"));
-      }
-    }
-  }
-
   /**
    * Takes a dump's INSERT into the extension's catalog for a part of its load. Beside hypertables,
    * users may still log a changed range, and add a job without giving every column as a dump does.
@@ -298,6 +288,7 @@ public final class DumpLoading {
         throw encoded.error(unread);
       }
     }
+    LoadedChanges.before(session, privileges);
   }
 
   /** As {@link #endUnasked}, but gives the loaders some time to leave. */

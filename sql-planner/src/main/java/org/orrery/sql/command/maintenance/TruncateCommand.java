@@ -23,7 +23,7 @@ import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.command.table.ReindexCommand;
 import org.orrery.sql.command.table.SequenceCommands;
-import org.orrery.sql.dump.DumpLoading;
+import org.orrery.sql.dump.LoadedChanges;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.DdlStatement.Truncate;
 import org.orrery.sql.parser.ast.QualifiedName;
@@ -72,7 +72,7 @@ public final class TruncateCommand {
       checkNotOnly(table, target);
       // A parallel pg_restore truncates ONLY each table that it is about to fill.
       if (!target.only()) {
-        DumpLoading.truncated(session, table);
+        LoadedChanges.truncated(session, table);
       }
       for (TableEntry each :
           target.only() ? List.of(table) : session.lockTree(table, LockMode.ACCESS_EXCLUSIVE)) {
