@@ -48,7 +48,8 @@ final class Confirmations {
         });
     asked.forEach(
         (keeper, paths) ->
-            answers.put(keeper, new Question(afterIndex, scrutiny, paths).send(nodes, keeper)));
+            answers.put(
+                keeper, new Question(afterIndex, scrutiny, paths).sendUnlessSilent(nodes, keeper)));
   }
 
   /** What {@link #await} waits for, by keeper. */

@@ -76,10 +76,12 @@ final class KeeperMessages {
       return new IOException("it is silent");
     }
 
+    /** For who will ask again. A repair has one try, so it asks even a node that seems silent. */
+    CompletableFuture<byte[]> sendUnlessSilent(KeeperNodes nodes, String node) {
+      return nodes.isSilent(node) ? CompletableFuture.failedFuture(silence()) : send(nodes, node);
+    }
+
     CompletableFuture<byte[]> send(KeeperNodes nodes, String node) {
-      if (nodes.isSilent(node)) {
-        return CompletableFuture.failedFuture(silence());
-      }
       byte[] request =
           Wire.encode(
               sink -> {

@@ -136,7 +136,7 @@ final class Moves {
   /** A keeper that fetches other chunks first is not stalled. */
   private long fetchedBytes(String keeper) {
     CompletableFuture<byte[]> answer =
-        new Question(0, Scrutiny.LIGHT, List.of()).send(nodes, keeper);
+        new Question(0, Scrutiny.LIGHT, List.of()).sendUnlessSilent(nodes, keeper);
     awaitAnswers(Map.of(keeper, answer));
     try {
       return Report.await(answer).fetchedBytes();
