@@ -176,10 +176,15 @@ public final class LocalNode implements AutoCloseable {
 
     LocalNode run() {
       createDirectories();
+      DiskWatch disk = diskWatch();
+      if (disk != null) {
+        // After a crash the log begins a new file.
+        disk.spendReserveIfNeeded();
+      }
       var meta = new MetaShard(files, MANIFESTS, NodeOptions.SHARDS);
       LocalLog log = LocalLog.open(files, LOG_DIRECTORY, options.log(), clock, scheduler, failed);
       try {
-        return recover(log, meta);
+        return recover(log, meta, disk);
       } catch (RuntimeException e) {
         manifests.values().forEach(ShardManifest::close);
         shards.values().forEach(DataShard::close);
@@ -202,7 +207,7 @@ public final class LocalNode implements AutoCloseable {
       }
     }
 
-    private LocalNode recover(LocalLog log, MetaShard meta) {
+    private LocalNode recover(LocalLog log, MetaShard meta, @Nullable DiskWatch disk) {
       long start = clock.nanos();
       meta.open(log);
       oracle.raise(meta.timestamp());
@@ -211,7 +216,6 @@ public final class LocalNode implements AutoCloseable {
         // Chunks follow their entry in the catalog; without it they would be removed.
         throw OrreryException.of(SqlState.DATA_CORRUPTED, "the snapshot of the catalog is missing");
       }
-      DiskWatch disk = diskWatch();
       List<ShardOwners> owners = owners(log, meta);
       var maintenance =
           new Maintenance(

@@ -22,10 +22,12 @@ import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.cluster.owner.KeyFormatter;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.api.cluster.Workshops;
 
 /** What a node does by itself. */
 class MaintenanceTest {
@@ -71,6 +73,36 @@ class MaintenanceTest {
             }
             pass(clock);
             assertThat(node.usage().hotBytes()).isZero();
+            return true;
+          }
+        });
+  }
+
+  @Test
+  void aStartAfterACrashFindsRoomForItsLogInTheReserve() {
+    NodeOptions options = CrashWorkload.SMALL.forServer(0, 4 << 20, KeyFormatter.NONE);
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          var disk = new SimFileStore();
+          SimFileStore crashed;
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, options)) {
+            insert(node.tables(), SERIES, range(0, 10, "a"));
+            pass(clock);
+            disk.syncDirectory(Path.of(""));
+            crashed = disk.crash(1);
+          }
+          // The spare file is missing when the disk was full before.
+          for (Path file : crashed.list(LocalNode.LOG_DIRECTORY)) {
+            if (file.toString().endsWith(".free")) {
+              crashed.delete(LocalNode.LOG_DIRECTORY.resolve(file));
+            }
+          }
+          crashed.setVolumeBytes(Long.MAX_VALUE - crashed.freeBytes());
+
+          try (LocalNode node =
+              LocalNode.open(crashed, scheduler, clock, options, Workshops.NONE, _ -> {})) {
+            assertThat(rows(node.tables(), SERIES)).hasSize(10);
             return true;
           }
         });

@@ -127,13 +127,20 @@ public final class DiskWatch {
       }
     }
     if (reserve.isHeld()) {
-      if (last.freeBytes < reserve.bytes() / 2) {
-        reserve.giveUp();
-        LOG.warn("disk.reserve.given_up bytes={}", reserve.bytes());
-        last = read();
-      }
+      spendReserveIfNeeded();
     } else if (level != Level.FULL && reserve.take()) {
       LOG.info("disk.reserve.taken bytes={}", reserve.bytes());
+      last = read();
+    }
+  }
+
+  /**
+   * Gives the reserve up if the last look found next to no room. Thread: as {@link #keepReserve}.
+   */
+  public void spendReserveIfNeeded() {
+    if (reserve.isHeld() && last.freeBytes < reserve.bytes() / 2) {
+      reserve.giveUp();
+      LOG.warn("disk.reserve.given_up bytes={}", reserve.bytes());
       last = read();
     }
   }
