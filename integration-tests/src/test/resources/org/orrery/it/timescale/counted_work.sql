@@ -185,3 +185,12 @@ SELECT answer, rows_read <= 5001 AS few FROM work_of('SELECT count(*) FROM (VALU
   LEFT JOIN sent ON device = id AND at >= start AND at < start + 30', 'sent');
 --> (answer text, few bool)
 --> {(21)} | t
+
+-- The newest rows of some keys come in the index's order, since another index would name more rows.
+CREATE TABLE posts AS SELECT g AS at, g % 100 AS author FROM generate_series(1, 30000) g;
+--> 30000 rows
+CREATE INDEX ON posts (at);
+CREATE INDEX ON posts (author);
+SELECT answer, scans FROM work_of('SELECT min(at) FROM (SELECT at FROM posts WHERE author IN (30, 60, 90) ORDER BY at DESC LIMIT 20) p', 'posts');
+--> (answer text, scans int8)
+--> {(29360)} | 1

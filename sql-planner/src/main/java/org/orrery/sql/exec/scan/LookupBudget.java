@@ -17,6 +17,7 @@ public final class LookupBudget implements ScanBound {
 
   private final long rowsNeeded;
   private final long rowCount;
+  private final long rowsMin;
   private final long lookupsMax;
   private long lookedUp;
   private long found;
@@ -27,10 +28,12 @@ public final class LookupBudget implements ScanBound {
   /**
    * A budget.
    *
-   * @param rowCount how many rows are read instead
+   * @param rowCount how many rows a plain scan reads instead
+   * @param rowsMin how many it reads at least, if another index finds its rows
    * @param lookupsMax ends the scan even after {@link #lift}
    */
-  public LookupBudget(long rowsNeeded, long rowCount, long lookupsMax) {
+  public LookupBudget(long rowsNeeded, long rowCount, long rowsMin, long lookupsMax) {
+    this.rowsMin = rowsMin;
     this.lookupsMax = lookupsMax;
     this.rowsNeeded = rowsNeeded;
     this.rowCount = rowCount;
@@ -62,7 +65,10 @@ public final class LookupBudget implements ScanBound {
     double tested = found == 0 ? lookedUp + block.visibleCount() : lookedUp;
     lookedUp += block.visibleCount();
     double expected = tested * Math.max(1, rowsNeeded - found) / (found + 1);
-    boolean isFutile = isOpen && lookedUp > LOOKUPS_MIN && LOOKUP_COST * expected > rowCount;
+    // Another index has to look up all rows that pass, and their share so far tells how many.
+    double passing = (double) rowCount * found / Math.max(1, tested);
+    double instead = Math.max(rowsMin, Math.min(rowCount, LOOKUP_COST * passing));
+    boolean isFutile = isOpen && lookedUp > LOOKUPS_MIN && LOOKUP_COST * expected > instead;
     if ((isFutile || lookedUp > lookupsMax) && splits != null) {
       isSpent = true;
       splits.close();
