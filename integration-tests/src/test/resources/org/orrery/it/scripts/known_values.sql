@@ -219,3 +219,25 @@ SELECT * FROM names WHERE name !~ '^(ab)$' ORDER BY name;
 SELECT relname FROM pg_class WHERE relname ~ '^(pg_class)$' COLLATE pg_catalog.default;
 --> (relname name)
 --> pg_class
+
+-- A range of times goes to the other side only where that loses no padded row.
+CREATE TABLE early AS SELECT date '2026-01-01' + g AS day FROM generate_series(0, 3) g;
+--> 4 rows
+CREATE TABLE late AS SELECT date '2026-01-01' + g AS day FROM generate_series(2, 5) g;
+--> 4 rows
+SELECT e.day, l.day FROM early e LEFT JOIN late l USING (day) WHERE '2026-01-01' < e.day AND e.day < timestamp '2026-01-03 01:00' ORDER BY 1;
+--> (day date, day date)
+--> 2026-01-02 | NULL
+--> 2026-01-03 | 2026-01-03
+SELECT e.day, l.day FROM early e LEFT JOIN late l ON l.day = e.day AND l.day > '2026-01-03' ORDER BY 1;
+--> (day date, day date)
+--> 2026-01-01 | NULL
+--> 2026-01-02 | NULL
+--> 2026-01-03 | NULL
+--> 2026-01-04 | 2026-01-04
+SELECT e.day, l.day FROM (SELECT * FROM early WHERE day > '2026-01-03') e FULL JOIN late l USING (day) ORDER BY 1, 2;
+--> (day date, day date)
+--> 2026-01-04 | 2026-01-04
+--> NULL | 2026-01-03
+--> NULL | 2026-01-05
+--> NULL | 2026-01-06

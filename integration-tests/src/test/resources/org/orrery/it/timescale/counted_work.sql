@@ -187,10 +187,21 @@ SELECT answer, rows_read <= 5001 AS few FROM work_of('SELECT count(*) FROM (VALU
 --> {(21)} | t
 
 -- The newest rows of some keys come in the index's order, since another index would name more rows.
-CREATE TABLE posts AS SELECT g AS at, g % 100 AS author FROM generate_series(1, 30000) g;
+CREATE TABLE timeline AS SELECT g AS at, g % 100 AS author FROM generate_series(1, 30000) g;
 --> 30000 rows
-CREATE INDEX ON posts (at);
-CREATE INDEX ON posts (author);
-SELECT answer, scans FROM work_of('SELECT min(at) FROM (SELECT at FROM posts WHERE author IN (30, 60, 90) ORDER BY at DESC LIMIT 20) p', 'posts');
+CREATE INDEX ON timeline (at);
+CREATE INDEX ON timeline (author);
+SELECT answer, scans FROM work_of('SELECT min(at) FROM (SELECT at FROM timeline WHERE author IN (30, 60, 90) ORDER BY at DESC LIMIT 20) p', 'timeline');
 --> (answer text, scans int8)
 --> {(29360)} | 1
+
+-- A range of times holds for both sides of a join by equal times.
+CREATE TABLE ticks (at timestamptz NOT NULL);
+SELECT table_name FROM create_hypertable('ticks', 'at', chunk_time_interval => interval '1 day');
+--> (table_name name)
+--> ticks
+INSERT INTO ticks SELECT timestamptz '2026-01-01Z' + g * interval '15 s' FROM generate_series(0, 17279) g;
+--> 17280 rows
+SELECT answer, rows_read <= 2 * 5760 AS few FROM work_of('SELECT count(b.at) FROM ticks a LEFT JOIN ticks b USING (at) WHERE a.at >= ''2026-01-03Z''', 'ticks');
+--> (answer text, few bool)
+--> {(5760)} | t

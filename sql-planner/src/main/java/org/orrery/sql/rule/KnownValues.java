@@ -1,9 +1,8 @@
 package org.orrery.sql.rule;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -17,18 +16,47 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
 
 /**
  * Gives what is known of one side of a join to the other: from {@code a.x = 5 AND a.x = b.y}
  * follows {@code b.y = 5}, by which rows of {@code b} can be looked up. Conditions as written stay;
- * new ones use the same operator, which both comparisons must share.
+ * new ones use the same operator, which both comparisons must share. Ranges of times are handed on
+ * too.
  */
 final class KnownValues {
 
-  /** The equalities with constants that hold for all rows of a plan, by column. */
-  private record Known(RelNode rel, Map<Integer, RexCall> values) {}
+  /** Equal values of these types are the same value, and their ranges leave out chunks. */
+  private static final Set<SqlType> TIMES =
+      Set.of(BuiltinTypes.DATE, BuiltinTypes.TIMESTAMP, BuiltinTypes.TIMESTAMPTZ);
+
+  /** A comparison with a constant, in which the operand at {@code place} stands for a column. */
+  private record Fact(int column, RexCall call, int place) {
+    boolean isValue() {
+      return call.getKind() == SqlKind.EQUALS;
+    }
+
+    Fact at(int other) {
+      return new Fact(other, call, place);
+    }
+
+    RexNode of(RexNode reference) {
+      var operands = new ArrayList<>(call.getOperands());
+      operands.set(place, reference);
+      return call.clone(call.getType(), operands);
+    }
+  }
+
+  /** What holds for all rows of a plan. */
+  private record Known(RelNode rel, List<Fact> facts) {
+    List<Fact> of(int column) {
+      return facts.stream().filter(fact -> fact.column() == column).toList();
+    }
+  }
 
   /** An equality of a column of a join's left input and one of its right. */
   private record Equality(int left, int right, RexCall call) {}
@@ -48,43 +76,37 @@ final class KnownValues {
     List<Known> inputs = node.getInputs().stream().map(this::visit).toList();
     return switch (node) {
       case LogicalFilter filter -> {
-        Map<Integer, RexCall> values = new HashMap<>(inputs.getFirst().values());
+        var facts = new ArrayList<>(inputs.getFirst().facts());
         for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-          if (isValue(conjunct)) {
-            var call = (RexCall) conjunct;
-            values.putIfAbsent(((RexInputRef) call.getOperands().getFirst()).getIndex(), call);
+          Fact fact = fact(conjunct);
+          if (fact != null) {
+            facts.add(fact);
           }
         }
-        yield new Known(with(node, rels(inputs)), values);
+        yield new Known(with(node, rels(inputs)), facts);
       }
       case LogicalProject project -> {
-        Map<Integer, RexCall> values = new HashMap<>();
+        var facts = new ArrayList<Fact>();
         for (int i = 0; i < project.getProjects().size(); i++) {
-          RexCall call =
-              project.getProjects().get(i) instanceof RexInputRef reference
-                  ? inputs.getFirst().values().get(reference.getIndex())
-                  : null;
-          if (call != null) {
-            values.put(i, call);
+          if (project.getProjects().get(i) instanceof RexInputRef reference) {
+            for (Fact fact : inputs.getFirst().of(reference.getIndex())) {
+              facts.add(fact.at(i));
+            }
           }
         }
-        yield new Known(with(node, rels(inputs)), values);
+        yield new Known(with(node, rels(inputs)), facts);
       }
       case LogicalAggregate aggregate when isPlain(aggregate) -> {
-        Map<Integer, RexCall> values = new HashMap<>();
-        inputs
-            .getFirst()
-            .values()
-            .forEach(
-                (column, call) -> {
-                  if (aggregate.getGroupSet().get(column)) {
-                    values.put(aggregate.getGroupSet().indexOf(column), call);
-                  }
-                });
-        yield new Known(with(node, rels(inputs)), values);
+        var facts = new ArrayList<Fact>();
+        for (Fact fact : inputs.getFirst().facts()) {
+          if (aggregate.getGroupSet().get(fact.column())) {
+            facts.add(fact.at(aggregate.getGroupSet().indexOf(fact.column())));
+          }
+        }
+        yield new Known(with(node, rels(inputs)), facts);
       }
       case LogicalJoin join -> join(join, inputs.get(0), inputs.get(1));
-      default -> new Known(with(node, rels(inputs)), Map.of());
+      default -> new Known(with(node, rels(inputs)), List.of());
     };
   }
 
@@ -96,16 +118,21 @@ final class KnownValues {
     return node.getInputs().equals(inputs) ? node : node.copy(node.getTraitSet(), inputs);
   }
 
-  /** Whether a condition is that a column has a value that is the same for all rows. */
-  private static boolean isValue(RexNode condition) {
-    if (!(condition instanceof RexCall call) || call.getKind() != SqlKind.EQUALS) {
-      return false;
+  /** What a condition says of a column by a value that is the same for all rows; else null. */
+  private static @Nullable Fact fact(RexNode condition) {
+    boolean isRange = condition.isA(SqlKind.ORDER_COMPARISON);
+    if (!(condition instanceof RexCall call) || !(isRange || call.getKind() == SqlKind.EQUALS)) {
+      return null;
     }
-    RexNode value = call.getOperands().get(1);
-    return call.getOperands().get(0) instanceof RexInputRef
-        && RelOptUtil.InputFinder.bits(value).isEmpty()
-        && Reevaluation.isRepeatable(value)
-        && !RexUtil.containsCorrelation(value);
+    int place = isRange && call.getOperands().get(1) instanceof RexInputRef ? 1 : 0;
+    RexNode value = call.getOperands().get(1 - place);
+    return call.getOperands().get(place) instanceof RexInputRef column
+            && (!isRange || TIMES.contains(PgRelType.typeOf(column.getType())))
+            && RelOptUtil.InputFinder.bits(value).isEmpty()
+            && Reevaluation.isRepeatable(value)
+            && !RexUtil.containsCorrelation(value)
+        ? new Fact(column.getIndex(), call, place)
+        : null;
   }
 
   private Known join(LogicalJoin join, Known left, Known right) {
@@ -117,37 +144,38 @@ final class KnownValues {
     List<RexNode> ofLeft = new ArrayList<>();
     List<RexNode> ofRight = new ArrayList<>();
     for (Equality each : equalities(join, width)) {
-      RexCall leftValue = left.values().get(each.left());
-      RexCall rightValue = right.values().get(each.right());
-      if (isLeftKept && rightValue == null && leftValue != null && isSame(leftValue, each)) {
-        follow(leftValue, join.getRight(), each.right(), ofRight);
-      } else if (isRightKept
-          && leftValue == null
-          && rightValue != null
-          && isSame(rightValue, each)) {
-        follow(rightValue, join.getLeft(), each.left(), ofLeft);
+      if (isLeftKept) {
+        follow(left.of(each.left()), each, right, each.right(), ofRight);
+      }
+      if (isRightKept) {
+        follow(right.of(each.right()), each, left, each.left(), ofLeft);
       }
     }
-    Map<Integer, RexCall> values = new HashMap<>();
-    if (isLeftKept) {
-      values.putAll(left.values());
-    }
+    var facts = new ArrayList<>(isLeftKept ? left.facts() : List.<Fact>of());
     if (type == JoinRelType.INNER || type == JoinRelType.RIGHT) {
-      right.values().forEach((column, call) -> values.put(width + column, call));
+      right.facts().forEach(fact -> facts.add(fact.at(width + fact.column())));
     }
     List<RelNode> inputs = List.of(filtered(left.rel(), ofLeft), filtered(right.rel(), ofRight));
-    return new Known(with(join, inputs), values);
+    return new Known(with(join, inputs), facts);
   }
 
-  private static boolean isSame(RexCall value, Equality of) {
-    return value.getOperator().equals(of.call().getOperator());
-  }
-
-  /** Adds that a column of an input has a value too, if that can get down to a scan. */
-  private void follow(RexCall value, RelNode input, int column, List<RexNode> conditions) {
-    if (isOfScan(input, column)) {
-      RexNode reference = builder.makeInputRef(input, column);
-      conditions.add(value.clone(value.getType(), List.of(reference, value.getOperands().get(1))));
+  /** Adds what is new to a column of an input, if that can get down to a scan. */
+  private void follow(
+      List<Fact> facts, Equality by, Known input, int column, List<RexNode> conditions) {
+    List<Fact> own = input.of(column);
+    if (facts.isEmpty() || own.stream().anyMatch(Fact::isValue) || !isOfScan(input.rel(), column)) {
+      return;
+    }
+    RexNode reference = builder.makeInputRef(input.rel(), column);
+    for (Fact fact : facts) {
+      RexNode condition = fact.of(reference);
+      boolean isNew =
+          fact.isValue()
+              ? fact.call().getOperator().equals(by.call().getOperator())
+              : own.stream().noneMatch(each -> each.of(reference).equals(condition));
+      if (isNew && !conditions.contains(condition)) {
+        conditions.add(condition);
+      }
     }
   }
 

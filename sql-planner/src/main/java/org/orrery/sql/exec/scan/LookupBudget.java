@@ -16,8 +16,8 @@ public final class LookupBudget implements ScanBound {
   private static final int LOOKUPS_MIN = 256;
 
   private final long rowsNeeded;
-  private final long rowCount;
-  private final long rowsMin;
+  private final double rowCount;
+  private final double rowsMin;
   private final long lookupsMax;
   private long lookedUp;
   private long found;
@@ -33,10 +33,10 @@ public final class LookupBudget implements ScanBound {
    * @param lookupsMax ends the scan even after {@link #lift}
    */
   public LookupBudget(long rowsNeeded, long rowCount, long rowsMin, long lookupsMax) {
-    this.rowsMin = rowsMin;
+    this.rowsMin = (double) rowsMin;
     this.lookupsMax = lookupsMax;
     this.rowsNeeded = rowsNeeded;
-    this.rowCount = rowCount;
+    this.rowCount = (double) rowCount;
   }
 
   /** Says what to end. */
@@ -66,7 +66,7 @@ public final class LookupBudget implements ScanBound {
     lookedUp += block.visibleCount();
     double expected = tested * Math.max(1, rowsNeeded - found) / (found + 1);
     // Another index has to look up all rows that pass, and their share so far tells how many.
-    double passing = (double) rowCount * found / Math.max(1, tested);
+    double passing = rowCount * found / Math.max(1, tested);
     double instead = Math.max(rowsMin, Math.min(rowCount, LOOKUP_COST * passing));
     boolean isFutile = isOpen && lookedUp > LOOKUPS_MIN && LOOKUP_COST * expected > instead;
     if ((isFutile || lookedUp > lookupsMax) && splits != null) {

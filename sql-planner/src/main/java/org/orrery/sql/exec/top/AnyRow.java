@@ -36,7 +36,8 @@ public final class AnyRow implements Operator {
   private final Operators factory;
   private final ScanSplits splits;
   private final IndexOrder order;
-  private final LookupBudget budget = new LookupBudget(1, Long.MAX_VALUE, Long.MAX_VALUE, LOOKUPS_MAX);
+  private final LookupBudget budget =
+      new LookupBudget(1, Long.MAX_VALUE, Long.MAX_VALUE, LOOKUPS_MAX);
   private @Nullable OrderedScan opened;
   private @Nullable Operator rows;
   private boolean hasBegun;

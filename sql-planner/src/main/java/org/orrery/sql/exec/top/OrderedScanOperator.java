@@ -186,7 +186,8 @@ public final class OrderedScanOperator implements Operator {
     boolean isOther = match.valueCount() == 0 && scan.indexes().ofBounds() != 0;
     long lookupsMax =
         demand == Demand.ANY ? Math.max(Batch.ROWS_MAX, rowCount / SHARE) : Long.MAX_VALUE;
-    var budget = new LookupBudget(rowsNeeded, rowCount, isOther ? rowCount / SHARE : rowCount, lookupsMax);
+    var budget =
+        new LookupBudget(rowsNeeded, rowCount, isOther ? rowCount / SHARE : rowCount, lookupsMax);
     int oid =
         scan.indexes()
             .byFirstColumn()
