@@ -69,3 +69,28 @@ SELECT pg_stat_get_xact_blocks_hit(0), pg_stat_get_xact_blocks_fetched(0);
 SELECT bool_and(amvalidate(oid)) FROM pg_opclass WHERE opcname IN ('int4_ops', 'text_ops', 'box_ops') AND oid < 11000;
 --> (bool_and bool)
 --> t
+
+-- Shell types, and names of too many parts.
+CREATE TYPE hollow;
+CREATE AGGREGATE of_hollow(hollow) (SFUNC = int4pl, STYPE = int);
+--> ERROR | 42P13 | aggregate cannot accept shell type hollow
+SELECT NULL::hollow(1);
+--> ERROR | 42601 | type modifier cannot be specified for shell type "hollow"
+--> position: 14
+SELECT a.b.c.d();
+--> ERROR | 42601 | improper qualified name (too many dotted names): a.b.c.d
+--> position: 8
+
+-- A set of plain values takes a row of one field.
+CREATE FUNCTION words() RETURNS SETOF text LANGUAGE plpgsql AS $$
+DECLARE
+  each record;
+BEGIN
+  FOR each IN VALUES ('a b'), (NULL) LOOP
+    RETURN NEXT each;
+  END LOOP;
+END $$;
+SELECT words();
+--> (words text)
+--> a b
+--> NULL

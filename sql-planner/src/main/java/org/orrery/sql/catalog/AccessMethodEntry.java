@@ -19,7 +19,8 @@ public record AccessMethodEntry(int oid, String name, @Nullable String indexMeth
   /** The method of a name, or null. */
   public static @Nullable AccessMethodEntry find(Catalog catalog, String name) {
     int builtIn = OperatorClasses.BUILT_IN.method(name);
-    if (builtIn != 0) {
+    if (builtIn != 0
+        && AvailableExtension.isCreated(catalog, AvailableExtension.ofBuiltIn(builtIn))) {
       return new AccessMethodEntry(builtIn, name, name);
     }
     return name.equals(HEAP.name) ? HEAP : catalog.find(AccessMethodEntry.class, 0, name);
@@ -50,6 +51,7 @@ public record AccessMethodEntry(int oid, String name, @Nullable String indexMeth
     return switch (indexMethod) {
       case null -> "heap_tableam_handler";
       case "btree" -> "bthandler";
+      case "bloom" -> "blhandler";
       case "spgist" -> "spghandler";
       default -> indexMethod + "handler";
     };

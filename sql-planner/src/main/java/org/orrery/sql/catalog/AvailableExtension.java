@@ -104,7 +104,9 @@ public enum AvailableExtension {
   /** A domain for references to large objects, and a trigger that removes them with their rows. */
   LO("lo", "1.1", "Large Object maintenance", 11_840, 10),
   /** What {@code pg_stat_ssl} says of the session's connection. */
-  SSLINFO("sslinfo", "1.2", "information about SSL certificates", 11_850, 20);
+  SSLINFO("sslinfo", "1.2", "information about SSL certificates", 11_850, 20),
+  /** An access method for equality on many columns; storage answers by its own means. */
+  BLOOM("bloom", "1.0", "bloom access method - signature file based index", 11_870, 10);
 
   private static final int OBJECTS_MAX = 100;
 
@@ -152,7 +154,13 @@ public enum AvailableExtension {
   /** Whether who may create in the database may create it, too; superusers create the others. */
   public boolean isTrusted() {
     return switch (this) {
-      case PG_STAT_STATEMENTS, MODDATETIME, EARTHDISTANCE, INSERT_USERNAME, AUTOINC, SSLINFO ->
+      case PG_STAT_STATEMENTS,
+          MODDATETIME,
+          EARTHDISTANCE,
+          INSERT_USERNAME,
+          AUTOINC,
+          SSLINFO,
+          BLOOM ->
           false;
       default -> true;
     };
@@ -332,6 +340,7 @@ public enum AvailableExtension {
           AUTOINC,
           TCN,
           SSLINFO,
+          BLOOM,
           MODDATETIME,
           TSM_SYSTEM_ROWS,
           UUID_OSSP,

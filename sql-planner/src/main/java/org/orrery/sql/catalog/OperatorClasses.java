@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
@@ -79,9 +80,11 @@ public final class OperatorClasses {
     return methods.getOrDefault(name, 0);
   }
 
-  /** The names of the access methods. */
+  /** The names of PostgreSQL's own access methods. */
   public Set<String> methods() {
-    return Set.copyOf(methods.keySet());
+    return methods.keySet().stream()
+        .filter(name -> AvailableExtension.ofBuiltIn(method(name)) == null)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Whether an access method has an operator class of a name, whatever its type. */

@@ -15,7 +15,12 @@ public record SchemaEntry(int oid, String name, int ownerOid) implements Catalog
 
   /** Throws {@link #undefined} when a name is qualified by a schema that is not there. */
   public static void requireSchemaOf(List<String> qualifiedName, Catalog catalog) {
-    if (qualifiedName.size() > 1) {
+    if (qualifiedName.size() > 3) {
+      throw OrreryException.of(
+          SqlState.SYNTAX_ERROR,
+          "improper qualified name (too many dotted names): %s",
+          String.join(".", qualifiedName));
+    } else if (qualifiedName.size() > 1) {
       String schema = qualifiedName.get(qualifiedName.size() - 2);
       if (catalog.schema(schema) == null) {
         throw undefined(schema);

@@ -9,6 +9,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
@@ -132,6 +133,10 @@ final class ExtensionCommands {
   /** Refuses an extension whose functions or types would take the place of users' own. */
   private void requireFreeNames(AvailableExtension extension, int schemaOid) {
     Catalog catalog = session.catalog();
+    if (extension == AvailableExtension.BLOOM
+        && catalog.find(AccessMethodEntry.class, 0, "bloom") != null) {
+      throw OrreryException.of(SqlState.DUPLICATE_OBJECT, "access method \"bloom\" already exists");
+    }
     for (TypeEntry domain : extension.domains(schemaOid)) {
       Names.requireNoType(catalog, schemaOid, domain.name());
     }

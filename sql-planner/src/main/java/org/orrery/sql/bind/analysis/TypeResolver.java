@@ -65,7 +65,13 @@ public final class TypeResolver {
               "[]".repeat(name.arrayBounds().size()))
           .at(name.position());
     }
-    if (type.isShell()) {
+    if (type.isShell() && !name.modifiers().isEmpty()) {
+      throw OrreryException.of(
+              SqlState.SYNTAX_ERROR,
+              "type modifier cannot be specified for shell type \"%s\"",
+              type.name())
+          .at(name.position());
+    } else if (type.isShell()) {
       throw OrreryException.of(
               SqlState.UNDEFINED_OBJECT, "type \"%s\" is only a shell", type.name())
           .at(name.position());

@@ -65,12 +65,18 @@ public final class StorageParameters {
       Map.of("fillfactor", FILL, "deduplicate_items", FLAG);
   private static final Map<String, Map<String, Kind>> OF_INDEXES =
       Map.of(
-          "hash", Map.of("fillfactor", FILL),
-          "spgist", Map.of("fillfactor", FILL),
+          "hash",
+          Map.of("fillfactor", FILL),
+          "spgist",
+          Map.of("fillfactor", FILL),
           "gist",
-              Map.of("fillfactor", FILL, "buffering", new Kind.Word(List.of("on", "off", "auto"))),
-          "gin", Map.of("fastupdate", FLAG, "gin_pending_list_limit", new Kind.Whole(64, INT_MAX)),
-          "brin", Map.of("autosummarize", FLAG, "pages_per_range", new Kind.Whole(1, 131_072)));
+          Map.of("fillfactor", FILL, "buffering", new Kind.Word(List.of("on", "off", "auto"))),
+          "gin",
+          Map.of("fastupdate", FLAG, "gin_pending_list_limit", new Kind.Whole(64, INT_MAX)),
+          "brin",
+          Map.of("autosummarize", FLAG, "pages_per_range", new Kind.Whole(1, 131_072)),
+          "bloom",
+          ofBloom());
 
   /** What a parameter's value is. */
   public sealed interface Kind {
@@ -89,6 +95,15 @@ public final class StorageParameters {
   }
 
   private StorageParameters() {}
+
+  /** The bits of a signature, and of each of up to 32 columns in it. */
+  private static Map<String, Kind> ofBloom() {
+    var kinds = new HashMap<String, Kind>(Map.of("length", new Kind.Whole(1, 4096)));
+    for (int column = 1; column <= 32; column++) {
+      kinds.put("col" + column, new Kind.Whole(1, 4095));
+    }
+    return Map.copyOf(kinds);
+  }
 
   /** Whether a parameter of tables concerns only their maintenance, so that writes may go on. */
   public static boolean isOfMaintenance(Option option) {

@@ -61,7 +61,7 @@ public final class AggregateCommands {
     }
     checkMovingItems();
     directCount = create.directCount();
-    List<Parameter> parameters = parameters(create);
+    List<Parameter> parameters = withoutShells(parameters(create));
     if (directCount >= 0
         && isVariadic(parameters)
         && parameters.getLast().type() != BuiltinTypes.ANY) {
@@ -182,6 +182,15 @@ public final class AggregateCommands {
     DefinitionItem item = items.get(name);
     TypeName word = item == null ? null : item.type();
     return word != null ? word.name() : item == null ? null : item.text();
+  }
+
+  private static List<Parameter> withoutShells(List<Parameter> parameters) {
+    for (Parameter parameter : parameters) {
+      if (parameter.type().isShell()) {
+        throw invalid("aggregate cannot accept shell type " + parameter.type().name());
+      }
+    }
+    return parameters;
   }
 
   private List<Parameter> parameters(CreateAggregate create) {

@@ -423,7 +423,7 @@ public final class IndexCommands {
       Constraint.Kind.Exclusion excluding,
       TableCommands.OidRange oids,
       Set<String> takenNames) {
-    if (Set.of("gin", "brin").contains(excluding.method())) {
+    if (Set.of("gin", "brin", "bloom").contains(excluding.method())) {
       throw OrreryException.notSupported(
           "access method \"%s\" does not support exclusion constraints", excluding.method());
     }

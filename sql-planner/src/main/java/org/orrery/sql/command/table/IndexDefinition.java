@@ -49,7 +49,7 @@ final class IndexDefinition {
   /** The operators beside equality by which GiST and SP-GiST find rows that exclude each other. */
   private static final Set<String> SYMMETRIC = Set.of("&&", "<>", "-|-", "~=");
 
-  private static final Set<String> MULTICOLUMN = Set.of("btree", "gist", "gin", "brin");
+  private static final Set<String> MULTICOLUMN = Set.of("btree", "gist", "gin", "brin", "bloom");
   private static final Set<String> INCLUDING = Set.of("btree", "gist", "spgist");
 
   private final PlanningAccess session;

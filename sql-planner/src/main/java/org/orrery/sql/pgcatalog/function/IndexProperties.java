@@ -10,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.sql.catalog.AccessMethodEntry;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -25,12 +26,20 @@ final class IndexProperties {
   /** PostgreSQL's access methods by OID, with what each can do. */
   private static final Map<Integer, Set<String>> METHODS =
       Map.of(
-          403, OF_METHODS,
-          405, Set.of("can_exclude"),
-          783, Set.of("can_multi_col", "can_exclude", "can_include"),
-          2742, Set.of("can_multi_col"),
-          4000, Set.of("can_exclude", "can_include"),
-          3580, Set.of("can_multi_col"));
+          403,
+          OF_METHODS,
+          405,
+          Set.of("can_exclude"),
+          783,
+          Set.of("can_multi_col", "can_exclude", "can_include"),
+          2742,
+          Set.of("can_multi_col"),
+          4000,
+          Set.of("can_exclude", "can_include"),
+          3580,
+          Set.of("can_multi_col"),
+          AvailableExtension.BLOOM.oidFirst(),
+          Set.of("can_multi_col"));
 
   private IndexProperties() {}
 
@@ -87,7 +96,7 @@ final class IndexProperties {
   private static @Nullable Boolean ofIndex(String method, String property) {
     return switch (property) {
       case "clusterable" -> method.equals(IndexEntry.BTREE) || method.equals("gist");
-      case "index_scan" -> !method.equals("gin") && !method.equals("brin");
+      case "index_scan" -> !Set.of("gin", "brin", "bloom").contains(method);
       case "bitmap_scan" -> true;
       case "backward_scan" -> method.equals(IndexEntry.BTREE) || method.equals("hash");
       default -> null;

@@ -131,7 +131,8 @@ final class ProcedureRows {
                   UncallableFunctions.argumentTypes(oid).stream())
               .allMatch(
                   type -> AvailableExtension.isCreated(catalog, AvailableExtension.ofType(type)));
-      if (catalog.functions().function(oid) != null || !hasTypes) {
+      boolean isCreated = AvailableExtension.isCreated(catalog, AvailableExtension.ofBuiltIn(oid));
+      if (catalog.functions().function(oid) != null || !hasTypes || !isCreated) {
         continue;
       }
       String arguments = row[3].replace(',', ' ');

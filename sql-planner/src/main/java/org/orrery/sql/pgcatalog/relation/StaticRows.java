@@ -65,7 +65,11 @@ final class StaticRows {
   }
 
   private static void methods(Catalog catalog, RowWriter rows) {
-    file("am.tsv", rows);
+    for (Map<String, String> row : Resources.named("am.tsv")) {
+      if (AvailableExtension.isCreated(catalog, AvailableExtension.ofBuiltIn(oid(row)))) {
+        rows.row().setAll(row);
+      }
+    }
     for (AccessMethodEntry each : catalog.all(AccessMethodEntry.class)) {
       rows.row()
           .set("oid", each.oid())

@@ -148,7 +148,13 @@ final class Results {
               ? queries.evaluate(written)
               : new Queries.Value(
                   frame.value(outputs.getFirst()), frame.type(outputs.getFirst(), Frame.WHOLE));
-      if (result.isComposite() && value.value() != null) {
+      Row held =
+          written != null && written.variable() >= 0 && !result.isComposite()
+              ? onlyField(written.variable(), result.type())
+              : null;
+      if (held != null) {
+        row = held;
+      } else if (result.isComposite() && value.value() != null) {
         boolean isVariable = written == null || written.variable() >= 0;
         row =
             fitted(
@@ -165,6 +171,12 @@ final class Results {
       }
     }
     int _ = rows.appendRow(row.vectors(), 0);
+  }
+
+  /** The row of a variable if its one field has a type, which a set of that type takes; or null. */
+  private @Nullable Row onlyField(int variable, SqlType type) {
+    Row row = frame.variable(variable).isRow() ? frame.row(variable) : null;
+    return row != null && row.types().equals(List.of(type)) ? row : null;
   }
 
   /** RETURN QUERY. */
