@@ -174,3 +174,31 @@ DROP OPERATOR CLASS code_ops USING btree;
 --> ERROR | 2BP01 | cannot drop operator class code_ops for access method btree because other objects depend on it
 --> detail: constraint part_pkey on table part depends on operator class code_ops for access method btree¶constraint used_k_fkey on table used depends on index part_pkey¶index used_k_idx depends on operator class code_ops for access method btree¶table split depends on operator class code_ops for access method btree¶type codes depends on operator class code_ops for access method btree¶constraint later_k on table later depends on operator class code_ops for access method btree
 --> hint: Use DROP ... CASCADE to drop the dependent objects too.
+
+-- Equal documents differ in their bytes: the key is refused, or it refuses the second.
+CREATE TYPE document;
+CREATE FUNCTION document_in(cstring) RETURNS document LANGUAGE internal STRICT IMMUTABLE AS 'jsonb_in';
+--> NOTICE | 42809 | return type document is only a shell
+CREATE FUNCTION document_out(document) RETURNS cstring LANGUAGE internal STRICT IMMUTABLE AS 'jsonb_out';
+--> NOTICE | 42809 | argument type document is only a shell
+CREATE TYPE document (INPUT = document_in, OUTPUT = document_out, LIKE = jsonb);
+DO $$
+DECLARE
+  each text[];
+BEGIN
+  FOREACH each SLICE 1 IN ARRAY '{{lt,<},{le,<=},{eq,=},{ge,>=},{gt,>}}'::text[] LOOP
+    EXECUTE format('CREATE FUNCTION document_%1$s(document, document) RETURNS bool LANGUAGE internal STRICT IMMUTABLE AS ''jsonb_%1$s''', each[1]);
+    EXECUTE format('CREATE OPERATOR %s (LEFTARG = document, RIGHTARG = document, FUNCTION = document_%s)', each[2], each[1]);
+  END LOOP;
+END $$;
+CREATE FUNCTION document_cmp(document, document) RETURNS int LANGUAGE internal STRICT IMMUTABLE AS 'jsonb_cmp';
+CREATE OPERATOR CLASS document_ops DEFAULT FOR TYPE document USING btree AS
+  OPERATOR 1 <, OPERATOR 2 <=, OPERATOR 3 =, OPERATOR 4 >=, OPERATOR 5 >, FUNCTION 1 document_cmp(document, document);
+DO $$
+BEGIN
+  CREATE TABLE documents (d document PRIMARY KEY);
+  INSERT INTO documents VALUES ('1.0'), ('1.00');
+EXCEPTION WHEN unique_violation OR undefined_object THEN
+  RAISE NOTICE 'refused';
+END $$;
+--> NOTICE | 00000 | refused

@@ -30,6 +30,29 @@ public final class OperatorClasses {
   /** The number of the support function that hashes with a seed. */
   private static final int SEEDED_HASH = 2;
 
+  /**
+   * The types that keys and arrays compare without knowing the type. Others, such as {@code jsonb}
+   * and {@code bpchar}, have rules of their own, which a user's base type does not get.
+   */
+  private static final Set<String> ORDERED_AS_KEPT =
+      Set.of(
+          "bool",
+          "int2",
+          "int4",
+          "int8",
+          "oid",
+          "float4",
+          "float8",
+          "numeric",
+          "text",
+          "bytea",
+          "uuid",
+          "date",
+          "time",
+          "timestamp",
+          "timestamptz",
+          "interval");
+
   /** An operator class: its OID, name, schema, type, and whether it is the type's own. */
   private record OperatorClass(
       int oid,
@@ -299,6 +322,9 @@ public final class OperatorClasses {
     }
     // The values of a user's base type are kept, and ordered, as those of its built-in type.
     SqlType kept = BuiltInBodies.seen(type);
+    if (type.isUsersBase() && !ORDERED_AS_KEPT.contains(kept.name())) {
+      return false;
+    }
     RoutineEntry alias = type.isUsersBase() ? catalog.routine(less.function().oid()) : null;
     FunctionDef body =
         alias == null || !alias.language().equals(RoutineEntry.INTERNAL)
