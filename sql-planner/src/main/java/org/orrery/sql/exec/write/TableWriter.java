@@ -243,7 +243,7 @@ final class TableWriter implements AutoCloseable {
       }
     }
     if (rows.size() > 0) {
-      replace(rows, given.size() == 1 ? former : null);
+      replace(rows, rows.size() == given.size() ? former : null);
     }
   }
 
@@ -270,7 +270,7 @@ final class TableWriter implements AutoCloseable {
   /**
    * Replaces rows that stay in this table.
    *
-   * @param former what a single row replaces, where that has been read
+   * @param former what they replace, where that has been read
    */
   private void replace(Batch rows, @Nullable Batch former) {
     Batch now = computed(Kind.UPDATE).generated(rows);

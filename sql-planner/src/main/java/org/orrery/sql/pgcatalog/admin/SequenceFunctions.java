@@ -77,8 +77,11 @@ public final class SequenceFunctions {
 
   /** A sequence that nobody else alters or drops until the transaction ends. */
   private static SequenceEntry locked(EvaluationContext context, int oid) {
-    context.session(SessionAccess.class).lock(find(context, oid), LockMode.ROW_EXCLUSIVE);
-    return find(context, oid);
+    SessionAccess session = context.session(SessionAccess.class);
+    SequenceEntry sequence = find(context, oid);
+    long turn = session.locks().turn();
+    session.lock(sequence, LockMode.ROW_EXCLUSIVE);
+    return session.locks().turn() == turn ? sequence : find(context, oid);
   }
 
   /** Refuses with {@code 42501} a role that has none of some privileges. */
