@@ -302,7 +302,7 @@ public final class Numerics {
   }
 
   private static double finiteToDouble(BigDecimal value) {
-    double result = value.doubleValue();
+    double result = NearestDouble.of(value);
     if (Double.isInfinite(result) || (result == 0 && value.signum() != 0)) {
       throw OrreryException.of(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
