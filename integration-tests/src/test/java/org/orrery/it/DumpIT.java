@@ -284,6 +284,37 @@ class DumpIT {
   }
 
   @Test
+  void hashedDatesAreFoundAfterALoadAlsoOfAnEarlierDump() throws Exception {
+    subject().execute("CREATE DATABASE hashed");
+    try (Connection connection = connect("hashed");
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE EXTENSION timescaledb;
+          CREATE TABLE m (at int, day date, UNIQUE (at, day));
+          SELECT create_hypertable('m', 'at', 'day', 2);
+          INSERT INTO m SELECT 1, date '2020-01-01' + i FROM generate_series(1, 12) AS i;
+          """);
+    }
+    Path dump = dump(subject().port(), "hashed", "hashed.sql");
+    String middle = "\t1073741823";
+    assertThat(dump).content().contains(middle);
+
+    for (String copy : List.of("hashed_now", "hashed_earlier")) {
+      subject().execute("CREATE DATABASE " + copy);
+      String _ = load(subject().port(), copy, dump);
+      try (Connection connection = connect(copy);
+          Statement statement = connection.createStatement()) {
+        assertThat(statement.executeUpdate("INSERT INTO m TABLE m ON CONFLICT DO NOTHING"))
+            .isZero();
+        assertThat(RowSet.of(connection, "SELECT count(*), count(DISTINCT tableoid) FROM m").rows())
+            .containsExactly(List.of("12", "2"));
+      }
+      Files.writeString(dump, Files.readString(dump).replace(middle, "\t" + Long.MAX_VALUE));
+    }
+  }
+
+  @Test
   void aCleanDumpReplacesHypertablesAggregatesAndJobs() throws Exception {
     subject().execute("CREATE DATABASE cleaned");
     try (Connection connection = connect("cleaned");

@@ -37,6 +37,11 @@ public final class ChunkSlices {
   public record Named(
       long id, TableEntry.Dimension dimension, ColumnEntry column, long start, long end) {
 
+    /** The type of the bounds: those of a space dimension are hashes, whatever its column holds. */
+    public SqlType boundType() {
+      return dimension.isSpace() ? BuiltinTypes.INT4 : column.type();
+    }
+
     /** The name of the CHECK constraint that it is on the chunk. */
     public String constraintName() {
       return "constraint_" + id;
@@ -51,8 +56,8 @@ public final class ChunkSlices {
       }
       var conditions = new ArrayList<String>();
       // The chunks of infinite times lie beyond the times that can be written.
-      boolean isDate = !dimension.isSpace() && column.type() == BuiltinTypes.DATE;
-      boolean isTime = !dimension.isSpace() && column.type().category() == 'D';
+      boolean isDate = boundType() == BuiltinTypes.DATE;
+      boolean isTime = boundType().category() == 'D';
       long last = isDate ? Dates.DAYS_MAX : isTime ? BOUND_MICROS_MAX : Long.MAX_VALUE;
       if (start != Long.MIN_VALUE && !(isDate && start < Dates.DAYS_MIN)) {
         conditions.add("(" + value + " >= " + bound(Math.min(start, last)) + ")");
@@ -68,7 +73,7 @@ public final class ChunkSlices {
     }
 
     private String bound(long value) {
-      SqlType type = dimension.isSpace() ? BuiltinTypes.INT4 : column.type();
+      SqlType type = boundType();
       Vector vector = Vector.allocate(type.kind(), 1);
       // The first chunk begins before the first time there is.
       long first =

@@ -47,6 +47,7 @@ final class LoadedChunks {
    * @param tableOid the hypertable, which has no rows yet
    */
   void place(LoadedRow hypertable, int tableOid) {
+    boolean isCutAnew = lacksRanges(hypertable);
     for (LoadedRow chunk : loaded.chunksOf(hypertable)) {
       TableEntry from = LoadedCatalog.table(session, chunk);
       if (from != null
@@ -57,10 +58,10 @@ final class LoadedChunks {
         Slice time = slices.getFirst();
         // Microseconds cannot say the range of infinite dates, nor of dates after the last
         // timestamp.
-        if (time.start() >= time.end() && isInfinite(from, target)) {
+        if (!isCutAnew && time.start() >= time.end() && isInfinite(from, target)) {
           long date = InternalTime.value(BuiltinTypes.DATE, time.start());
           slices.set(0, new Slice(time.dimensionId(), date, date + 1));
-        } else if (time.start() >= time.end()) {
+        } else if (isCutAnew || time.start() >= time.end()) {
           TableRows.copy(session, from, target);
           statements.run("DROP TABLE " + chunk.qualifiedName());
           continue;
@@ -73,6 +74,19 @@ final class LoadedChunks {
         }
       }
     }
+  }
+
+  /**
+   * Whether the dump gives a chunk an empty range beside time. Earlier versions wrote the hashes of
+   * dates so, and then gave the chunk beside it all hashes.
+   */
+  private boolean lacksRanges(LoadedRow hypertable) {
+    List<LoadedRow> chunks = loaded.chunksOf(hypertable);
+    return loaded.dimensionsOf(hypertable).stream()
+        .skip(1)
+        .flatMap(dimension -> chunks.stream().map(chunk -> loaded.slice(chunk, dimension)))
+        .anyMatch(
+            slice -> slice != null && slice.number("range_start") >= slice.number("range_end"));
   }
 
   /** Whether the rows of a chunk's table are all at an infinite date. */

@@ -174,8 +174,8 @@ public final class HypertableViews {
             .set("chunk_name", relation.name())
             .set("primary_dimension", entry.column().name())
             .set("primary_dimension_type", entry.column().type().oid())
-            .set("range_start" + unit, internal(entry.time(), time.start()))
-            .set("range_end" + unit, internal(entry.time(), time.end()))
+            .set("range_start" + unit, internal(time, time.start()))
+            .set("range_end" + unit, internal(time, time.end()))
             .set("is_compressed", ChunkStatus.isCompressed(context, chunk))
             .set("chunk_tablespace", TablespaceEntry.nameOf(catalog, relation.oid()))
             .set("chunk_creation_time", chunk.createdMicros())
@@ -185,8 +185,8 @@ public final class HypertableViews {
   }
 
   /** A bound as TimescaleDB's catalog has it: dates in µs too, open where those do not reach. */
-  private static long internal(ColumnEntry column, long bound) {
-    if (column.type() != BuiltinTypes.DATE) {
+  private static long internal(ChunkSlices.Named slice, long bound) {
+    if (slice.boundType() != BuiltinTypes.DATE) {
       return bound;
     }
     long daysMax = Long.MAX_VALUE / Dates.MICROS_PER_DAY;
@@ -325,8 +325,8 @@ public final class HypertableViews {
               .set("id", slice.id())
               .set("chunk_id", chunk.info().number())
               .set("dimension_id", slice.dimension().id())
-              .set("range_start", internal(slice.column(), slice.start()))
-              .set("range_end", internal(slice.column(), slice.end()));
+              .set("range_start", internal(slice, slice.start()))
+              .set("range_end", internal(slice, slice.end()));
         }
       }
     }

@@ -264,7 +264,7 @@ final class ChunkReports {
   private static List<Object> described(ChunkRelation chunk) {
     var slices = new ArrayList<String>();
     for (ChunkSlices.Named slice : ChunkSlices.of(chunk)) {
-      SqlType type = slice.dimension().isSpace() ? INT4 : slice.column().type();
+      SqlType type = slice.boundType();
       var name = new ByteSink(32);
       JsonWriter.writeString(slice.column().name(), name);
       slices.add(
