@@ -104,10 +104,7 @@ final class AggregateLowering {
     }
     var edges = new ArrayList<PhysicalPlan>();
     for (var call : plan.calls()) {
-      if (call.type() != BuiltinTypes.CITEXT
-          || call.filter() >= 0
-          || !Oids.isBuiltIn(call.function().oid())
-          || !OF_EDGES.contains(call.function().name())) {
+      if (call.type() != BuiltinTypes.CITEXT || call.filter() >= 0 || !isOfEdge(call.function())) {
         return plan;
       }
       Expr folded = context.compared(new Expr.Input(call.arguments().getFirst(), call.type()));
@@ -226,9 +223,13 @@ final class AggregateLowering {
         aggregate.function(),
         call.getArgList().stream().map(input::column).toList(),
         call.filterArg < 0 ? -1 : input.column(call.filterArg),
-        call.isDistinct(),
+        call.isDistinct() && !isOfEdge(aggregate.function()),
         plans.sortKeys(call.getCollation(), inputTypes, input::column),
         PgRelType.typeOf(call.getType()));
+  }
+
+  private static boolean isOfEdge(FunctionDef aggregate) {
+    return Oids.isBuiltIn(aggregate.oid()) && OF_EDGES.contains(aggregate.name());
   }
 
   /** Drops the set number that several grouping sets add, after making GROUPING() of it. */

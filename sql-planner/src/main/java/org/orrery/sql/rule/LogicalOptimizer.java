@@ -155,7 +155,8 @@ public final class LogicalOptimizer {
                 return visitChildren(node).accept(new SubqueryOptimizer(context));
               }
             });
-    RelNode optimized = rewrite(GuardedValues.of(withSubqueries), context);
+    RelNode plain = ConstantConditions.decided(OneRowJoins.removed(withSubqueries), context);
+    RelNode optimized = rewrite(GuardedValues.of(plain), context);
     RelNode moved =
         optimized
             .accept(new LinkedJoins(context))
@@ -168,7 +169,12 @@ public final class LogicalOptimizer {
 
   /** Rewrites a plan; the row type stays the same. */
   private static RelNode rewrite(RelNode plan, PlanContext context) {
-    RelNode optimized = pushed(StrictJoins.of(CommonConditions.taken(plan, context)), context);
+    RelNode optimized = opened(plan, context);
+    // On their way down, conditions have taken in the constant columns of views.
+    RelNode decided = ConstantConditions.decided(optimized, context);
+    if (!decided.equals(optimized)) {
+      optimized = opened(decided, context);
+    }
     RelNode narrowed = BranchConditions.spread(optimized);
     if (!narrowed.equals(optimized)) {
       optimized = pushed(narrowed, context);
@@ -202,6 +208,10 @@ public final class LogicalOptimizer {
       admitted = FullJoinKeys.narrowed(Barriers.admit(pushed), context);
     } while (!admitted.equals(pushed));
     return pushed;
+  }
+
+  private static RelNode opened(RelNode plan, PlanContext context) {
+    return pushed(StrictJoins.of(CommonConditions.taken(plan, context)), context);
   }
 
   private static RelNode rewritten(RelNode plan) {

@@ -26,6 +26,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgTypeFactory;
@@ -355,10 +356,7 @@ public final class Analysis {
 
   /** A constant as of {@link Vector#get}. */
   public RexNode constant(SqlType type, @Nullable Object value) {
-    if (type == BuiltinTypes.BOOL && value instanceof Long number) {
-      return rex.makeLiteral(number != 0);
-    }
-    return form(new PgForm.Constant(value), type, List.of());
+    return Folding.constant(rex, type, value);
   }
 
   public RexNode int4(int value) {
@@ -444,6 +442,6 @@ public final class Analysis {
 
   /** The value of a call of an immutable function of constants; else the expression itself. */
   public RexNode fold(RexNode expression) {
-    return Folding.fold(this, expression);
+    return Folding.fold(rex, expression);
   }
 }

@@ -16,6 +16,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;

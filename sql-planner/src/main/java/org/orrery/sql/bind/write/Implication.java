@@ -11,12 +11,12 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
-import org.orrery.sql.bind.analysis.Folding;
 import org.orrery.sql.bind.analysis.OperatorResolver;
 import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.function.FunctionDef;
@@ -192,8 +192,8 @@ final class Implication {
         || call.getOperands().size() != 2) {
       return null;
     }
-    RexNode left = Folding.fold(analysis, call.getOperands().get(0));
-    RexNode right = Folding.fold(analysis, call.getOperands().get(1));
+    RexNode left = analysis.fold(call.getOperands().get(0));
+    RexNode right = analysis.fold(call.getOperands().get(1));
     if (isFixed(right)) {
       return new Comparison(left, operator.getKind(), right);
     }
@@ -254,8 +254,7 @@ final class Implication {
             .call(OperatorName.of(operator), value(left), value(right), nowhere)
             .rex();
     return Folding.isConstant(left) && Folding.isConstant(right)
-        ? analysis.bool(
-            Folding.value(Folding.fold(analysis, test)) instanceof Long truth && truth != 0)
+        ? analysis.bool(Folding.value(analysis.fold(test)) instanceof Long truth && truth != 0)
         : test;
   }
 

@@ -53,6 +53,7 @@ import org.orrery.sql.exec.top.AnyRow;
 import org.orrery.sql.exec.top.NearestRows;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.RepeatedOrder;
+import org.orrery.sql.exec.top.SettledOrder;
 import org.orrery.sql.exec.top.TimedGroups;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
@@ -85,6 +86,9 @@ public final class OperatorFactory implements Operators {
 
   /** Shared queries that are computed as far as they are read, by the numbers of their spools. */
   private final Map<Integer, SharedRows> shared = new HashMap<>();
+
+  /** By the node itself, so that each run of a subquery has the same node in its place. */
+  private @Nullable IdentityHashMap<PhysicalPlan.Sort, PhysicalPlan.Sort> settled;
 
   /** By the node itself: {@link #mayPause}, which a subquery would ask at each of its runs. */
   private @Nullable IdentityHashMap<PhysicalPlan, Boolean> pauses;
@@ -463,12 +467,20 @@ public final class OperatorFactory implements Operators {
       PhysicalPlan plan, Function<PhysicalPlan.Sort, Operator> operatorOfSort) {
     return switch (plan) {
       case PhysicalPlan.Sort sort ->
-          MeasuredOperator.of(sort, operatorOfSort.apply(sort), context, null);
+          MeasuredOperator.of(sort, operatorOfSort.apply(settled(sort)), context, null);
       case PhysicalPlan.Project project ->
           new ProjectOperator(
               overSort(project.input(), operatorOfSort), project.expressions(), expressions);
       default -> throw Invariant.broken("not over a sort");
     };
+  }
+
+  private PhysicalPlan.Sort settled(PhysicalPlan.Sort sort) {
+    if (!SettledOrder.suits(sort)) {
+      return sort;
+    }
+    settled = settled == null ? new IdentityHashMap<>(1) : settled;
+    return settled.computeIfAbsent(sort, _ -> SettledOrder.of(sort, expressions));
   }
 
   /** All rows of a sort, although the reader may stop after the first rows. */

@@ -105,7 +105,7 @@ public final class ScanBounds {
     return branches.isEmpty() ? null : branches;
   }
 
-  private static boolean isTrue(Expr condition, ExpressionCompiler expressions) {
+  static boolean isTrue(Expr condition, ExpressionCompiler expressions) {
     return Long.valueOf(1).equals(ExpressionCompiler.evaluateOnce(expressions.compile(condition)));
   }
 

@@ -89,8 +89,11 @@ final class ScanFilter {
       Bound bound = LongBounds.saying(conjunct, scan);
       if (bound != null) {
         isRanged[scan.columns().indexOf(bound.column())] = true;
-      } else {
-        rest.add(conjunct);
+        continue;
+      }
+      Expr open = SettledConditions.of(conjunct, expressions);
+      if (!open.equals(SettledConditions.ALWAYS)) {
+        rest.add(open);
       }
     }
     if (!scan.indexes().optional().isEmpty()) {

@@ -100,7 +100,9 @@ public final class TableScanOperator implements Operator {
       PhysicalPlan.TableScan scan, Operators factory, List<ScanRequest.ColumnRange> further) {
     var failures = new ArrayList<ScanBounds.Failure>(0);
     List<ScanRequest.ColumnRange> ranges =
-        ScanBounds.ranges(scan, factory.expressions(), failures::add);
+        SettledConditions.admitNoRow(scan.filter(), factory.expressions())
+            ? null
+            : ScanBounds.ranges(scan, factory.expressions(), failures::add);
     for (ScanRequest.ColumnRange range : further) {
       ranges = ranges == null ? null : ScanBounds.with(ranges, range);
     }

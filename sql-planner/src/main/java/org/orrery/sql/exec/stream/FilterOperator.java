@@ -14,7 +14,7 @@ import org.orrery.sql.exec.plan.Exprs;
 
 /**
  * Rows for which a condition is true. Conjuncts that read no row are tested once, before the input
- * is read, as in PostgreSQL's one-time filter.
+ * is read, as in PostgreSQL's one-time filter. Those with a subquery come last.
  */
 public final class FilterOperator implements Operator {
 
@@ -34,11 +34,13 @@ public final class FilterOperator implements Operator {
   public FilterOperator(Operator input, Expr condition, ExpressionCompiler compiler) {
     this.input = input;
     var rest = new ArrayList<Expr>();
+    int plain = 0;
     for (Expr conjunct : Exprs.conjuncts(condition)) {
-      if (Exprs.isSameForAllRows(conjunct) && !Exprs.hasSubquery(conjunct)) {
-        oneTime.add(compiler.compile(conjunct));
-      } else {
+      if (!Exprs.isSameForAllRows(conjunct) || !Exprs.isSteady(conjunct)) {
         rest.add(conjunct);
+      } else {
+        oneTime.add(
+            Exprs.hasSubquery(conjunct) ? oneTime.size() : plain++, compiler.compile(conjunct));
       }
     }
     this.ofRows = compiler.compile(oneTime.isEmpty() ? condition : allOf(rest));

@@ -26,6 +26,10 @@ import org.orrery.sql.timeseries.bucket.UuidFunctions;
 
 /** Derives from the conditions on a scan's rows the ranges that its table's columns lie in. */
 public final class ConditionBounds {
+
+  /** The bounds of each branch of an OR repeat the switches of all branches. */
+  static final int SWITCHED_MAX = 16;
+
   private final PlanContext context;
   private final List<Integer> columns;
   private final List<KeptExpression> expressions;
@@ -61,7 +65,9 @@ public final class ConditionBounds {
 
   /** Adds the bounds of a conjunct that only the start of an execution can tell. */
   public void addOptional(Expr conjunct, List<ScanIndexes.OptionalBounds> optional) {
-    ImpliedBounds.switched(conjunct).forEach(or -> addSwitched(or, optional));
+    if (Exprs.isFixed(conjunct)) {
+      addSwitched(ImpliedBounds.switched(conjunct), optional);
+    }
     PrefixCondition prefix =
         conjunct instanceof Expr.Call call ? PrefixCondition.of(call.function()) : null;
     if (prefix == null || !Exprs.isFixed(conjunct)) {
@@ -88,19 +94,36 @@ public final class ConditionBounds {
     }
   }
 
-  /** Adds the bounds of an OR of which only one branch reads the row. */
-  private void addSwitched(Expr.Or or, List<ScanIndexes.OptionalBounds> optional) {
-    List<Expr> ofRow = or.operands().stream().filter(each -> !Exprs.isKnownAtStart(each)).toList();
-    if (ofRow.size() != 1 || or.operands().size() == 1 || !Exprs.isFixed(or)) {
+  /** Adds the bounds of each branch of an OR, for the executions that switch all others off. */
+  private void addSwitched(List<Expr> branches, List<ScanIndexes.OptionalBounds> optional) {
+    List<List<Expr>> switches =
+        branches.stream()
+            .map(each -> Exprs.conjuncts(each).stream().filter(Exprs::isKnownAtStart).toList())
+            .toList();
+    long fixed = switches.stream().filter(List::isEmpty).count();
+    if (fixed > 1 || branches.size() < 2 || (fixed == 0 && branches.size() > SWITCHED_MAX)) {
       return;
     }
-    var bounds = new ArrayList<Bound>();
-    Exprs.conjuncts(ofRow.getFirst()).forEach(each -> addBounds(each, bounds));
-    if (!bounds.isEmpty()) {
-      List<Expr> switches = or.operands().stream().filter(Exprs::isKnownAtStart).toList();
+    for (int i = 0; i < branches.size(); i++) {
+      var bounds = new ArrayList<Bound>();
+      if (fixed == 0 || switches.get(i).isEmpty()) {
+        Exprs.conjuncts(branches.get(i)).forEach(each -> addBounds(each, bounds));
+      }
+      if (bounds.isEmpty()) {
+        continue;
+      }
+      var unless = new ArrayList<Expr>();
+      for (int other = 0; other < branches.size(); other++) {
+        List<Expr> tests = switches.get(other);
+        if (!tests.isEmpty()) {
+          Expr isOn = tests.size() == 1 ? tests.getFirst() : new Expr.And(tests);
+          // The values of a branch that is off may fail.
+          unless.add(other == i ? new Expr.IsBoolean(isOn, true, true) : isOn);
+        }
+      }
       optional.add(
           new ScanIndexes.OptionalBounds(
-              switches.size() == 1 ? switches.getFirst() : new Expr.Or(switches), bounds));
+              unless.size() == 1 ? unless.getFirst() : new Expr.Or(unless), bounds));
     }
   }
 

@@ -1,9 +1,11 @@
 package org.orrery.sql.plan.bounds;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.form.Typmods;
@@ -175,20 +177,24 @@ public final class ImpliedBounds {
   }
 
   /**
-   * Disjunctions that follow from a condition, whose branches may be switches that a statement
-   * sets: the condition itself, or the forms {@code a = coalesce($1, a)} and {@code CASE WHEN $1
-   * THEN …}.
+   * The branches of an OR that follows from a condition, and may have switches that a statement
+   * sets: of the condition itself, or of the forms {@code a = coalesce($1, a)} and {@code CASE WHEN
+   * $1 THEN …}.
    */
-  public static List<Expr.Or> switched(Expr condition) {
+  public static List<Expr> switched(Expr condition) {
     return switch (condition) {
-      case Expr.Or or -> List.of(or);
+      case Expr.Or or -> or.operands();
       case Expr.Case(List<Expr.Case.When> whens, Expr otherwise, var _)
-          when whens.size() == 1 && isSwitch(whens.getFirst().condition()) -> {
-        Expr.Case.When when = whens.getFirst();
-        Expr isOff = new Expr.IsBoolean(when.condition(), true, true);
-        yield List.of(
-            new Expr.Or(List.of(isOff, when.result())),
-            new Expr.Or(List.of(when.condition(), otherwise)));
+          when whens.size() < ConditionBounds.SWITCHED_MAX
+              && whens.stream().allMatch(when -> isSwitch(when.condition())) -> {
+        var branches = new ArrayList<Expr>();
+        var areOff = new ArrayList<Expr>();
+        for (Expr.Case.When when : whens) {
+          branches.add(both(areOff, when.condition(), when.result()));
+          areOff.add(new Expr.IsBoolean(when.condition(), true, true));
+        }
+        branches.add(both(areOff, otherwise));
+        yield branches;
       }
       case Expr.Call(FunctionDef function, List<Expr> sides, SqlType type)
           when sides.size() == 2
@@ -196,10 +202,14 @@ public final class ImpliedBounds {
               && isSwitch(values.getFirst()) -> {
         Expr given = values.getFirst();
         Expr compared = new Expr.Call(function, List.of(sides.getFirst(), given), type);
-        yield List.of(new Expr.Or(List.of(new Expr.IsNull(given, false), compared)));
+        yield List.of(new Expr.IsNull(given, false), compared);
       }
       default -> List.of();
     };
+  }
+
+  private static Expr both(List<Expr> first, Expr... more) {
+    return new Expr.And(Stream.concat(first.stream(), Arrays.stream(more)).toList());
   }
 
   private static boolean isSwitch(Expr value) {

@@ -1,0 +1,112 @@
+package org.orrery.sql.rule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.Oids;
+import org.orrery.sql.algebra.Folding;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgOperator;
+import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.ValuesRel;
+
+/**
+ * Replaces an inner join with a row of settings, as in {@code WITH p AS (SELECT 5 AS device, NULL
+ * AS site) … FROM readings, p}, by the settings themselves. Conditions then compare with values
+ * that a scan knows at its start.
+ */
+final class OneRowJoins extends PlanShuttle {
+
+  private OneRowJoins() {}
+
+  /** The plan without such joins; the same object when there are none. */
+  static RelNode removed(RelNode plan) {
+    return plan.accept(new OneRowJoins());
+  }
+
+  @Override
+  public RelNode visit(RelNode node) {
+    RelNode visited = super.visit(node);
+    if (!(visited instanceof LogicalJoin join)
+        || join.getJoinType() != JoinRelType.INNER
+        || !join.getVariablesSet().isEmpty()) {
+      return visited;
+    }
+    for (int side = 1; side >= 0; side--) {
+      List<RexNode> settings = settings(join.getInput(side));
+      if (settings != null) {
+        RelNode rows = join.getInput(1 - side);
+        var columns =
+            new ArrayList<RexNode>(
+                join.getCluster().getRexBuilder().identityProjects(rows.getRowType()));
+        columns.addAll(side == 0 ? 0 : columns.size(), settings);
+        RelNode joined =
+            LogicalProject.create(rows, List.of(), columns, join.getRowType(), Set.of());
+        return join.getCondition().isAlwaysTrue()
+            ? joined
+            : LogicalFilter.create(joined, join.getCondition());
+      }
+    }
+    return join;
+  }
+
+  /** The values of a query without FROM; null for other queries and other values. */
+  private static @Nullable List<RexNode> settings(RelNode query) {
+    if (query instanceof ValuesRel values) {
+      return values.rows().size() == 1 && values.rows().types().isEmpty() ? List.of() : null;
+    }
+    if (!(query instanceof LogicalProject project) || !project.getVariablesSet().isEmpty()) {
+      return null;
+    }
+    List<RexNode> below = settings(project.getInput());
+    if (below == null) {
+      return null;
+    }
+    var values = new ArrayList<RexNode>();
+    for (RexNode value : project.getProjects()) {
+      if (value instanceof RexInputRef column) {
+        values.add(below.get(column.getIndex()));
+      } else if (isPlain(value)) {
+        values.add(value);
+      } else {
+        return null;
+      }
+    }
+    return values;
+  }
+
+  /**
+   * Whether a value may be computed wherever it is read: it has no user's function, no subquery.
+   */
+  private static boolean isPlain(RexNode value) {
+    if (Folding.isConstant(value) || value instanceof RexDynamicParam) {
+      return true;
+    }
+    if (!(value instanceof RexCall call)) {
+      return false;
+    }
+    boolean isOwnPlain =
+        switch (call.getOperator()) {
+          case PgOperator operator ->
+              Oids.isBuiltIn(operator.function().oid())
+                  && operator.isDeterministic()
+                  && !operator.function().runsStatements();
+          case PgForm form ->
+              form.form() instanceof PgForm.Relabel
+                  || form.form() instanceof PgForm.TextCast
+                  || form.form() instanceof PgForm.ArrayOf;
+          default -> true;
+        };
+    return isOwnPlain && call.getOperands().stream().allMatch(OneRowJoins::isPlain);
+  }
+}
