@@ -91,3 +91,11 @@ EXECUTE in_parts(0);
 EXECUTE in_parts(2);
 --> (count int8)
 --> 1
+
+-- Nor does a cast to varchar. A LATERAL of one row that nothing reads is not run.
+SELECT * FROM found($$SELECT id FROM users WHERE mail::varchar = $2$$);
+--> (ids text, few bool)
+--> {7} | t
+SELECT * FROM found($$SELECT a.id FROM users a LEFT JOIN LATERAL (SELECT count(*) FROM users b WHERE b.boss > a.id) n ON true WHERE a.id = 8$$);
+--> (ids text, few bool)
+--> {8} | t

@@ -12,6 +12,7 @@ import org.orrery.storage.api.schema.TableSchema;
 /** Locks the rows of tables that its input was made of. */
 public final class LockRowsRel extends SingleRel {
   private final List<Table> tables;
+  private final boolean isOfWith;
 
   /**
    * A table whose rows are locked.
@@ -22,8 +23,33 @@ public final class LockRowsRel extends SingleRel {
 
   /** Locks rows of tables. */
   public LockRowsRel(RelNode input, List<Table> tables) {
+    this(input, tables, false);
+  }
+
+  private LockRowsRel(RelNode input, List<Table> tables, boolean isOfWith) {
     super(input.getCluster(), Rels.traits(input.getCluster()), input);
     this.tables = List.copyOf(tables);
+    this.isOfWith = isOfWith;
+  }
+
+  /** A query as the body of a WITH query. */
+  public static RelNode inWith(RelNode query) {
+    return query.accept(
+        new PlanShuttle() {
+          @Override
+          public RelNode visit(RelNode node) {
+            return node instanceof LockRowsRel lock
+                ? new LockRowsRel(lock.getInput(), lock.tables, true)
+                : visitChildren(node);
+          }
+        });
+  }
+
+  /**
+   * Whether the rows are a WITH query's. It also locks those that its reader's WHERE leaves out.
+   */
+  public boolean isOfWith() {
+    return isOfWith;
   }
 
   /** The tables. */
@@ -33,11 +59,11 @@ public final class LockRowsRel extends SingleRel {
 
   @Override
   public RelNode copy(RelTraitSet traitSet, List<RelNode> inputs) {
-    return new LockRowsRel(inputs.getFirst(), tables);
+    return new LockRowsRel(inputs.getFirst(), tables, isOfWith);
   }
 
   @Override
   public RelWriter explainTerms(RelWriter writer) {
-    return super.explainTerms(writer).item("tables", tables);
+    return super.explainTerms(writer).item("tables", tables).item("with", isOfWith);
   }
 }

@@ -235,6 +235,8 @@ final class PlanLowering {
       case LogicalJoin join when UnusedJoins.isUnused(join, needed, context.catalog()) ->
           UnusedJoins.without(join, lower(join.getLeft(), needed));
       case LogicalJoin join -> joins.join(join, needed);
+      case LogicalCorrelate join when UnusedJoins.isUnused(join, needed, context.catalog()) ->
+          UnusedJoins.without(join, lower(join.getLeft(), needed));
       case LogicalCorrelate correlate -> joins.correlate(correlate, needed);
       case LogicalAggregate aggregate -> aggregates.aggregate(aggregate, needed);
       case LogicalSort sort -> sort(sort, needed);

@@ -199,6 +199,13 @@ final class RexLowering {
       case PgForm.ArrayCast(RexNode element) ->
           new Expr.ArrayCast(
               operands.getFirst(), lowerAll(List.of(element), i -> i).getFirst(), type);
+      // A cast to varchar and back to text must not hide a column from its index.
+      case PgForm.Relabel _
+          when operands.getFirst() instanceof Expr.Relabel(Expr text, SqlType between)
+              && between == BuiltinTypes.VARCHAR
+              && type == BuiltinTypes.TEXT
+              && text.type() == type ->
+          text;
       case PgForm.Relabel _ -> new Expr.Relabel(operands.getFirst(), type);
       case PgForm.Shaped _, PgForm.Direct _ -> operands.getFirst();
       case PgForm.IsDistinct(FunctionDef equality, boolean isNegated) ->

@@ -8,6 +8,7 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalAggregate;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
@@ -48,8 +49,16 @@ final class UnusedJoins {
         && OuterValues.isRepeatable(join.getRight());
   }
 
+  /** The same of a LATERAL, which must have at most one row. */
+  static boolean isUnused(LogicalCorrelate join, ImmutableBitSet needed, Catalog catalog) {
+    return join.getJoinType() == JoinRelType.LEFT
+        && needed.length() <= join.getLeft().getRowType().getFieldCount()
+        && isKey(join.getRight(), Set.of(), catalog)
+        && OuterValues.isRepeatable(join.getRight());
+  }
+
   /** The join's rows, which are the rows of its left input. */
-  static Lowered without(LogicalJoin join, Lowered left) {
+  static Lowered without(RelNode join, Lowered left) {
     int[] columns = Arrays.copyOf(left.columns(), join.getRowType().getFieldCount());
     Arrays.fill(columns, left.columns().length, columns.length, Lowered.ABSENT);
     return new Lowered(left.plan(), columns);

@@ -25,6 +25,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.RecursiveUnionRel;
 import org.orrery.sql.algebra.WithRowsRel;
 import org.orrery.sql.algebra.WorkTableRel;
@@ -224,7 +225,7 @@ public final class WithBinder {
     if (spool < 0 && Volatility.isVolatile(bound.rel()) && !OuterAggregate.isIn(bound.rel())) {
       repeated.add(expression.name());
     }
-    return CommonTable.of(bound.rel(), columns, spool);
+    return CommonTable.of(LockRowsRel.inWith(bound.rel()), columns, spool);
   }
 
   /** The number of the shared result; -1 when it must be computed per outer row or is inlined. */
