@@ -94,3 +94,9 @@ SELECT words();
 --> (words text)
 --> a b
 --> NULL
+
+-- A slice has no fields.
+CREATE TABLE of_pairs (pairs pair[]);
+UPDATE of_pairs SET pairs[1:1].a = 3;
+--> ERROR | 42804 | cannot assign to field "a" of column "pairs" because its type pair[] is not a composite type
+--> position: 21

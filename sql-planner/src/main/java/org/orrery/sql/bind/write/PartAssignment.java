@@ -153,8 +153,8 @@ final class PartAssignment {
     }
     if (indexes.stream().anyMatch(Expression.Index::slice)) {
       if (!rest.isEmpty()) {
-        throw OrreryException.notSupported("assigning to fields of a slice is not supported")
-            .at(rest.getFirst().position());
+        // A slice is an array, which has no fields.
+        return changed(whole, rest, value);
       }
       operands.add(converted(value, whole.type(), whole.typmod(), requires, whole.position()));
       List<Boolean> given = binder.arrays().limits(indexes, operands);
