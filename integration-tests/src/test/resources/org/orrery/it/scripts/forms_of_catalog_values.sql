@@ -100,3 +100,11 @@ CREATE TABLE of_pairs (pairs pair[]);
 UPDATE of_pairs SET pairs[1:1].a = 3;
 --> ERROR | 42804 | cannot assign to field "a" of column "pairs" because its type pair[] is not a composite type
 --> position: 21
+
+-- A check of the whole row has the column 0.
+CREATE TABLE whole (a int, whole_b int, CHECK (whole IS NOT NULL), CHECK (whole_b > 0 OR whole.* IS NULL OR a > 0), CHECK (whole_b <> 1));
+SELECT conkey FROM pg_constraint WHERE conrelid = 'whole'::regclass ORDER BY 1;
+--> (conkey _int2)
+--> {0}
+--> {2}
+--> {2,0,1}

@@ -39,7 +39,7 @@ final class ConstraintRows {
     for (Relation relation : rows.relations(catalog, "conrelid")) {
       if (relation instanceof TableEntry table && isWanted(rows, table.oid(), 0)) {
         for (CheckEntry check : table.checks()) {
-          List<Integer> columns = ExpressionText.columns(check.conditionSql(), table);
+          List<Integer> columns = ExpressionText.columnsAndRow(check.conditionSql(), table);
           constraint(rows, check.oid(), check.name(), 'c', table)
               .set("conislocal", Inherited.isLocal(catalog, table, check))
               .set("coninhcount", Inherited.count(catalog, table, check))

@@ -9,7 +9,9 @@ import java.util.stream.Collectors;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.parser.ExpressionSql;
+import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.parser.deparse.NamesInQuery;
 
 /** Stored expressions, which are SQL text. */
 public final class ExpressionText {
@@ -32,6 +34,29 @@ public final class ExpressionText {
         numbers.add(column.number());
       }
     }
+    return List.copyOf(numbers);
+  }
+
+  /** As {@link #columns}, with 0 for the table's whole row. */
+  public static List<Integer> columnsAndRow(String sql, TableEntry table) {
+    if (!sql.contains(Deparser.identifier(table.name()))) {
+      return columns(sql, table);
+    }
+    Set<Integer> numbers = new LinkedHashSet<>();
+    var names =
+        new NamesInQuery() {
+          @Override
+          public Expression.ColumnRef column(Expression.ColumnRef written) {
+            ColumnEntry column = written.star() ? null : table.column(written.names().getLast());
+            if (column != null) {
+              numbers.add(column.number());
+            } else if (written.names().equals(List.of(table.name()))) {
+              numbers.add(0);
+            }
+            return written;
+          }
+        };
+    String _ = Deparser.expression(ExpressionSql.parse(sql), names);
     return List.copyOf(numbers);
   }
 
