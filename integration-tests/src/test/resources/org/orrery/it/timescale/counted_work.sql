@@ -205,3 +205,8 @@ INSERT INTO ticks SELECT timestamptz '2026-01-01Z' + g * interval '15 s' FROM ge
 SELECT answer, rows_read <= 2 * 5760 AS few FROM work_of('SELECT count(b.at) FROM ticks a LEFT JOIN ticks b USING (at) WHERE a.at >= ''2026-01-03Z''', 'ticks');
 --> (answer text, few bool)
 --> {(5760)} | t
+
+-- LIMIT 1 for each outer row ends at the key's first row.
+SELECT answer, rows_read < 10 AS few FROM work_of('SELECT count((SELECT 1 FROM timeline WHERE author = id - 1 LIMIT 1)) FROM senders', 'timeline');
+--> (answer text, few bool)
+--> {(3)} | t

@@ -393,7 +393,17 @@ public final class OperatorFactory implements Operators {
       return new LimitOperator(
           limit, expressions, needed -> JoinInRounds.of(limit.input(), needed.getAsLong(), this));
     }
-    return new LimitOperator(create(limit.input()), limit, expressions);
+    Operator input = isAnyRowEnough(limit) ? anyRow(limit.input()) : create(limit.input());
+    return new LimitOperator(input, limit, expressions);
+  }
+
+  /** Whether a limit wants one row of a plain table for each outer row. Chunks keep their order. */
+  private boolean isAnyRowEnough(PhysicalPlan.Limit limit) {
+    PhysicalPlan.TableScan scan = context.isParallelSafe() ? null : Pipelines.scan(limit.input());
+    return scan != null
+        && scan.table().partitioning() == null
+        && limit.tieKeys().isEmpty()
+        && LimitOperator.rowsNeeded(limit, expressions) == 1;
   }
 
   /** Whether a plan below a limit must run for the needed rows only. */
