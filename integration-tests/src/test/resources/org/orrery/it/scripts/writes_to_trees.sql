@@ -259,3 +259,62 @@ delete from z returning z;
 --> ()
 --> ()
 --> ()
+
+-- A column that only a part generates changes with the columns that it reads.
+create table plain_parent (id int, v int);
+create table doubling (g int generated always as (v * 2) stored unique) inherits (plain_parent);
+insert into doubling values (1, 1), (2, 2), (3, 3);
+--> 3 rows
+update plain_parent set v = 1 where id = 2;
+--> ERROR | 23505 | duplicate key value violates unique constraint "doubling_g_key"
+--> detail: Key (g)=(2) already exists.
+--> schema: writes_to_trees
+--> table: doubling
+--> constraint: doubling_g_key
+update plain_parent set v = 7;
+--> ERROR | 23505 | duplicate key value violates unique constraint "doubling_g_key"
+--> detail: Key (g)=(14) already exists.
+--> schema: writes_to_trees
+--> table: doubling
+--> constraint: doubling_g_key
+merge into plain_parent using (values (3)) s (i) on id = i when matched then update set v = 1;
+--> ERROR | 23505 | duplicate key value violates unique constraint "doubling_g_key"
+--> detail: Key (g)=(2) already exists.
+--> schema: writes_to_trees
+--> table: doubling
+--> constraint: doubling_g_key
+create table doubled (g int references doubling (g) on update cascade);
+insert into doubled values (6);
+--> 1 row
+update plain_parent set v = 4 where id = 3;
+--> 1 row
+table doubled;
+--> (g int4)
+--> 8
+create table storing (id int primary key, v int, g int) partition by list (id);
+create table generating (id int not null, v int, g int generated always as (v * 2) stored unique references doubling (g));
+alter table storing attach partition generating default;
+insert into generating values (1, 1), (2, 2);
+--> 2 rows
+update storing set v = 1 where id = 2;
+--> ERROR | 23505 | duplicate key value violates unique constraint "generating_g_key"
+--> detail: Key (g)=(2) already exists.
+--> schema: writes_to_trees
+--> table: generating
+--> constraint: generating_g_key
+update storing set v = 9 where id = 2;
+--> ERROR | 23503 | insert or update on table "generating" violates foreign key constraint "generating_g_fkey"
+--> detail: Key (g)=(18) is not present in table "doubling".
+--> schema: writes_to_trees
+--> table: generating
+--> constraint: generating_g_fkey
+insert into storing values (2, 4) on conflict (id) do update set v = 1;
+--> ERROR | 23505 | duplicate key value violates unique constraint "generating_g_key"
+--> detail: Key (g)=(2) already exists.
+--> schema: writes_to_trees
+--> table: generating
+--> constraint: generating_g_key
+select * from storing order by id;
+--> (id int4, v int4, g int4)
+--> 1 | 1 | 2
+--> 2 | 2 | 4

@@ -121,6 +121,10 @@ public final class WriteTarget {
     part.isInBounds = !mayLeave;
     part.losesRows = losesRows;
     changed.forEach(part.changed::add);
+    if (!part.changed.isEmpty()) {
+      // A part may generate columns that the named table lacks or merely stores.
+      part.changeGenerated();
+    }
     return part;
   }
 
@@ -384,6 +388,10 @@ public final class WriteTarget {
   void changes(Collection<Integer> indexes) {
     needs(indexes, Privilege.UPDATE);
     changed.addAll(indexes);
+    changeGenerated();
+  }
+
+  private void changeGenerated() {
     for (int i = 0; i < columns().size(); i++) {
       if (columns().get(i).isGenerated() && isComputedAnew(columns().get(i))) {
         changed.add(i);
