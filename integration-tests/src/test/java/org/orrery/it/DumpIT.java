@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -300,7 +301,15 @@ class DumpIT {
     String middle = "\t1073741823";
     assertThat(dump).content().contains(middle);
 
-    for (String copy : List.of("hashed_now", "hashed_earlier")) {
+    // Of more than 20 partitions, the first bound was within the reach of microseconds.
+    String text = Files.readString(dump);
+    Map<String, String> bounds =
+        Map.of(
+            "hashed_now", middle,
+            "hashed_earlier", "\t" + Long.MAX_VALUE,
+            "hashed_finely", "\t" + 67108863 * 86_400_000_000L);
+    for (String copy : bounds.keySet()) {
+      Files.writeString(dump, text.replace(middle, bounds.get(copy)));
       subject().execute("CREATE DATABASE " + copy);
       String _ = load(subject().port(), copy, dump);
       try (Connection connection = connect(copy);
@@ -310,7 +319,6 @@ class DumpIT {
         assertThat(RowSet.of(connection, "SELECT count(*), count(DISTINCT tableoid) FROM m").rows())
             .containsExactly(List.of("12", "2"));
       }
-      Files.writeString(dump, Files.readString(dump).replace(middle, "\t" + Long.MAX_VALUE));
     }
   }
 

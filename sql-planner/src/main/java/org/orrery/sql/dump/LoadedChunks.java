@@ -77,16 +77,22 @@ final class LoadedChunks {
   }
 
   /**
-   * Whether the dump gives a chunk an empty range beside time. Earlier versions wrote the hashes of
-   * dates so, and then gave the chunk beside it all hashes.
+   * Whether the dump gives a chunk a range beside time that no row can be in. Earlier versions
+   * wrote the hashes of dates as if they were days: in microseconds, or open where those end.
    */
   private boolean lacksRanges(LoadedRow hypertable) {
-    List<LoadedRow> chunks = loaded.chunksOf(hypertable);
-    return loaded.dimensionsOf(hypertable).stream()
-        .skip(1)
-        .flatMap(dimension -> chunks.stream().map(chunk -> loaded.slice(chunk, dimension)))
-        .anyMatch(
-            slice -> slice != null && slice.number("range_start") >= slice.number("range_end"));
+    for (LoadedRow dimension : loaded.dimensionsOf(hypertable).stream().skip(1).toList()) {
+      long last = dimension.has("num_slices") ? Integer.MAX_VALUE : Long.MAX_VALUE;
+      for (LoadedRow chunk : loaded.chunksOf(hypertable)) {
+        LoadedRow slice = loaded.slice(chunk, dimension);
+        if (slice != null
+            && (slice.number("range_start") >= slice.number("range_end")
+                || slice.number("range_start") > last)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Whether the rows of a chunk's table are all at an infinite date. */
