@@ -99,3 +99,17 @@ SELECT * FROM found($$SELECT id FROM users WHERE mail::varchar = $2$$);
 SELECT * FROM found($$SELECT a.id FROM users a LEFT JOIN LATERAL (SELECT count(*) FROM users b WHERE b.boss > a.id) n ON true WHERE a.id = 8$$);
 --> (ids text, few bool)
 --> {8} | t
+-- A switch or a value that fails counts only if a row gets that far.
+SELECT count(*) FROM users WHERE id > 0 OR mail = 'none' AND current_setting('no.such') = 'on';
+--> (count int8)
+--> 3000
+SELECT count(*) FROM users WHERE id = 1 OR mail = 'none' AND pg_has_role('no_such', 'member');
+--> (count int8)
+--> 1
+CREATE FUNCTION refused() RETURNS bool STABLE LANGUAGE plpgsql AS $$ BEGIN RAISE 'refused'; END $$;
+SELECT count(*) FROM users WHERE id > 0 OR id = 3 AND refused();
+--> (count int8)
+--> 3000
+SELECT * FROM found($$SELECT id FROM users WHERE CASE WHEN $1 = 'id' THEN id = 1 WHEN $1 = 'mail' THEN mail ~ 'none' AND boss = $2::int END$$);
+--> (ids text, few bool)
+--> {} | f

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,10 @@ public final class ScanBounds {
 
   /** With more excluded values, looking between them costs too much. */
   private static final int EXCLUDED_MAX = 16;
+
+  /** The SQLSTATEs of an unknown object, table, column, function and schema. */
+  private static final Set<String> UNKNOWN_NAMES =
+      Set.of("42704", "42P01", "42703", "42883", "3F000");
 
   private ScanBounds() {}
 
@@ -77,7 +82,7 @@ public final class ScanBounds {
     try {
       return branches(asked.oneOf(), expressions);
     } catch (OrreryException e) {
-      if (!LateError.isOfValue(e)) {
+      if (!mayWaitForRow(e)) {
         throw e;
       }
       // The scan's filter holds the whole OR, and raises the error if a row gets that far.
@@ -144,14 +149,18 @@ public final class ScanBounds {
   /** The ranges of a scan's bounds, with the optional bounds that hold in this execution. */
   static @Nullable List<ColumnRange> ranges(
       PhysicalPlan.TableScan scan, ExpressionCompiler expressions, Consumer<Failure> failures) {
-    List<Bound> bounds = scan.bounds();
+    List<ColumnRange> ranges = ranges(scan.bounds(), expressions, failures);
     for (ScanIndexes.OptionalBounds each : scan.indexes().optional()) {
-      if (holds(each, expressions)) {
-        bounds = new ArrayList<>(bounds);
-        bounds.addAll(each.bounds());
+      List<ColumnRange> further = ranges == null ? null : ifOn(each, expressions, failures);
+      if (ranges == null || further == null) {
+        return null;
+      }
+      for (ColumnRange range : further) {
+        if (!narrow(ranges, range)) {
+          return null;
+        }
       }
     }
-    List<ColumnRange> ranges = ranges(bounds, expressions, failures);
     Expr tids = scan.indexes().asked().tids();
     if (tids == null || ranges == null) {
       return ranges;
@@ -160,16 +169,32 @@ public final class ScanBounds {
     return named == null ? null : with(ranges, named);
   }
 
-  /** A switch that fails gives no bounds. The filter raises its error if a row gets that far. */
-  private static boolean holds(ScanIndexes.OptionalBounds bounds, ExpressionCompiler expressions) {
+  /**
+   * The ranges of optional bounds; null for no rows. A switch or a value that fails gives none. The
+   * filter raises its error if a row gets that far.
+   */
+  private static @Nullable List<ColumnRange> ifOn(
+      ScanIndexes.OptionalBounds optional,
+      ExpressionCompiler expressions,
+      Consumer<Failure> failures) {
     try {
-      return !isTrue(bounds.unless(), expressions);
+      return isTrue(optional.unless(), expressions)
+          ? List.of()
+          : ranges(optional.bounds(), expressions, failures);
     } catch (OrreryException e) {
-      if (!LateError.isOfValue(e)) {
+      if (!mayWaitForRow(e)) {
         throw e;
       }
-      return false;
+      return List.of();
     }
+  }
+
+  /**
+   * Whether an error in a part of a condition, computed ahead of the rows, may be left to the
+   * filter: a value has caused it, or the name of a setting, role or table that does not exist.
+   */
+  static boolean mayWaitForRow(OrreryException error) {
+    return LateError.isOfValue(error) || UNKNOWN_NAMES.contains(error.code());
   }
 
   /** The rows that a tid or an array of tids names; null for none. */

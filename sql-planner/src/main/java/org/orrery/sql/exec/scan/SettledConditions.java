@@ -8,7 +8,6 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
-import org.orrery.sql.exec.stream.LateError;
 
 /**
  * Takes the parts that read no row out of a scan's condition when the scan starts, such as {@code 1
@@ -84,7 +83,7 @@ public final class SettledConditions {
     try {
       return ScanBounds.isTrue(condition, expressions) ? ALWAYS : NEVER;
     } catch (OrreryException e) {
-      if (!LateError.isOfValue(e)) {
+      if (!ScanBounds.mayWaitForRow(e)) {
         throw e;
       }
       // It fails again if a row gets that far.

@@ -66,7 +66,7 @@ public final class ConditionBounds {
   /** Adds the bounds of a conjunct that only the start of an execution can tell. */
   public void addOptional(Expr conjunct, List<ScanIndexes.OptionalBounds> optional) {
     if (Exprs.isFixed(conjunct)) {
-      addSwitched(ImpliedBounds.switched(conjunct), optional);
+      addSwitched(ImpliedBounds.switched(conjunct), conjunct instanceof Expr.Or, optional);
     }
     PrefixCondition prefix =
         conjunct instanceof Expr.Call call ? PrefixCondition.of(call.function()) : null;
@@ -94,12 +94,21 @@ public final class ConditionBounds {
     }
   }
 
+  /**
+   * The tests of a branch that are computed before any row. In an OR, tests of the row may keep a
+   * user's function from being called; a CASE always begins with its own tests.
+   */
+  private static List<Expr> switches(Expr branch, boolean isOfOr) {
+    boolean isGuarded = isOfOr && !Exprs.isKnownAtStart(branch);
+    return Exprs.conjuncts(branch).stream()
+        .filter(each -> Exprs.isKnownAtStart(each) && !(isGuarded && Exprs.hasEffects(each)))
+        .toList();
+  }
+
   /** Adds the bounds of each branch of an OR, for the executions that switch all others off. */
-  private void addSwitched(List<Expr> branches, List<ScanIndexes.OptionalBounds> optional) {
-    List<List<Expr>> switches =
-        branches.stream()
-            .map(each -> Exprs.conjuncts(each).stream().filter(Exprs::isKnownAtStart).toList())
-            .toList();
+  private void addSwitched(
+      List<Expr> branches, boolean isOr, List<ScanIndexes.OptionalBounds> optional) {
+    List<List<Expr>> switches = branches.stream().map(each -> switches(each, isOr)).toList();
     long fixed = switches.stream().filter(List::isEmpty).count();
     if (fixed > 1 || branches.size() < 2 || (fixed == 0 && branches.size() > SWITCHED_MAX)) {
       return;
