@@ -115,3 +115,10 @@ DROP MATERIALIZED VIEW labelled;
 DROP TABLE m, notes, labels;
 DROP OWNED BY privileges_reader;
 DROP ROLE privileges_reader;
+
+-- Names in an access list's item need neither quotes nor the role's own case.
+CREATE ROLE "privileges-odd";
+SELECT 'privileges-odd=r/POSTGRES'::aclitem AS a, '=r/privileges-odd'::aclitem AS b;
+--> (a aclitem, b aclitem)
+--> "privileges-odd"=r/postgres | =r/"privileges-odd"
+DROP ROLE "privileges-odd";

@@ -32,7 +32,7 @@ final class AclItemCodec implements TypeCodec {
       int row) {
     String item = TypeErrors.string(text, offset, length).strip();
     int start = startOfGrantee(item);
-    int equals = endOfName(item, start);
+    int equals = endOfName(item, start, '=');
     if (!item.startsWith("=", equals)) {
       throw invalid("missing \"=\" sign");
     }
@@ -58,7 +58,7 @@ final class AclItemCodec implements TypeCodec {
     int grantee = equals == 0 ? 0 : role(settings, item.substring(start, equals));
     int grantor = GRANTOR_DEFAULT;
     if (item.startsWith("/", at)) {
-      int end = endOfName(item, at + 1);
+      int end = endOfName(item, at + 1, ' ');
       if (item.substring(at + 1, end).isBlank()) {
         throw invalid("a name must follow the \"/\" sign");
       }
@@ -74,7 +74,7 @@ final class AclItemCodec implements TypeCodec {
 
   /** Where the grantee's name begins, behind the word {@code group} or {@code user}. */
   private static int startOfGrantee(String item) {
-    int end = endOfName(item, 0);
+    int end = endOfName(item, 0, '=');
     if (item.startsWith("=", end)) {
       return 0;
     }
@@ -82,20 +82,23 @@ final class AclItemCodec implements TypeCodec {
     if (!word.equals("group") && !word.equals("user")) {
       throw invalid("unrecognized key word: \"" + word + "\"")
           .withHint("ACL key word must be \"group\" or \"user\".");
-    } else if (endOfName(item, end) == end) {
+    } else if (endOfName(item, end, '=') == end) {
       throw invalid("missing name")
           .withHint("A name must follow the \"group\" or \"user\" key word.");
     }
     return end;
   }
 
-  /** Where a name that may be quoted ends, with the blanks around it. */
-  private static int endOfName(String text, int start) {
+  /**
+   * Where a name that may be quoted ends, with the blanks around it. Unlike in PostgreSQL, other
+   * signs than blanks and {@code end} need no quotes.
+   */
+  private static int endOfName(String text, int start, char end) {
     boolean isQuoted = false;
     int at = afterBlanks(text, start);
     for (; at < text.length(); at++) {
       char c = text.charAt(at);
-      if (!isQuoted && c != '"' && c != '_' && c < 128 && !Character.isLetterOrDigit(c)) {
+      if (!isQuoted && (c == end || (c < 128 && Character.isWhitespace(c)))) {
         break;
       }
       isQuoted ^= c == '"';
@@ -107,11 +110,14 @@ final class AclItemCodec implements TypeCodec {
     return text.length() - text.substring(start).stripLeading().length();
   }
 
-  /** Capitals count also without quotes, as {@link #quoted} writes them. */
+  /** Capitals count also without quotes, as {@link #quoted} writes them, if a role has them. */
   private static int role(FormatSettings settings, String written) {
     String name = written.strip();
     boolean hasCapitals = !name.contains("\"") && name.chars().anyMatch(Character::isUpperCase);
-    long oid = settings.names().oidOf(BuiltinTypes.REGROLE, hasCapitals ? '"' + name + '"' : name);
+    long oid = hasCapitals ? settings.names().oidOf(BuiltinTypes.REGROLE, '"' + name + '"') : 0;
+    if (oid == 0) {
+      oid = settings.names().oidOf(BuiltinTypes.REGROLE, name);
+    }
     if (oid == 0) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT, "role \"%s\" does not exist", name.replace("\"", ""));
