@@ -117,6 +117,10 @@ CREATE EXTENSION IF NOT EXISTS timescaledb CASCADE;
 --> NOTICE | 42710 | extension "timescaledb" already exists, skipping
 CREATE EXTENSION IF NOT EXISTS timescaledb_toolkit;
 --> NOTICE | 42710 | extension "timescaledb_toolkit" already exists, skipping
+-- No other function has the OID of one that a type names.
+SELECT count(*) FROM pg_type JOIN pg_proc p ON p.oid = typreceive WHERE proargtypes[0] <> 'internal'::regtype;
+--> (count int8)
+--> 0
 ALTER EXTENSION timescaledb UPDATE;
 --> NOTICE | 00000 | version "2.28.3" of extension "timescaledb" is already installed
 ALTER EXTENSION timescaledb UPDATE TO '2.28.3';

@@ -91,7 +91,7 @@ final class StandardRoutines {
   /** Given an index and the number of a table's column, the column's place in the index. */
   private static final RoutineEntry INDEX_POSITION =
       query(
-          14_910,
+          14_940,
           "_pg_index_position",
           List.of(input(BuiltinTypes.OID), input(BuiltinTypes.INT2)),
           BuiltinTypes.INT4,
