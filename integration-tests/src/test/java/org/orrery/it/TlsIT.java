@@ -80,6 +80,21 @@ class TlsIT {
   }
 
   @Test
+  void sslinfoKnowsTheConnectionUnderAnyRole() throws SQLException {
+    try (Connection connection = connect("localhost", "sslmode=require");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE EXTENSION sslinfo; SET ROLE pg_signal_backend");
+      try (ResultSet row =
+          statement.executeQuery(
+              "SELECT concat_ws(' ', ssl_is_used(), ssl_version(), left(ssl_cipher(), 4),"
+                  + " ssl_client_cert_present())")) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getString(1)).isEqualTo("t TLSv1.3 TLS_ f");
+      }
+    }
+  }
+
+  @Test
   void aDriverBindsItsLogInToTheCertificate() throws SQLException {
     String options = "sslmode=verify-full&channelBinding=require&sslrootcert=" + certificate;
     try (Connection connection = connect("localhost", options)) {

@@ -32,10 +32,13 @@ final class ActivityRows {
   }
 
   private static void encryption(EvaluationContext context, RowWriter rows) {
+    SessionInfo asking = SessionInfo.of(context);
     for (SessionActivity session : context.session(SessionDirectory.class).activities()) {
       Encryption encryption = session.encryption();
       rows.row().set("pid", session.processId()).set("ssl", encryption != null);
-      if (encryption != null && SessionInfo.of(context).maySee(session.userName())) {
+      // sslinfo reads the session's own row, whatever role it has taken.
+      boolean isOwn = session.processId() == asking.processId();
+      if (encryption != null && (isOwn || asking.maySee(session.userName()))) {
         rows.set("version", encryption.version())
             .set("cipher", encryption.cipher())
             .set("bits", encryption.cipher().contains("_128_") ? 128 : 256);
