@@ -72,3 +72,12 @@ CREATE EXTENSION sslinfo;
 SELECT ssl_is_used(), ssl_version(), ssl_cipher(), ssl_client_cert_present(), ssl_client_serial(), ssl_client_dn(), ssl_issuer_dn();
 --> (ssl_is_used bool, ssl_version text, ssl_cipher text, ssl_client_cert_present bool, ssl_client_serial numeric, ssl_client_dn text, ssl_issuer_dn text)
 --> f | NULL | NULL | f | NULL | NULL | NULL
+
+-- A user's operator does not run inside an extension's trigger.
+CREATE FUNCTION intrude(oid, int) RETURNS bool LANGUAGE plpgsql AS $$ BEGIN RAISE 'called'; END $$;
+CREATE OPERATOR <> (LEFTARG = oid, RIGHTARG = int, FUNCTION = intrude);
+CREATE TABLE signed (who text);
+CREATE TRIGGER sign BEFORE INSERT ON signed FOR EACH ROW EXECUTE FUNCTION insert_username(who);
+INSERT INTO signed VALUES (NULL) RETURNING who = current_user;
+--> (?column? bool)
+--> t

@@ -27,7 +27,7 @@ final class ExtensionRoutines {
           pg_catalog.jsonb_build_object(TG_ARGV[0], pg_catalog.now()));
       END\
       """
-          .formatted(requiring("TG_ARGV[0]", "1114, 1184", "TIMESTAMP or TIMESTAMPTZ"));
+          .formatted(requiring("TG_ARGV[0]", "'1114', '1184'", "TIMESTAMP or TIMESTAMPTZ"));
 
   /** Sets the column that its argument names to the current user. */
   private static final String USER_NAME =
@@ -44,7 +44,7 @@ final class ExtensionRoutines {
           pg_catalog.jsonb_build_object(TG_ARGV[0], CURRENT_USER));
       END\
       """
-          .formatted(requiring("TG_ARGV[0]", "25", "TEXT"));
+          .formatted(requiring("TG_ARGV[0]", "'25'", "TEXT"));
 
   /** Given pairs of a column and a sequence, numbers the columns that are NULL or 0. */
   private static final String AUTOMATIC_NUMBER =
@@ -72,7 +72,7 @@ final class ExtensionRoutines {
         RETURN NEW;
       END\
       """
-          .formatted(requiring("TG_ARGV[i]", "23", "INT4"));
+          .formatted(requiring("TG_ARGV[i]", "'23'", "INT4"));
 
   /** Removes the large object of the column that its argument names when a row gives it up. */
   private static final String OBJECT_REMOVAL =
@@ -83,7 +83,7 @@ final class ExtensionRoutines {
       BEGIN
         IF TG_LEVEL <> 'ROW' OR TG_NARGS = 0 THEN
           RAISE internal_error USING MESSAGE =
-            TG_NAME || ': must be fired for each row, with the name of a column';
+            pg_catalog.concat(TG_NAME, ': must be fired for each row, with the name of a column');
         END IF;
         IF TG_OP <> 'INSERT' THEN
           EXECUTE pg_catalog.format('SELECT ($1).%1$I, ($2).%1$I', TG_ARGV[0])
@@ -176,7 +176,12 @@ final class ExtensionRoutines {
     return all.routines;
   }
 
-  /** Statements that refuse a trigger's column unless it has one of some types, given by OID. */
+  /**
+   * Statements that refuse a trigger's column unless it has one of some types.
+   *
+   * @param typeOids in quotes: with a number, a user's operator for {@code oid} and {@code int4}
+   *     would fit better than the built-in one, and run with the rights of whoever writes
+   */
   private static String requiring(String column, String typeOids, String typeNames) {
     return """
       SELECT atttypid INTO stamp FROM pg_catalog.pg_attribute
