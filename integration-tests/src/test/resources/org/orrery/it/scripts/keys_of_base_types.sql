@@ -202,3 +202,20 @@ EXCEPTION WHEN unique_violation OR undefined_object THEN
   RAISE NOTICE 'refused';
 END $$;
 --> NOTICE | 00000 | refused
+
+-- Both kinds of timestamps have one function for "less".
+CREATE TYPE moment;
+CREATE FUNCTION moment_in(cstring, oid, int) RETURNS moment LANGUAGE internal STRICT IMMUTABLE AS 'timestamptz_in';
+--> NOTICE | 42809 | return type moment is only a shell
+CREATE FUNCTION moment_out(moment) RETURNS cstring LANGUAGE internal STRICT IMMUTABLE AS 'timestamptz_out';
+--> NOTICE | 42809 | argument type moment is only a shell
+CREATE TYPE moment (INPUT = moment_in, OUTPUT = moment_out, LIKE = timestamptz);
+CREATE FUNCTION moment_lt(moment, moment) RETURNS bool LANGUAGE internal STRICT IMMUTABLE AS 'timestamp_lt';
+CREATE FUNCTION moment_eq(moment, moment) RETURNS bool LANGUAGE internal STRICT IMMUTABLE AS 'timestamp_eq';
+CREATE FUNCTION moment_cmp(moment, moment) RETURNS int LANGUAGE internal STRICT IMMUTABLE AS 'timestamp_cmp';
+CREATE OPERATOR < (LEFTARG = moment, RIGHTARG = moment, FUNCTION = moment_lt);
+CREATE OPERATOR = (LEFTARG = moment, RIGHTARG = moment, FUNCTION = moment_eq);
+CREATE OPERATOR CLASS moment_ops DEFAULT FOR TYPE moment USING btree AS OPERATOR 1 <, OPERATOR 3 =, FUNCTION 1 moment_cmp(moment, moment);
+CREATE TABLE moments (k moment PRIMARY KEY);
+INSERT INTO moments VALUES ('2020-01-01 00:00+00'), ('2020-01-01 01:00+01'), ('2019-01-01 00:00+00') ON CONFLICT DO NOTHING;
+--> 2 rows

@@ -326,18 +326,18 @@ public final class OperatorClasses {
       return false;
     }
     RoutineEntry alias = type.isUsersBase() ? catalog.routine(less.function().oid()) : null;
-    FunctionDef body =
+    // One name may stand for several functions, as timestamp_lt does.
+    List<FunctionDef> bodies =
         alias == null || !alias.language().equals(RoutineEntry.INTERNAL)
-            ? less.function()
-            : BuiltInBodies.find(catalog.functions(), alias);
-    return body != null
-        && catalog.functions().operators("<").stream()
-            .anyMatch(
-                each ->
-                    !each.isUsers()
-                        && each.left() == kept
-                        && each.right() == kept
-                        && each.function().oid() == body.oid());
+            ? List.of(less.function())
+            : BuiltInBodies.named(catalog.functions(), alias);
+    return catalog.functions().operators("<").stream()
+        .anyMatch(
+            each ->
+                !each.isUsers()
+                    && each.left() == kept
+                    && each.right() == kept
+                    && bodies.stream().anyMatch(body -> body.oid() == each.function().oid()));
   }
 
   /** Whether one of PostgreSQL's own members takes a place in a family. */
