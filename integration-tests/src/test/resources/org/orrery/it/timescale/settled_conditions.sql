@@ -113,3 +113,11 @@ SELECT count(*) FROM users WHERE id > 0 OR id = 3 AND refused();
 SELECT * FROM found($$SELECT id FROM users WHERE CASE WHEN $1 = 'id' THEN id = 1 WHEN $1 = 'mail' THEN mail ~ 'none' AND boss = $2::int END$$);
 --> (ids text, few bool)
 --> {} | f
+-- Settings are converted once for many rows. For each row it would take minutes.
+SET statement_timeout = '20s';
+WITH p AS (SELECT md5(repeat(now()::text, 30000)) AS a, md5(repeat(coalesce(current_setting('no.such', true), 'x'), 1000000)) AS b,
+    md5(repeat(CASE WHEN now() IS NULL THEN 'x' ELSE 'y' END, 1000000)) AS c)
+  SELECT sum(length(g || a || b || c)) FROM generate_series(1, 20000) g, p;
+--> (sum int8)
+--> 2008894
+RESET statement_timeout;

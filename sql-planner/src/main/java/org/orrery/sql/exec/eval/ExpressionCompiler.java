@@ -115,13 +115,16 @@ public final class ExpressionCompiler {
       case Expr.Call call -> call(call);
       case Expr.ArrayCast cast ->
           new ArrayCastEvaluator(compile(cast.operand()), compile(cast.element()), cast);
-      case Expr.TextCast cast -> new TextCastEvaluator(context, compile(cast.operand()), cast);
+      case Expr.TextCast cast ->
+          once(cast, new TextCastEvaluator(context, compile(cast.operand()), cast));
       case Expr.Relabel(Expr operand, SqlType _) -> compile(operand);
-      case Expr.And(var operands) -> new LogicEvaluator(compileAll(operands), true);
-      case Expr.Or(var operands) -> new LogicEvaluator(compileAll(operands), false);
-      case Expr.Not(Expr operand) -> new TestEvaluators.Not(compile(operand));
+      case Expr.And(var operands) ->
+          once(expression, new LogicEvaluator(compileAll(operands), true));
+      case Expr.Or(var operands) ->
+          once(expression, new LogicEvaluator(compileAll(operands), false));
+      case Expr.Not(Expr operand) -> once(expression, new TestEvaluators.Not(compile(operand)));
       case Expr.IsNull(Expr operand, boolean isNegated) ->
-          new TestEvaluators.IsNull(compile(operand), isNegated);
+          once(expression, new TestEvaluators.IsNull(compile(operand), isNegated));
       case Expr.IsBoolean(Expr operand, boolean value, boolean isNegated) ->
           new TestEvaluators.IsBoolean(compile(operand), value, isNegated);
       case Expr.IsDistinct distinct ->
@@ -133,9 +136,9 @@ public final class ExpressionCompiler {
               distinct.isNegated());
       case Expr.Let let -> new LetEvaluator(let, this);
       case Expr.Held(int index, SqlType _) -> (_, _, _) -> held[index];
-      case Expr.Case branches -> new CaseEvaluator(branches, this);
+      case Expr.Case branches -> once(branches, new CaseEvaluator(branches, this));
       case Expr.Coalesce(var operands, SqlType type) ->
-          new CoalesceEvaluator(compileAll(operands), type);
+          once(expression, new CoalesceEvaluator(compileAll(operands), type));
       case Expr.In in -> new InEvaluator(compile(in.operand()), in);
       case Expr.Quantified quantified ->
           new QuantifiedEvaluator(
@@ -156,6 +159,13 @@ public final class ExpressionCompiler {
       case Expr.RowOf row -> new ArrayEvaluators.Row(compileAll(row.fields()), row);
       case Expr.Subquery subquery -> subquery(subquery);
     };
+  }
+
+  /** An expression's evaluator, which runs once for a batch if no row matters. */
+  private Evaluator once(Expr expression, Evaluator ofRows) {
+    return variables == null && UniformEvaluator.suits(expression)
+        ? new UniformEvaluator(ofRows, expression.type())
+        : ofRows;
   }
 
   private Evaluator subquery(Expr.Subquery subquery) {

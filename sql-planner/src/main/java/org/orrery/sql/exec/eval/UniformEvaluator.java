@@ -1,0 +1,53 @@
+package org.orrery.sql.exec.eval;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+
+/** An expression that has the same value for all rows of a batch, computed for one of them. */
+final class UniformEvaluator implements Evaluator {
+
+  private final Evaluator ofRows;
+  private final SqlType type;
+  private @Nullable ConstantEvaluator repeated;
+
+  UniformEvaluator(Evaluator ofRows, SqlType type) {
+    this.ofRows = ofRows;
+    this.type = type;
+  }
+
+  /** Whether an expression reads only constants and parameters, and runs no code of a user. */
+  static boolean suits(Expr expression) {
+    return Exprs.all(expression, UniformEvaluator::isPlain);
+  }
+
+  private static boolean isPlain(Expr node) {
+    return switch (node) {
+      case Expr.Constant _, Expr.Parameter _, Expr.Relabel _, Expr.ArrayOf _ -> true;
+      case Expr.Case _, Expr.Coalesce _, Expr.IsNull _, Expr.And _, Expr.Or _, Expr.Not _ -> true;
+      case Expr.TextCast cast -> !cast.type().isDefined() && !cast.operand().type().isDefined();
+      case Expr.Call call -> !call.function().isVolatile() && !call.function().runsStatements();
+      default -> false;
+    };
+  }
+
+  @Override
+  public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
+    if (count <= 1) {
+      return ofRows.evaluate(input, selection, count);
+    }
+    Object value = ofRows.evaluate(input, null, 1).get(0);
+    if (repeated == null || !repeated.is(value)) {
+      repeated = new ConstantEvaluator(type, value);
+    }
+    return repeated.evaluate(input, selection, count);
+  }
+
+  @Override
+  public boolean isUniform() {
+    return true;
+  }
+}
