@@ -210,3 +210,26 @@ SELECT answer, rows_read <= 2 * 5760 AS few FROM work_of('SELECT count(b.at) FRO
 SELECT answer, rows_read < 10 AS few FROM work_of('SELECT count((SELECT 1 FROM timeline WHERE author = id - 1 LIMIT 1)) FROM senders', 'timeline');
 --> (answer text, few bool)
 --> {(3)} | t
+
+-- Partitions, unions and groups in a subquery are not read again for each outer row.
+CREATE TABLE visits (id int, parent int) PARTITION BY RANGE (id);
+CREATE TABLE early_visits PARTITION OF visits FOR VALUES FROM (0) TO (500);
+CREATE TABLE late_visits (parent int, id int);
+ALTER TABLE visits ATTACH PARTITION late_visits DEFAULT;
+INSERT INTO visits SELECT g, g % 200 FROM generate_series(1, 1000) g;
+--> 1000 rows
+SELECT answer, scans < 50 AS few FROM unnest(ARRAY[
+  'SELECT count(*) FROM parents p WHERE NOT EXISTS (SELECT FROM visits v WHERE v.parent = p.id AND v.id > 800 + p.up)',
+  'SELECT sum((SELECT count(*) FROM visits v WHERE v.parent = p.id)) FROM parents p',
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM (SELECT parent FROM late_visits UNION SELECT id FROM early_visits WHERE id = 250) u WHERE u.parent = p.id)',
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM (SELECT parent, max(id) AS last FROM visits GROUP BY 1) m WHERE m.parent = p.id AND m.last > 5 * p.id + 400)'
+  ]) query, work_of(query, 'late_visits');
+--> (answer text, few bool)
+--> {(102)} | t
+--> {(995)} | t
+--> {(200)} | t
+--> {(99)} | t
+-- Groups that no row asks for raise no error.
+SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM visits v WHERE v.parent = p.id GROUP BY parent HAVING sum(200 / parent) > 500);
+--> (count int8)
+--> 1

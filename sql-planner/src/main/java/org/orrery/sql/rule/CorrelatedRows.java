@@ -7,18 +7,26 @@ import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.Oids;
+import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.PgAggregate;
+import org.orrery.sql.algebra.ScanRel;
 
 /**
  * The rows of a subquery for all outer rows at once, and the conditions that say which of them an
@@ -33,6 +41,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
   /** Each LATERAL that is taken apart doubles the planning of those nested in it. */
   private static final int LATERALS_MAX = 4;
 
+  private static final Set<String> SAFE_AGGREGATES = Set.of("count", "min", "max", "sum", "avg");
+
   /** Takes a subquery apart; null when outer values are read elsewhere than in such conditions. */
   public static @Nullable CorrelatedRows of(RelNode node, int correlation) {
     if (!OuterValues.isReadBy(node, correlation)) {
@@ -44,6 +54,10 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
       case LogicalJoin join -> join(join, correlation);
       // Only a reader of keys starts again row by row when a row that nobody wants fails.
       case LogicalCorrelate lateral when correlation == OuterValues.OF_ANY -> lateral(lateral);
+      // Readers of keys find groups in their own way.
+      case LogicalAggregate groups when correlation != OuterValues.OF_ANY ->
+          groups(groups, correlation);
+      case LogicalUnion union -> union(union, correlation);
       case LogicalSort sort -> {
         CorrelatedRows input = of(sort.getInput(), correlation);
         yield input == null
@@ -75,18 +89,88 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     return input.projected(project.getProjects(), project.getRowType().getFieldNames());
   }
 
-  /** These expressions over the rows, and behind them what the conditions read. */
-  private CorrelatedRows projected(List<RexNode> expressions, List<String> names) {
-    var columns = new ArrayList<>(expressions);
-    var allTranslations = new ArrayList<>(names);
-    var places = new int[rows.getRowType().getFieldCount()];
-    for (int column : read(conditions)) {
-      places[column] = columns.size();
-      columns.add(rows.getCluster().getRexBuilder().makeInputRef(rows, column));
-      allTranslations.add("outer" + column);
+  /** Equalities of keys choose whole groups. */
+  private static @Nullable CorrelatedRows groups(LogicalAggregate groups, int correlation) {
+    CorrelatedRows input = of(groups.getInput(), correlation);
+    ImmutableBitSet keys = groups.getGroupSet();
+    if (input == null
+        || groups.getGroupSets().size() > 1
+        || !input.conditions.stream().allMatch(each -> isOfColumn(each, keys))
+        || !isSafe(groups.copy(groups.getTraitSet(), List.of(input.rows)))) {
+      return null;
     }
     return new CorrelatedRows(
-        LogicalProject.create(rows, List.of(), columns, allTranslations, Set.of()),
+        groups.copy(groups.getTraitSet(), List.of(input.rows)),
+        input.conditions.stream().map(each -> moved(each, keys::indexOf)).toList());
+  }
+
+  /** Equalities that every branch has, and in UNION ALL other conditions beside them. */
+  private static @Nullable CorrelatedRows union(LogicalUnion union, int correlation) {
+    int width = union.getRowType().getFieldCount();
+    var inputs = new ArrayList<RelNode>();
+    List<RexNode> common = List.of();
+    for (RelNode each : union.getInputs()) {
+      CorrelatedRows branch = of(each, correlation);
+      if (branch == null
+          || branch.rows.getRowType().getFieldCount() != width
+          || !(inputs.isEmpty() || branch.conditions.equals(common))
+          || !isSafe(branch.rows)) {
+        return null;
+      }
+      inputs.add(branch.rows);
+      common = branch.conditions;
+    }
+    long equalities =
+        common.stream().filter(each -> isOfColumn(each, ImmutableBitSet.range(width))).count();
+    return equalities == common.size() || (union.all && equalities > 0)
+        ? new CorrelatedRows(union.copy(union.getTraitSet(), inputs), common)
+        : null;
+  }
+
+  /** Whether a condition says that one of some columns is equal to a value of the outer row. */
+  private static boolean isOfColumn(RexNode condition, ImmutableBitSet columns) {
+    return condition instanceof RexCall call
+        && call.getKind() == SqlKind.EQUALS
+        && call.getOperands().stream().filter(RexUtil::containsInputRef).count() == 1
+        && call.getOperands().stream()
+            .anyMatch(side -> side instanceof RexInputRef column && columns.get(column.getIndex()));
+  }
+
+  /** Whether rows that no outer row asks for can be made without an error. */
+  private static boolean isSafe(RelNode rows) {
+    boolean isOwnSafe =
+        switch (rows) {
+          case LogicalProject project -> project.getProjects().stream().allMatch(Failures::isSafe);
+          case LogicalFilter filter -> Failures.isSafe(filter.getCondition());
+          case LogicalJoin join -> Failures.isSafe(join.getCondition());
+          case LogicalAggregate groups ->
+              groups.getAggCallList().stream()
+                  .allMatch(
+                      call ->
+                          call.getAggregation() instanceof PgAggregate aggregate
+                              && Oids.isBuiltIn(aggregate.function().oid())
+                              && SAFE_AGGREGATES.contains(aggregate.function().name()));
+          case LogicalUnion _, ScanRel _ -> true;
+          default -> false;
+        };
+    return isOwnSafe && rows.getInputs().stream().allMatch(CorrelatedRows::isSafe);
+  }
+
+  /** These expressions over the rows, and behind them what the conditions read. */
+  private CorrelatedRows projected(List<RexNode> expressions, List<String> theirNames) {
+    var columns = new ArrayList<>(expressions);
+    var names = new ArrayList<>(theirNames);
+    var places = new int[rows.getRowType().getFieldCount()];
+    for (int column : read(conditions)) {
+      RexNode value = rows.getCluster().getRexBuilder().makeInputRef(rows, column);
+      if (!columns.contains(value)) {
+        columns.add(value);
+        names.add("outer" + column);
+      }
+      places[column] = columns.indexOf(value);
+    }
+    return new CorrelatedRows(
+        LogicalProject.create(rows, List.of(), columns, names, Set.of()),
         conditions.stream().map(condition -> moved(condition, i -> places[i])).toList());
   }
 
