@@ -135,5 +135,7 @@ TABLE aged;
 --> 2
 CALL _timescaledb_functions.policy_compression_execute(0, aging_id(), NULL::interval, 0, false, true, true, false);
 --> ERROR | 22023 | could not find compress_after in config for job
+CALL _timescaledb_functions.policy_compression_execute(0, aging_id(), now(), 0, false, true, true, false);
+--> ERROR | 22023 | lag must be an interval or an integer
 CALL _timescaledb_functions.chunk_rewrite_cleanup();
 --> NOTICE | 00000 | cleaned up 0 orphaned rewrite relations, skipped 0

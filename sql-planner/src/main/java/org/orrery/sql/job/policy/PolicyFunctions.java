@@ -74,7 +74,10 @@ public final class PolicyFunctions {
             required("recompress_enabled", BOOL),
             required("reindex_enabled", BOOL),
             required("use_creation_time", BOOL)),
-        (context, a, _) -> {
+        (context, a, types) -> {
+          if (!types[2].isInteger() && types[2] != INTERVAL) {
+            throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "lag must be an interval or an integer");
+          }
           ColumnstorePolicy.run(context, a);
           return null;
         });
