@@ -121,3 +121,7 @@ WITH p AS (SELECT md5(repeat(now()::text, 30000)) AS a, md5(repeat(coalesce(curr
 --> (sum int8)
 --> 2008894
 RESET statement_timeout;
+SET app.account = '';
+SELECT count(*) FROM users, (SELECT current_setting('app.account') AS given) p WHERE given <> '' AND id = given::int;
+--> (count int8)
+--> 0

@@ -100,6 +100,8 @@ final class OneRowJoins extends PlanShuttle {
           case PgOperator operator ->
               Oids.isBuiltIn(operator.function().oid())
                   && operator.isDeterministic()
+                  // A scan would compute a bound of it before a condition that guards it.
+                  && !operator.function().name().equals("current_setting")
                   && !operator.function().runsStatements();
           case PgForm form ->
               form.form() instanceof PgForm.Relabel

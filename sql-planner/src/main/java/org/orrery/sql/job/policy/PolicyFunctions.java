@@ -76,7 +76,8 @@ public final class PolicyFunctions {
             required("use_creation_time", BOOL)),
         (context, a, types) -> {
           if (!types[2].isInteger() && types[2] != INTERVAL) {
-            throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "lag must be an interval or an integer");
+            throw OrreryException.of(
+                SqlState.INVALID_PARAMETER_VALUE, "lag must be an interval or an integer");
           }
           ColumnstorePolicy.run(context, a);
           return null;
