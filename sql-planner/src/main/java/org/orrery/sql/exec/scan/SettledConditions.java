@@ -10,9 +10,9 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 
 /**
- * Takes the parts that read no row out of a scan's condition when the scan starts, such as {@code 1
- * = 1} and the first half of {@code $1 = 'All' OR host = $1}. The planner does not know the
- * parameters. NULL counts as false, as in any filter.
+ * Takes the parts that read no row out of a scan's condition when the scan starts, such as the
+ * first half of {@code $1 = 'All' OR host = $1}. The planner has decided comparisons of constants,
+ * but does not know the parameters. NULL counts as false, as in any filter.
  */
 public final class SettledConditions {
 
