@@ -47,3 +47,11 @@ rollback;
 select pg_xact_status(number), txid_status(currval('s')), txid_status(2), txid_status(0) from numbers;
 --> (pg_xact_status text, txid_status text, txid_status text, txid_status text)
 --> committed | aborted | committed | NULL
+
+-- An ambiguous CALL speaks of procedures.
+CREATE PROCEDURE either(int) LANGUAGE sql AS '';
+CREATE PROCEDURE either(date) LANGUAGE sql AS '';
+CALL either(NULL);
+--> ERROR | 42725 | procedure either(unknown) is not unique
+--> position: 6
+--> hint: Could not choose a best candidate procedure. You might need to add explicit type casts.

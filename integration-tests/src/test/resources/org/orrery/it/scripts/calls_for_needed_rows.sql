@@ -170,3 +170,24 @@ CALL take_one(count(*));
 CALL take_one(row_number() OVER ());
 --> ERROR | 42P20 | window functions are not allowed in CALL arguments
 --> position: 15
+
+-- A stable function behind a branch that decides for all rows may raise what it likes.
+CREATE TABLE owned (id int PRIMARY KEY);
+INSERT INTO owned VALUES (1), (2);
+--> 2 rows
+CREATE FUNCTION demand(code text) RETURNS bool STABLE LANGUAGE plpgsql AS $$BEGIN RAISE 'refused' USING ERRCODE = code; END$$;
+SELECT id FROM owned WHERE id > 0 OR demand('P0001') ORDER BY id;
+--> (id int4)
+--> 1
+--> 2
+SELECT id FROM owned WHERE id IN (1, 2) OR demand('42501') ORDER BY id;
+--> (id int4)
+--> 1
+--> 2
+SELECT id FROM owned WHERE id = 1 OR id = 2 OR demand('U0001') ORDER BY id;
+--> (id int4)
+--> 1
+--> 2
+SELECT id FROM owned WHERE id = 1 OR demand('P0001') ORDER BY id;
+--> ERROR | P0001 | refused
+--> context: PL/pgSQL function demand(text) line 1 at RAISE

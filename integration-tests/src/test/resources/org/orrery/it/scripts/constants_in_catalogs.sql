@@ -55,3 +55,17 @@ SELECT * FROM without ORDER BY a;
 --> (a varchar, b text, c bpchar, d numeric, e int4, f varchar, g varchar, h timestamptz, i _varchar, j varchar, k int4)
 --> x | NULL | NULL | NULL | NULL | NULL | q | NULL | NULL | NULL | NULL
 --> NULL | NULL | NULL | NULL | NULL | NULL | q | NULL | NULL | NULL | NULL
+
+-- A constant of privileges names its roles.
+CREATE TABLE granted (item aclitem DEFAULT 'pg_monitor=r/pg_signal_backend', items aclitem[] DEFAULT '{=w/pg_monitor}');
+INSERT INTO granted DEFAULT VALUES RETURNING item::text, items::text;
+--> (item text, items text)
+--> pg_monitor=r/pg_signal_backend | {=w/pg_monitor}
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'granted'::regclass ORDER BY adnum;
+--> (pg_get_expr text)
+--> 'pg_monitor=r/pg_signal_backend'::aclitem
+--> '{=w/pg_monitor}'::aclitem[]
+CREATE VIEW grants AS SELECT 'pg_monitor=a*/pg_monitor'::aclitem AS item;
+SELECT item::text, pg_get_viewdef('grants') FROM grants;
+--> (item text, pg_get_viewdef text)
+--> pg_monitor=a*/pg_monitor | « SELECT 'pg_monitor=a*/pg_monitor'::aclitem AS item;»

@@ -317,3 +317,11 @@ SELECT * FROM people ORDER BY id;
 --> 8
 --> 9
 DROP TYPE empty;
+
+-- An enum without values has an empty range, and no first value.
+CREATE TYPE nothing_yet AS ENUM ();
+SELECT enum_range(NULL::nothing_yet)::text, enum_range(NULL::nothing_yet, NULL)::text;
+--> (enum_range text, enum_range text)
+--> {} | {}
+SELECT enum_first(NULL::nothing_yet);
+--> ERROR | 55000 | enum nothing_yet contains no values

@@ -121,3 +121,13 @@ SELECT push('{1}', 2), push(NULL, NULL), start('(1,5)'), better('glad', 'sad'), 
 SELECT gather(n ORDER BY n) FROM t;
 --> (gather _int4)
 --> {-3,1,2,NULL}
+
+-- The system's function for these lists does not hide a user's function of texts.
+CREATE FUNCTION pg_mcv_list_items(text) RETURNS text RETURN 'own';
+SELECT pg_mcv_list_items('a'), pg_mcv_list_items('a'::text);
+--> (pg_mcv_list_items text, pg_mcv_list_items text)
+--> own | own
+SELECT pg_typeof(stxdmcv)::text FROM pg_statistic_ext JOIN pg_statistic_ext_data ON oid = stxoid, pg_mcv_list_items(stxdmcv) WHERE stxname = 'of_pairs';
+--> (pg_typeof text)
+--> pg_mcv_list
+--> pg_mcv_list

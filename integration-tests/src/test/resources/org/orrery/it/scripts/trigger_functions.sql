@@ -41,3 +41,29 @@ SELECT testfunc();
 DROP FUNCTION IF EXISTS pg_temp.testfunc();
 DROP FUNCTION IF EXISTS pg_temp.testfunc();
 --> NOTICE | 00000 | function pg_temp.testfunc() does not exist, skipping
+
+-- A trigger's rows know their table once they are in it.
+CREATE TABLE placed (n int) PARTITION BY LIST (n);
+CREATE TABLE placed_one PARTITION OF placed DEFAULT;
+CREATE TABLE places (at serial, said text);
+CREATE FUNCTION note_place() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  INSERT INTO places (said) VALUES (format('%s %s %L %L', TG_WHEN, TG_OP, OLD.tableoid::regclass, NEW.tableoid::regclass));
+  RETURN coalesce(NEW, OLD);
+END$$;
+CREATE TRIGGER early BEFORE INSERT OR UPDATE OR DELETE ON placed FOR EACH ROW EXECUTE FUNCTION note_place();
+CREATE TRIGGER late AFTER INSERT OR UPDATE OR DELETE ON placed FOR EACH ROW EXECUTE FUNCTION note_place();
+INSERT INTO placed VALUES (1);
+--> 1 row
+UPDATE placed SET n = 2;
+--> 1 row
+DELETE FROM placed;
+--> 1 row
+SELECT said FROM places ORDER BY at;
+--> (said text)
+--> BEFORE INSERT NULL '-'
+--> AFTER INSERT NULL 'placed_one'
+--> BEFORE UPDATE 'placed_one' '-'
+--> AFTER UPDATE 'placed_one' 'placed_one'
+--> BEFORE DELETE 'placed_one' NULL
+--> AFTER DELETE 'placed_one' NULL

@@ -153,7 +153,7 @@ final class StandardRoutines {
         RoutineEntry.SQL,
         0,
         List.of(
-            new Parameter('i', "mcv_list", BuiltinTypes.TEXT, null),
+            new Parameter('i', "mcv_list", BuiltinTypes.PG_MCV_LIST, null),
             new Parameter('o', "index", BuiltinTypes.INT4, null),
             new Parameter('o', "values", BuiltinTypes.TEXT_ARRAY, null),
             new Parameter('o', "nulls", BuiltinTypes.BOOL_ARRAY, null),
@@ -173,7 +173,7 @@ final class StandardRoutines {
         SELECT i - 1, ARRAY(SELECT pg_catalog.unnest(a[i:i][3:])),
           ARRAY(SELECT v IS NULL FROM pg_catalog.unnest(a[i:i][3:]) AS v),
           a[i][1]::pg_catalog.float8, a[i][2]::pg_catalog.float8
-        FROM (SELECT $1::pg_catalog.text[]) AS list (a), pg_catalog.generate_subscripts(a, 1) AS i\
+        FROM (SELECT $1::pg_catalog.text::pg_catalog.text[]) AS list (a), pg_catalog.generate_subscripts(a, 1) AS i\
         """,
         null,
         null);

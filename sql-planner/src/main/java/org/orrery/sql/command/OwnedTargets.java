@@ -178,7 +178,7 @@ final class OwnedTargets {
       case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE ->
           named(
               SystemClasses.PG_PROC,
-              new RoutineNames(session).find(wanted.kind(), wanted.object(), false, wanted.kind()),
+              new RoutineNames(session).existing(wanted.kind(), wanted.object(), wanted.kind()),
               wanted.kind().display(),
               name);
       case OPERATOR ->

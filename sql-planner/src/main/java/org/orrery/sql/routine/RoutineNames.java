@@ -2,6 +2,7 @@ package org.orrery.sql.routine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
@@ -16,6 +17,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
@@ -54,6 +56,23 @@ public final class RoutineNames {
   }
 
   /**
+   * The routine that a command changes or uses; {@code noun} is what messages call another owner's.
+   */
+  public RoutineEntry existing(ObjectKind kind, ObjectReference reference, ObjectKind noun) {
+    return Objects.requireNonNull(find(kind, reference, false, noun, "change"));
+  }
+
+  /** The routine that DROP names; null when there is none and that is fine. */
+  public @Nullable RoutineEntry toDrop(
+      ObjectKind kind, ObjectReference reference, boolean isOptional) {
+    RoutineEntry routine = find(kind, reference, isOptional, kind, "drop");
+    if (routine != null && routine.schemaOid() == SystemSchemas.PG_CATALOG) {
+      throw required("drop", routine.name(), routine.inputTypes());
+    }
+    return routine;
+  }
+
+  /**
    * The routine that a command names. Functions that every database has are refused: roles that are
    * no superusers hear that they are not the owner.
    *
@@ -63,8 +82,12 @@ public final class RoutineNames {
    * @throws OrreryException {@code 42883} when there is none, {@code 42725} when its types must be
    *     said, {@code 42809} when it is of the other kind
    */
-  public @Nullable RoutineEntry find(
-      ObjectKind kind, ObjectReference reference, boolean isOptional, ObjectKind noun) {
+  private @Nullable RoutineEntry find(
+      ObjectKind kind,
+      ObjectReference reference,
+      boolean isOptional,
+      ObjectKind noun,
+      String verb) {
     QualifiedName name = reference.name();
     List<SqlType> types = argumentTypes(reference, isOptional);
     if (types == null && reference.argumentTypes() != null) {
@@ -88,7 +111,7 @@ public final class RoutineNames {
           && session.searchPath().schema(session.catalog(), schema) == null) {
         throw SchemaEntry.undefined(schema);
       }
-      refuseBuiltin(name, types, noun);
+      refuseBuiltin(name, types, noun, verb);
       String message =
           types == null
               ? "could not find a "
@@ -170,7 +193,8 @@ public final class RoutineNames {
     return found.size() == 1 && Oids.isBuiltIn(found.getFirst().oid()) ? found.getFirst() : null;
   }
 
-  private void refuseBuiltin(QualifiedName name, @Nullable List<SqlType> types, ObjectKind noun) {
+  private void refuseBuiltin(
+      QualifiedName name, @Nullable List<SqlType> types, ObjectKind noun, String verb) {
     FunctionDef function = builtIn(name, types);
     if (function == null) {
       return;
@@ -179,16 +203,28 @@ public final class RoutineNames {
         .permissions()
         .requireOwner(SecuredObject.of(session.catalog(), function).as(noun, function.name()));
     AvailableExtension extension = AvailableExtension.of(function);
-    throw extension == null
-        ? required(function.name(), function.argumentTypes())
-        : Cascade.required(
-            new ObjectDescriptions(session).of(ObjectAddress.function(function.oid())),
-            "extension " + extension.sqlName());
+    if (extension == null) {
+      throw required(verb, function.name(), function.argumentTypes());
+    }
+    String piece = new ObjectDescriptions(session).of(ObjectAddress.function(function.oid()));
+    String whole = "extension " + extension.sqlName();
+    throw verb.equals("drop")
+        ? Cascade.required(piece, whole)
+        : OrreryException.of(
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "cannot change %s because %s requires it",
+            piece,
+            whole);
   }
 
   /** The error of a command that would drop or change a function that every database has. */
-  public static OrreryException required(String name, List<SqlType> types) {
-    return Cascade.builtIn("function " + name + "(" + types(types) + ")");
+  private static OrreryException required(String verb, String name, List<SqlType> types) {
+    return OrreryException.of(
+        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+        "cannot %s function %s(%s) because it is required by the database system",
+        verb,
+        name,
+        types(types));
   }
 
   /**

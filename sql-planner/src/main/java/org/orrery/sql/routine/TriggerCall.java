@@ -93,6 +93,20 @@ public record TriggerCall(
     };
   }
 
+  /**
+   * {@code tableoid} of the variable {@code old} or {@code new}: null without such a row, and 0 for
+   * a row that is in no table, or not yet.
+   */
+  public @Nullable Long tableOid(String variable) {
+    if (variable(variable) == null) {
+      return null;
+    }
+    boolean isStored =
+        trigger.timing() == TriggerEntry.Timing.AFTER
+            || (trigger.timing() == TriggerEntry.Timing.BEFORE && variable.equals("old"));
+    return isStored ? Integer.toUnsignedLong(tableOfRow().oid()) : 0L;
+  }
+
   /** The table that the row is in: of a hypertable the chunk. */
   public Relation tableOfRow() {
     Row row = former == null ? written : former;

@@ -67,6 +67,14 @@ class DdlTest {
   }
 
   @Test
+  void aChangeOfABuiltInFunctionIsRefusedAsAChange() {
+    assertThat(client.run("ALTER FUNCTION abs(int) COST 5"))
+        .isEqualTo(
+            "ERROR 2BP01 cannot change function abs(integer) because it is required by the"
+                + " database system");
+  }
+
+  @Test
   void aSchemaIsDroppedWithWhatIsInItOnlyByCascade() {
     client.run("CREATE SCHEMA s; CREATE TABLE s.x (a int); CREATE TABLE s.y (a int)");
 

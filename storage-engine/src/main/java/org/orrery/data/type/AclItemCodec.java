@@ -110,13 +110,19 @@ final class AclItemCodec implements TypeCodec {
     return text.length() - text.substring(start).stripLeading().length();
   }
 
-  /** Capitals count also without quotes, as {@link #quoted} writes them, if a role has them. */
+  /**
+   * Capitals count also without quotes, as {@link #quoted} writes them, if a role has them. A
+   * number that is no role's name is an OID: the catalog keeps constants so.
+   */
   private static int role(FormatSettings settings, String written) {
     String name = written.strip();
     boolean hasCapitals = !name.contains("\"") && name.chars().anyMatch(Character::isUpperCase);
     long oid = hasCapitals ? settings.names().oidOf(BuiltinTypes.REGROLE, '"' + name + '"') : 0;
     if (oid == 0) {
       oid = settings.names().oidOf(BuiltinTypes.REGROLE, name);
+    }
+    if (oid == 0 && name.matches("[0-9]{1,9}")) {
+      oid = Long.parseLong(name);
     }
     if (oid == 0) {
       throw OrreryException.of(

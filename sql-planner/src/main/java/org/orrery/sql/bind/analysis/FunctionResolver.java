@@ -422,9 +422,7 @@ public final class FunctionResolver {
   }
 
   private OrreryException undefined(Call call, int position) {
-    boolean isCalled =
-        position != OrreryException.NO_POSITION && position == analysis.context.calledAt();
-    String kind = isCalled ? "procedure" : "function";
+    String kind = kindAt(position);
     return OrreryException.of(
             SqlState.UNDEFINED_FUNCTION, "%s %s does not exist", kind, signature(call))
         .withHint(
@@ -435,12 +433,21 @@ public final class FunctionResolver {
         .at(position);
   }
 
+  /** What messages call the routine whose name stands at a position. */
+  private String kindAt(int position) {
+    boolean isCalled =
+        position != OrreryException.NO_POSITION && position == analysis.context.calledAt();
+    return isCalled ? "procedure" : "function";
+  }
+
   private OrreryException ambiguous(Call call, int position) {
+    String kind = kindAt(position);
     return OrreryException.of(
-            SqlState.AMBIGUOUS_FUNCTION, "function %s is not unique", signature(call))
+            SqlState.AMBIGUOUS_FUNCTION, "%s %s is not unique", kind, signature(call))
         .withHint(
-            "Could not choose a best candidate function."
-                + " You might need to add explicit type casts.")
+            "Could not choose a best candidate "
+                + kind
+                + ". You might need to add explicit type casts.")
         .at(position);
   }
 

@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
@@ -22,7 +21,6 @@ import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
 import org.orrery.sql.catalog.SchemaEntry;
-import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.role.Ownership;
@@ -301,12 +299,9 @@ public final class RoutineCommands {
   public String drop(Drop drop) {
     var named = new LinkedHashSet<RoutineEntry>();
     for (ObjectReference reference : drop.objects()) {
-      RoutineEntry routine = names.find(drop.kind(), reference, drop.ifExists(), drop.kind());
+      RoutineEntry routine = names.toDrop(drop.kind(), reference, drop.ifExists());
       if (routine == null) {
         continue;
-      }
-      if (routine.schemaOid() == SystemSchemas.PG_CATALOG) {
-        throw RoutineNames.required(routine.name(), routine.inputTypes());
       }
       session
           .permissions()
@@ -367,7 +362,7 @@ public final class RoutineCommands {
               builtIn.oid(), new RoutineOptions(alter.options(), false).appliedTo(builtIn)));
       return alter.tag();
     }
-    RoutineEntry routine = find(alter.kind(), alter.object(), alter.kind());
+    RoutineEntry routine = names.existing(alter.kind(), alter.object(), alter.kind());
     session
         .permissions()
         .requireOwner(SecuredObject.of(routine).as(alter.kind(), alter.object().name()));
@@ -435,18 +430,10 @@ public final class RoutineCommands {
 
   /** A routine to rename, move or give away, which messages call a function whatever it is. */
   private RoutineEntry existing(ObjectKind kind, ObjectReference reference) {
-    RoutineEntry routine = find(kind, reference, ObjectKind.FUNCTION);
+    RoutineEntry routine = names.existing(kind, reference, ObjectKind.FUNCTION);
     session
         .permissions()
         .requireOwner(SecuredObject.of(routine).as(ObjectKind.FUNCTION, routine.name()));
-    return routine;
-  }
-
-  private RoutineEntry find(ObjectKind kind, ObjectReference reference, ObjectKind noun) {
-    RoutineEntry routine = names.find(kind, reference, false, noun);
-    if (routine == null) {
-      throw Invariant.broken("a missing routine was no error");
-    }
     return routine;
   }
 }

@@ -307,10 +307,9 @@ final class TriggerDefinition {
         isBuiltIn
             ? null
             : new RoutineNames(session)
-                .find(
+                .existing(
                     ObjectKind.FUNCTION,
                     new ObjectReference(name, List.of(), null, name.position()),
-                    false,
                     ObjectKind.FUNCTION);
     if (function != null) {
       session.permissions().require(SecuredObject.of(function), Privilege.EXECUTE.bit());

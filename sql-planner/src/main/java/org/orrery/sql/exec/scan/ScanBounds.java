@@ -35,9 +35,12 @@ public final class ScanBounds {
   /** With more excluded values, looking between them costs too much. */
   private static final int EXCLUDED_MAX = 16;
 
-  /** The SQLSTATEs of an unknown object, table, column, function and schema. */
-  private static final Set<String> UNKNOWN_NAMES =
-      Set.of("42704", "42P01", "42703", "42883", "3F000");
+  /**
+   * Classes of SQLSTATE that tell of the connection, the transaction, resources, locks, a cancel or
+   * the server. A user's function may raise any other.
+   */
+  private static final Set<String> OF_CIRCUMSTANCES =
+      Set.of("08", "25", "40", "53", "54", "55", "57", "58", "72", "XX");
 
   private ScanBounds() {}
 
@@ -191,10 +194,10 @@ public final class ScanBounds {
 
   /**
    * Whether an error in a part of a condition, computed ahead of the rows, may be left to the
-   * filter: a value has caused it, or the name of a setting, role or table that does not exist.
+   * filter: computing the part again gives the same error.
    */
   static boolean mayWaitForRow(OrreryException error) {
-    return LateError.isOfValue(error) || UNKNOWN_NAMES.contains(error.code());
+    return LateError.isOfValue(error) || !OF_CIRCUMSTANCES.contains(error.code().substring(0, 2));
   }
 
   /** The rows that a tid or an array of tids names; null for none. */

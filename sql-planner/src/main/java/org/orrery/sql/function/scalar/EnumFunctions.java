@@ -29,10 +29,10 @@ final class EnumFunctions {
     to.scalar(Kernels.longs(Math::max), "enum_larger(anyenum,anyenum)");
     to.scalar(Kernels.longs(Math::min), "enum_smaller(anyenum,anyenum)");
     to.scalar(
-        Kernels.typed((types, _) -> Kernels.toLong((_, _, _) -> labels(types).getFirst().number())),
+        Kernels.typed((types, _) -> Kernels.toLong((_, _, _) -> some(types).getFirst().number())),
         "enum_first(anyenum)");
     to.scalar(
-        Kernels.typed((types, _) -> Kernels.toLong((_, _, _) -> labels(types).getLast().number())),
+        Kernels.typed((types, _) -> Kernels.toLong((_, _, _) -> some(types).getLast().number())),
         "enum_last(anyenum)");
     to.scalar(
         Kernels.typed(
@@ -50,13 +50,19 @@ final class EnumFunctions {
     if (labels == null) {
       throw Invariant.broken("not an enum: " + types.getFirst());
     }
-    if (labels.all().isEmpty()) {
+    return labels.all();
+  }
+
+  /** The labels of an enum that must have some. */
+  private static List<Label> some(List<SqlType> types) {
+    List<Label> labels = labels(types);
+    if (labels.isEmpty()) {
       throw OrreryException.of(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "enum %s contains no values",
           types.getFirst().name());
     }
-    return labels.all();
+    return labels;
   }
 
   /** The values between two bounds; a bound that is NULL or missing is none. */

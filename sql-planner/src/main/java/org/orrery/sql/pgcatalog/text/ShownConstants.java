@@ -21,28 +21,39 @@ import org.orrery.sql.inheritance.TableTree;
 
 /**
  * Shows stored constants as a session writes values. The catalog keeps times in UTC and in ISO's
- * style; PostgreSQL shows them in the session's zone and styles.
+ * style, and roles by number. PostgreSQL shows the session's zone and styles, and names.
  */
 public final class ShownConstants {
 
   private static final Map<String, SqlType> TYPES =
       Map.of(
-          "timestamp with time zone", BuiltinTypes.TIMESTAMPTZ,
-          "timestamp without time zone", BuiltinTypes.TIMESTAMP,
-          "date", BuiltinTypes.DATE,
-          "interval", BuiltinTypes.INTERVAL,
-          "tstzrange", BuiltinTypes.TSTZRANGE,
-          "tsrange", BuiltinTypes.TSRANGE,
-          "daterange", BuiltinTypes.DATERANGE);
+          "timestamp with time zone",
+          BuiltinTypes.TIMESTAMPTZ,
+          "timestamp without time zone",
+          BuiltinTypes.TIMESTAMP,
+          "date",
+          BuiltinTypes.DATE,
+          "interval",
+          BuiltinTypes.INTERVAL,
+          "tstzrange",
+          BuiltinTypes.TSTZRANGE,
+          "tsrange",
+          BuiltinTypes.TSRANGE,
+          "daterange",
+          BuiltinTypes.DATERANGE,
+          "aclitem",
+          BuiltinTypes.ACLITEM);
 
   /** A quoted identifier, or a literal with its cast if that is to one of {@link #TYPES}. */
   private static final Pattern CONSTANT =
       Pattern.compile(
           "\"[^\"]*+\"|'([^']*+)'(?:::(timestamp(?:\\(\\d\\))? with(?:out)? time zone"
-              + "|date|interval|(?:tstz|ts|date)range)(?![\\w$.])(\\[])?)?");
+              + "|date|interval|aclitem|(?:tstz|ts|date)range)(?![\\w$.])(\\[])?)?");
 
   /** Former releases kept constants as they were written, such as {@code 'now'}. */
   private static final Pattern ISO_DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+
+  private static final Pattern GRANTOR_NUMBER = Pattern.compile("/\\d");
 
   private ShownConstants() {}
 
@@ -60,7 +71,7 @@ public final class ShownConstants {
                     match.group(3) == null ? named : Objects.requireNonNull(named.array());
                 shown =
                     "'"
-                        + text(match.group(1), type, format)
+                        + text(match.group(1), type, format).replace("'", "''")
                         + shown.substring(match.end(1) - match.start());
               }
               return Matcher.quoteReplacement(shown);
@@ -100,10 +111,12 @@ public final class ShownConstants {
   }
 
   private static String text(String stored, SqlType type, FormatSettings format) {
-    boolean isInterval = type == BuiltinTypes.INTERVAL || type.element() == BuiltinTypes.INTERVAL;
-    if (isInterval
-        ? format.intervalStyle() == FormatSettings.DEFAULT.intervalStyle()
-        : !ISO_DATE.matcher(stored).find()) {
+    SqlType element = type.isArray() ? type.element() : type;
+    boolean isShown =
+        element == BuiltinTypes.INTERVAL
+            ? format.intervalStyle() == FormatSettings.DEFAULT.intervalStyle()
+            : !(element == BuiltinTypes.ACLITEM ? GRANTOR_NUMBER : ISO_DATE).matcher(stored).find();
+    if (isShown) {
       return stored;
     }
     Vector value = Vector.allocate(type.kind(), 1);

@@ -3,6 +3,7 @@ package org.orrery.sql.routine.plpgsql;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -24,6 +25,9 @@ final class Frame {
 
   /** In the place of a field's index: the variable itself. */
   static final int WHOLE = -1;
+
+  /** In the place of a field's index: {@code tableoid} of a trigger's row. */
+  static final int TABLE_OID = -2;
 
   /** Steps of integer work after which a call looks whether it is cancelled. */
   private static final int UNCHECKED_STEPS_MAX = 256;
@@ -163,6 +167,14 @@ final class Frame {
     return trigger == null ? null : trigger.rows(name);
   }
 
+  /** Whether a variable is a trigger's OLD or NEW. */
+  boolean isRowOfTrigger(int number) {
+    return trigger != null
+        && Stream.of("old", "new")
+            .map(program.special()::get)
+            .anyMatch(Integer.valueOf(number)::equals);
+  }
+
   /** The transition tables for statements of EXECUTE; null when there are none. */
   @Nullable TransitionTables transitionTables() {
     return trigger == null || trigger.tables().isEmpty() ? null : new TransitionTables(trigger);
@@ -199,6 +211,9 @@ final class Frame {
     if (field == WHOLE) {
       return value(number);
     }
+    if (field == TABLE_OID) {
+      return Objects.requireNonNull(trigger).tableOid(variable(number).name());
+    }
     return switch (values[number]) {
       case Row row -> row.values()[field];
       case ExpandedRow row -> ExpandedRow.plain(row.fields, field);
@@ -208,6 +223,9 @@ final class Frame {
 
   /** The type of a row's field, or of the {@link #WHOLE} variable. */
   SqlType type(int number, int field) {
+    if (field == TABLE_OID) {
+      return BuiltinTypes.OID;
+    }
     if (field != WHOLE) {
       return Objects.requireNonNull(shape(number)).types().get(field);
     }

@@ -78,6 +78,11 @@ final class FrameNames implements Variables {
       rows.add(new Use(found.variable(), row, null));
     }
     int field = row == null ? -1 : row.names().indexOf(found.rest().getFirst());
+    if (found.rest().getFirst().equals("tableoid")
+        && field < 0
+        && frame.isRowOfTrigger(found.variable())) {
+      return value(found.variable(), Frame.TABLE_OID, BuiltinTypes.OID, -1);
+    }
     return field < 0 || row == null
         ? null
         : value(found.variable(), field, row.types().get(field), row.typmod(field));
@@ -257,7 +262,9 @@ final class FrameNames implements Variables {
               String name =
                   row == null || each.field() == Frame.WHOLE
                       ? now.variable(each.variable()).name()
-                      : row.names().get(each.field());
+                      : each.field() == Frame.TABLE_OID
+                          ? "tableoid"
+                          : row.names().get(each.field());
               return queries.shown(
                   name,
                   now.value(each.variable(), each.field()),
