@@ -45,7 +45,7 @@ final class ChunkOwner implements AutoCloseable {
 
   /** Checks keys; {@link #proposed} must follow when the rows are proposed. */
   void checkRows(OwnerWrite write, long transactionId) {
-    KeyGuard guard = keys();
+    KeyGuard guard = keysOf(write.schema());
     if (guard != null) {
       guard.check(write.rows(), transactionId, write.areSuccessors());
     }
@@ -58,8 +58,8 @@ final class ChunkOwner implements AutoCloseable {
    * @param arbiters OIDs of the indexes that decide
    * @return for each row an id or {@link KeyGuard#NO_CONFLICT}
    */
-  long[] checkRows(byte[] rows, long transactionId, List<Integer> arbiters) {
-    KeyGuard guard = keys();
+  long[] checkRows(OwnerWrite write, long transactionId, List<Integer> arbiters) {
+    KeyGuard guard = keysOf(write.schema());
     if (guard == null) {
       throw Invariant.broken("the table of an ON CONFLICT has no keys");
     }
@@ -74,7 +74,7 @@ final class ChunkOwner implements AutoCloseable {
       // An index was dropped since the statement was planned.
       throw OwnerErrors.concurrentUpdate();
     }
-    return guard.check(rows, transactionId, indexes);
+    return guard.check(write.rows(), transactionId, indexes);
   }
 
   /**
@@ -87,7 +87,7 @@ final class ChunkOwner implements AutoCloseable {
    * @throws org.orrery.base.error.OrreryException {@code 40001} caused by {@link HeldByOther}
    */
   long[] lockKeys(int indexOid, Batch keys, long transactionId, int sub) {
-    KeyGuard guard = keys();
+    KeyGuard guard = keys(List.of());
     if (guard == null) {
       throw OwnerErrors.concurrentUpdate();
     }
@@ -116,15 +116,28 @@ final class ChunkOwner implements AutoCloseable {
     }
   }
 
-  private @Nullable KeyGuard keys() {
+  /** The guard of the chunk's keys and of a writer's tentative keys, and of no others. */
+  private @Nullable KeyGuard keysOf(TableSchema written) {
+    List<UniqueKey> tentative = written.tentativeKeys();
+    KeyGuard guard = keys;
+    if (guard != null && !guard.schema().tentativeKeys().equals(tentative)) {
+      guard.awaitProposed();
+      guard.close();
+      keys = null;
+    }
+    return keys(tentative);
+  }
+
+  /** The guard of the chunk's keys; a new one has the tentative keys too. */
+  private @Nullable KeyGuard keys(List<UniqueKey> tentative) {
     TableSchema schema = chunk.schema();
     KeyGuard guard = keys;
     if (guard != null && guard.schema().version() != schema.version()) {
       guard.close();
       guard = null;
     }
-    if (guard == null && !schema.uniqueKeys().isEmpty()) {
-      guard = new KeyGuard(chunk, schema, formatter, reader);
+    if (guard == null && !(schema.uniqueKeys().isEmpty() && tentative.isEmpty())) {
+      guard = new KeyGuard(chunk, schema.withMoreKeys(tentative), formatter, reader);
     }
     keys = guard;
     return guard;

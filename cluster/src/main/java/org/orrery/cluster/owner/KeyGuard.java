@@ -250,6 +250,12 @@ final class KeyGuard implements AutoCloseable {
     }
   }
 
+  /** Waits until the guard {@linkplain #isIdle is idle}. */
+  void awaitProposed() {
+    inFlight.forEach(each -> each.applied.exceptionally(_ -> null).join());
+    inFlight.clear();
+  }
+
   private void forgetApplied() {
     while (!inFlight.isEmpty() && inFlight.getFirst().applied.isDone()) {
       inFlight.removeFirst();
@@ -266,8 +272,7 @@ final class KeyGuard implements AutoCloseable {
       Batch batch, int key, LongSet own, long transactionId, long @Nullable [] conflicts) {
     Suspects suspects = suspects(batch, key, own);
     if (suspects.areInFlight) {
-      inFlight.forEach(each -> each.applied.exceptionally(_ -> null).join());
-      inFlight.clear();
+      awaitProposed();
     }
     if (suspects.count > 0) {
       Batch suspected = batch.at(suspects.rows, suspects.count);

@@ -222,7 +222,7 @@ public final class ShardOwners implements AutoCloseable {
     return ask(
         () -> {
           ChunkOwner owner = activate(write.place(), write.schema());
-          long[] conflicts = owner.checkRows(write.rows(), transactionId, arbiters);
+          long[] conflicts = owner.checkRows(write, transactionId, arbiters);
           if (lock != null) {
             locks.in(owner).lockFound(conflicts, transactionId, sub, lock);
           }

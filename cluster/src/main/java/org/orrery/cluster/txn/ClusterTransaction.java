@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -75,7 +76,7 @@ public final class ClusterTransaction implements Transaction {
   /** For each storage that it has moved rows into, the sub-transaction that began afterwards. */
   private Map<Long, Integer> afterMoves = Map.of();
 
-  private Consumer<TableSchema> schemaCheck = _ -> {};
+  private UnaryOperator<TableSchema> settled = UnaryOperator.identity();
   private long transactionId;
   private long number;
 
@@ -207,16 +208,15 @@ public final class ClusterTransaction implements Transaction {
 
   @Override
   public void append(TableSchema schema, Batch rows) {
-    append(schema, rows, skipsKeys);
+    append(writable(schema), rows, skipsKeys);
   }
 
   @Override
   public void appendSuccessors(TableSchema schema, Batch rows) {
-    append(schema, rows, true);
+    append(writable(schema), rows, true);
   }
 
   private void append(TableSchema schema, Batch rows, boolean areSuccessors) {
-    requireWritable(schema);
     if (rows.size() == 0) {
       return;
     }
@@ -236,16 +236,16 @@ public final class ClusterTransaction implements Transaction {
   }
 
   /**
-   * A function that a statement calls may have moved the rows of the table that it writes. Most
-   * commands refuse that before they begin; this catches the rest, whose rows would be lost.
+   * The schema to write with. A function that a statement calls may have moved the table's rows.
+   * Most commands refuse that before they begin; this catches the rest, whose rows would be lost.
    */
-  private void requireWritable(TableSchema schema) {
+  private TableSchema writable(TableSchema schema) {
     requireOpen();
     if (edits.drops(schema.storageId())) {
       throw OrreryException.of(
           SqlState.OBJECT_IN_USE, "table was rewritten or dropped while a statement writes it");
     }
-    schemaCheck.accept(schema);
+    return settled.apply(schema);
   }
 
   private void stage(int shard, List<OwnerWrite> writes) {
@@ -263,8 +263,8 @@ public final class ClusterTransaction implements Transaction {
 
   @Override
   public KeyConflicts insert(
-      TableSchema schema, Batch rows, List<UniqueKey> arbiters, @Nullable RowLock lock) {
-    requireWritable(schema);
+      TableSchema given, Batch rows, List<UniqueKey> arbiters, @Nullable RowLock lock) {
+    TableSchema schema = writable(given);
     var conflicts = new KeyConflicts(rows.size());
     if (rows.size() == 0) {
       return conflicts;
@@ -291,7 +291,7 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public long[] chunkIds(TableSchema schema, Batch rows) {
     requireOpen();
-    return rows.size() == 0 ? new long[0] : router.chunkIds(schema, rows);
+    return rows.size() == 0 ? new long[0] : router.chunkIds(settled.apply(schema), rows);
   }
 
   @Override
@@ -314,21 +314,21 @@ public final class ClusterTransaction implements Transaction {
 
   @Override
   public int delete(TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, int count) {
-    return delete(schema, snapshot, chunkId, Arrays.copyOf(rowIds, count), false);
+    return delete(writable(schema), snapshot, chunkId, Arrays.copyOf(rowIds, count), false);
   }
 
   @Override
   public int replace(
       TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, int count) {
-    return delete(schema, snapshot, chunkId, Arrays.copyOf(rowIds, count), true);
+    return delete(writable(schema), snapshot, chunkId, Arrays.copyOf(rowIds, count), true);
   }
 
   @Override
   public boolean replaceRow(
-      TableSchema schema, Snapshot snapshot, long chunkId, long rowId, Batch successor) {
-    requireWritable(schema);
+      TableSchema given, Snapshot snapshot, long chunkId, long rowId, Batch successor) {
+    TableSchema schema = writable(given);
     if (!OwnerRequests.isShort(successor) || !staysIn(chunkId, schema, successor)) {
-      return Transaction.super.replaceRow(schema, snapshot, chunkId, rowId, successor);
+      return Transaction.super.replaceRow(given, snapshot, chunkId, rowId, successor);
     }
     ChunkPlace place = placeOfDeleted(schema, chunkId, new long[] {rowId});
     admit(schema, successor);
@@ -353,7 +353,6 @@ public final class ClusterTransaction implements Transaction {
 
   /** What precedes the deletion of any rows; returns where their chunk is. */
   private ChunkPlace placeOfDeleted(TableSchema schema, long chunkId, long[] ids) {
-    requireWritable(schema);
     ChunkPlace place = requests.lockedPlace(schema, chunkId);
     isLasting |= !schema.isTemporary();
     participants.add(place.shard());
@@ -375,14 +374,14 @@ public final class ClusterTransaction implements Transaction {
       RowLock lock,
       RowWait wait) {
     requireOpen();
-    schemaCheck.accept(schema);
-    return requests.lock(schema, snapshot, chunkId, Arrays.copyOf(rowIds, count), lock, wait);
+    long[] ids = Arrays.copyOf(rowIds, count);
+    return requests.lock(settled.apply(schema), snapshot, chunkId, ids, lock, wait);
   }
 
   @Override
-  public boolean[] lockKeys(TableSchema schema, UniqueKey key, Batch keys) {
+  public boolean[] lockKeys(TableSchema given, UniqueKey key, Batch keys) {
     requireOpen();
-    schemaCheck.accept(schema);
+    TableSchema schema = settled.apply(given);
     if (isolation.isRepeatable()
         && !context.meta().dropped().former(schema.storageId(), snapshots.next()).isEmpty()) {
       // The rows that the snapshot sees cannot be locked any more.
@@ -488,8 +487,8 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
-  public void checkSchemas(Consumer<TableSchema> check) {
-    schemaCheck = check;
+  public void settleSchemas(UnaryOperator<TableSchema> newSettled) {
+    settled = newSettled;
   }
 
   @Override

@@ -58,6 +58,7 @@ final class WriteBuffers {
     boolean isOther =
         buffer != null
             && (buffer.schema().version() != schema.version()
+                || !buffer.schema().tentativeKeys().equals(schema.tentativeKeys())
                 || buffer.areSuccessors() != areSuccessors);
     if (isOther) {
       stage();

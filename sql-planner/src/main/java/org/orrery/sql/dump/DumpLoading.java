@@ -37,6 +37,7 @@ import org.orrery.sql.privilege.RelationAccess;
 import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.columnstore.EncodedNumbers;
 import org.orrery.sql.timeseries.hypertable.DumpedHypertable;
@@ -462,7 +463,7 @@ public final class DumpLoading {
     }
     noteFurther(hypertable, table.oid());
     noteNodes(hypertable, table.oid());
-    boolean _ = session.settle(table);
+    boolean _ = AlteredTables.settleForChunks(session, table);
     var chunks = new LoadedChunks(session, loaded, statements);
     chunks.place(hypertable, table.oid());
     if (hasOwnRows && session.catalog().relation(table.oid()) instanceof TableEntry made) {

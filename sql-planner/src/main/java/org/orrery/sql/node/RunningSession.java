@@ -657,7 +657,7 @@ final class RunningSession implements SessionAccess {
   public void apply(CatalogChange change) {
     eventTriggers.applying(change);
     transaction.apply(change);
-    transaction().checkSchemas(schema -> AlteredTables.requireSettled(this, schema));
+    transaction().settleSchemas(schema -> AlteredTables.settled(this, schema));
   }
 
   @Override

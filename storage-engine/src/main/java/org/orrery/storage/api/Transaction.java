@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.system.TransactionSnapshot;
@@ -261,10 +262,10 @@ public interface Transaction extends AutoCloseable {
   }
 
   /**
-   * Has the schema of each write and row lock checked from now on. Chunks adopt these schemas, and
-   * no rollback undoes that.
+   * From now on each write and row lock uses the schema that {@code settled} makes of the given
+   * one. Chunks adopt these schemas but for their tentative keys, and no rollback undoes that.
    */
-  default void checkSchemas(Consumer<TableSchema> check) {}
+  default void settleSchemas(UnaryOperator<TableSchema> settled) {}
 
   /**
    * Says which rows of a hypertable a chunk holds: for this transaction from now on, for others

@@ -213,8 +213,9 @@ final class StateCodec {
       sink.writeByte(column.isNotNull() ? 1 : 0);
       encodeValue(column.missingValue(), sink);
     }
-    sink.writeInt(schema.uniqueKeys().size());
-    for (UniqueKey key : schema.uniqueKeys()) {
+    List<UniqueKey> keys = schema.uniqueKeys().stream().filter(key -> !key.isTentative()).toList();
+    sink.writeInt(keys.size());
+    for (UniqueKey key : keys) {
       sink.writeInt(key.indexOid());
       Wire.writeText(key.name(), sink);
       // A negative count says that NULLs are equal.

@@ -52,6 +52,7 @@ import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.reference.ReferentialIntegrity;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.hypertable.ExtensionStatements;
@@ -270,7 +271,7 @@ public final class ChunkAttachment {
       throw OrreryException.notSupported(
           "table \"%s\" has row security, which a chunk does not support", table.name());
     }
-    boolean _ = session.settle(ranges.table());
+    boolean _ = AlteredTables.settleForChunks(session, ranges.table());
     ChunkRelation made = ranges.create();
     requireRows(table, made);
     TableRows.copy(session, table, made.table());

@@ -41,6 +41,7 @@ import org.orrery.sql.pgcatalog.LateRows;
 import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkCreation;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
 import org.orrery.sql.timeseries.chunk.ChunkRemoval;
@@ -152,7 +153,7 @@ public final class ChunkMerging {
     chunks.sort(
         Comparator.comparingLong((ChunkRelation each) -> each.info().rangeStart())
             .thenComparingLong(each -> each.info().number()));
-    if (session.settle(table)) {
+    if (AlteredTables.settleForChunks(session, table)) {
       chunks.replaceAll(this::moved);
     }
     merge(chunks.getFirst().table(), chunks);
@@ -328,7 +329,7 @@ public final class ChunkMerging {
     session.checkWritable("split_chunk()");
     TableEntry locked = locked(Hypertables.chunk(session, oid), "split a chunk of");
     ChunkRelation named = Hypertables.chunk(session, oid);
-    ChunkRelation chunk = session.settle(locked) ? moved(named) : named;
+    ChunkRelation chunk = AlteredTables.settleForChunks(session, locked) ? moved(named) : named;
     TableEntry table = chunk.table();
     if (!chunk.hypertable().further().isEmpty()) {
       throw OrreryException.notSupported("cannot split chunk in multi-dimensional hypertable");

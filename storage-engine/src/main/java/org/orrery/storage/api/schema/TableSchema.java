@@ -133,6 +133,29 @@ public record TableSchema(
         hasOwnOrder);
   }
 
+  /** This schema with further keys. */
+  public TableSchema withMoreKeys(List<UniqueKey> more) {
+    return new TableSchema(
+        tableOid,
+        storageId,
+        version,
+        schemaName,
+        name,
+        columns,
+        Stream.concat(uniqueKeys.stream(), more.stream()).toList(),
+        partitioning,
+        sortColumnIds,
+        indexes,
+        hasOwnOrder);
+  }
+
+  /** The keys that are {@linkplain UniqueKey#isTentative tentative}; they come last. */
+  public List<UniqueKey> tentativeKeys() {
+    return uniqueKeys.isEmpty() || !uniqueKeys.getLast().isTentative()
+        ? List.of()
+        : uniqueKeys.stream().filter(UniqueKey::isTentative).toList();
+  }
+
   /**
    * This schema with an index for each unique key. A key that begins with a hypertable's time gets
    * its index only in chunks that have asked for it.

@@ -243,12 +243,15 @@ public final class KeyProbe implements AutoCloseable {
       }
       for (int i = 0; i < hotIndexes.length; i++) {
         HotView table = version.hot()[i];
-        // Among equal keys of a table only the newest can be alive.
-        int row = hotIndexes[i].find(wanted, hash);
-        if (row >= 0
-            && table.deletes().deletedAt(row) == DeleteSet.NOT_DELETED
-            && committed(index, RowIds.hot(table.firstArrival() + row))) {
-          return;
+        // Among equal keys of a table only the newest can be alive. Under a tentative key, the
+        // writer may have deleted the newest of duplicates before it made the key.
+        for (int row = hotIndexes[i].find(wanted, hash);
+            row >= 0;
+            row = key.isTentative() ? hotIndexes[i].findOlder(row, wanted, hash) : -1) {
+          if (table.deletes().deletedAt(row) == DeleteSet.NOT_DELETED
+              && committed(index, RowIds.hot(table.firstArrival() + row))) {
+            return;
+          }
         }
       }
     }
