@@ -208,4 +208,8 @@ SELECT pg_get_viewdef('unbounded') LIKE '%time_bucket_gapfill(%' AS shown;
 SELECT * FROM unbounded WHERE day >= '2026-01-01' AND day < '2026-01-04';
 --> ERROR | 22023 | missing time_bucket_gapfill argument: could not infer start from WHERE clause
 --> hint: Specify start and finish as arguments or in the WHERE clause.
-DROP VIEW unbounded;
+CREATE VIEW above AS SELECT day FROM unbounded;
+SELECT pg_get_viewdef('above') LIKE '%unbounded.day%' AS shown;
+--> (shown bool)
+--> t
+DROP VIEW above, unbounded;

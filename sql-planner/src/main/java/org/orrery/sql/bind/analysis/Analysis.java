@@ -122,6 +122,9 @@ public final class Analysis {
   /** Takes down what names mean when the query is to be stored; else null. */
   public @Nullable StoredNames storedNames;
 
+  /** Whether the text at hand is one that a query to be stored names, such as a view's. */
+  private boolean isBelowStored;
+
   /** The query of a cursor, whose result names the rows that it was made of; else null. */
   public @Nullable QueryBody cursorQuery;
 
@@ -184,7 +187,7 @@ public final class Analysis {
    * neither reads nor locks the other tables.
    */
   public boolean isRun() {
-    return storedNames == null && context.use() != PlanningContext.Use.DEFINITION;
+    return storedNames == null && !isBelowStored && context.use() != PlanningContext.Use.DEFINITION;
   }
 
   /** Whether one more call may be replaced by its function's expression. */
@@ -318,6 +321,8 @@ public final class Analysis {
     SearchPath aroundPath = searchPath;
     Variables aroundVariables = variables;
     StoredNames aroundStored = storedNames;
+    boolean wasBelowStored = isBelowStored;
+    isBelowStored |= storedNames != null;
     searchPath = path;
     variables = names;
     storedNames = null;
@@ -327,6 +332,7 @@ public final class Analysis {
       searchPath = aroundPath;
       variables = aroundVariables;
       storedNames = aroundStored;
+      isBelowStored = wasBelowStored;
     }
   }
 
