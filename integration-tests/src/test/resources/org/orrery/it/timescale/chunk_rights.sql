@@ -89,6 +89,25 @@ CALL _timescaledb_functions.policy_job_stat_history_retention(3, '{"drop_after":
 --> ERROR | 42501 | permission denied for table bgw_job_stat_history
 RESET ROLE;
 
+-- A writer may make an empty chunk if it may lock the hypertable.
+CREATE TABLE filled (at int) WITH (tsdb.hypertable, tsdb.partition_column = 'at', tsdb.columnstore = false);
+GRANT INSERT ON filled TO chunkr_ann;
+GRANT INSERT, DELETE ON filled TO chunkr_bob;
+SET ROLE chunkr_ann;
+SELECT created FROM _timescaledb_functions.create_chunk('filled', '{"at": [0, 10]}');
+--> ERROR | 42501 | must be owner of hypertable "filled"
+SET ROLE chunkr_bob;
+SELECT created FROM _timescaledb_functions.create_chunk('filled', '{"at": [0, 10]}');
+--> (created bool)
+--> t
+CREATE TABLE of_bob (at int NOT NULL);
+SELECT created FROM _timescaledb_functions.create_chunk('filled', '{"at": [10, 20]}', chunk_table => 'of_bob');
+--> ERROR | 42501 | must be owner of hypertable "filled"
+RESET ROLE;
+SELECT relowner::regrole::text FROM pg_class WHERE oid IN (SELECT show_chunks('filled'));
+--> (relowner text)
+--> postgres
+
 -- The owner of the database administers hypertables of others.
 SET ROLE chunkr_bob;
 SELECT add_retention_policy('m', interval '100 years') > 0;

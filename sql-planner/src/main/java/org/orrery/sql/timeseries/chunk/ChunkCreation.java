@@ -19,9 +19,12 @@ import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ChunkSlices;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ObjectNumbers;
+import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.privilege.Privilege;
+import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
@@ -47,9 +50,25 @@ public final class ChunkCreation {
    */
   public ChunkCreation(
       EvaluationContext context, @Nullable Object hypertableOid, @Nullable Object slices) {
+    this(context, hypertableOid, slices, false);
+  }
+
+  /**
+   * The same for a chunk that may be empty. A writer may make an empty chunk, as its INSERT would,
+   * if it is one that may lock the table.
+   */
+  public ChunkCreation(
+      EvaluationContext context,
+      @Nullable Object hypertableOid,
+      @Nullable Object slices,
+      boolean isEmpty) {
     this.context = context;
     this.session = SessionAccess.of(context);
-    Hypertables.locked(session, hypertableOid, LockMode.ACCESS_EXCLUSIVE);
+    if (isEmpty && isOfWriter(hypertableOid)) {
+      session.lock(Hypertables.relation(session, hypertableOid), LockMode.ACCESS_EXCLUSIVE);
+    } else {
+      Hypertables.locked(session, hypertableOid, LockMode.ACCESS_EXCLUSIVE);
+    }
     this.table = Hypertables.hypertable(session, hypertableOid);
     if (slices == null) {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid slices");
@@ -65,6 +84,13 @@ public final class ChunkCreation {
     }
     dimensions.forEach(each -> others.add(slice(given, each)));
     this.time = others.removeFirst();
+  }
+
+  private boolean isOfWriter(@Nullable Object hypertableOid) {
+    Relation relation = Hypertables.relation(session, hypertableOid);
+    int privileges =
+        session.permissions().privileges(SecuredObject.of(session.catalog(), relation));
+    return (privileges & Privilege.INSERT.bit()) != 0 && session.permissions().mayLock(relation);
   }
 
   /** The hypertable. */

@@ -213,7 +213,7 @@ final class ChunkReports {
       EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
     SessionAccess session = SessionAccess.of(context);
     session.checkWritable("create_chunk()");
-    var ranges = new ChunkCreation(context, a[0], a[1]);
+    var ranges = new ChunkCreation(context, a[0], a[1], a[4] == null);
     ChunkRelation existing = ranges.existing();
     ChunkRelation chunk = existing;
     if (chunk == null) {
