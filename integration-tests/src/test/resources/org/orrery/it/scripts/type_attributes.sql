@@ -50,3 +50,46 @@ select column_name, is_nullable from information_schema.columns where table_name
 --> (column_name name, is_nullable varchar)
 --> many | YES
 --> one | NO
+
+-- A key that was stored before its type gained a field conflicts with an equal new one.
+create type short as (a int);
+create table short_row (s short);
+create table short_keys (one short unique, many short[] unique, whole short_row unique, other short);
+create unique index short_other on short_keys (coalesce(other, null));
+insert into short_keys values ('(1)', '{(1)}', '("(1)")', '(1)');
+--> 1 row
+alter type short add attribute b text;
+insert into short_keys (one) values ('(1,)');
+--> ERROR | 23505 | duplicate key value violates unique constraint "short_keys_one_key"
+--> detail: Key (one)=((1,)) already exists.
+--> schema: type_attributes
+--> table: short_keys
+--> constraint: short_keys_one_key
+insert into short_keys (many) values ('{"(1,)"}');
+--> ERROR | 23505 | duplicate key value violates unique constraint "short_keys_many_key"
+--> detail: Key (many)=({"(1,)"}) already exists.
+--> schema: type_attributes
+--> table: short_keys
+--> constraint: short_keys_many_key
+insert into short_keys (whole) values ('("(1,)")');
+--> ERROR | 23505 | duplicate key value violates unique constraint "short_keys_whole_key"
+--> detail: Key (whole)=(("(1,)")) already exists.
+--> schema: type_attributes
+--> table: short_keys
+--> constraint: short_keys_whole_key
+insert into short_keys (other) values ('(1,)');
+--> ERROR | 23505 | duplicate key value violates unique constraint "short_other"
+--> detail: Key (COALESCE(other, NULL::short))=((1,)) already exists.
+--> schema: type_attributes
+--> table: short_keys
+--> constraint: short_other
+alter table short_row add c int;
+insert into short_keys (whole) values ('("(1,)",)');
+--> ERROR | 23505 | duplicate key value violates unique constraint "short_keys_whole_key"
+--> detail: Key (whole)=(("(1,)",)) already exists.
+--> schema: type_attributes
+--> table: short_keys
+--> constraint: short_keys_whole_key
+select * from short_keys;
+--> (one short, many _short, whole short_row, other short)
+--> (1,) | {"(1,)"} | ("(1,)",) | (1,)

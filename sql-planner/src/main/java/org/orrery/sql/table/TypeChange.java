@@ -11,6 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
 import org.orrery.data.type.RecordShapes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
@@ -20,6 +22,7 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.Dependency;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
@@ -109,6 +112,7 @@ public final class TypeChange {
     }
     session.apply(change);
     outdated.forEach(this::rewrite);
+    session.lockAll(_ -> withShortKeys(before), LockMode.ACCESS_EXCLUSIVE).forEach(this::complete);
   }
 
   /**
@@ -216,6 +220,51 @@ public final class TypeChange {
     return tables;
   }
 
+  /**
+   * The tables with a unique key over values that have gained fields. Storage compares keys by
+   * their bytes, so an old key would not conflict with an equal new one.
+   */
+  private List<TableEntry> withShortKeys(CatalogValue before) {
+    CatalogValue now = session.catalog();
+    var tables = new LinkedHashSet<TableEntry>();
+    for (int type : typeOids) {
+      for (Dependencies.StoredColumn use : before.dependencies().columnsOfType(type)) {
+        int number = use.column().number();
+        if (now.relation(use.table().oid()) instanceof TableEntry table
+            && table.columns().stream()
+                .filter(each -> each.number() == number)
+                .anyMatch(each -> RecordShapes.hasGainedFields(use.column().type(), each.type()))
+            && now.indexes(table.oid()).stream()
+                .filter(IndexEntry::isEnforced)
+                .flatMap(index -> index.keys().stream())
+                .anyMatch(key -> key.column() == number || key.column() == 0)) {
+          tables.add(table);
+        }
+      }
+    }
+    return List.copyOf(tables);
+  }
+
+  /** Writes NULL into a table's rows for the fields that their types have gained. */
+  private void complete(TableEntry locked) {
+    TableEntry table = TableTree.table(session.catalog(), locked.oid());
+    new TableRewrite(session)
+        .reshape(table, table, (column, value) -> completed(column.type(), value));
+  }
+
+  private static Expr completed(SqlType type, Expr value) {
+    return type.kind() != PhysicalKind.BYTES
+        ? value
+        : call(
+            type,
+            value,
+            Kernels.rows(
+                (_, a, row, result) -> {
+                  Vector whole = RecordShapes.completed(type, a[0], row);
+                  result.copyFrom(whole, whole == a[0] ? row : 0, row);
+                }));
+  }
+
   /** Writes the values of added columns into the rows, so that all values have one shape. */
   private void storeMissingValues(TableEntry table) {
     List<ColumnEntry> columns =
@@ -243,19 +292,24 @@ public final class TypeChange {
     if (!RecordShapes.isOutdated(before, after)) {
       return value;
     }
-    ScalarKernel kernel =
+    return call(
+        after,
+        value,
         Kernels.rows(
-            (_, a, row, result) -> RecordShapes.reshape(before, after, a[0], row, result, row));
+            (_, a, row, result) -> RecordShapes.reshape(before, after, a[0], row, result, row)));
+  }
+
+  private static Expr call(SqlType type, Expr value, ScalarKernel kernel) {
     var function =
         FunctionDef.internal(
             FUNCTION_OID,
             "reshaped",
-            List.of(after),
-            after,
+            List.of(type),
+            type,
             true,
             FunctionDef.Volatility.IMMUTABLE,
             kernel);
-    return new Expr.Call(function, List.of(value), after);
+    return new Expr.Call(function, List.of(value), type);
   }
 
   /** Writes a field's new name. A result that had the field's name keeps that name. */

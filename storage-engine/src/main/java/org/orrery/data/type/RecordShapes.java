@@ -105,6 +105,11 @@ public final class RecordShapes {
     return differs(before, after, true);
   }
 
+  /** Whether a later version of a type differs only by having more fields, at any depth. */
+  public static boolean hasGainedFields(SqlType before, SqlType after) {
+    return differs(before, after, true) && !differs(before, after, false);
+  }
+
   private static boolean differs(SqlType before, SqlType after, boolean countsNewFields) {
     if (before == after) {
       return false;
@@ -135,7 +140,7 @@ public final class RecordShapes {
    * A value with NULL for the fields that its type has gained since it was stored: inside an
    * anonymous row, no type says how many there are. In row 0 unless it is the given vector.
    */
-  static Vector completed(SqlType type, Vector value, int row) {
+  public static Vector completed(SqlType type, Vector value, int row) {
     if (!lacksFields(type, value, row)) {
       return value;
     }
