@@ -31,9 +31,11 @@ final class ExprText {
   private final Set<Integer> casts = new HashSet<>();
 
   private final FormatSettings format;
+  private final PlanNames plan;
 
   /** Names operators as a registry does, and formats constants for a session. */
-  ExprText(FunctionRegistry functions, FormatSettings format) {
+  ExprText(FunctionRegistry functions, FormatSettings format, PlanNames plan) {
+    this.plan = plan;
     this.format = format;
     for (OperatorDef operator : functions.allOperators()) {
       if (!operator.isShell()) {
@@ -55,10 +57,10 @@ final class ExprText {
    */
   String of(Expr expression, List<String> names) {
     return switch (expression) {
-      case Expr.Input(int index, var _) -> PlanDescriber.name(names, index);
+      case Expr.Input(int index, var _) -> PlanNames.name(names, index);
       case Expr.Constant(var value, SqlType type) -> constant(value, type);
       case Expr.Parameter(int index, var _) -> "$" + (index + 1);
-      case Expr.Outer(int _, int index, var _) -> "$" + index;
+      case Expr.Outer outer -> plan.outer(outer);
       case Expr.Call call -> call(call, names);
       case Expr.And(var operands) -> joined(operands, " AND ", names);
       case Expr.Or(var operands) -> joined(operands, " OR ", names);
@@ -92,7 +94,9 @@ final class ExprText {
       case Expr.ArrayOf array -> "ARRAY[" + list(array.elements(), names) + "]";
       case Expr.RowOf row -> "ROW(" + list(row.fields(), names) + ")";
       case Expr.Case branches -> branches(branches, names);
-      case Expr.Subquery _ -> "(SubPlan)";
+      case Expr.Subquery subquery -> "(" + plan.subplan(subquery) + ")";
+      case Expr.Subscript subscript ->
+          of(subscript.array(), names) + "[" + subscript.indexes().stream().map(each -> of(each, names)).collect(Collectors.joining("][")) + "]";
       default ->
           expression.getClass().getSimpleName()
               + "("

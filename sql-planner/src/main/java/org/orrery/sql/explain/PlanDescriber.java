@@ -2,27 +2,20 @@ package org.orrery.sql.explain;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
-import org.orrery.sql.catalog.Relation;
-import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.CurrentRow;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.group.BlockSummaries;
 import org.orrery.sql.exec.operator.OperatorFactory;
-import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.parser.deparse.Deparser;
@@ -34,21 +27,17 @@ import org.orrery.storage.api.schema.UniqueKey;
 final class PlanDescriber {
 
   private final Catalog catalog;
-  private final ExprText expressions;
+  private final PlanNames names;
   private final OperatorFactory factory;
   private final boolean isVerbose;
 
   /** Results whose plans are described already, below the first that reads them. */
   private final Set<Integer> results = new HashSet<>();
 
-  /** Each node asks for the names of all below it. */
-  private final IdentityHashMap<PhysicalPlan, List<String>> knownNames = new IdentityHashMap<>();
-
-  private int subplanCount;
-
-  private PlanDescriber(Catalog catalog, ExecutionContext context, boolean isVerbose) {
+  private PlanDescriber(
+      PhysicalPlan root, Catalog catalog, ExecutionContext context, boolean isVerbose) {
     this.catalog = catalog;
-    this.expressions = new ExprText(catalog.functions(), context.format());
+    this.names = new PlanNames(root, catalog, context.format());
     this.factory = new OperatorFactory(context);
     this.isVerbose = isVerbose;
   }
@@ -61,57 +50,49 @@ final class PlanDescriber {
    */
   static PlanNode describe(
       PhysicalPlan plan, Catalog catalog, ExecutionContext context, boolean isVerbose) {
-    return new PlanDescriber(catalog, context, isVerbose).node(plan);
+    return new PlanDescriber(plan, catalog, context, isVerbose).node(plan);
   }
 
   /** Filters and projections are no operators of PostgreSQL: it has them in what they read. */
   private PlanNode node(PhysicalPlan plan) {
     Map<String, Object> details = new LinkedHashMap<>();
-    List<String> output = columnNames(plan);
-    if (isVerbose && output.size() == plan.types().size() && !output.isEmpty()) {
-      details.put("Output", output);
+    if (isVerbose && !plan.types().isEmpty() && !(plan instanceof PhysicalPlan.Modify)) {
+      details.put("Output", names.columns(plan, names.hasSeveralRelations()));
     }
-    List<PlanNode> inputs = new ArrayList<>();
+    var within = new ArrayList<PhysicalPlan>();
     PhysicalPlan operator = plan;
-    Map<String, Object> filters = new LinkedHashMap<>();
     while (operator instanceof PhysicalPlan.Filter
         || operator instanceof PhysicalPlan.Project
         || operator instanceof PhysicalPlan.KeyedRows) {
-      if (operator instanceof PhysicalPlan.Filter filter) {
-        addFilter(filters, filter.condition(), columnNames(filter.input()));
-      }
-      addSubplans(inputs, operator);
+      within.addFirst(operator);
       operator = Plans.inputs(operator).getFirst();
     }
-    PlanTitle title = PlanTitle.of(operator, catalog, isVerbose);
-    addDetails(details, operator);
-    filters.forEach((name, text) -> details.merge(name, text, (a, b) -> a + " AND " + b));
+    // As in PostgreSQL, a scan's conditions name its own columns alone.
+    boolean isQualified =
+        isVerbose || (names.hasSeveralRelations() && names.alias(operator) == null);
+    addDetails(details, operator, isQualified);
+    for (PhysicalPlan each : within) {
+      if (each instanceof PhysicalPlan.Filter filter) {
+        addFilter(details, filter.condition(), names.read(filter, isQualified));
+      }
+    }
+    List<PlanNode> inputs = new ArrayList<>();
     if (operator instanceof PhysicalPlan.TableScan scan && scan.table().partitioning() != null) {
-      inputs.addAll(0, chunks(scan, details));
+      inputs.addAll(chunks(scan, details));
     } else if (!(operator instanceof PhysicalPlan.Spool spool) || results.add(spool.number())) {
-      inputs.addAll(0, Plans.inputs(operator).stream().map(this::node).toList());
+      inputs.addAll(Plans.inputs(operator).stream().map(this::node).toList());
     }
     addSubplans(inputs, operator);
+    within.forEach(each -> addSubplans(inputs, each));
+    PlanTitle title = PlanTitle.of(operator, catalog, isVerbose).as(names.alias(operator), names.relation(operator));
     return new PlanNode(plan, null, title.text(), title.facts(), details, inputs, null);
   }
 
   private void addSubplans(List<PlanNode> inputs, PhysicalPlan plan) {
-    if (plan instanceof PhysicalPlan.TableScan) {
-      return; // Those in its bounds are in a filter above.
-    }
-    for (Expr expression : Plans.expressions(plan)) {
-      Exprs.visit(
-          expression,
-          each -> {
-            if (each instanceof Expr.Subquery subquery) {
-              subplanCount++;
-              PhysicalPlan of =
-                  subquery.plan() instanceof PhysicalPlan.Spool spool
-                      ? spool.input()
-                      : subquery.plan();
-              inputs.add(node(of).named("SubPlan " + subplanCount));
-            }
-          });
+    for (Expr.Subquery subquery : PlanNames.subqueries(plan)) {
+      PhysicalPlan of =
+          subquery.plan() instanceof PhysicalPlan.Spool spool ? spool.input() : subquery.plan();
+      inputs.add(node(of).named(names.subplan(subquery)));
     }
   }
 
@@ -141,50 +122,68 @@ final class PlanDescriber {
     return nodes;
   }
 
-  private void addDetails(Map<String, Object> details, PhysicalPlan plan) {
+  private void addDetails(Map<String, Object> details, PhysicalPlan plan, boolean isQualified) {
     switch (plan) {
+      case PhysicalPlan.Values values when values.rows().size() == 0 ->
+          details.put("One-Time Filter", "false");
       case PhysicalPlan.TableScan scan -> {
         IndexPath path = IndexPath.of(scan, catalog);
         boolean isChunks = scan.table().partitioning() != null;
         if (path != null && !path.terms().isEmpty()) {
-          addTerms(details, path.terms(), columnNames(scan));
+          addTerms(details, path.terms(), names.columns(scan, isQualified));
         } else if (path != null) {
           addBounds(details, scan, path.bounds());
         } else if (isChunks && !scan.bounds().isEmpty()) {
           addBounds(details, scan, scan.bounds());
         }
-        addFilter(details, path == null ? scan.filter() : path.rest(scan), columnNames(scan));
+        addFilter(details, path == null ? scan.filter() : path.rest(scan), names.columns(scan, isQualified));
       }
       case PhysicalPlan.SystemScan scan when scan.source() instanceof CurrentRow row ->
           details.put("TID Cond", "CURRENT OF " + Deparser.identifier(row.cursor()));
       case PhysicalPlan.Sort sort ->
-          details.put("Sort Key", sortKeys(sort.keys(), columnNames(sort.input())));
+          details.put("Sort Key", PlanNames.sortKeys(sort.keys(), names.read(sort, isQualified)));
       case PhysicalPlan.HashAggregate aggregate when BlockSummaries.of(aggregate) != null ->
           details.put("Whole Blocks", "from statistics");
       case PhysicalPlan.HashAggregate aggregate when !aggregate.keys().isEmpty() ->
-          details.put("Group Key", keys(aggregate.keys(), columnNames(aggregate.input())));
-      case PhysicalPlan.HashJoin join when join.alternatives().getFirst().left().isEmpty() ->
-          details.put("Partners", "from an index made for the join");
-      case PhysicalPlan.HashJoin join -> {
-        List<String> left = columnNames(join.left());
-        List<String> right = columnNames(join.right());
-        details.put(
-            "Hash Cond",
-            join.alternatives().stream()
-                .map(
-                    keys ->
-                        "(%s = %s)"
-                            .formatted(
-                                String.join(", ", keys(keys.left(), left)),
-                                String.join(", ", keys(keys.right(), right))))
-                .collect(Collectors.joining(" OR ")));
-      }
+          details.put("Group Key", PlanNames.keys(aggregate.keys(), names.read(aggregate, isQualified)));
+      case PhysicalPlan.HashJoin join -> addKeys(details, join, isQualified);
+      case PhysicalPlan.NestedLoop join -> addJoinFilter(details, join, join.condition());
       case PhysicalPlan.Modify modify when modify.onConflict() != null ->
           addConflict(details, modify.target(), modify.onConflict());
       default -> {
         // Its title says it all.
       }
     }
+  }
+
+  private void addKeys(Map<String, Object> details, PhysicalPlan.HashJoin join, boolean isQualified) {
+    List<String> left = names.columns(join.left(), isQualified);
+    List<String> right = names.columns(join.right(), isQualified);
+    var alternatives = new ArrayList<String>();
+    for (PhysicalPlan.HashJoin.Keys keys : join.alternatives()) {
+      var equal = new ArrayList<String>();
+      for (int i = 0; i < keys.left().size(); i++) {
+        equal.add("(" + left.get(keys.left().get(i)) + " = " + right.get(keys.right().get(i)) + ")");
+      }
+      alternatives.add(allOf(equal));
+    }
+    if (join.alternatives().getFirst().left().isEmpty()) {
+      details.put("Partners", "from an index made for the join");
+    } else {
+      details.put("Hash Cond", String.join(" OR ", alternatives));
+    }
+    addJoinFilter(details, join, join.residual());
+  }
+
+  private void addJoinFilter(Map<String, Object> details, PhysicalPlan join, @Nullable Expr condition) {
+    if (condition != null) {
+      details.put("Join Filter", names.text(condition, names.read(join, true)));
+    }
+  }
+
+  private static String allOf(List<String> conditions) {
+    String all = String.join(" AND ", conditions);
+    return conditions.size() == 1 ? all : "(" + all + ")";
   }
 
   private void addConflict(
@@ -194,33 +193,29 @@ final class PlanDescriber {
         "Conflict Arbiter Indexes", conflict.arbiters().stream().map(UniqueKey::name).toList());
     Expr where = conflict.where();
     if (where != null) {
-      var names = new ArrayList<String>();
+      var columns = new ArrayList<String>();
       String relation = PlanTitle.relation(target.schema(), catalog, false);
       for (String table : List.of(relation, "excluded")) {
-        target.columnNames().forEach(column -> names.add(table + "." + column));
+        target.columnNames().forEach(column -> columns.add(table + "." + column));
       }
-      details.put("Conflict Filter", expressions.of(where, names));
+      details.put("Conflict Filter", names.text(where, columns));
     }
   }
 
-  private void addTerms(Map<String, Object> details, List<TermBound> some, List<String> names) {
-    List<String> terms =
-        some.stream().map(each -> expressions.of(each.condition(), names)).toList();
-    String all = String.join(" AND ", terms);
-    details.put("Index Cond", terms.size() == 1 ? all : "(" + all + ")");
+  private void addTerms(Map<String, Object> details, List<TermBound> some, List<String> columns) {
+    details.put(
+        "Index Cond", allOf(some.stream().map(each -> names.text(each.condition(), columns)).toList()));
   }
 
   private void addBounds(
       Map<String, Object> details,
       PhysicalPlan.TableScan scan,
       List<PhysicalPlan.TableScan.Bound> some) {
-    List<String> bounds = some.stream().map(bound -> bound(scan, bound)).toList();
-    String all = String.join(" AND ", bounds);
-    details.put("Index Cond", bounds.size() == 1 ? all : "(" + all + ")");
+    details.put("Index Cond", allOf(some.stream().map(bound -> bound(scan, bound)).toList()));
   }
 
   private String bound(PhysicalPlan.TableScan scan, PhysicalPlan.TableScan.Bound bound) {
-    String value = expressions.of(bound.value(), List.of());
+    String value = names.text(bound.value(), List.of());
     return "(%s %s %s)"
         .formatted(
             Deparser.identifier(scan.table().columns().get(bound.column()).name()),
@@ -231,10 +226,10 @@ final class PlanDescriber {
   }
 
   private void addFilter(
-      Map<String, Object> details, @Nullable Expr condition, List<String> names) {
+      Map<String, Object> details, @Nullable Expr condition, List<String> columns) {
     if (condition != null) {
       details.merge(
-          "Filter", expressions.of(condition, names), (first, more) -> first + " AND " + more);
+          "Filter", names.text(condition, columns), (first, more) -> first + " AND " + more);
     }
   }
 
@@ -247,104 +242,5 @@ final class PlanDescriber {
       case GREATER -> ">";
       case ANY -> "= ANY";
     };
-  }
-
-  private static List<String> keys(List<Integer> keys, List<String> names) {
-    return keys.stream().map(key -> name(names, key)).toList();
-  }
-
-  private static List<String> sortKeys(List<SortKey> keys, List<String> names) {
-    return keys.stream().map(key -> name(names, key.column()) + direction(key)).toList();
-  }
-
-  private static String direction(SortKey key) {
-    if (key.isDescending()) {
-      return key.nullsFirst() ? " DESC" : " DESC NULLS LAST";
-    }
-    return key.nullsFirst() ? " NULLS FIRST" : "";
-  }
-
-  static String name(List<String> names, int index) {
-    return index < names.size() ? names.get(index) : "$" + index;
-  }
-
-  private @Nullable Relation systemRelation(String name) {
-    Relation relation = catalog.relation(SystemSchemas.PG_CATALOG, name);
-    return relation == null ? catalog.relation(SystemSchemas.INFORMATION_SCHEMA, name) : relation;
-  }
-
-  /** Names of a node's output columns as far as they are known. */
-  private List<String> columnNames(PhysicalPlan plan) {
-    List<String> names = knownNames.get(plan);
-    if (names == null) {
-      names = findNames(plan);
-      knownNames.put(plan, names);
-    }
-    return names;
-  }
-
-  private List<String> findNames(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.TableScan scan ->
-          scan.columns().stream()
-              .map(c -> Deparser.identifier(scan.table().columns().get(c).name()))
-              .toList();
-      case PhysicalPlan.SystemScan scan -> {
-        Relation relation = systemRelation(scan.name());
-        yield relation == null
-            ? List.of()
-            : scan.columns().stream()
-                .map(c -> Deparser.identifier(relation.columns().get(c).name()))
-                .toList();
-      }
-      case PhysicalPlan.Project project -> {
-        List<String> names = columnNames(project.input());
-        yield project.expressions().stream().map(e -> expressions.of(e, names)).toList();
-      }
-      case PhysicalPlan.HashAggregate aggregate -> {
-        List<String> names = columnNames(aggregate.input());
-        var all = new ArrayList<String>();
-        aggregate.keys().forEach(key -> all.add(name(names, key)));
-        aggregate.calls().forEach(call -> all.add(callText(call, names)));
-        yield all;
-      }
-      case PhysicalPlan.HashJoin join -> joinedNames(join.kind(), join.left(), join.right());
-      case PhysicalPlan.NestedLoop join -> joinedNames(join.kind(), join.left(), join.right());
-      case PhysicalPlan.Filter _,
-          PhysicalPlan.Sort _,
-          PhysicalPlan.Limit _,
-          PhysicalPlan.LockRows _,
-          PhysicalPlan.Spool _,
-          PhysicalPlan.KeyedRows _,
-          PhysicalPlan.DistinctOn _ ->
-          columnNames(Plans.inputs(plan).getFirst());
-      default -> List.of();
-    };
-  }
-
-  private List<String> joinedNames(
-      PhysicalPlan.JoinKind kind, PhysicalPlan left, PhysicalPlan right) {
-    if (!kind.givesPairs()) {
-      return columnNames(kind.keepsRight() ? right : left);
-    }
-    var all = new ArrayList<>(columnNames(left));
-    for (int unknown = all.size(), width = left.types().size(); unknown < width; unknown++) {
-      all.add(name(all, unknown));
-    }
-    all.addAll(columnNames(right));
-    return all;
-  }
-
-  private static String callText(AggregateCall call, List<String> names) {
-    String arguments =
-        call.arguments().isEmpty() ? "*" : String.join(", ", keys(call.arguments(), names));
-    String order = String.join(", ", sortKeys(call.order(), names));
-    return "%s(%s%s%s)%s"
-        .formatted(
-            call.function().name(),
-            call.isDistinct() ? "DISTINCT " : "",
-            arguments,
-            order.isEmpty() ? "" : " ORDER BY " + order,
-            call.filter() < 0 ? "" : " FILTER (WHERE " + name(names, call.filter()) + ")");
   }
 }

@@ -5,12 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.CurrentRow;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -42,7 +44,7 @@ record PlanTitle(String text, Map<String, Object> facts) {
   /** The title of an operator over a catalog's relations. */
   static PlanTitle of(PhysicalPlan plan, Catalog catalog, boolean isVerbose) {
     return switch (plan) {
-      case PhysicalPlan.Values values -> of(values.types().isEmpty() ? "Result" : "Values Scan");
+      case PhysicalPlan.Values values -> values.rows().size() > 1 ? of("Values Scan on \"*VALUES*\"", "Values Scan") : of("Result");
       case PhysicalPlan.TableScan scan -> scan(scan, catalog, isVerbose);
       case PhysicalPlan.SystemScan scan when scan.source() instanceof CurrentRow ->
           of("Tid Scan on " + scan.name(), "Tid Scan", "Relation Name", scan.name());
@@ -85,6 +87,15 @@ record PlanTitle(String text, Map<String, Object> facts) {
       case PhysicalPlan.Modify modify -> modify(modify, catalog, isVerbose);
       case GapFill _ -> custom("GapFill", "");
     };
+  }
+
+  /** This title of a scan with its alias, which the text shows if it is not the relation's name. */
+  PlanTitle as(@Nullable String alias, @Nullable String relation) {
+    if (alias == null) {
+      return this;
+    }
+    facts.put("Alias", alias);
+    return alias.equals(relation) ? this : new PlanTitle(text + " " + Deparser.identifier(alias), facts);
   }
 
   private static PlanTitle custom(String provider, String on) {
