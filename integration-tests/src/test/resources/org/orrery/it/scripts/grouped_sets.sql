@@ -254,3 +254,26 @@ SELECT a, s.* FROM t, LATERAL (SELECT t.a AS key, count(*) FROM t u GROUP BY ROL
 --> 2 | NULL | 4
 --> 3 | 3 | 4
 --> 3 | NULL | 4
+
+-- A set that is computed by itself, as a repeated one is, has NULL for the keys that it leaves out.
+CREATE TABLE twice (a int, b varchar(3));
+INSERT INTO twice VALUES (1, 'x'), (2, 'y');
+--> 2 rows
+SELECT * FROM (SELECT a, b, grouping(a, b) FROM twice GROUP BY GROUPING SETS ((a, b), a, a)) s WHERE b = 'x';
+--> (a int4, b varchar, grouping int4)
+--> 1 | x | 0
+SELECT a, b, grouping(b, a) FROM twice GROUP BY GROUPING SETS ((a, b), a, a) HAVING b IS NULL ORDER BY a;
+--> (a int4, b varchar, grouping int4)
+--> 1 | NULL | 2
+--> 1 | NULL | 2
+--> 2 | NULL | 2
+--> 2 | NULL | 2
+SELECT a, b, rank(a) WITHIN GROUP (ORDER BY a) FROM twice GROUP BY ROLLUP (a, b) HAVING b IS NULL ORDER BY a;
+--> (a int4, b varchar, rank int8)
+--> 1 | NULL | 1
+--> 2 | NULL | 1
+--> NULL | NULL | 3
+SELECT a, count(*) FROM twice WHERE a > 2 GROUP BY GROUPING SETS (a, (), ());
+--> (a int4, count int8)
+--> NULL | 0
+--> NULL | 0

@@ -23,6 +23,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlAggFunction;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -122,11 +123,48 @@ final class GroupBinder {
     for (List<ImmutableBitSet> round : rounds()) {
       List<RexNode> read = forSet(round.getFirst()).visitList(expressions);
       RelNode project = Relations.project(input, read, names(columns.size()), correlations);
-      rounds.add(LogicalAggregate.create(project, List.of(), all, round, nodes));
+      rounds.add(
+          round.size() == 1 && !round.getFirst().equals(all)
+              ? ofOneSet(project, round.getFirst(), nodes)
+              : LogicalAggregate.create(project, List.of(), all, round, nodes));
     }
     RelNode groups = rounds.size() == 1 ? rounds.getFirst() : LogicalUnion.create(rounds, true);
     aggregate = sortKeys.isEmpty() ? groups : withValues(groups, sortKeys.keySet());
     return aggregate;
+  }
+
+  /**
+   * The groups of a set that leaves keys out. The planner takes an aggregate with one set for a plain
+   * one, whose keys pass through it. So a projection adds the missing keys and the values of GROUPING.
+   */
+  private RelNode ofOneSet(RelNode input, ImmutableBitSet set, List<AggregateCall> nodes) {
+    List<AggregateCall> own = nodes.stream().filter(each -> !isGrouping(each)).toList();
+    RelNode groups = LogicalAggregate.create(input, List.of(), set, null, own);
+    var columns = new ArrayList<RexNode>();
+    int next = 0;
+    for (int key = 0; key < keys.size(); key++) {
+      RelDataType type = input.getRowType().getFieldList().get(key).getType();
+      columns.add(
+          set.get(key)
+              ? analysis.rex.makeInputRef(groups, next++)
+              : analysis.constant(PgRelType.typeOf(type), null));
+    }
+    for (AggregateCall call : nodes) {
+      if (isGrouping(call)) {
+        long bits = 0;
+        for (int key : call.getArgList()) {
+          bits = bits << 1 | (set.get(key) ? 0 : 1);
+        }
+        columns.add(analysis.constant(BuiltinTypes.INT8, bits));
+      } else {
+        columns.add(analysis.rex.makeInputRef(groups, next++));
+      }
+    }
+    return Relations.project(groups, columns, names(columns.size()));
+  }
+
+  private static boolean isGrouping(AggregateCall call) {
+    return call.getAggregation().getKind() == SqlKind.GROUPING;
   }
 
   /** Makes direct arguments read NULL for the keys that a grouping set leaves out. */
