@@ -79,13 +79,18 @@ class ExplainIT extends HypertableSession {
     assertThat(plan)
         .contains("Group Key: devices.name\n")
         .contains(
-            "Filter: (count(*) FILTER (WHERE ((metrics.value > (devices.id)::double precision)" + " IS TRUE)) > 1)")
-        .contains("Sort Key: max(metrics.value), array_agg(metrics.value ORDER BY metrics.value DESC)\n");
+            "Filter: (count(*) FILTER (WHERE ((metrics.value > (devices.id)::double precision)"
+                + " IS TRUE)) > 1)")
+        .contains(
+            "Sort Key: max(metrics.value), array_agg(metrics.value ORDER BY metrics.value DESC)\n");
   }
 
   @Test
   void scansOfOneTableAreToldApartAndAJoinShowsItsWholeCondition() throws SQLException {
-    assertThat(explain("(COSTS off) SELECT * FROM devices a FULL JOIN devices b ON a.name = b.name AND a.id < b.id"))
+    assertThat(
+            explain(
+                "(COSTS off) SELECT * FROM devices a FULL JOIN devices b ON a.name = b.name AND"
+                    + " a.id < b.id"))
         .isEqualTo(
             """
             Hash Full Join
@@ -98,11 +103,16 @@ class ExplainIT extends HypertableSession {
 
   @Test
   void columnsOfOuterRowsFunctionsListsAndWindowsHaveNames() throws SQLException {
-    assertThat(explain("SELECT 1 FROM devices WHERE id < (SELECT max(value) FROM metrics WHERE device > id)"))
+    assertThat(
+            explain(
+                "SELECT 1 FROM devices WHERE id < (SELECT max(value) FROM metrics WHERE device >"
+                    + " id)"))
         .contains("(SubPlan 1)", "(device > devices.id)");
-    assertThat(explain("SELECT * FROM jsonb_each('{}') WHERE key = 'a'")).contains("Filter: (key = 'a'::text)");
+    assertThat(explain("SELECT * FROM jsonb_each('{}') WHERE key = 'a'"))
+        .contains("Filter: (key = 'a'::text)");
     assertThat(explain("VALUES (1), (2) ORDER BY 1")).contains("Sort Key: column1");
-    assertThat(explain("SELECT rank() OVER (ORDER BY name) FROM devices ORDER BY 1")).contains("Sort Key: rank() OVER (?)");
+    assertThat(explain("SELECT rank() OVER (ORDER BY name) FROM devices ORDER BY 1"))
+        .contains("Sort Key: rank() OVER (?)");
   }
 
   @Test

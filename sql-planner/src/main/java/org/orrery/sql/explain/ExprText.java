@@ -96,7 +96,12 @@ final class ExprText {
       case Expr.Case branches -> branches(branches, names);
       case Expr.Subquery subquery -> "(" + plan.subplan(subquery) + ")";
       case Expr.Subscript subscript ->
-          of(subscript.array(), names) + "[" + subscript.indexes().stream().map(each -> of(each, names)).collect(Collectors.joining("][")) + "]";
+          of(subscript.array(), names)
+              + "["
+              + subscript.indexes().stream()
+                  .map(each -> of(each, names))
+                  .collect(Collectors.joining("]["))
+              + "]";
       default ->
           expression.getClass().getSimpleName()
               + "("

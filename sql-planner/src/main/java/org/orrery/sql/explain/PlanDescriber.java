@@ -84,7 +84,9 @@ final class PlanDescriber {
     }
     addSubplans(inputs, operator);
     within.forEach(each -> addSubplans(inputs, each));
-    PlanTitle title = PlanTitle.of(operator, catalog, isVerbose).as(names.alias(operator), names.relation(operator));
+    PlanTitle title =
+        PlanTitle.of(operator, catalog, isVerbose)
+            .as(names.alias(operator), names.relation(operator));
     return new PlanNode(plan, null, title.text(), title.facts(), details, inputs, null);
   }
 
@@ -136,7 +138,10 @@ final class PlanDescriber {
         } else if (isChunks && !scan.bounds().isEmpty()) {
           addBounds(details, scan, scan.bounds());
         }
-        addFilter(details, path == null ? scan.filter() : path.rest(scan), names.columns(scan, isQualified));
+        addFilter(
+            details,
+            path == null ? scan.filter() : path.rest(scan),
+            names.columns(scan, isQualified));
       }
       case PhysicalPlan.SystemScan scan when scan.source() instanceof CurrentRow row ->
           details.put("TID Cond", "CURRENT OF " + Deparser.identifier(row.cursor()));
@@ -145,7 +150,8 @@ final class PlanDescriber {
       case PhysicalPlan.HashAggregate aggregate when BlockSummaries.of(aggregate) != null ->
           details.put("Whole Blocks", "from statistics");
       case PhysicalPlan.HashAggregate aggregate when !aggregate.keys().isEmpty() ->
-          details.put("Group Key", PlanNames.keys(aggregate.keys(), names.read(aggregate, isQualified)));
+          details.put(
+              "Group Key", PlanNames.keys(aggregate.keys(), names.read(aggregate, isQualified)));
       case PhysicalPlan.HashJoin join -> addKeys(details, join, isQualified);
       case PhysicalPlan.NestedLoop join -> addJoinFilter(details, join, join.condition());
       case PhysicalPlan.Modify modify when modify.onConflict() != null ->
@@ -156,14 +162,16 @@ final class PlanDescriber {
     }
   }
 
-  private void addKeys(Map<String, Object> details, PhysicalPlan.HashJoin join, boolean isQualified) {
+  private void addKeys(
+      Map<String, Object> details, PhysicalPlan.HashJoin join, boolean isQualified) {
     List<String> left = names.columns(join.left(), isQualified);
     List<String> right = names.columns(join.right(), isQualified);
     var alternatives = new ArrayList<String>();
     for (PhysicalPlan.HashJoin.Keys keys : join.alternatives()) {
       var equal = new ArrayList<String>();
       for (int i = 0; i < keys.left().size(); i++) {
-        equal.add("(" + left.get(keys.left().get(i)) + " = " + right.get(keys.right().get(i)) + ")");
+        equal.add(
+            "(" + left.get(keys.left().get(i)) + " = " + right.get(keys.right().get(i)) + ")");
       }
       alternatives.add(allOf(equal));
     }
@@ -175,7 +183,8 @@ final class PlanDescriber {
     addJoinFilter(details, join, join.residual());
   }
 
-  private void addJoinFilter(Map<String, Object> details, PhysicalPlan join, @Nullable Expr condition) {
+  private void addJoinFilter(
+      Map<String, Object> details, PhysicalPlan join, @Nullable Expr condition) {
     if (condition != null) {
       details.put("Join Filter", names.text(condition, names.read(join, true)));
     }
@@ -204,7 +213,8 @@ final class PlanDescriber {
 
   private void addTerms(Map<String, Object> details, List<TermBound> some, List<String> columns) {
     details.put(
-        "Index Cond", allOf(some.stream().map(each -> names.text(each.condition(), columns)).toList()));
+        "Index Cond",
+        allOf(some.stream().map(each -> names.text(each.condition(), columns)).toList()));
   }
 
   private void addBounds(

@@ -177,10 +177,7 @@ final class PlanNames {
         all.addAll(aggregate.calls().stream().map(call -> callText(call, read)).toList());
       }
       case PhysicalPlan.Window window ->
-          all.addAll(
-              window.calls().stream()
-                  .map(call -> callText(call, read))
-                  .toList());
+          all.addAll(window.calls().stream().map(call -> callText(call, read)).toList());
       case PhysicalPlan.HashJoin join when isOfRightOnly(join.kind()) -> {
         return columns(join.right(), isQualified);
       }
@@ -229,7 +226,8 @@ final class PlanNames {
         }
         names.add("ordinality");
       }
-      default -> IntStream.rangeClosed(1, plan.types().size()).forEach(i -> names.add("column" + i));
+      default ->
+          IntStream.rangeClosed(1, plan.types().size()).forEach(i -> names.add("column" + i));
     }
     return names;
   }
@@ -240,7 +238,10 @@ final class PlanNames {
   }
 
   private static String callText(WindowCall call, List<String> names) {
-    return call.function().name() + "(" + String.join(", ", keys(call.arguments(), names)) + ") OVER (?)";
+    return call.function().name()
+        + "("
+        + String.join(", ", keys(call.arguments(), names))
+        + ") OVER (?)";
   }
 
   private static String callText(AggregateCall call, List<String> names) {

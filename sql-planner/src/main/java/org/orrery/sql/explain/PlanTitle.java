@@ -44,7 +44,10 @@ record PlanTitle(String text, Map<String, Object> facts) {
   /** The title of an operator over a catalog's relations. */
   static PlanTitle of(PhysicalPlan plan, Catalog catalog, boolean isVerbose) {
     return switch (plan) {
-      case PhysicalPlan.Values values -> values.rows().size() > 1 ? of("Values Scan on \"*VALUES*\"", "Values Scan") : of("Result");
+      case PhysicalPlan.Values values ->
+          values.rows().size() > 1
+              ? of("Values Scan on \"*VALUES*\"", "Values Scan")
+              : of("Result");
       case PhysicalPlan.TableScan scan -> scan(scan, catalog, isVerbose);
       case PhysicalPlan.SystemScan scan when scan.source() instanceof CurrentRow ->
           of("Tid Scan on " + scan.name(), "Tid Scan", "Relation Name", scan.name());
@@ -95,7 +98,9 @@ record PlanTitle(String text, Map<String, Object> facts) {
       return this;
     }
     facts.put("Alias", alias);
-    return alias.equals(relation) ? this : new PlanTitle(text + " " + Deparser.identifier(alias), facts);
+    return alias.equals(relation)
+        ? this
+        : new PlanTitle(text + " " + Deparser.identifier(alias), facts);
   }
 
   private static PlanTitle custom(String provider, String on) {

@@ -140,7 +140,12 @@ public final class RoutineNames {
               name.display())
           .withHint("Specify the argument list to select the " + shownKind + " unambiguously.");
     }
-    RoutineEntry routine = found.getFirst();
+    return ofKind(kind, reference, found.getFirst());
+  }
+
+  /** Refuses a routine of another kind than a command says. */
+  private static RoutineEntry ofKind(
+      ObjectKind kind, ObjectReference reference, RoutineEntry routine) {
     if (kind == ObjectKind.AGGREGATE && routine.aggregate() == null) {
       throw OrreryException.of(
           SqlState.WRONG_OBJECT_TYPE,
@@ -152,7 +157,7 @@ public final class RoutineNames {
           SqlState.WRONG_OBJECT_TYPE,
           "%s is not a %s",
           types(reference, routine.inputTypes()),
-          shownKind);
+          kind.display());
     }
     return routine;
   }

@@ -134,8 +134,9 @@ final class GroupBinder {
   }
 
   /**
-   * The groups of a set that leaves keys out. The planner takes an aggregate with one set for a plain
-   * one, whose keys pass through it. So a projection adds the missing keys and the values of GROUPING.
+   * The groups of a set that leaves keys out. The planner takes an aggregate with one set for a
+   * plain one, whose keys pass through it. So a projection adds the missing keys and the values of
+   * GROUPING.
    */
   private RelNode ofOneSet(RelNode input, ImmutableBitSet set, List<AggregateCall> nodes) {
     List<AggregateCall> own = nodes.stream().filter(each -> !isGrouping(each)).toList();
