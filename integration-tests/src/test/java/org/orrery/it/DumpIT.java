@@ -252,6 +252,7 @@ class DumpIT {
   @Test
   void aggregatesLearnOfChangesBeforeALoadEnds() throws Exception {
     subject().execute("CREATE DATABASE busy", "CREATE DATABASE busy_copy");
+    List<String> indirect = List.of("explained", "called", "keyed");
     try (Connection connection = connect("busy");
         Statement statement = connection.createStatement()) {
       statement.execute(
@@ -265,7 +266,20 @@ class DumpIT {
             SELECT time_bucket('1 day', at) FROM cut GROUP BY 1;
           CREATE MATERIALIZED VIEW sums WITH (tsdb.continuous) AS
             SELECT time_bucket('1 day', at), sum(n) AS n FROM raised GROUP BY 1;
+          CREATE TABLE sizes (n int PRIMARY KEY);
+          INSERT INTO sizes VALUES (1);
           """);
+      for (String table : indirect) {
+        statement.execute(
+            """
+            CREATE TABLE %1$s (at timestamptz, n int) WITH (tsdb.hypertable);
+            INSERT INTO %1$s TABLE raised;
+            CREATE MATERIALIZED VIEW %1$s_sums WITH (tsdb.continuous) AS
+              SELECT time_bucket('1 day', at), sum(n) AS n FROM %1$s GROUP BY 1;
+            """
+                .formatted(table));
+      }
+      statement.execute("ALTER TABLE keyed ADD FOREIGN KEY (n) REFERENCES sizes ON UPDATE CASCADE");
     }
     Path dump = dump(subject().port(), "busy", "busy.sql");
     try (Connection connection = connect("busy_copy");
@@ -274,6 +288,8 @@ class DumpIT {
       String _ = load(subject().port(), "busy_copy", dump);
 
       statement.execute("TRUNCATE _timescaledb_internal._hyper_1_1_chunk; UPDATE raised SET n = 5");
+      statement.execute("EXPLAIN ANALYZE UPDATE explained SET n = 5");
+      statement.execute("DO 'BEGIN UPDATE called SET n = 5; END'; UPDATE sizes SET n = 5");
       statement.execute("SELECT timescaledb_post_restore()");
       statement.execute("CALL refresh_continuous_aggregate('days', NULL, NULL)");
       statement.execute("CALL refresh_continuous_aggregate('sums', NULL, NULL)");
@@ -281,6 +297,12 @@ class DumpIT {
       assertThat(
               RowSet.of(connection, "SELECT sum(n), (SELECT count(*) FROM days) FROM sums").rows())
           .containsExactly(List.of("10", "1"));
+      for (String table : indirect) {
+        statement.execute("CALL refresh_continuous_aggregate('" + table + "_sums', NULL, NULL)");
+        assertThat(RowSet.of(connection, "SELECT sum(n) FROM " + table + "_sums").rows())
+            .as(table)
+            .containsExactly(List.of("10"));
+      }
     }
   }
 

@@ -289,7 +289,6 @@ public final class DumpLoading {
         throw encoded.error(unread);
       }
     }
-    LoadedChanges.before(session, privileges);
   }
 
   /** As {@link #endUnasked}, but gives the loaders some time to leave. */

@@ -6,7 +6,7 @@ import org.orrery.sql.cagg.AggregateAdoption;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.privilege.RelationAccess;
-import org.orrery.sql.privilege.RequiredPrivileges;
+import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
 
@@ -21,11 +21,20 @@ public final class LoadedChanges {
 
   private LoadedChanges() {}
 
-  /** Notes the tables whose rows a statement may update or delete. */
-  static void before(SessionAccess session, RequiredPrivileges privileges) {
-    for (RelationAccess access : privileges.relations()) {
-      if ((access.privileges() & CHANGING) != 0 || !access.updated().isEmpty()) {
-        changed(session, access.relationOid(), false);
+  /** Notes the tables whose rows a statement that is about to run may update or delete. */
+  public static void before(SessionAccess session, PlannedStatement plan) {
+    if (!plan.isWriting()
+        || !DumpedCatalog.isLoading(session.catalog())
+        || session.settings().isOn("transaction_read_only")) {
+      return;
+    }
+    for (RelationAccess access : plan.privileges().relations()) {
+      int oid = access.relationOid();
+      // Chunks inherit from their hypertable; other tables are spared the reading of the catalog.
+      if (((access.privileges() & CHANGING) != 0 || !access.updated().isEmpty())
+          && (session.catalog().inheritance(oid) != null
+              || !session.catalog().children(oid).isEmpty())) {
+        changed(session, oid, false);
       }
     }
   }

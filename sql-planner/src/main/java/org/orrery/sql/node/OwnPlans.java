@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.dump.LoadedChanges;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 
@@ -36,9 +37,15 @@ final class OwnPlans {
   private final Map<Key, Kept> plans = new HashMap<>();
   private @Nullable CatalogValue catalog;
 
-  /** The plan of a statement, with its relations locked. */
-  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
+  /** The plan of a statement that is about to run, with its relations locked. */
   PlannedStatement of(RunningSession session, String sql, List<SqlType> types) {
+    PlannedStatement plan = keptOrNew(session, sql, types);
+    LoadedChanges.before(session, plan);
+    return plan;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
+  private PlannedStatement keptOrNew(RunningSession session, String sql, List<SqlType> types) {
     CatalogValue now = session.catalog();
     if (now != catalog || plans.size() >= Statements.PLANS_MAX) {
       plans.clear();

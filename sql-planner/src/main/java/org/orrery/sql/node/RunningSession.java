@@ -29,6 +29,7 @@ import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.maintenance.TruncateCommand;
 import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
+import org.orrery.sql.dump.LoadedChanges;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -567,6 +568,7 @@ final class RunningSession implements SessionAccess {
   public PlannedStatement authorize(PlannedStatement plan) {
     rights().check(plan.privileges());
     session.checkRepeatable(plan);
+    LoadedChanges.before(this, plan);
     return plan;
   }
 
