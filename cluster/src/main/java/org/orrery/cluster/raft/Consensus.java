@@ -39,6 +39,9 @@ final class Consensus {
   private long campaignNanos;
   private long tickNanos;
 
+  /** Whether a leader was known at the last tick. Messages may end its term before the next. */
+  private boolean knewLeader;
+
   /** Why there is an election, for the log. */
   private String reason = "no leader was known";
 
@@ -86,11 +89,12 @@ final class Consensus {
       if (leadership != null) {
         leadership.wake();
       }
-      if (leadership != null || following != null) {
+      if (knewLeader) {
         LOG.warn("cluster.stood_still millis={}", (now - tickNanos) / 1_000_000);
       }
     }
     tickNanos = now;
+    knewLeader = leadership != null || following != null;
     Leadership leading = leadership;
     seat.transport().connect(leading != null ? leading.peers() : others());
     if (leading != null) {

@@ -62,10 +62,12 @@ class SurvivalIT {
   private static void freezeLeader(OrreryCluster cluster, Workloads clients) {
     String frozen = cluster.leader();
     cluster.node(frozen).freeze();
+    int loggedBefore = cluster.log(frozen).length();
     clients.awaitProgress();
     cluster.node(frozen).thaw();
     cluster.awaitWhole();
-    assertThat(cluster.log(frozen)).contains("cluster.resigned");
+    assertThat(cluster.log(frozen).substring(loggedBefore))
+        .contains("cluster.resigned", "cluster.stood_still");
   }
 
   private static void emptyLeader(OrreryCluster cluster, Workloads clients) {
