@@ -1,5 +1,6 @@
 package org.orrery.pgwire;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
@@ -27,8 +29,9 @@ import org.orrery.pgwire.spi.ResultSink;
  * Knows {@code begin}, {@code commit}, {@code rollback}, {@code set …}, {@code series N [width]}
  * (rows of a number and a text), {@code echo $1}, {@code notice TEXT}, {@code status NAME VALUE},
  * {@code sleep} (until cancelled), {@code fail OFFSET}, {@code crash}, {@code recurse}, {@code
- * exhaust}, {@code copy in}, {@code copy bad} (fails at its first data) and {@code copy out N};
- * several are parted by semicolons. Each byte of a packed batch counts as 1,000 lines.
+ * exhaust}, {@code disk REASON}, {@code copy in}, {@code copy bad} (fails at its first data) and
+ * {@code copy out N}; several are parted by semicolons. Each byte of a packed batch counts as 1,000
+ * lines.
  */
 final class FakeBackendSession implements BackendSession {
 
@@ -187,6 +190,9 @@ final class FakeBackendSession implements BackendSession {
       case "crash" -> throw new IllegalStateException("a fault");
       case "recurse" -> throw new StackOverflowError();
       case "exhaust" -> throw new OutOfMemoryError("a test");
+      case "disk" ->
+          throw DiskErrors.error(
+              "could not write", new IOException(sql.substring("disk ".length())));
       case "copy" -> copy(words, sink);
       default -> throw OrreryException.notSupported("%s", words[0]);
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.pgwire.RawClient.Reply;
 import org.orrery.pgwire.codec.WireLimits;
 
@@ -293,6 +294,18 @@ class RawProtocolTest {
       assertThat(replies.getLast().text()).isEqualTo("E");
       client.send(RawClient.query(""));
       assertThat(RawClient.tags(client.untilReady())).isEqualTo("IZ");
+    }
+  }
+
+  @Test
+  void aWriteThatFailsBecauseAnotherNodeLeadsIsNoDiskError() throws IOException {
+    try (RawClient client = server.raw()) {
+      client.login();
+
+      client.send(RawClient.query("disk Input/output error"));
+      assertThat(client.untilReady().getFirst().text()).contains("VERROR|C58030|");
+      client.send(RawClient.query("disk " + DiskErrors.TAKEN_OVER));
+      assertThat(client.read().text()).contains("VFATAL|C57P01|", DiskErrors.TAKEN_OVER);
     }
   }
 

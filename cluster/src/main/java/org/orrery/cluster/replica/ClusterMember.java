@@ -285,8 +285,7 @@ public final class ClusterMember implements AutoCloseable {
 
   /** What ends a session whose node no longer leads. */
   public static OrreryException deposed() {
-    return OrreryException.of(
-        SqlState.ADMIN_SHUTDOWN, "terminating connection because %s", DiskErrors.TAKEN_OVER);
+    return DiskErrors.takenOver();
   }
 
   /** The agreement, for one term. */

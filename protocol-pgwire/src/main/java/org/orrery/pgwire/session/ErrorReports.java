@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.pgwire.codec.ReportFields;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,10 +19,14 @@ final class ErrorReports {
   /**
    * What a client may know of {@code failure}: an {@link OrreryException} as it is, a deep stack as
    * {@code 54001}, a full heap as {@code 53200}, and anything else, which is a fault of ours and
-   * logged with its stack, as {@code XX000}.
+   * logged with its stack, as {@code XX000}. A file operation that fails because another node leads
+   * is no fault of the disk, and ends the session with {@code 57P01}.
    */
   static OrreryException known(Throwable failure, int processId) {
     return switch (failure) {
+      // Not earlier: the engine tells by 58030 that the outcome of a commit is unknown.
+      case OrreryException e when e.state() == SqlState.IO_ERROR && DiskErrors.isTakenOver(e) ->
+          DiskErrors.takenOver().causedBy(e);
       case OrreryException e -> {
         if (e.state() == SqlState.INTERNAL_ERROR) {
           LOG.error("session.internal_error pid={}", processId, e);

@@ -29,6 +29,12 @@ public final class DiskErrors {
     return false;
   }
 
+  /** What ends a session whose node has lost the shared store. */
+  public static OrreryException takenOver() {
+    return OrreryException.of(
+        SqlState.ADMIN_SHUTDOWN, "terminating connection because %s", TAKEN_OVER);
+  }
+
   /** A file is away, and no node that has it answers. That says nothing about the file. */
   private static final class Unreachable extends FileSystemException {
     private static final long serialVersionUID = 1;
