@@ -93,3 +93,38 @@ insert into short_keys (whole) values ('("(1,)",)');
 select * from short_keys;
 --> (one short, many _short, whole short_row, other short)
 --> (1,) | {"(1,)"} | ("(1,)",) | (1,)
+create view short_view as select 1 as a;
+create table view_keys (k short_view unique);
+insert into view_keys values ('(1)');
+--> 1 row
+create or replace view short_view as select 1 as a, 2 as b;
+insert into view_keys values ('(1,)');
+--> ERROR | 23505 | duplicate key value violates unique constraint "view_keys_k_key"
+--> detail: Key (k)=((1,)) already exists.
+--> schema: type_attributes
+--> table: view_keys
+--> constraint: view_keys_k_key
+alter table short_row add id int generated always as identity;
+--> ERROR | 0A000 | cannot alter table "short_row" because column "short_keys.whole" uses its row type
+-- So does the value of an expression, also when a label in it is renamed.
+create type mood as enum ('low');
+create type felt as (m mood);
+create function feel(m mood) returns felt immutable language plpgsql as 'declare f felt; begin f.m := m; return f; end';
+create table moods (m mood);
+create unique index moods_felt on moods (feel(m));
+insert into moods values ('low');
+--> 1 row
+alter type felt add attribute since date;
+insert into moods values ('low');
+--> ERROR | 23505 | duplicate key value violates unique constraint "moods_felt"
+--> detail: Key (feel(m))=((low,)) already exists.
+--> schema: type_attributes
+--> table: moods
+--> constraint: moods_felt
+alter type mood rename value 'low' to 'calm';
+insert into moods values ('calm');
+--> ERROR | 23505 | duplicate key value violates unique constraint "moods_felt"
+--> detail: Key (feel(m))=((calm,)) already exists.
+--> schema: type_attributes
+--> table: moods
+--> constraint: moods_felt

@@ -11,3 +11,11 @@ SELECT add_retention_policy('plain', interval '1 day');
 SELECT add_compression_policy('plain', interval '1 day');
 --> ERROR | TS001 | "plain" is not a hypertable or a continuous aggregate
 --> hint: The operation is only possible on a hypertable or continuous aggregate.
+
+-- PostgreSQL adds the field. Here the stored bounds could not be read afterwards.
+CREATE TYPE mark AS (a int);
+CREATE TYPE marks AS RANGE (subtype = mark);
+CREATE TABLE marked AS SELECT marks('(1)', NULL) AS r;
+--> 1 rows
+ALTER TYPE mark ADD ATTRIBUTE b int;
+--> ERROR | 0A000 | changing the fields or labels of bounds in stored ranges is not supported

@@ -111,8 +111,8 @@ public final class TypeChange {
       }
     }
     session.apply(change);
-    outdated.forEach(this::rewrite);
-    session.lockAll(_ -> withShortKeys(before), LockMode.ACCESS_EXCLUSIVE).forEach(this::complete);
+    session.lockAll(_ -> List.copyOf(outdated), LockMode.ACCESS_EXCLUSIVE).forEach(this::rewrite);
+    session.lockAll(_ -> withFormerKeys(before), LockMode.ACCESS_EXCLUSIVE).forEach(this::complete);
   }
 
   /**
@@ -221,28 +221,44 @@ public final class TypeChange {
   }
 
   /**
-   * The tables with a unique key over values that have gained fields. Storage compares keys by
-   * their bytes, so an old key would not conflict with an equal new one.
+   * The tables with a unique key that is written otherwise now. Storage compares keys by their
+   * bytes, so an old key would not conflict with an equal new one.
    */
-  private List<TableEntry> withShortKeys(CatalogValue before) {
+  private List<TableEntry> withFormerKeys(CatalogValue before) {
     CatalogValue now = session.catalog();
     var tables = new LinkedHashSet<TableEntry>();
-    for (int type : typeOids) {
-      for (Dependencies.StoredColumn use : before.dependencies().columnsOfType(type)) {
-        int number = use.column().number();
-        if (now.relation(use.table().oid()) instanceof TableEntry table
-            && table.columns().stream()
-                .filter(each -> each.number() == number)
-                .anyMatch(each -> RecordShapes.hasGainedFields(use.column().type(), each.type()))
-            && now.indexes(table.oid()).stream()
-                .filter(IndexEntry::isEnforced)
-                .flatMap(index -> index.keys().stream())
-                .anyMatch(key -> key.column() == number || key.column() == 0)) {
-          tables.add(table);
-        }
+    for (IndexEntry index : now.all(IndexEntry.class)) {
+      IndexEntry former = before.index(index.oid());
+      if (former != null
+          && index.isEnforced()
+          && before.relation(index.tableOid()) instanceof TableEntry old
+          && now.relation(index.tableOid()) instanceof TableEntry table
+          // A table that has been written anew has new keys.
+          && old.storageId() == table.storageId()
+          && hasFormerKey(old, former, table, index)) {
+        tables.add(table);
       }
     }
     return List.copyOf(tables);
+  }
+
+  private static boolean hasFormerKey(
+      TableEntry old, IndexEntry former, TableEntry table, IndexEntry index) {
+    for (int i = 0; i < index.keys().size(); i++) {
+      IndexEntry.Key key = index.keys().get(i);
+      SqlType was = former.keys().get(i).type();
+      SqlType is = key.type();
+      if (key.column() != 0) {
+        was = old.column(key.column()).type();
+        is = table.column(key.column()).type();
+      }
+      if (was != null
+          && is != null
+          && (RecordShapes.hasGainedFields(was, is) || RecordShapes.isOutdated(was, is))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Writes NULL into a table's rows for the fields that their types have gained. */

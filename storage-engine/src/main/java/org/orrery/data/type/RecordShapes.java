@@ -118,7 +118,8 @@ public final class RecordShapes {
       return differs(before.element().base(), after.element().base(), countsNewFields);
     }
     if (before.subtype() != null && after.subtype() != null) {
-      return differs(before.boundType(), after.boundType(), countsNewFields);
+      // A stored bound is read only with exactly the fields that it was written with.
+      return differs(before.boundType(), after.boundType(), true);
     }
     for (SqlType.Attribute field : before.attributes()) {
       int index = indexOf(after, field.number());

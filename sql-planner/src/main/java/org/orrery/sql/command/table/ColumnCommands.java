@@ -110,7 +110,7 @@ final class ColumnCommands {
     if (definition.sequences().isEmpty()) {
       requireDefault(table, column);
     }
-    if (column.defaultSql() != null) {
+    if (column.defaultSql() != null || isIdentity) {
       requireRowTypeUnused(session.catalog(), table);
     }
     add(table, column, definition.sequences());

@@ -14,6 +14,7 @@ import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.catalog.ViewEntry;
@@ -30,6 +31,7 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TemporaryTables;
 import org.orrery.sql.session.TypeFinder;
 import org.orrery.sql.table.NewColumns;
+import org.orrery.sql.table.TypeChange;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 
 /** CREATE VIEW. */
@@ -108,7 +110,9 @@ public final class ViewCommands {
       session.permissions().requireOwner(old);
       checkReplaces(old, view);
     }
-    session.apply(new CatalogChange(session.catalog()).dependOn(schema).put(view));
+    boolean isWider = existing != null && existing.columns().size() < columns.size();
+    new TypeChange(session, isWider ? List.of(RowTypes.oid(view)) : List.of())
+        .apply(new CatalogChange(session.catalog()).dependOn(schema).put(view));
     return "CREATE VIEW";
   }
 
