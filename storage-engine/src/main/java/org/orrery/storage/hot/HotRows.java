@@ -62,17 +62,26 @@ public final class HotRows {
   private HotColumn[] columnsOf(TableSchema wanted) {
     var next = new HotColumn[wanted.columns().size()];
     for (int i = 0; i < next.length; i++) {
-      ColumnSchema column = wanted.columns().get(i);
-      HotColumn known = known(column.columnId());
-      if (known == null || known.kind() != column.kind()) {
-        known = HotColumn.create(column.columnId(), column.kind());
-        if (rowCount > 0) {
-          known.fill(0, column.missingValue(), rowCount);
-        }
-      }
-      next[i] = known;
+      next[i] = knownOrMissing(wanted.columns().get(i));
     }
     return next;
+  }
+
+  private HotColumn knownOrMissing(ColumnSchema column) {
+    HotColumn known = known(column.columnId());
+    if (known == null || known.kind() != column.kind()) {
+      known = HotColumn.create(column.columnId(), column.kind());
+      if (rowCount > 0) {
+        known.fill(0, column.missingValue(), rowCount);
+      }
+    }
+    return known;
+  }
+
+  /** A column; rows that were frozen before it was added have its missing value. Any thread. */
+  public HotColumn columnOrMissing(ColumnSchema column) {
+    HotColumn[] _ = columns();
+    return knownOrMissing(column);
   }
 
   private @Nullable HotColumn known(int columnId) {

@@ -17,6 +17,7 @@ import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
+import org.orrery.storage.api.schema.UniqueKey;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.container.DeleteConflict;
 import org.orrery.storage.chunk.key.KeyMatches;
@@ -213,6 +214,32 @@ class ChunkTest {
     assertThat(kinds(probe.probe(batch(A, B, C), 8), 3))
         .containsExactly(
             KeyMatches.Kind.COMMITTED, KeyMatches.Kind.NONE, KeyMatches.Kind.COMMITTED);
+  }
+
+  @Test
+  void rowsThatWaitForSealingHoldTheKeyOfAColumnThatTheyLack() {
+    chunk.applyAppend(1, 10, batch(A));
+    var _ = chunk.upkeep().rotate(1);
+    var columns = new ArrayList<>(CPU.columns());
+    columns.set(2, new ColumnSchema(4, "extra", PhysicalKind.DOUBLE, false, 5.0));
+    var key = new UniqueKey(78, "by_extra", List.of(4), false);
+    chunk.applySchema(
+        new TableSchema(
+            CPU.tableOid(),
+            CPU.storageId(),
+            2,
+            "public",
+            "cpu",
+            columns,
+            List.of(key),
+            null,
+            List.of(),
+            List.of()));
+
+    KeyMatches matches =
+        new KeyProbe(chunk, key).probe(batch(new Row(9, "a", 5.0), new Row(9, "a", 6.0)), 8);
+
+    assertThat(kinds(matches, 2)).containsExactly(KeyMatches.Kind.COMMITTED, KeyMatches.Kind.NONE);
   }
 
   private static List<KeyMatches.Kind> kinds(KeyMatches matches, int rows) {

@@ -2,7 +2,6 @@ package org.orrery.storage.chunk.key;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.schema.TableSchema;
@@ -40,10 +39,8 @@ final class KeyIndex {
     columns = new HotColumn[key.columnIds().size()];
     oneRow = new Vector[columns.length];
     for (int i = 0; i < columns.length; i++) {
-      HotColumn column = rows.column(key.columnIds().get(i));
-      if (column == null) {
-        throw Invariant.broken("key column is not in the hot table");
-      }
+      HotColumn column =
+          rows.columnOrMissing(schema.columns().get(schema.indexOf(key.columnIds().get(i))));
       columns[i] = column;
       oneRow[i] = Vector.allocate(column.kind(), 1);
     }
