@@ -138,3 +138,10 @@ CREATE INDEX CONCURRENTLY ON twice ((1 / (a - 2)));
 TRUNCATE twice;
 INSERT INTO twice VALUES (2);
 --> ERROR | 22012 | division by zero
+
+-- The index of a partitioned table is invalid while a partition lacks its part.
+CREATE TABLE lacking (a int) PARTITION BY LIST (a);
+CREATE TABLE lacking_1 PARTITION OF lacking FOR VALUES IN (1);
+CREATE INDEX lacking_a ON ONLY lacking (a);
+CLUSTER lacking USING lacking_a;
+--> ERROR | 0A000 | cannot cluster on invalid index "lacking_a"

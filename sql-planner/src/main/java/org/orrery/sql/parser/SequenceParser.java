@@ -35,8 +35,13 @@ final class SequenceParser {
   /** The clauses of ALTER COLUMN on an identity: each but RESTART follows a SET of its own. */
   SequenceOptions identityOptions(IdentityListener generated) {
     var builder = new Builder();
+    boolean isGenerated = false;
     while (cursor.is(RESTART) || cursor.is(SET)) {
       if (cursor.accept(SET) && cursor.accept(GENERATED)) {
+        if (isGenerated) {
+          throw Option.conflict();
+        }
+        isGenerated = true;
         generated.onGenerated();
       } else if (cursor.is(AS) || cursor.is(OWNED) || cursor.is(SEQUENCE)) {
         throw OrreryException.of(

@@ -209,9 +209,11 @@ public final class StorageCommands {
     if (!CLUSTERABLE.contains(AccessMethodEntry.builtInOf(session.catalog(), index.method()))) {
       throw OrreryException.notSupported(
           "cannot cluster on index \"%s\" because access method does not support clustering", name);
-    } else if (index.predicateSql() != null || index.isInvalid()) {
+    }
+    boolean isInvalid = index.isInvalid() || !TableTree.isComplete(session.catalog(), index);
+    if (index.predicateSql() != null || isInvalid) {
       throw OrreryException.notSupported(
-          "cannot cluster on %s index \"%s\"", index.isInvalid() ? "invalid" : "partial", name);
+          "cannot cluster on %s index \"%s\"", isInvalid ? "invalid" : "partial", name);
     }
     return index;
   }
