@@ -24,6 +24,7 @@ import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.drop.Drops;
@@ -197,6 +198,10 @@ final class DropCommands {
   private @Nullable ObjectAddress findRelation(Drop drop, QualifiedName name) {
     ObjectKind kind = drop.kind();
     String noun = kind.display();
+    if (Names.find(session, name) instanceof TableEntry table
+        && session.permissions().mayLock(table)) {
+      new Drops(session).lockParent(table);
+    }
     Relation relation = Names.findLocked(session, name, LockMode.ACCESS_EXCLUSIVE);
     String extension = relation == null ? null : ExtensionViews.extension(relation.oid());
     if (extension != null) {

@@ -122,7 +122,13 @@ public final class CopyCommand {
     QualifiedName name = Objects.requireNonNull(copy.table());
     Relation relation = found;
     if (relation instanceof TableEntry named) {
-      session.lockTree(named, LockMode.ROW_EXCLUSIVE).forEach(session::settle);
+      session.lockAll(
+          in ->
+              TableTree.all(in, named.oid()).stream()
+                  .filter(each -> !TableTree.isLockedLate(in, named, each))
+                  .toList(),
+          LockMode.ROW_EXCLUSIVE);
+      TableTree.all(session.catalog(), named.oid()).forEach(session::settle);
       relation = Names.relation(session, name);
     } else if (relation instanceof ChunkRelation && session.settle(relation)) {
       relation = Names.relation(session, name);

@@ -15,6 +15,7 @@ import org.orrery.sql.catalog.ChunkEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
+import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TableEntry.CheckEntry;
 import org.orrery.sql.catalog.TriggerEntry;
@@ -88,6 +89,20 @@ public final class TableTree {
   /** The same by the table's OID; none if there is no such table. */
   public static List<TableEntry> all(Catalog catalog, int oid) {
     return catalog.relation(oid) instanceof TableEntry root ? all(catalog, root) : List.of();
+  }
+
+  /**
+   * Whether an INSERT or COPY through a table above locks this one only when a row goes to it. Not
+   * so a default partition, whose bounds others change, or one whose triggers shape the statement.
+   */
+  public static boolean isLockedLate(Catalog catalog, TableEntry root, TableEntry table) {
+    InheritanceEntry inheritance = catalog.inheritance(table.oid());
+    return table.oid() != root.oid()
+        && inheritance != null
+        && inheritance.bound() != null
+        && !(inheritance.bound() instanceof PartitionBound.Default)
+        && !isPartitioned(catalog, table)
+        && triggers(catalog, table.oid()).isEmpty();
   }
 
   /** The tables of {@link #all} that have rows. */

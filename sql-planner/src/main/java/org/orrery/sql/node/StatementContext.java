@@ -14,6 +14,7 @@ import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.exec.ChunkTables;
 import org.orrery.sql.exec.CursorPositions;
 import org.orrery.sql.exec.KeyListener;
+import org.orrery.sql.exec.LatePartitions;
 import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.fragment.ScanSpread;
@@ -22,6 +23,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RandomNumbers;
 import org.orrery.sql.function.search.SearchObjects;
 import org.orrery.sql.largeobject.LargeObjects;
+import org.orrery.sql.node.transaction.PartitionLocks;
 import org.orrery.sql.notify.SessionChannels;
 import org.orrery.sql.pgcatalog.LargeObjectSource;
 import org.orrery.sql.pgcatalog.SequenceValues;
@@ -77,6 +79,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(SessionChannels.class, session.channels()),
             Map.entry(LargeObjects.class, session.largeObjects()),
             Map.entry(LargeObjectSource.class, session.largeObjects()),
+            Map.entry(LatePartitions.class, new PartitionLocks(access)),
             Map.entry(KeyListener.class, access.integrity()),
             Map.entry(StatementTriggers.Source.class, new SessionTriggers(access)),
             Map.entry(RandomNumbers.class, access.randomNumbers()),

@@ -18,6 +18,7 @@ import org.orrery.sql.bind.query.TableExpressionBinder;
 import org.orrery.sql.bind.stored.StoredExpressions;
 import org.orrery.sql.bind.text.RulePlaceholders;
 import org.orrery.sql.bind.text.ShownQuery;
+import org.orrery.sql.bind.write.TreeTargets;
 import org.orrery.sql.bind.write.ViewTarget;
 import org.orrery.sql.bind.write.WriteTarget;
 import org.orrery.sql.catalog.Catalog;
@@ -29,6 +30,7 @@ import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.exec.plan.TreeTarget;
 import org.orrery.sql.function.CalledFunction;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.Expression;
@@ -121,7 +123,7 @@ public final class SqlPlanner implements StatementPlanner {
             (oid, mode) -> {
               Relation relation = catalog.relation(oid);
               if (relation != null) {
-                relations.add(new Dependency(relation, mode));
+                relations.add(new Dependency(relation, mode, bound.lockedLate().contains(oid)));
               }
             });
     return relations;
@@ -165,6 +167,11 @@ public final class SqlPlanner implements StatementPlanner {
   public TableTarget insertTarget(
       Relation relation, TableEntry table, List<Integer> given, PlanningContext context) {
     return WriteTarget.ofCopy(Binder.withoutParameters(context), relation, table, given);
+  }
+
+  @Override
+  public TreeTarget.Part latePart(TableEntry table, TreeTarget.Late late, PlanningContext context) {
+    return TreeTargets.latePart(Binder.withoutParameters(context), table, late);
   }
 
   @Override

@@ -114,8 +114,15 @@ public record PlannedStatement(
    * A relation that a statement reads or writes.
    *
    * @param mode how it is locked while the transaction lasts
+   * @param isLockedLate whether it is a partition that is locked only when a row goes to it
    */
-  public record Dependency(Relation relation, LockMode mode) {}
+  public record Dependency(Relation relation, LockMode mode, boolean isLockedLate) {
+
+    /** A relation that is locked before the statement runs. */
+    public Dependency(Relation relation, LockMode mode) {
+      this(relation, mode, false);
+    }
+  }
 
   /**
    * A rule's SELECT action, whose rows the client of a simple query gets.

@@ -12,6 +12,7 @@ import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.exec.plan.TreeTarget;
 import org.orrery.sql.function.CalledFunction;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -75,6 +76,9 @@ public interface StatementPlanner {
    */
   TableTarget insertTarget(
       Relation relation, TableEntry table, List<Integer> given, PlanningContext context);
+
+  /** Binds a partition anew that an INSERT or COPY has locked only when a row went to it. */
+  TreeTarget.Part latePart(TableEntry table, TreeTarget.Late late, PlanningContext context);
 
   /**
    * WHEN of a trigger as the catalog keeps it.

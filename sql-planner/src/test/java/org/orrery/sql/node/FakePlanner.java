@@ -22,6 +22,7 @@ import org.orrery.sql.exec.FakeTables;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.exec.plan.TreeTarget;
 import org.orrery.sql.function.CalledFunction;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.PgParser;
@@ -179,6 +180,11 @@ final class FakePlanner implements StatementPlanner {
   public TableTarget insertTarget(
       Relation relation, TableEntry table, List<Integer> given, PlanningContext context) {
     return target(table, tableExpressions(table, context), context);
+  }
+
+  @Override
+  public TreeTarget.Part latePart(TableEntry table, TreeTarget.Late late, PlanningContext context) {
+    throw new UnsupportedOperationException("partitions");
   }
 
   @Override

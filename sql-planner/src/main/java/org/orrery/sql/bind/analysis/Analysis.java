@@ -75,6 +75,9 @@ public final class Analysis {
   /** Relations and the strongest lock that the statement needs on each. */
   public final Map<Integer, LockMode> dependencies = new LinkedHashMap<>();
 
+  /** Those among the dependencies that are locked only when a row goes to them. */
+  public final Set<Integer> lockedLate = new HashSet<>();
+
   /** What it takes to be allowed to run the statement. */
   public final Accesses accesses = new Accesses();
 
@@ -436,6 +439,18 @@ public final class Analysis {
   /** Notes that the statement reads or writes a relation, and how it must be locked for that. */
   void depend(int relationOid, LockMode mode) {
     dependencies.merge(relationOid, mode, (a, b) -> a.compareTo(b) < 0 ? b : a);
+    lockedLate.remove(relationOid);
+  }
+
+  /**
+   * Notes a partition that new rows may go to. One that is also used otherwise is locked at once.
+   */
+  public void dependLate(Relation partition) {
+    if (dependencies.putIfAbsent(partition.oid(), LockMode.ROW_EXCLUSIVE) == null) {
+      lockedLate.add(partition.oid());
+    } else if (!lockedLate.contains(partition.oid())) {
+      depend(partition, LockMode.ROW_EXCLUSIVE);
+    }
   }
 
   /** Notes that the statement depends on a relation; a chunk needs its table too. */

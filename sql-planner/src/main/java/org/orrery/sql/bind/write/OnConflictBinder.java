@@ -35,7 +35,6 @@ import org.orrery.sql.bind.query.XminColumn;
 import org.orrery.sql.bind.stored.StoredExpressions;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.IndexEntry;
-import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.RowTypes;
@@ -114,7 +113,7 @@ final class OnConflictBinder {
     List<UniqueKey> arbiters =
         written == null ? keys : exclusions.isEmpty() ? arbiters(written) : List.of();
     List<Integer> deciding = arbiters.stream().map(UniqueKey::indexOid).toList();
-    target.onConflict(oid -> decides(oid, written == null ? null : deciding));
+    target.onConflict(written == null ? null : deciding);
     if (!conflict.update()) {
       return new ConflictRule(arbiters, List.of(), null, exclusions);
     }
@@ -134,20 +133,6 @@ final class OnConflictBinder {
             : ExpressionBinder.plain(scope, Clause.WHERE).condition(where, "WHERE");
     correlations = scope.takeCorrelations();
     return new ConflictRule(arbiters, row, condition, List.of());
-  }
-
-  /**
-   * Whether an index of a partition decides.
-   *
-   * @param named the indexes of the named table that do; null for all
-   */
-  private boolean decides(int indexOid, @Nullable List<Integer> named) {
-    if (named == null) {
-      requireEnforced(Objects.requireNonNull(analysis.catalog.index(indexOid)));
-      return true;
-    }
-    InheritanceEntry part = analysis.catalog.inheritance(indexOid);
-    return named.contains(indexOid) || (part != null && decides(part.parents().getFirst(), named));
   }
 
   /** What the subqueries of what was bound call its rows. */
@@ -230,6 +215,10 @@ final class OnConflictBinder {
 
   /** Refuses to look for conflicts by a constraint whose check may wait. */
   private void requireEnforced(IndexEntry index) {
+    requireEnforced(analysis, target.table(), index);
+  }
+
+  static void requireEnforced(Analysis analysis, TableEntry table, IndexEntry index) {
     RowExclusion exclusion = index.exclusion();
     if (exclusion != null && exclusion.isDeferrable()) {
       throw OrreryException.of(
@@ -238,9 +227,7 @@ final class OnConflictBinder {
                   + " arbiters")
           .about(
               ErrorSubject.constraint(
-                  analysis.catalog.storageSchema(target.table()).schemaName(),
-                  target.table().name(),
-                  index.name()));
+                  analysis.catalog.storageSchema(table).schemaName(), table.name(), index.name()));
     }
   }
 

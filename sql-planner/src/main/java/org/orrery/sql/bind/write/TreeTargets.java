@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.data.PlainOrder;
 import org.orrery.sql.bind.analysis.Analysis;
@@ -17,6 +17,7 @@ import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.query.RelationBinder;
 import org.orrery.sql.bind.query.TreeBinder;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.TableEntry;
@@ -33,14 +34,33 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.lock.LockMode;
 
 /** Binds a write to a table that stands for several: which of them takes each row. */
-final class TreeTargets {
+public final class TreeTargets {
 
   private final Analysis analysis;
   private final TableEntry root;
+  private final Set<Integer> changed;
+  private final @Nullable List<Integer> deciding;
 
-  TreeTargets(Analysis analysis, TableEntry root) {
+  /**
+   * The tree below a named table.
+   *
+   * @param changed its columns that the statement assigns to
+   * @param deciding OIDs of its indexes that decide ON CONFLICT; null for all of each partition
+   */
+  TreeTargets(
+      Analysis analysis, TableEntry root, Set<Integer> changed, @Nullable List<Integer> deciding) {
     this.analysis = analysis;
     this.root = root;
+    this.changed = Set.copyOf(changed);
+    this.deciding = deciding;
+  }
+
+  /** A partition that an INSERT has locked only now, as it is now. */
+  public static TreeTarget.Part latePart(
+      Analysis analysis, TableEntry table, TreeTarget.Late late) {
+    TableEntry root = TableTree.table(analysis.catalog, late.rootOid());
+    var tree = new TreeTargets(analysis, root, late.changed(), late.deciding());
+    return tree.part(table, Kind.INSERT, tree.mayLeave(List.of(table)), false, null);
   }
 
   /**
@@ -48,41 +68,41 @@ final class TreeTargets {
    *
    * @param inserts whether it has new rows
    * @param deletes whether it deletes rows
-   * @param changed columns of the named table that it assigns to
-   * @param isArbiter whether the index with an OID decides ON CONFLICT
    */
-  TreeTarget write(
-      Kind kind, boolean inserts, boolean deletes, Set<Integer> changed, IntPredicate isArbiter) {
+  TreeTarget write(Kind kind, boolean inserts, boolean deletes) {
     boolean isPartitioned = TableTree.isPartitioned(analysis.catalog, root);
-    List<TableEntry> tables = TableTree.withRows(analysis.catalog, root);
-    boolean mayLeave =
-        isPartitioned
-            && !changed.isEmpty()
-            && (changesKey(changed)
-                || tables.stream()
-                    .anyMatch(each -> WriteTarget.hasBefore(analysis, each, Event.UPDATE)));
+    boolean mayLeave = isPartitioned && mayLeave(TableTree.withRows(analysis.catalog, root));
     boolean mayMove = mayLeave && kind != Kind.INSERT;
+    var late = new TreeTarget.Late(analysis.catalog, root.oid(), changed, deciding);
     var parts = new ArrayList<TreeTarget.Part>();
-    for (TableEntry table : tables) {
-      analysis.depend(table, LockMode.ROW_EXCLUSIVE);
-      List<Integer> places = TreeBinder.columns(table, root);
-      WriteTarget target =
-          WriteTarget.part(
-              analysis,
-              table,
-              changed.stream().map(places::get),
-              mayLeave || WriteTarget.hasBefore(analysis, table, Event.INSERT),
-              deletes || mayMove);
-      // A row that moves is deleted in one table and inserted into another, as by MERGE.
-      parts.add(part(table, target.tableTarget(mayMove ? Kind.MERGE : kind), isArbiter));
+    for (TableEntry table : TableTree.all(analysis.catalog, root)) {
+      boolean isLate = kind == Kind.INSERT && TableTree.isLockedLate(analysis.catalog, root, table);
+      if (isLate) {
+        analysis.dependLate(table);
+      } else {
+        analysis.depend(table, LockMode.ROW_EXCLUSIVE);
+      }
+      if (!TableTree.isPartitioned(analysis.catalog, table)) {
+        // A row that moves is deleted in one table and inserted into another, as by MERGE.
+        Kind own = mayMove ? Kind.MERGE : kind;
+        parts.add(part(table, own, mayLeave, deletes || mayMove, isLate ? late : null));
+      }
     }
     Map<Integer, Integer> numbers = TreeTarget.of(parts, null, false).numbers();
     return TreeTarget.of(
         parts, isPartitioned && (inserts || mayMove) ? level(root, numbers) : null, mayMove);
   }
 
-  /** Whether some of the columns may be in a partition key, above or below the named table. */
-  private boolean changesKey(Set<Integer> changed) {
+  /** Whether an updated row of one of these partitions may be out of its bounds. */
+  private boolean mayLeave(List<TableEntry> tables) {
+    return !changed.isEmpty()
+        && (changesKey()
+            || tables.stream()
+                .anyMatch(each -> WriteTarget.hasBefore(analysis, each, Event.UPDATE)));
+  }
+
+  /** Whether a changed column may be in a partition key, above or below the named table. */
+  private boolean changesKey() {
     var tables = new ArrayList<>(TableTree.all(analysis.catalog, root));
     for (List<TableEntry> above = TableTree.parents(analysis.catalog, root);
         !above.isEmpty();
@@ -155,16 +175,40 @@ final class TreeTargets {
   }
 
   /** A table of the tree, with its indexes that decide ON CONFLICT. */
-  private TreeTarget.Part part(TableEntry table, TableTarget target, IntPredicate isArbiter) {
+  private TreeTarget.Part part(
+      TableEntry table,
+      Kind kind,
+      boolean mayLeave,
+      boolean losesRows,
+      TreeTarget.@Nullable Late late) {
+    List<Integer> places = TreeBinder.columns(table, root);
+    TableTarget target =
+        WriteTarget.part(
+                analysis,
+                table,
+                changed.stream().map(places::get),
+                mayLeave || WriteTarget.hasBefore(analysis, table, Event.INSERT),
+                losesRows)
+            .tableTarget(kind);
     return new TreeTarget.Part(
         target,
         TreeBinder.columns(root, table),
-        target.schema().uniqueKeys().stream()
-            .filter(key -> isArbiter.test(key.indexOid()))
-            .toList(),
+        target.schema().uniqueKeys().stream().filter(key -> decides(key.indexOid())).toList(),
         analysis.catalog.indexes(table.oid()).stream()
-            .filter(index -> index.exclusion() != null && isArbiter.test(index.oid()))
+            .filter(index -> index.exclusion() != null && decides(index.oid()))
             .map(IndexEntry::oid)
-            .toList());
+            .toList(),
+        late);
+  }
+
+  /** Whether an index of a partition decides ON CONFLICT. */
+  private boolean decides(int indexOid) {
+    if (deciding == null) {
+      OnConflictBinder.requireEnforced(
+          analysis, root, requireNonNull(analysis.catalog.index(indexOid)));
+      return true;
+    }
+    InheritanceEntry part = analysis.catalog.inheritance(indexOid);
+    return deciding.contains(indexOid) || (part != null && decides(part.parents().getFirst()));
   }
 }

@@ -92,7 +92,7 @@ public final class WriteTarget {
   /** Attribute numbers of the columns that the statement gives values. */
   private final Set<Integer> given = new HashSet<>();
 
-  private IntPredicate isArbiter = _ -> false;
+  private @Nullable List<Integer> deciding = List.of();
 
   /** For each column that is written by a view's name, the view's attribute number. */
   private final Map<Integer, Integer> numbersInView = new HashMap<>();
@@ -185,9 +185,9 @@ public final class WriteTarget {
     return policies;
   }
 
-  /** Says which indexes of partitions decide ON CONFLICT, by their OIDs. */
-  void onConflict(IntPredicate decides) {
-    isArbiter = decides;
+  /** Says which indexes decide ON CONFLICT, by their OIDs; null for all, also of partitions. */
+  void onConflict(@Nullable List<Integer> indexOids) {
+    deciding = indexOids;
   }
 
   /** The statement writes the table by the name of a view. */
@@ -484,7 +484,7 @@ public final class WriteTarget {
         Tracking.of(analysis.catalog, table, written),
         triggered(),
         isTree
-            ? new TreeTargets(analysis, table).write(kind, inserts, deletes, changed, isArbiter)
+            ? new TreeTargets(analysis, table, changed, deciding).write(kind, inserts, deletes)
             : null,
         ShownRow.of(schema, names, given));
   }

@@ -20,6 +20,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.IndexLookups;
+import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.Removal;
@@ -27,6 +28,7 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.reference.PendingWork;
@@ -107,6 +109,18 @@ public final class Drops {
     remove(cascade, false);
   }
 
+  /**
+   * Locks the table that routes rows to a partition, before the partition is locked and dropped.
+   */
+  public void lockParent(TableEntry table) {
+    InheritanceEntry inheritance = session.catalog().inheritance(table.oid());
+    if (inheritance != null && inheritance.bound() != null) {
+      session.lock(
+          TableTree.table(session.catalog(), inheritance.parents().getFirst()),
+          LockMode.ACCESS_EXCLUSIVE);
+    }
+  }
+
   /** What goes with objects. The catalog may move on while a lock is waited for. */
   private Cascade locked(Supplier<Collection<ObjectAddress>> named) {
     Set<Integer> locked = new HashSet<>();
@@ -114,7 +128,13 @@ public final class Drops {
       CatalogValue catalog = session.catalog();
       var cascade = new Cascade(catalog, named.get());
       boolean isComplete = true;
-      for (Relation relation : new Removal(catalog, cascade.objects()).relations()) {
+      var removal = new Removal(catalog, cascade.objects());
+      for (CatalogEntry entry : removal.removed()) {
+        if (entry instanceof TableEntry table) {
+          lockParent(table);
+        }
+      }
+      for (Relation relation : removal.relations()) {
         if (locked.add(relation.oid())) {
           session.lock(relation, LockMode.ACCESS_EXCLUSIVE);
           isComplete = false;

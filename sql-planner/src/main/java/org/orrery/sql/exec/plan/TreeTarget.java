@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.storage.api.schema.UniqueKey;
@@ -44,12 +45,25 @@ public record TreeTarget(
    * @param columns for each of its columns the named table's column, or -1
    * @param arbiters its keys that decide ON CONFLICT
    * @param exclusions OIDs of the indexes of its exclusion constraints that do
+   * @param late set if the table is locked only when a row goes to it
    */
   public record Part(
       TableTarget target,
       List<Integer> columns,
       List<UniqueKey> arbiters,
-      List<Integer> exclusions) {}
+      List<Integer> exclusions,
+      @Nullable Late late) {}
+
+  /**
+   * What it takes to bind a part of an INSERT anew.
+   *
+   * @param catalog the version of the catalog in which the part was bound
+   * @param rootOid the named table
+   * @param changed its columns that ON CONFLICT assigns to
+   * @param deciding OIDs of its indexes that decide ON CONFLICT; null for all of each partition
+   */
+  public record Late(
+      Object catalog, int rootOid, Set<Integer> changed, @Nullable List<Integer> deciding) {}
 
   /**
    * A partitioned table. Its expressions are over the columns of the named table.

@@ -552,12 +552,18 @@ final class TableWriter implements AutoCloseable {
   /**
    * Notes rows of the statement's input, to be deleted before anything else is written.
    *
-   * @param areNew whether they are the new rows of an UPDATE, in this table's own layout
+   * @param areNew whether they are the new rows of an UPDATE
    */
   int nameAhead(Batch rows, int rowIdColumn, boolean areNew) {
-    boolean isReplaced =
-        leavesKeys() || (areNew && !formerKeys().areComputed() && keepsKeys(rows, null));
+    boolean isReplaced = leavesKeys() || (areNew && !formerKeys().areComputed() && stay(rows));
     return name(rows, rowIdColumn, isReplaced);
+  }
+
+  /** Whether the new rows of an UPDATE keep their keys and their table. */
+  private boolean stay(Batch named) {
+    Batch rows = layout().ofTable(named, context.transaction());
+    return keepsKeys(rows, null)
+        && (!write.mayMove() || constraints(Rows.UPDATED).inBounds(rows).size() == rows.size());
   }
 
   /**

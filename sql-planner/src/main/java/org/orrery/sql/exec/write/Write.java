@@ -17,10 +17,13 @@ import org.orrery.data.Vector;
 import org.orrery.sql.exec.ChunkTables;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.KeyChanges;
+import org.orrery.sql.exec.LatePartitions;
 import org.orrery.sql.exec.RowMoves;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify.Kind;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TableTarget.Check.Rows;
 import org.orrery.sql.exec.plan.TreeTarget;
@@ -75,6 +78,10 @@ public final class Write implements AutoCloseable {
   private boolean isRowByRow;
   private boolean runsStatements;
   private boolean hasInsertingTriggers;
+
+  /** Whether a partition has got its first triggers between the plan and its late lock. */
+  private boolean hasLateTriggers;
+
   private long givenRows;
   private boolean hasRetired;
   private int savepoint = NONE;
@@ -156,7 +163,7 @@ public final class Write implements AutoCloseable {
     if (hasTriggers() || !plan.traits().volatileRoutines().isEmpty()) {
       lookAtRoutines();
     }
-    if (hasTriggers() || plan.traits().readsLate()) {
+    if (hasTriggers() || plan.traits().readsLate() || scansBesideLateLocks()) {
       // The statement's own scans see neither its rows nor what its triggers and functions write.
       context.hideWrites(savepoint());
     }
@@ -182,6 +189,14 @@ public final class Write implements AutoCloseable {
         context.transaction().release(savepoint);
       }
     }
+  }
+
+  /** Whether the statement reads tables that a partition's unforeseen triggers might write. */
+  private boolean scansBesideLateLocks() {
+    return tree != null
+        && plan.kind() == Kind.INSERT
+        && !plan.traits().listsOneRow()
+        && Plans.has(plan.input(), PhysicalPlan.TableScan.class::isInstance);
   }
 
   private int savepoint() {
@@ -294,8 +309,7 @@ public final class Write implements AutoCloseable {
         plan.kind() == Kind.MERGE ? BatchViews.where(rows, at -> !chunks.isNull(at)) : rows,
         false,
         (writer, some) -> {
-          boolean areNew = plan.kind() == Kind.UPDATE && tree == null;
-          if (writer.nameAhead(some, width, areNew) > RowIdsByChunk.MANY) {
+          if (writer.nameAhead(some, width, plan.kind() == Kind.UPDATE) > RowIdsByChunk.MANY) {
             deleteAhead(writer);
           }
         });
@@ -404,6 +418,14 @@ public final class Write implements AutoCloseable {
       return new TableWriter(this, target, new RowLayout(target, width, null), conflict);
     }
     TreeTarget.Part part = tree.parts().get(number);
+    if (part.late() != null) {
+      part = context.session(LatePartitions.class).locked(part, part.late());
+      if (part.target().triggered() != null) {
+        hasLateTriggers = true;
+        runsStatements = true;
+        settle();
+      }
+    }
     note(part.target());
     return new TableWriter(
         this,
@@ -451,7 +473,15 @@ public final class Write implements AutoCloseable {
         keepsOrder(rows),
         (some, part) -> {
           TableWriter writer = writer(part);
-          writer.insert(writer.layout().ofTable(some, context.transaction()), event);
+          if (!hasLateTriggers) {
+            writer.insert(writer.layout().ofTable(some, context.transaction()), event);
+            return;
+          }
+          for (int i = 0; i < some.size(); i++) {
+            Batch row = BatchViews.range(some, i, i + 1);
+            writer.insert(writer.layout().ofTable(row, context.transaction()), event);
+            settle();
+          }
         });
     if (stray != null) {
       throw refusal(rows, stray);

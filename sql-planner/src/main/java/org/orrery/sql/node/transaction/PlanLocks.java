@@ -69,6 +69,7 @@ public final class PlanLocks {
 
   private List<HeldLock> locks(PlannedStatement plan) {
     return plan.dependencies().stream()
+        .filter(each -> !each.isLockedLate())
         .map(each -> new HeldLock(session.lockTag(each.relation().oid()), each.mode()))
         .toList();
   }
@@ -85,7 +86,7 @@ public final class PlanLocks {
       session.locks().acquire(group);
     } else {
       for (Dependency each : plan.dependencies()) {
-        if (!(each.relation() instanceof SystemRelation)) {
+        if (!each.isLockedLate() && !(each.relation() instanceof SystemRelation)) {
           session.lock(each.relation(), each.mode());
         }
       }
