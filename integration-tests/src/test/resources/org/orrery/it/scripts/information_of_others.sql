@@ -119,3 +119,11 @@ SELECT count(*) FROM seen();
 --> 31
 DROP OWNED BY info_ann, info_bob CASCADE;
 DROP ROLE info_ann, info_bob;
+
+-- What is granted on a table and on its column is listed once.
+CREATE TABLE granted_twice (a int);
+GRANT SELECT, SELECT (a), UPDATE (a) ON granted_twice TO PUBLIC;
+SELECT privilege_type::text FROM information_schema.column_privileges WHERE table_name = 'granted_twice' AND grantee = 'PUBLIC' ORDER BY 1;
+--> (privilege_type text)
+--> SELECT
+--> UPDATE

@@ -354,3 +354,21 @@ PREPARE where_first AS UPDATE listed SET i = $1 WHERE b = $1;
 SELECT parameter_types::text FROM pg_prepared_statements WHERE name = 'where_first';
 --> (parameter_types text)
 --> {bigint}
+
+-- An inner join's USING column is the one that needs no conversion.
+CREATE TABLE whole_keys (k int);
+CREATE TABLE scaled_keys (k numeric);
+INSERT INTO whole_keys VALUES (1);
+--> 1 row
+INSERT INTO scaled_keys VALUES (1.00);
+--> 1 row
+SELECT (SELECT k FROM whole_keys JOIN scaled_keys USING (k)) AS "inner", (SELECT k FROM whole_keys LEFT JOIN scaled_keys USING (k)) AS "left";
+--> (inner numeric, left numeric)
+--> 1.00 | 1
+SELECT s.k, count(*) FROM whole_keys JOIN scaled_keys s USING (k) GROUP BY k;
+--> (k numeric, count int8)
+--> 1.00 | 1
+CREATE VIEW met_keys AS SELECT * FROM whole_keys JOIN scaled_keys USING (k);
+SELECT k, pg_get_viewdef('met_keys') FROM met_keys;
+--> (k numeric, pg_get_viewdef text)
+--> 1.00 | « SELECT scaled_keys.k¶   FROM (whole_keys¶     JOIN scaled_keys USING (k));»

@@ -1,5 +1,6 @@
 package org.orrery.sql.pgcatalog.information;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,19 +106,34 @@ final class PrivilegeViews {
       AclEntry entry = ChunkPrivileges.lists(catalog, SystemClasses.PG_CLASS, table.oid());
       Map<Integer, Acl> ofColumns = entry == null ? Map.of() : entry.lists();
       for (ColumnEntry column : relation.columns()) {
-        columns(rows, relation, table, column, table.list(catalog));
-        columns(rows, relation, table, column, ofColumns.getOrDefault(column.number(), Acl.NONE));
+        // What is granted alike on the table and on the column is one row.
+        var listed = new HashSet<AclItem>();
+        for (Acl list :
+            List.of(table.list(catalog), ofColumns.getOrDefault(column.number(), Acl.NONE))) {
+          columns(rows, relation, table, column, list, listed);
+        }
       }
     }
   }
 
   private void columns(
-      RowWriter rows, Relation relation, SecuredObject table, ColumnEntry column, Acl list) {
+      RowWriter rows,
+      Relation relation,
+      SecuredObject table,
+      ColumnEntry column,
+      Acl list,
+      Set<AclItem> listed) {
     for (AclItem item : list.items()) {
       for (Privilege privilege : Privilege.values()) {
         if (isShown(item)
             && privilege.isIn(item.privileges())
-            && privilege.isIn(Grantable.COLUMN.all())) {
+            && privilege.isIn(Grantable.COLUMN.all())
+            && listed.add(
+                new AclItem(
+                    item.grantee(),
+                    item.grantor(),
+                    privilege.bit(),
+                    item.options() & privilege.bit()))) {
           InformationSchema.table(rows.row(), session.databaseName(), catalog, relation)
               .set("column_name", column.name());
           grant(rows, item, privilege, table.owner());
