@@ -79,7 +79,7 @@ public final class Report {
   /** The figures for people. */
   public String table() {
     var text = new StringBuilder(title).append('\n');
-    text.append(line("", targets.stream().map(target -> target).toList()));
+    text.append(line("", targets));
     facts.forEach((name, values) -> text.append(line(name, figures(values))));
     text.append('\n').append(line("median ms (p95)", targets));
     queries.forEach((name, values) -> text.append(line(name, timings(values))));
@@ -97,7 +97,7 @@ public final class Report {
   private static String line(String name, List<String> cells) {
     var text = new StringBuilder(String.format(Locale.ROOT, "%-28s", name));
     for (String cell : cells) {
-      text.append(String.format(Locale.ROOT, "%22s", cell));
+      text.append(String.format(Locale.ROOT, " %21s", cell));
     }
     return text.append('\n').toString();
   }
