@@ -23,8 +23,21 @@ public final class JsonOrder {
 
   /** Equal values have one canonical text, but for the zeros behind a decimal point. */
   public static boolean isEqual(BytesVector a, BytesVector b, int row) {
-    return BytesVector.compare(a, row, b, row) == 0
-        || ((has(a, row, '.') || has(b, row, '.')) && compare(a, row, b, row) == 0);
+    int fromA = a.offsets()[row];
+    int fromB = b.offsets()[row];
+    int at =
+        Arrays.mismatch(
+            a.data(), fromA, fromA + a.lengths()[row], b.data(), fromB, fromB + b.lengths()[row]);
+    return at < 0
+        || ((mayPad(a, row, at) || mayPad(b, row, at))
+            && (has(a, row, '.') || has(b, row, '.'))
+            && compare(a, row, b, row) == 0);
+  }
+
+  /** Whether a byte of a text is one that lengthens a number without changing its value. */
+  private static boolean mayPad(BytesVector texts, int row, int index) {
+    int at = texts.offsets()[row] + index;
+    return index < texts.lengths()[row] && (texts.data()[at] == '0' || texts.data()[at] == '.');
   }
 
   /** Whole numbers, and strings without escapes, are compared as they are written. */

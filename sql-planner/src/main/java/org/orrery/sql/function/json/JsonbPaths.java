@@ -1,18 +1,19 @@
 package org.orrery.sql.function.json;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.json.JsonValue;
-import org.orrery.data.json.JsonValue.JsonArray;
-import org.orrery.data.json.JsonValue.JsonObject;
+import org.orrery.data.ByteSink;
+import org.orrery.data.json.JsonCursor;
+import org.orrery.data.json.JsonWriter;
 import org.orrery.sql.function.kernel.Errors;
 
-/** Changes the part of a jsonb that a path of keys and array indexes leads to. */
+/**
+ * Changes the part of a jsonb that a path of keys and array indexes leads to. The text before and
+ * behind that part is copied as it is.
+ */
 final class JsonbPaths {
 
   /** What happens at the end of the path. */
@@ -37,125 +38,139 @@ final class JsonbPaths {
     }
   }
 
-  private final List<@Nullable String> path;
-  private final JsonValue replacement;
+  private final JsonCursor cursor;
+  private final JsonCursor replacement;
   private final Change change;
+  private final ByteSink sink;
+  private final int end;
 
-  private JsonbPaths(List<@Nullable String> path, JsonValue replacement, Change change) {
-    this.path = path;
+  /** Up to where the value's text is written or left out. */
+  private int done;
+
+  private JsonbPaths(JsonCursor value, JsonCursor replacement, Change change, ByteSink sink) {
+    this.cursor = value;
     this.replacement = replacement;
     this.change = change;
+    this.sink = sink;
+    this.done = value.start();
+    this.end = value.end();
   }
 
-  /** {@code jsonb_set}. */
-  static JsonValue set(
-      JsonValue value, List<@Nullable String> path, JsonValue replacement, boolean creates) {
-    if (!isContainer(value)) {
-      throw Errors.invalidParameter("cannot set path in scalar");
+  /** Writes the result of {@code jsonb_set} or {@code jsonb_insert}. */
+  static void set(
+      JsonCursor value,
+      List<@Nullable String> path,
+      JsonCursor replacement,
+      Change change,
+      ByteSink sink) {
+    if (!Jsons.isContainer(value)) {
+      throw Errors.invalidParameter(
+          change == Change.DELETE ? "cannot delete path in scalar" : "cannot set path in scalar");
     }
-    if (path.isEmpty() || (isEmpty(value) && !creates)) {
-      return value;
-    }
-    return new JsonbPaths(path, replacement, creates ? Change.CREATE : Change.REPLACE).at(value, 0);
+    new JsonbPaths(value, replacement, change, sink).write(path);
   }
 
-  /** {@code jsonb_insert}. */
-  static JsonValue insert(
-      JsonValue value, List<@Nullable String> path, JsonValue replacement, Change change) {
-    if (!isContainer(value)) {
-      throw Errors.invalidParameter("cannot set path in scalar");
-    }
-    return path.isEmpty() ? value : new JsonbPaths(path, replacement, change).at(value, 0);
+  /** Writes the result of {@code #-}. */
+  static void delete(JsonCursor value, List<@Nullable String> path, ByteSink sink) {
+    set(value, path, new JsonCursor(), Change.DELETE, sink);
   }
 
-  /** {@code #-}. */
-  static JsonValue delete(JsonValue value, List<@Nullable String> path) {
-    if (!isContainer(value)) {
-      throw Errors.invalidParameter("cannot delete path in scalar");
-    }
-    if (path.isEmpty() || isEmpty(value)) {
-      return value;
-    }
-    return new JsonbPaths(path, JsonValue.JsonNull.INSTANCE, Change.DELETE).at(value, 0);
-  }
-
-  private static boolean isContainer(JsonValue value) {
-    return value instanceof JsonArray || value instanceof JsonObject;
-  }
-
-  private static boolean isEmpty(JsonValue value) {
-    return switch (value) {
-      case JsonArray(var elements) -> elements.isEmpty();
-      case JsonObject(var members) -> members.isEmpty();
-      default -> false;
-    };
-  }
-
-  private JsonValue at(JsonValue value, int level) {
-    String step = path.get(level);
-    if (step == null) {
-      throw OrreryException.of(
-          SqlState.NULL_VALUE_NOT_ALLOWED, "path element at position %d is null", level + 1);
-    }
-    return switch (value) {
-      case JsonArray(var elements) -> inArray(elements, step, level);
-      case JsonObject(var members) -> inObject(members, step, level);
-      default -> value;
-    };
-  }
-
-  private boolean isLast(int level) {
-    return level == path.size() - 1;
-  }
-
-  private JsonValue inObject(Map<String, JsonValue> members, String key, int level) {
-    Map<String, JsonValue> changed = new LinkedHashMap<>(members);
-    JsonValue found = members.get(key);
-    if (found == null) {
-      if (isLast(level) && change.adds()) {
-        changed.put(key, replacement);
+  private void write(List<@Nullable String> path) {
+    boolean isEmpty = end - done == "[]".length();
+    boolean goesOn = !isEmpty || change.adds();
+    for (int level = 0; goesOn && level < path.size(); level++) {
+      String step = path.get(level);
+      if (step == null) {
+        throw OrreryException.of(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "path element at position %d is null", level + 1);
       }
-    } else if (!isLast(level)) {
-      changed.put(key, at(found, level + 1));
+      boolean isLast = level == path.size() - 1;
+      if (cursor.isObject() && isLast) {
+        changeMember(step);
+      } else if (cursor.isArray() && isLast) {
+        changeElement(index(step, level));
+      } else {
+        goesOn = cursor.isArray() ? cursor.element(index(step, level)) : hasMember(cursor, step);
+      }
+    }
+    sink.writeBytes(cursor.data(), done, end - done);
+  }
+
+  private void changeMember(String key) {
+    var member = new JsonCursor();
+    member.reset(cursor);
+    if (!hasMember(member, key)) {
+      if (change.adds()) {
+        leaveOut(cursor);
+        JsonbPieces.concatenate(cursor, objectOf(key), sink);
+      }
     } else if (change.isInsert()) {
       throw Errors.invalidParameter("cannot replace existing key")
           .withHint("Try using the function jsonb_set to replace key value.");
     } else if (change == Change.DELETE) {
-      changed.remove(key);
+      leaveOut(cursor);
+      JsonbPieces.without(cursor, List.of(key), sink);
     } else {
-      changed.put(key, replacement);
+      leaveOut(member);
+      writeReplacement(sink);
     }
-    return JsonObject.of(changed);
   }
 
-  private JsonValue inArray(List<JsonValue> elements, String step, int level) {
-    Integer given = Jsons.index(step);
-    if (given == null) {
+  private void changeElement(int given) {
+    int count = cursor.count();
+    long index = given < 0 ? (long) given + count : given;
+    boolean exists = index >= 0 && index < count;
+    if (change == Change.DELETE) {
+      leaveOut(cursor);
+      JsonbPieces.without(cursor, index, sink);
+    } else if (exists && !change.isInsert()) {
+      cursor.element(index);
+      leaveOut(cursor);
+      writeReplacement(sink);
+    } else if (change.adds()) {
+      leaveOut(cursor);
+      JsonbPieces.insert(
+          cursor, change == Change.INSERT_AFTER ? index + 1 : index, replacement, sink);
+    }
+  }
+
+  /** Writes the text before a part, whose own text the caller writes anew. */
+  private void leaveOut(JsonCursor part) {
+    sink.writeBytes(part.data(), done, part.start() - done);
+    done = part.end();
+  }
+
+  private void writeReplacement(ByteSink to) {
+    to.writeBytes(replacement.data(), replacement.start(), replacement.end() - replacement.start());
+  }
+
+  /** The object whose only member is the replacement. */
+  private JsonCursor objectOf(String key) {
+    var text = new ByteSink(64);
+    text.writeByte('{');
+    JsonWriter.writeString(key, text);
+    text.writeString(": ");
+    writeReplacement(text);
+    text.writeByte('}');
+    var object = new JsonCursor();
+    object.reset(text.array(), 0, text.length());
+    return object;
+  }
+
+  private static boolean hasMember(JsonCursor value, String key) {
+    byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+    return value.member(bytes, 0, bytes.length);
+  }
+
+  private static int index(String step, int level) {
+    Integer index = Jsons.index(step);
+    if (index == null) {
       throw OrreryException.of(
           SqlState.INVALID_TEXT_REPRESENTATION,
           "path element at position %d is not an integer: \"%s\"",
           level + 1,
           step);
     }
-    long index = given < 0 ? (long) given + elements.size() : given;
-    List<JsonValue> changed = new ArrayList<>(elements);
-    if (index < 0 || index >= elements.size()) {
-      if (isLast(level) && change.adds()) {
-        changed.add(index < 0 ? 0 : changed.size(), replacement);
-      }
-      return new JsonArray(changed);
-    }
-    int at = (int) index;
-    if (!isLast(level)) {
-      changed.set(at, at(elements.get(at), level + 1));
-      return new JsonArray(changed);
-    }
-    switch (change) {
-      case REPLACE, CREATE -> changed.set(at, replacement);
-      case INSERT_BEFORE -> changed.add(at, replacement);
-      case INSERT_AFTER -> changed.add(at + 1, replacement);
-      case DELETE -> changed.remove(at);
-    }
-    return new JsonArray(changed);
+    return index;
   }
 }

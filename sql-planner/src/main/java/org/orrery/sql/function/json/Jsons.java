@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
+import org.orrery.data.json.JsonCursor;
 import org.orrery.data.json.JsonParser;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.type.ArrayValue;
@@ -21,6 +22,10 @@ final class Jsons {
   /** An argument that is jsonb, as a tree. */
   static JsonValue at(Vector[] arguments, int index, int row) {
     return JsonParser.parse(Kernels.textAt(arguments, index, row));
+  }
+
+  static boolean isContainer(JsonCursor value) {
+    return value.isArray() || value.isObject();
   }
 
   /** Stores a tree as jsonb. */

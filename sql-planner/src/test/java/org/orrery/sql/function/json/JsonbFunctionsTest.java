@@ -100,6 +100,58 @@ class JsonbFunctionsTest {
     return members;
   }
 
+  private static Object withoutNulls(Object value) {
+    if (value instanceof Map<?, ?>) {
+      Map<String, Object> members = members(value);
+      members.values().removeIf(JsonTrees.NULL::equals);
+      members.replaceAll((_, member) -> withoutNulls(member));
+      return members;
+    }
+    return value instanceof List<?>
+        ? elements(value).stream().map(JsonbFunctionsTest::withoutNulls).toList()
+        : value;
+  }
+
+  @Test
+  void strippingLeavesNullsOnlyInArrays() {
+    Draws.repeat(
+        ROUNDS,
+        draws -> {
+          Object value = JsonTrees.draw(draws, 3);
+
+          assertThat(call("jsonb_strip_nulls", jsonb(value)))
+              .hasToString(print(withoutNulls(value)));
+        });
+  }
+
+  @Test
+  void aMemberIsAddedInTheOrderOfKeysAndAnElementAtTheNearerEnd() {
+    Draws.repeat(
+        ROUNDS,
+        draws -> {
+          Object value = JsonTrees.draw(draws, 3);
+          Object added = JsonTrees.draw(draws, 1);
+          var path = new ArrayList<>(path(draws, value));
+          Object part = at(value, path);
+          Map<String, Object> members = members(part);
+          List<Object> elements = elements(part);
+          String step =
+              part instanceof List<?> ? draws.oneOf(List.of("-99", "99")) : JsonTrees.key(draws);
+          members.put(step, added);
+          elements.add(step.equals("99") ? elements.size() : 0, added);
+          Object grown =
+              part instanceof List<?> ? elements : part instanceof Map<?, ?> ? members : part;
+          if (path.isEmpty()) {
+            return;
+          }
+          Object expected = with(value, path, List.of(grown));
+          path.add(step);
+
+          assertThat(call("jsonb_set", jsonb(value), array("text", path), jsonb(added), bool(true)))
+              .hasToString(print(expected));
+        });
+  }
+
   @Test
   void theTextIsCanonicalHoweverItWasLaidOut() {
     Draws.repeat(
