@@ -31,8 +31,7 @@ public final class JsonbCodec implements TypeCodec {
   }
 
   private static void store(byte[] text, int offset, int length, Vector target, int row) {
-    var sink = new ByteSink(length + 16);
-    JsonParser.parse(TypeErrors.string(text, offset, length)).write(sink);
+    ByteSink sink = JsonbText.of(text, offset, offset + length);
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, sink);
   }

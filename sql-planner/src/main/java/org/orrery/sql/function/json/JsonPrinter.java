@@ -1,6 +1,5 @@
 package org.orrery.sql.function.json;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +10,8 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
-import org.orrery.data.json.JsonParser;
 import org.orrery.data.json.JsonWriter;
+import org.orrery.data.json.JsonbText;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordValue;
@@ -198,11 +197,7 @@ final class JsonPrinter {
 
   /** Stores a text of JSON as json or, when {@code isBinary}, as jsonb. */
   static void store(ByteSink json, boolean isBinary, Vector target, int row) {
-    if (isBinary) {
-      String text = new String(json.array(), 0, json.length(), StandardCharsets.UTF_8);
-      Jsons.store(JsonParser.parse(text), target, row);
-    } else {
-      ((BytesVector) target).setBytes(row, json);
-    }
+    ((BytesVector) target)
+        .setBytes(row, isBinary ? JsonbText.of(json.array(), 0, json.length()) : json);
   }
 }

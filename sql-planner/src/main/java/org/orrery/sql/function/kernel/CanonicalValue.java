@@ -155,8 +155,17 @@ public final class CanonicalValue {
     return interval.wholeDays() + ":" + interval.microsOfDay();
   }
 
-  /** Only numbers with a point have two forms of one value. */
+  /** Only numbers whose fraction ends in a zero have a shorter form. */
   private static String ofJson(String json) {
-    return json.indexOf('.') < 0 ? json : JsonParser.parse(json).withoutTrailingZeros().toText();
+    for (int point = json.indexOf('.'); point >= 0; point = json.indexOf('.', point + 1)) {
+      int last = point;
+      while (last + 1 < json.length() && Character.isDigit(json.charAt(last + 1))) {
+        last++;
+      }
+      if (json.charAt(last) == '0') {
+        return JsonParser.parse(json).withoutTrailingZeros().toText();
+      }
+    }
+    return json;
   }
 }
