@@ -233,3 +233,108 @@ SELECT answer, scans < 50 AS few FROM unnest(ARRAY[
 SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM visits v WHERE v.parent = p.id GROUP BY parent HAVING sum(200 / parent) > 500);
 --> (count int8)
 --> 1
+
+-- Nor for LIMIT 1, max(), or a union whose branches have keys of their own.
+CREATE INDEX ON visits (parent);
+SELECT answer, scans < 50 AS few FROM unnest(ARRAY[
+  'SELECT sum((SELECT id FROM visits v WHERE v.parent = p.id ORDER BY id DESC LIMIT 1)) FROM parents p',
+  'SELECT count((SELECT id FROM visits v WHERE v.parent = p.id AND id + 0 > 900 LIMIT 1)) FROM parents p',
+  'SELECT sum((SELECT max(id + 0) FROM visits v WHERE v.parent = p.id)) FROM parents p WHERE id < 150',
+  'SELECT count(*) FROM parents p WHERE NOT EXISTS (SELECT FROM early_visits WHERE id = p.id + 400 UNION ALL SELECT FROM late_visits WHERE parent = 3 * p.up)',
+  'SELECT sum(x.id) FROM parents p, LATERAL (SELECT id FROM late_visits WHERE parent = p.up UNION ALL SELECT parent FROM early_visits WHERE id = p.up) x',
+  'SELECT sum((SELECT count(*) FROM (SELECT id % 2 FROM late_visits WHERE parent = p.id UNION SELECT parent FROM early_visits WHERE id = p.id) x)) FROM parents p'
+  ]) query, work_of(query, 'late_visits');
+--> (answer text, few bool)
+--> {(179100)} | t
+--> {(99)} | t
+--> {(130375)} | t
+--> {(167)} | t
+--> {(539100)} | t
+--> {(498)} | t
+-- Nor for EXISTS by a computed key. A key that fails counts only if a row gets that far.
+SELECT answer, scans < 50 AS few FROM work_of('SELECT count(*) FILTER (WHERE EXISTS (SELECT FROM late_visits
+  WHERE lower(id::text) = (p.up * 5)::text)) FROM parents p', 'late_visits');
+--> (answer text, few bool)
+--> {(101)} | t
+SELECT count(*) FILTER (WHERE EXISTS (SELECT FROM late_visits WHERE p.id <> 7 AND id = 7000 / (p.id - 7))) FROM parents p;
+--> (count int8)
+--> 8
+-- Nor is DISTINCT ON or a window in a LATERAL.
+SELECT answer, scans < 50 AS few FROM unnest(ARRAY[
+  'SELECT count(*), sum(x.id) FROM parents p LEFT JOIN LATERAL (SELECT DISTINCT ON (id % 3) id FROM late_visits WHERE parent = p.up ORDER BY id % 3, id DESC) x ON true',
+  'SELECT sum(x.id * x.n + x.total) FROM parents p, LATERAL (SELECT id, rank() OVER (ORDER BY id DESC) AS n, count(*) OVER () AS total FROM late_visits WHERE parent = p.id) x',
+  'SELECT sum(x.id) FROM parents p, LATERAL (SELECT DISTINCT ON (id % 3) id + 200 / parent AS id FROM late_visits WHERE parent = p.id AND parent > 0 ORDER BY late_visits.id % 3, 1) x'
+  ]) query, work_of(query, 'late_visits');
+--> (answer text, few bool)
+--> {"(700,516600)"} | t
+--> {(623846)} | t
+--> {(375645)} | t
+
+-- A semi or anti join looks partners up if its outer rows prove to be few.
+CREATE TABLE tickets AS SELECT g AS at, nullif(g % 5, 4) AS desk, CASE WHEN g % 1001 = 0 THEN 'open' ELSE 'done' END AS state FROM generate_series(1, 12000) g;
+--> 12000 rows
+CREATE INDEX ON tickets (state);
+CREATE INDEX ON tickets (at);
+CREATE INDEX ON tickets (desk, at);
+SELECT answer, rows_read < 3000 AS few FROM unnest(ARRAY['open', 'done']) s, unnest(ARRAY[
+  'EXISTS (SELECT FROM tickets b WHERE b.at > a.at + 1000 AND b.at < a.at + 1003)',
+  'NOT EXISTS (SELECT FROM tickets b WHERE b.desk = a.desk AND b.at > a.at + 2000 AND b.at < a.at + 2009)',
+  'desk IN (SELECT desk FROM tickets b WHERE b.at > a.at + 2000 AND b.at < a.at + 2009)'
+  ]) test, work_of(format('SELECT count(*) FROM tickets a WHERE state = %L AND %s', s, test), 'tickets') ORDER BY s, test;
+--> (answer text, few bool)
+--> {(10989)} | f
+--> {(4000)} | f
+--> {(7989)} | f
+--> {(10)} | t
+--> {(4)} | t
+--> {(7)} | t
+-- EXISTS computes a costly condition up to each key's first partner, although a key has none.
+SELECT answer, rows_read < 3000 AS few FROM work_of('SELECT count(*) FROM (VALUES (0), (1), (2), (7)) v (d)
+  WHERE EXISTS (SELECT FROM tickets WHERE desk = d AND state || at LIKE ''%e1%'')', 'tickets');
+--> (answer text, few bool)
+--> {(3)} | t
+
+-- A cursor over a join of large tables begins with the partners of a few rows.
+CREATE FUNCTION first_row(query text) RETURNS bool LANGUAGE plpgsql AS $$
+DECLARE c refcursor; r record;
+BEGIN
+  OPEN c FOR EXECUTE query;
+  FETCH c INTO r;
+  CLOSE c;
+  RETURN found;
+END $$;
+SELECT answer, rows_read < 6000 AS few FROM work_of('SELECT first_row(''SELECT a.desk, b.desk FROM tickets a JOIN tickets b USING (at)'')', 'tickets');
+--> (answer text, few bool)
+--> {(t)} | t
+-- Its later rounds do not see what the transaction has written since.
+BEGIN;
+DECLARE pairs CURSOR FOR SELECT a.desk, b.desk FROM tickets a JOIN tickets b USING (at);
+MOVE 5 IN pairs;
+--> 5 rows
+DELETE FROM tickets WHERE at > 6000;
+--> 6000 rows
+INSERT INTO tickets SELECT generate_series(1, 100);
+--> 100 rows
+MOVE ALL IN pairs;
+--> 11995 rows
+ROLLBACK;
+
+-- A choice of names in a regular expression is a range of an index.
+SELECT pattern, answer, rows_read < 3000 AS few FROM unnest(ARRAY['^(open)$', '^(?:opal|open|op\.)$', '^(o|open)', '^(open|)', '^(open)?', '^(open|done)$', '^(x?open)$', '^(o)|(ne)$']) pattern,
+  work_of(format('SELECT count(*) FROM tickets WHERE state ~ %L', pattern), 'tickets');
+--> (pattern text, answer text, few bool)
+--> ^(open)$ | {(11)} | t
+--> ^(?:opal|open|op\.)$ | {(11)} | t
+--> ^(o|open) | {(11)} | t
+--> ^(open|) | {(12000)} | f
+--> ^(open)? | {(12000)} | f
+--> ^(open|done)$ | {(12000)} | f
+--> ^(x?open)$ | {(11)} | f
+--> ^(o)|(ne)$ | {(12000)} | f
+
+-- A value that reads no row is computed once for all runs of a subquery.
+SET statement_timeout = '10s';
+SELECT sum((SELECT count(*) FROM parents p WHERE p.id = c.parent AND p.id::text <> c.id || md5(repeat(now()::text, 500000)))) FROM children c;
+--> (sum numeric)
+--> 900
+RESET statement_timeout;

@@ -125,3 +125,10 @@ SET app.account = '';
 SELECT count(*) FROM users, (SELECT current_setting('app.account') AS given) p WHERE given <> '' AND id = given::int;
 --> (count int8)
 --> 0
+SELECT count(*) FROM users a, (SELECT current_user::text AS given) p, users b WHERE given ~ '^\d+$' AND a.id = given::int AND b.id = a.id;
+--> (count int8)
+--> 0
+PREPARE of_given (text) AS WITH p AS (SELECT $1 AS given) SELECT count(*) FROM p JOIN users ON given <> '' AND id = given::int;
+EXECUTE of_given ('');
+--> (count int8)
+--> 0

@@ -90,13 +90,18 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
     return hasLateral ? Double.POSITIVE_INFINITY : rowsOfWindows(all, estimates);
   }
 
-  /** The rows of a plan, or those of a window below its filters. */
+  /** The rows of a plan, or those that a window or DISTINCT ON reads below its filters. */
   private static double rowsOfWindows(PhysicalPlan plan, RowEstimates estimates) {
     PhysicalPlan below = plan;
     while (below instanceof PhysicalPlan.Project || below instanceof PhysicalPlan.Filter) {
       below = Plans.inputs(below).getFirst();
     }
-    return estimates.rows(below instanceof PhysicalPlan.Window ? below : plan);
+    return estimates.rows(
+        switch (below) {
+          case PhysicalPlan.Window window -> window.input();
+          case PhysicalPlan.DistinctOn first -> first.input();
+          default -> plan;
+        });
   }
 
   /** The equalities, with the columns of {@code rows} where they were lowered to. */

@@ -192,7 +192,7 @@ final class PlanLowering {
               && (count > 1
                   || (count == 1
                       && (Pipelines.scan(limit.input()) != null
-                          || Plans.has(limit.input(), PhysicalPlan.HashJoin.class::isInstance)))) ->
+                          || Plans.readsSeveral(limit.input())))) ->
           count;
       default -> Long.MAX_VALUE;
     };

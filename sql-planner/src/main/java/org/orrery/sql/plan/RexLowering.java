@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -15,12 +16,14 @@ import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
@@ -46,11 +49,11 @@ final class RexLowering {
   private final PlanLowering plans;
 
   /**
-   * Rows of an EXISTS for all outer rows, what is equal to captured values, and the other
-   * conditions that read these.
+   * Rows of an EXISTS for all outer rows, the columns that are equal to values of the outer row,
+   * these values, and the other conditions that read that row.
    */
   private record Members(
-      Lowered rows, List<Expr> columns, List<Integer> captured, List<RexNode> others) {}
+      Lowered rows, List<Expr> columns, List<RexNode> values, List<RexNode> others) {}
 
   /** By the plans of subqueries, whose expressions may be lowered more than once. */
   private final IdentityHashMap<RelNode, @Nullable Members> members;
@@ -222,7 +225,16 @@ final class RexLowering {
       case PgForm.Held(int index) -> new Expr.Held(index, type);
       case PgForm.RowOf(var names) -> new Expr.RowOf(operands, names, type);
       case PgForm.Outer(int correlation, int index) -> new Expr.Outer(correlation, index, type);
-      case PgForm.Subquery subquery -> subquery(subquery, operands, type);
+      case PgForm.Subquery subquery ->
+          subquery(
+              subquery,
+              operands,
+              type,
+              value ->
+                  lower(
+                      Objects.requireNonNull(
+                          OuterValues.replaced(value, subquery.correlation(), call.getOperands())),
+                      columns));
     };
   }
 
@@ -242,7 +254,16 @@ final class RexLowering {
     return new Expr.In(operands.getFirst(), values, hasNull);
   }
 
-  private Expr subquery(PgForm.Subquery subquery, List<Expr> operands, SqlType type) {
+  /**
+   * Lowers a subquery.
+   *
+   * @param ofOuterRow lowers an expression over the values that an EXISTS captures
+   */
+  private Expr subquery(
+      PgForm.Subquery subquery,
+      List<Expr> operands,
+      SqlType type,
+      Function<RexNode, Expr> ofOuterRow) {
     PhysicalPlan plan = plans.subquery(subquery);
     List<Expr> compared = operands.subList(0, subquery.firstCaptured());
     List<HashKeys> keys = keys(subquery, compared, plan);
@@ -274,7 +295,9 @@ final class RexLowering {
         compared,
         subquery.operators(),
         keys != null,
-        subquery.kind() == Expr.Subquery.Kind.EXISTS ? membership(subquery, captures) : null,
+        subquery.kind() == Expr.Subquery.Kind.EXISTS
+            ? membership(subquery, captures, ofOuterRow)
+            : null,
         type);
   }
 
@@ -312,7 +335,7 @@ final class RexLowering {
 
   /** EXISTS by equalities with captured values, for all outer rows; else null. */
   private Expr.Subquery.@Nullable Membership membership(
-      PgForm.Subquery subquery, List<Expr> captures) {
+      PgForm.Subquery subquery, List<Expr> captures, Function<RexNode, Expr> ofOuterRow) {
     if (!members.containsKey(subquery.plan())) {
       members.put(subquery.plan(), members(subquery));
     }
@@ -323,7 +346,7 @@ final class RexLowering {
     var operands = new ArrayList<Expr>();
     var columns = new ArrayList<Expr>();
     for (int i = 0; i < found.columns().size(); i++) {
-      HashKeys keys = keys(captures.get(found.captured().get(i)), found.columns().get(i));
+      HashKeys keys = keys(ofOuterRow.apply(found.values().get(i)), found.columns().get(i));
       operands.add(keys.left());
       columns.add(keys.right());
     }
@@ -339,7 +362,7 @@ final class RexLowering {
     return new Expr.Subquery.Membership(
         new PhysicalPlan.Project(rows, columns),
         operands,
-        context.estimates().rows(rows),
+        context.estimates().rowsTested(rows),
         isListable,
         residual);
   }
@@ -393,7 +416,7 @@ final class RexLowering {
       return null;
     }
     var ofRows = new ArrayList<RexNode>();
-    var captured = new ArrayList<Integer>();
+    var values = new ArrayList<RexNode>();
     var others = new ArrayList<RexNode>();
     for (RexNode condition : inner.conditions()) {
       int side = capturedSide(condition, correlation);
@@ -401,7 +424,7 @@ final class RexLowering {
         others.add(condition);
       } else {
         List<RexNode> sides = ((RexCall) condition).getOperands();
-        captured.add(OuterValues.captured(sides.get(side), correlation));
+        values.add(sides.get(side));
         ofRows.add(sides.get(1 - side));
       }
     }
@@ -410,7 +433,7 @@ final class RexLowering {
     }
     Lowered lowered =
         plans.lower(inner.rows(), CorrelatedRows.read(ofRows).union(CorrelatedRows.read(others)));
-    return new Members(lowered, lowerAll(ofRows, lowered::column), captured, others);
+    return new Members(lowered, lowerAll(ofRows, lowered::column), values, others);
   }
 
   /** Two values that are compared for equality, as keys of a hash table. */
@@ -418,7 +441,7 @@ final class RexLowering {
     return HashKeys.of(context.compared(left), context.compared(right));
   }
 
-  /** Which side of an equality of keys is a captured value; -1 for other conditions. */
+  /** Which side of an equality of keys is a value of the outer row; -1 for other conditions. */
   private static int capturedSide(RexNode condition, int correlation) {
     if (!(condition instanceof RexCall call)
         || call.getKind() != SqlKind.EQUALS
@@ -426,14 +449,35 @@ final class RexLowering {
       return -1;
     }
     List<RexNode> sides = call.getOperands();
-    int side = OuterValues.captured(sides.getFirst(), correlation) >= 0 ? 0 : 1;
-    return OuterValues.captured(sides.get(side), correlation) >= 0
+    int side = OuterValues.isReadBy(sides.getFirst(), correlation) ? 0 : 1;
+    boolean isValue =
+        OuterValues.captured(sides.get(side), correlation) >= 0
+            || (isPlainValue(sides.get(side))
+                && RexUtil.containsInputRef(sides.get(1 - side))
+                && !Failures.needsGuard(sides.get(1 - side)));
+    return isValue
             && !OuterValues.isReadBy(sides.get(1 - side), correlation)
             && HashKeys.areComparable(
                 PgRelType.typeOf(sides.getFirst().getType()),
                 PgRelType.typeOf(sides.getLast().getType()))
         ? side
         : -1;
+  }
+
+  /** Whether an expression reads no column, and has no subquery and no user's function. */
+  private static boolean isPlainValue(RexNode node) {
+    if (!(node instanceof RexCall call)) {
+      return !(node instanceof RexInputRef);
+    }
+    boolean isPlain =
+        switch (call.getOperator()) {
+          case PgOperator operator -> !operator.function().runsStatements();
+          case PgForm form ->
+              !(form.form() instanceof PgForm.Subquery
+                  || form.form() instanceof PgForm.Constrained);
+          default -> true;
+        };
+    return isPlain && call.getOperands().stream().allMatch(RexLowering::isPlainValue);
   }
 
   /** What ANY compares, as keys of a hash table; null when it is no equality of such keys. */

@@ -1,6 +1,7 @@
 package org.orrery.sql.plan;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
@@ -12,8 +13,13 @@ import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.PlanContext;
@@ -28,6 +34,12 @@ final class SemiJoins {
 
   /** How many rows are joined in the time of running a subquery with a join once. */
   private static final double ROWS_A_LOOKUP = 1_000;
+
+  /** How many rows of one table are joined in the time of one look-up by a subquery. */
+  private static final double ROWS_A_TEST = 250;
+
+  /** A join with fewer rows of a subquery's table is fast for any outer rows. */
+  private static final double TESTED_ROWS_MIN = 10_000;
 
   /** With so many partners for a row, IN asks only for the first, as EXISTS does. */
   private static final double PARTNERS_MIN = 250;
@@ -117,7 +129,13 @@ final class SemiJoins {
               || (subquery.kind() == Expr.Subquery.Kind.EXISTS
                   && (isIndexed(right.plan(), condition) || hasComputedBranch(condition)));
       boolean isWorth = !mayEndEarly || isWorthAll(input.plan(), right.plan());
-      return isWorth ? joins.join(kind, input, right, condition) : null;
+      if (!isWorth) {
+        return null;
+      }
+      Lowered joined = joins.join(kind, input, right, condition);
+      return hasManyPartners(right.plan(), condition)
+          ? orRowByRow(joined, conjunct, inner, input, right.plan())
+          : joined;
     }
     if (subquery.kind() != Expr.Subquery.Kind.EXISTS) {
       return null;
@@ -126,8 +144,56 @@ final class SemiJoins {
     boolean isSorted = joined.plan() instanceof PhysicalPlan.HashJoin;
     return context.estimates().rows(right.plan()) <= ROWS_COMPARED_MAX
             || (isSorted && isWorthAll(input.plan(), right.plan()))
-        ? joined
+        ? orRowByRow(joined, conjunct, inner, input, right.plan())
         : null;
+  }
+
+  /** Lets a join with a large table become look-ups if its outer rows prove to be few. */
+  private Lowered orRowByRow(
+      Lowered joined, RexNode conjunct, SubqueryJoin inner, Lowered input, PhysicalPlan rows) {
+    double rowCount = context.estimates().rowsTested(rows);
+    if (!(joined.plan() instanceof PhysicalPlan.HashJoin join)
+        || rowCount < TESTED_ROWS_MIN
+        || Pipelines.scan(rows) == null
+        || Plans.hasSubqueries(rows)
+        || inner.conditions().stream().anyMatch(SubqueryFinder::hasSubquery)) {
+      return joined;
+    }
+    RexNode exists =
+        inner.subquery().kind() == Expr.Subquery.Kind.EXISTS
+            ? conjunct
+            : SubqueryJoin.exists(
+                inner.rows(), inner.conditions(), input.columns().length, context);
+    if (exists == null) {
+      return joined;
+    }
+    Expr test = expressions.over(List.of(input.plan())).lower(exists, input::column);
+    return Exprs.has(test, SemiJoins::isLookedUp)
+        ? joined.over(join.with(new FewOuterRows(test, (long) (rowCount / ROWS_A_TEST))))
+        : joined;
+  }
+
+  /** Whether an expression is a subquery whose rows an index finds by the outer row's values. */
+  private static boolean isLookedUp(Expr node) {
+    PhysicalPlan.TableScan scan =
+        node instanceof Expr.Subquery subquery ? Pipelines.scan(subquery.plan()) : null;
+    if (scan == null) {
+      return false;
+    }
+    var ranged = new HashSet<Integer>();
+    for (Bound bound : scan.bounds()) {
+      int column = bound.column();
+      // An open range may have most of the table.
+      boolean isNarrow =
+          !Exprs.isFixed(bound.value())
+              && (bound.comparison() == Comparison.EQUAL || !ranged.add(column));
+      if (isNarrow
+          && (FewRows.leadsOrder(scan.table(), column)
+              || FewRows.isIndexed(scan.table(), column))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether an index finds the rows of a key, of which the first decides an EXISTS. */
@@ -173,6 +239,6 @@ final class SemiJoins {
 
   /** Whether all rows of joined tables cost less than looking them up for each outer row. */
   private boolean isWorthAll(PhysicalPlan outer, PhysicalPlan inner) {
-    return context.estimates().rows(outer) * ROWS_A_LOOKUP >= context.estimates().rows(inner);
+    return context.estimates().rows(outer) * ROWS_A_LOOKUP >= context.estimates().rowsTested(inner);
   }
 }

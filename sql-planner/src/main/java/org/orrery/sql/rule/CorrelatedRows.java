@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalAggregate;
@@ -14,6 +15,7 @@ import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -22,11 +24,19 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.apache.calcite.util.ImmutableIntList;
+import org.apache.calcite.util.Util;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.Oids;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgAggregate;
+import org.orrery.sql.algebra.PgOperator;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.algebra.WindowRel;
+import org.orrery.sql.exec.plan.ScanOrder;
 
 /**
  * The rows of a subquery for all outer rows at once, and the conditions that say which of them an
@@ -57,6 +67,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
       // Readers of keys find groups in their own way.
       case LogicalAggregate groups when correlation != OuterValues.OF_ANY ->
           groups(groups, correlation);
+      case DistinctOnRel first when correlation == OuterValues.OF_ANY -> distinctOn(first);
+      case WindowRel window when correlation == OuterValues.OF_ANY -> window(window);
       case LogicalUnion union -> union(union, correlation);
       case LogicalSort sort -> {
         CorrelatedRows input = of(sort.getInput(), correlation);
@@ -104,27 +116,146 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
         input.conditions.stream().map(each -> moved(each, keys::indexOf)).toList());
   }
 
-  /** Equalities that every branch has, and in UNION ALL other conditions beside them. */
-  private static @Nullable CorrelatedRows union(LogicalUnion union, int correlation) {
-    int width = union.getRowType().getFieldCount();
-    var inputs = new ArrayList<RelNode>();
-    List<RexNode> common = List.of();
-    for (RelNode each : union.getInputs()) {
-      CorrelatedRows branch = of(each, correlation);
-      if (branch == null
-          || branch.rows.getRowType().getFieldCount() != width
-          || !(inputs.isEmpty() || branch.conditions.equals(common))
-          || !isSafe(branch.rows)) {
+  /** The keys of the outer rows lead the keys of DISTINCT ON. */
+  private static @Nullable CorrelatedRows distinctOn(DistinctOnRel first) {
+    if (!(first.getInput() instanceof LogicalSort sort)) {
+      return null;
+    }
+    CorrelatedRows input = keyed(sort.getInput());
+    if (input == null) {
+      return null;
+    }
+    var keys = new ArrayList<>(read(input.conditions).asList());
+    var order =
+        new ArrayList<>(RelCollations.of(ImmutableIntList.copyOf(keys)).getFieldCollations());
+    keys.addAll(first.keys());
+    order.addAll(sort.getCollation().getFieldCollations());
+    RelNode sorted = LogicalSort.create(input.rows, RelCollations.of(order), null, null);
+    return new CorrelatedRows(new DistinctOnRel(sorted, keys), input.conditions);
+  }
+
+  /** The keys of the outer rows partition a window, which would lose the order of its input. */
+  private static @Nullable CorrelatedRows window(WindowRel window) {
+    CorrelatedRows input = isSorted(window.getInput()) ? null : keyed(window.getInput());
+    if (input == null
+        || !window.calls().stream().allMatch(call -> Oids.isBuiltIn(call.function().oid()))) {
+      return null;
+    }
+    int width = window.getInput().getRowType().getFieldCount();
+    var partition = new ArrayList<>(read(input.conditions).asList());
+    partition.addAll(window.partition());
+    RelDataType columns =
+        window
+            .getCluster()
+            .getTypeFactory()
+            .builder()
+            .addAll(input.rows.getRowType().getFieldList())
+            .addAll(Util.skip(window.getRowType().getFieldList(), width))
+            .build();
+    RelNode rows = new WindowRel(input.rows, partition, window.order(), window.calls(), columns);
+    int further = input.conditions.size();
+    return OuterValues.isReadBy(rows, OuterValues.OF_ANY)
+        ? null
+        : new CorrelatedRows(rows, input.conditions)
+            .inOrderOf(window, column -> column < width ? column : column + further);
+  }
+
+  private static boolean isSorted(RelNode rows) {
+    return rows instanceof LogicalSort
+        || rows.getInputs().stream().anyMatch(CorrelatedRows::isSorted);
+  }
+
+  private static @Nullable CorrelatedRows keyed(RelNode node) {
+    CorrelatedRows rows = of(node, OuterValues.OF_ANY);
+    return rows == null ? null : rows.withKeys(node, OuterValues.OF_ANY);
+  }
+
+  /**
+   * The columns of a node, then one key for each condition. Null unless each condition gives its
+   * key one value.
+   */
+  private @Nullable CorrelatedRows withKeys(RelNode node, int correlation) {
+    RexBuilder rex = node.getCluster().getRexBuilder();
+    var columns = new ArrayList<RexNode>(rex.identityProjects(node.getRowType()));
+    var equalities = new ArrayList<RexNode>();
+    for (RexNode condition : conditions) {
+      if (!(condition instanceof RexCall call) || !isPlainEquality(call)) {
         return null;
       }
-      inputs.add(branch.rows);
-      common = branch.conditions;
+      var sides = new ArrayList<>(call.getOperands());
+      int own = RexUtil.containsInputRef(sides.getFirst()) ? 0 : 1;
+      RexNode key = sides.set(own, new RexInputRef(columns.size(), sides.get(own).getType()));
+      if (OuterValues.isReadBy(key, correlation) || RexUtil.containsInputRef(sides.get(1 - own))) {
+        return null;
+      }
+      columns.add(key);
+      equalities.add(call.clone(call.getType(), sides));
     }
+    return new CorrelatedRows(
+        LogicalProject.create(rows, List.of(), columns, (List<String>) null, Set.of()), equalities);
+  }
+
+  /** Whether a call compares values that are equal just if sorts and groups take them for equal. */
+  private static boolean isPlainEquality(RexCall call) {
+    if (call.getKind() != SqlKind.EQUALS
+        || !(call.getOperator() instanceof PgOperator operator)
+        || !Oids.isBuiltIn(operator.function().oid())) {
+      return false;
+    }
+    SqlType left = PgRelType.typeOf(call.getOperands().getFirst().getType());
+    SqlType right = PgRelType.typeOf(call.getOperands().getLast().getType());
+    return ScanOrder.isKept(left) && (left == right || (left.isInteger() && right.isInteger()));
+  }
+
+  /** The branches' conditions as they are, or else with the compared values as further columns. */
+  private static @Nullable CorrelatedRows union(LogicalUnion union, int correlation) {
+    var branches = new ArrayList<CorrelatedRows>();
+    for (RelNode each : union.getInputs()) {
+      CorrelatedRows branch = of(each, correlation);
+      if (branch == null) {
+        return null;
+      }
+      branches.add(branch);
+    }
+    int width = union.getRowType().getFieldCount();
+    CorrelatedRows plain = united(union, branches, width, correlation);
+    if (plain != null) {
+      return plain;
+    }
+    for (int i = 0; i < branches.size(); i++) {
+      CorrelatedRows branch = branches.get(i).withKeys(union.getInput(i), correlation);
+      if (branch == null) {
+        return null;
+      }
+      branches.set(i, branch);
+    }
+    return united(union, branches, width + branches.getFirst().conditions.size(), correlation);
+  }
+
+  /** Equalities that every branch has, and in UNION ALL other conditions beside them. */
+  private static @Nullable CorrelatedRows united(
+      LogicalUnion union, List<CorrelatedRows> branches, int width, int correlation) {
+    List<RexNode> common = branches.getFirst().conditions;
+    for (CorrelatedRows branch : branches) {
+      if (branch.rows.getRowType().getFieldCount() != width
+          || !branch.conditions.equals(common)
+          || !branch.types().equals(branches.getFirst().types())
+          || (correlation != OuterValues.OF_ANY && !isSafe(branch.rows))) {
+        return null;
+      }
+    }
+    List<RelNode> inputs = branches.stream().map(CorrelatedRows::rows).toList();
     long equalities =
         common.stream().filter(each -> isOfColumn(each, ImmutableBitSet.range(width))).count();
     return equalities == common.size() || (union.all && equalities > 0)
         ? new CorrelatedRows(union.copy(union.getTraitSet(), inputs), common)
         : null;
+  }
+
+  private List<SqlType> types() {
+    return rows.getRowType().getFieldList().stream()
+        .map(field -> PgRelType.typeOf(field.getType()))
+        .toList();
   }
 
   /** Whether a condition says that one of some columns is equal to a value of the outer row. */

@@ -20,6 +20,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.FunctionScanRel;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
@@ -193,7 +194,13 @@ final class GuardedValues {
   }
 
   private static boolean hasOuter(Set<RexNode> variables) {
-    return variables.stream().anyMatch(RexCall.class::isInstance);
+    return variables.stream().anyMatch(GuardedValues::isOuter);
+  }
+
+  private static boolean isOuter(RexNode node) {
+    return node instanceof RexCall call
+        && call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.Outer;
   }
 
   private boolean readsTested(RelNode plan) {
@@ -238,7 +245,10 @@ final class GuardedValues {
     };
   }
 
-  /** The parameters and the columns of outer rows that an expression reads. */
+  /**
+   * What an expression reads that the planner does not know: parameters, columns of outer rows, and
+   * stable calls on constants, such as {@code current_setting('app.account')}.
+   */
   private static Set<RexNode> variables(RexNode expression) {
     var found = new HashSet<RexNode>();
     addVariables(expression, found);
@@ -249,7 +259,10 @@ final class GuardedValues {
     if (expression instanceof RexDynamicParam) {
       found.add(expression);
     } else if (expression instanceof RexCall call) {
-      if (call.getOperator() instanceof PgForm form && form.form() instanceof PgForm.Outer) {
+      if (isOuter(call)
+          || (call.getOperator().isDynamicFunction()
+              && call.getOperator().isDeterministic()
+              && call.getOperands().stream().allMatch(Folding::isConstant))) {
         found.add(call);
       }
       call.getOperands().forEach(each -> addVariables(each, found));

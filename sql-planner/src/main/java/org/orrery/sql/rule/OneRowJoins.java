@@ -12,6 +12,9 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.algebra.Folding;
@@ -31,7 +34,61 @@ final class OneRowJoins extends PlanShuttle {
 
   /** The plan without such joins; the same object when there are none. */
   static RelNode removed(RelNode plan) {
-    return plan.accept(new OneRowJoins());
+    RelNode removed = plan.accept(new OneRowJoins());
+    return removed.equals(plan) ? plan : removed.accept(new InConditions());
+  }
+
+  /** Writes the settings into conditions, where {@link GuardedValues} sees what guards them. */
+  private static final class InConditions extends PlanShuttle {
+    @Override
+    public RelNode visit(RelNode node) {
+      RelNode visited = super.visit(node);
+      if (!(visited instanceof LogicalFilter || visited instanceof LogicalJoin)) {
+        return visited;
+      }
+      return visited.accept(
+          new RexShuttle() {
+            @Override
+            public RexNode visitCall(RexCall call) {
+              RexNode made = super.visitCall(call);
+              return call.isA(SqlKind.AND) || call.isA(SqlKind.OR)
+                  ? RexUtil.flatten(node.getCluster().getRexBuilder(), made)
+                  : made;
+            }
+
+            @Override
+            public RexNode visitInputRef(RexInputRef column) {
+              RexNode value = settingOfInputs(visited, column.getIndex());
+              return value != null && value.getType().equals(column.getType()) ? value : column;
+            }
+          });
+    }
+  }
+
+  /** The value that all rows have in a column of a node's inputs, side by side; or null. */
+  private static @Nullable RexNode settingOfInputs(RelNode node, int column) {
+    int width = node.getInput(0).getRowType().getFieldCount();
+    return column < width
+        ? setting(node.getInput(0), column)
+        : setting(node.getInput(1), column - width);
+  }
+
+  private static @Nullable RexNode setting(RelNode rows, int column) {
+    return switch (rows) {
+      case LogicalProject project -> {
+        RexNode value = project.getProjects().get(column);
+        yield value instanceof RexInputRef below
+            ? setting(project.getInput(), below.getIndex())
+            : isPlain(value) ? value : null;
+      }
+      case LogicalFilter _ -> settingOfInputs(rows, column);
+      case LogicalJoin join
+          when join.getJoinType() == JoinRelType.INNER
+              || (join.getJoinType() == JoinRelType.LEFT
+                  && column < join.getLeft().getRowType().getFieldCount()) ->
+          settingOfInputs(rows, column);
+      default -> null;
+    };
   }
 
   @Override
@@ -100,8 +157,6 @@ final class OneRowJoins extends PlanShuttle {
           case PgOperator operator ->
               Oids.isBuiltIn(operator.function().oid())
                   && operator.isDeterministic()
-                  // A scan would compute a bound of it before a condition that guards it.
-                  && !operator.function().name().equals("current_setting")
                   && !operator.function().runsStatements();
           case PgForm form ->
               form.form() instanceof PgForm.Relabel

@@ -9,13 +9,16 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -43,6 +46,9 @@ import org.orrery.sql.function.FunctionDef;
  * variables where they are.
  */
 final class SubqueryRewriter {
+
+  /** A union with more branches stays one subquery. */
+  private static final int BRANCHES_MAX = 16;
 
   private final PlanContext context;
 
@@ -87,6 +93,27 @@ final class SubqueryRewriter {
     }
 
     @Override
+    public RexNode visitCall(RexCall call) {
+      RexBuilder rex = context.rexBuilder();
+      RexNode visited = super.visitCall(call);
+      if (call.isA(SqlKind.NOT)
+          && call.getOperands().getFirst() instanceof RexSubQuery
+          && ((RexCall) visited).getOperands().getFirst() instanceof RexCall any
+          && any.isA(SqlKind.OR)) {
+        // Each branch of a union may become an anti join.
+        return rex.makeCall(
+            call.getType(),
+            SqlStdOperatorTable.AND,
+            any.getOperands().stream()
+                .<RexNode>map(each -> call.clone(call.getType(), List.of(each)))
+                .toList());
+      }
+      return call.isA(SqlKind.AND) || call.isA(SqlKind.OR)
+          ? RexUtil.flatten(rex, visited)
+          : visited;
+    }
+
+    @Override
     public RexNode visitSubQuery(RexSubQuery subquery) {
       RexNode known = copies.get(subquery);
       if (known == null) {
@@ -97,6 +124,17 @@ final class SubqueryRewriter {
     }
 
     private RexNode rewritten(RexSubQuery subquery) {
+      List<RelNode> branches = branches(subquery);
+      if (!branches.isEmpty()) {
+        return context
+            .rexBuilder()
+            .makeCall(
+                context.types().of(BuiltinTypes.BOOL),
+                SqlStdOperatorTable.OR,
+                RexUtil.flatten(
+                    branches.stream().map(each -> rewritten(RexSubQuery.exists(each))).toList(),
+                    SqlStdOperatorTable.OR));
+      }
       var operands = new ArrayList<RexNode>(visitList(subquery.getOperands()));
       int correlation = context.nextCorrelation();
       var captures = new CaptureShuttle(node, correlation);
@@ -117,6 +155,28 @@ final class SubqueryRewriter {
       return subquery.getKind() == SqlKind.NOT_IN
           ? context.rexBuilder().makeCall(SqlStdOperatorTable.NOT, call)
           : call;
+    }
+
+    /**
+     * The branches of a union under EXISTS that read the outer row themselves, each by keys of its
+     * own; none for other subqueries.
+     */
+    private List<RelNode> branches(RexSubQuery subquery) {
+      if (subquery.getKind() != SqlKind.EXISTS) {
+        return List.of();
+      }
+      RelNode rows = existing(subquery.rel);
+      while (rows instanceof LogicalProject project) {
+        rows = project.getInput();
+      }
+      if (!(rows instanceof LogicalUnion union) || union.getInputs().size() > BRANCHES_MAX) {
+        return List.of();
+      }
+      var captures = new CaptureShuttle(node, 0);
+      RelNode _ = union.accept(captures);
+      return captures.fields.isEmpty() || !OuterValues.isRepeatable(subquery.rel)
+          ? List.of()
+          : union.getInputs();
     }
 
     /**

@@ -39,6 +39,8 @@ public final class ExpressionCompiler {
   /** The values of the {@link Expr.Let} whose body is compiled. */
   private Vector[] held = {};
 
+  private @Nullable KeptValues kept;
+
   /**
    * A compiler for one execution.
    *
@@ -112,7 +114,7 @@ public final class ExpressionCompiler {
           (input, _, _) -> input.column(index);
       case Expr.Outer(int correlation, int index, SqlType type) ->
           new OuterEvaluator(context, correlation, index, type);
-      case Expr.Call call -> call(call);
+      case Expr.Call call -> isSameInAllRuns(call) ? kept().of(call, () -> call(call)) : call(call);
       case Expr.ArrayCast cast ->
           new ArrayCastEvaluator(compile(cast.operand()), compile(cast.element()), cast);
       case Expr.TextCast cast ->
@@ -178,6 +180,19 @@ public final class ExpressionCompiler {
         compileAll(subquery.captures()),
         compileAll(membership == null ? subquery.operands() : membership.operands()),
         residual == null ? null : new ExpressionCompiler(context, operators).compile(residual));
+  }
+
+  /** Whether a call is compiled for an outer row, and has the same value for all outer rows. */
+  private boolean isSameInAllRuns(Expr.Call call) {
+    return !context.isParallelSafe()
+        && variables == null
+        && UniformEvaluator.suits(call)
+        && operators.keepsSettings();
+  }
+
+  private synchronized KeptValues kept() {
+    kept = kept == null ? new KeptValues() : kept;
+    return kept;
   }
 
   private Evaluator call(Expr.Call call) {

@@ -23,6 +23,9 @@ public interface Subplans {
   /** Whether a plan is a scan for which storage finds at most so many rows. Reads none. */
   boolean findsAtMost(PhysicalPlan plan, long rowsMax);
 
+  /** Whether the statement runs nothing that could change a setting, such as the time zone. */
+  boolean keepsSettings();
+
   /** The rows that a subquery finds by keys, shared within one execution. */
   Keyed keyed(PhysicalPlan.KeyedRows rows);
 

@@ -13,6 +13,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -59,6 +60,9 @@ final class SubqueryEvaluator implements Evaluator {
   /** Whether EXISTS looks the keys of a batch up together; not after that has failed once. */
   private boolean isListing;
 
+  /** How EXISTS is answered for many outer rows together; null once a key has failed. */
+  private Expr.Subquery.@Nullable Membership together;
+
   private final @Nullable Evaluator residual;
 
   SubqueryEvaluator(
@@ -70,6 +74,7 @@ final class SubqueryEvaluator implements Evaluator {
       @Nullable Evaluator residual) {
     this.context = context;
     this.residual = residual;
+    this.together = subquery.membership();
     this.isListing = subquery.membership() != null && subquery.membership().isListable();
     this.operators = operators;
     this.subquery = subquery;
@@ -95,13 +100,13 @@ final class SubqueryEvaluator implements Evaluator {
     if (isValue && subquery.correlation() < 0 && count > 0) {
       return value().evaluate(input, selection, count);
     }
-    Vector[] compared = Evaluator.evaluateAll(operands, input, selection, count);
+    Vector[] compared = compared(input, selection, count);
     Vector result = scratch.cleared(Selections.extent(selection, count));
     if (subquery.isByKey() && subquery.correlation() < 0) {
       members(subquery.plan()).test(compared, selection, count, result);
       return result;
     }
-    Expr.Subquery.Membership membership = subquery.membership();
+    Expr.Subquery.Membership membership = together;
     if (membership != null && isWorthAll(membership, count)) {
       members(membership.plan()).test(compared, selection, count, result);
       for (int i = 0; i < count; i++) {
@@ -149,6 +154,25 @@ final class SubqueryEvaluator implements Evaluator {
       }
     }
     return result;
+  }
+
+  /** What ANY or ALL compares, or the keys of EXISTS. */
+  private Vector[] compared(Batch input, int @Nullable [] selection, int count) {
+    if (subquery.membership() == null) {
+      return Evaluator.evaluateAll(operands, input, selection, count);
+    }
+    try {
+      if (together != null) {
+        return Evaluator.evaluateAll(operands, input, selection, count);
+      }
+    } catch (OrreryException e) {
+      if (!ValueErrors.isOfValue(e)) {
+        throw e;
+      }
+      // The runs for each row tell whether any row of the subquery reaches the failing key.
+      together = null;
+    }
+    return new Vector[0];
   }
 
   /** The value of a subquery that is the same for all rows. */

@@ -117,6 +117,11 @@ public final class LeftRowsFirst implements Operator {
     return filters;
   }
 
+  /** Whether {@link #narrow} has read all rows, and they are no more than these. */
+  public boolean hasAtMost(long rowsMax) {
+    return isComplete && rows.rowCount() <= rowsMax;
+  }
+
   private List<Object> values(int column) {
     var values = new ArrayList<Object>(rows.rowCount());
     for (int row = 0; row < rows.rowCount(); row++) {

@@ -6,11 +6,11 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.stream.LateError;
 
 /**
  * The right rows of a join, as its indexes see them.
@@ -72,7 +72,7 @@ record RightRows(RowStore rows, int leftWidth, int[] keyOfRow, int keyCount, Ope
     try {
       return count == 0 ? null : evaluator.evaluate(rows, selection, count);
     } catch (OrreryException e) {
-      if (!LateError.isOfValue(e)) {
+      if (!ValueErrors.isOfValue(e)) {
         throw e;
       }
       return null;

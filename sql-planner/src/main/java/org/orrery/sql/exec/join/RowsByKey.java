@@ -10,6 +10,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans;
@@ -20,7 +21,6 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.stream.LateError;
 
 /**
  * The rows of a subquery for each row around it. Once they were asked for often enough, it reads
@@ -140,7 +140,7 @@ public final class RowsByKey implements Subplans.Keyed {
     try {
       key = evaluate(ofRowsAround, around, selection, count);
     } catch (OrreryException e) {
-      if (!LateError.isOfValue(e)) {
+      if (!ValueErrors.isOfValue(e)) {
         throw e;
       }
       // The runs for each row tell whether any row of the subquery reaches the failing key.
@@ -248,7 +248,7 @@ public final class RowsByKey implements Subplans.Keyed {
       }
       return true;
     } catch (OrreryException e) {
-      if (!LateError.isOfValue(e)) {
+      if (!ValueErrors.isOfValue(e)) {
         throw e;
       }
       return false;

@@ -118,21 +118,30 @@ final class JoinInRounds implements Operator {
           mayFilter || (scan.filter() == null && scan.bounds().isEmpty());
       case PhysicalPlan.Project project -> isRead(project.input(), mayFilter);
       case HashJoin join -> isRead(join.left(), mayFilter) && isRead(join.right(), mayFilter);
+      case PhysicalPlan.Append union ->
+          union.inputs().stream().allMatch(each -> isRead(each, mayFilter));
       default -> false;
     };
   }
 
-  /** The rows of the right table that has an index on a key of the join; 0 when none has. */
+  /** The rows of the right tables that have an index on a key of the join; 0 when one has none. */
   private static double indexedRows(HashJoin join, OperatorFactory factory) {
     HashJoin.Keys keys = join.alternatives().getFirst();
     for (int key = 0; key < keys.right().size(); key++) {
+      double rows = 0;
       for (KeySources.Source source : KeySources.of(join.right(), keys.right().get(key))) {
         if (source.scan() instanceof PhysicalPlan.TableScan scan
             && source.column() < scan.columns().size()
             && ScanOrder.isKept(join.left().types().get(keys.left().get(key)))
             && FewRows.isIndexed(scan.table(), scan.columns().get(source.column()))) {
-          return factory.context().access().rowsEstimate(scan.table().storageId());
+          rows += factory.context().access().rowsEstimate(scan.table().storageId());
+        } else {
+          rows = 0;
+          break;
         }
+      }
+      if (rows > 0) {
+        return rows;
       }
     }
     return 0;

@@ -64,6 +64,9 @@ import org.orrery.storage.api.Split;
 /** Makes the operators of a plan for one execution. */
 public final class OperatorFactory implements Operators {
 
+  /** For so many rows a cursor's join looks partners up at first. */
+  private static final int CURSOR_ROWS = 32;
+
   private final ExecutionContext context;
   private final ExpressionCompiler expressions;
 
@@ -101,6 +104,7 @@ public final class OperatorFactory implements Operators {
   private boolean isOfCursor;
   private @Nullable Boolean mayStopEarly;
   private @Nullable Boolean mayWrite;
+  private @Nullable Boolean keepsSettings;
 
   private @Nullable Function<@Nullable ScanBound, ScanSplits> pieces;
 
@@ -165,7 +169,7 @@ public final class OperatorFactory implements Operators {
     return whole(
         isOverSort(plan) && !NeededRows.matter(plan)
             ? overSort(plan, this::ofCursor)
-            : create(plan));
+            : JoinInRounds.of(plan, CURSOR_ROWS, this));
   }
 
   private Operator ofCursor(PhysicalPlan.Sort sort) {
@@ -260,6 +264,15 @@ public final class OperatorFactory implements Operators {
         && context.snapshot().watch() == null
         && new FewRows(context.access(), List.of())
             .hasAtMost(TableScanOperator.splits(scan, this), rowsMax);
+  }
+
+  @Override
+  public boolean keepsSettings() {
+    if (keepsSettings == null) {
+      keepsSettings =
+          whole != null && !isOfCursor && !Plans.mayWrite(whole) && !Plans.hasEffects(whole);
+    }
+    return keepsSettings;
   }
 
   @Override

@@ -20,6 +20,7 @@ import org.orrery.sql.exec.join.LeftRowsFirst;
 import org.orrery.sql.exec.join.PartitionedJoin;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
@@ -32,6 +33,7 @@ import org.orrery.sql.exec.scan.SystemScanOperator;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.sort.SortOperator;
+import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
@@ -282,15 +284,20 @@ final class SharedInput implements AutoCloseable {
             ? new LeftRowsFirst(join, factory, alone(join.left(), factory, handed.left()))
             : null;
     early = first == null ? early : first;
-    JoinBuild build =
-        kept != null
-            ? kept
-            : build(join, first == null ? handed.right() : first.narrow(handed.right()));
+    List<KeyFilter> ofRight = first == null ? handed.right() : first.narrow(handed.right());
+    FewOuterRows few = join.ifFew();
+    if (few != null && join.kind().givesLeft() && first != null && first.hasAtMost(few.rowsMax())) {
+      return tested(first, few);
+    }
+    JoinBuild build = kept != null ? kept : build(join, ofRight);
     builds.add(build);
     PartitionedJoin files = build.partitioned();
     if (files != null) {
       files.withLeft(first == null ? alone(join.left(), factory, handed.left()) : first);
       return new Chain(() -> files, null);
+    }
+    if (few != null && !join.kind().givesLeft() && build.rows().rowCount() <= few.rowsMax()) {
+      return tested(new StoredRowsOperator(build.rows()), few);
     }
     if (first != null) {
       return new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null);
@@ -317,6 +324,10 @@ final class SharedInput implements AutoCloseable {
     return new Chain(
         () -> new HashJoinOperator(build, factory, _ -> left.start.get(), false, wanted),
         join.residual() == null || Pipelines.isParallelSafe(join.residual()) ? left.splits : null);
+  }
+
+  private Chain tested(Operator outerRows, FewOuterRows few) {
+    return new Chain(() -> new FilterOperator(outerRows, few.test(), factory.expressions()), null);
   }
 
   /** Reads the right input of a join. */

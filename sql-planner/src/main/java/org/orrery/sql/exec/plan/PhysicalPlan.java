@@ -377,7 +377,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
     }
 
     /** Whether a join that gives no pairs gives left rows. */
-    boolean givesLeft() {
+    public boolean givesLeft() {
       return this == SEMI || this == ANTI;
     }
 
@@ -399,6 +399,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
    * @param alternatives partners are equal in the keys of at least one of these
    * @param residual further condition over left then right columns, which with several alternatives
    *     says that one holds; null for none
+   * @param ifFew another way to the rows of a semi or anti join; null for none
    */
   record HashJoin(
       JoinKind kind,
@@ -406,10 +407,25 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
       PhysicalPlan right,
       List<Keys> alternatives,
       boolean nullsMatch,
-      @Nullable Expr residual)
+      @Nullable Expr residual,
+      @Nullable FewOuterRows ifFew)
       implements Node {
     public HashJoin {
       alternatives = List.copyOf(alternatives);
+    }
+
+    public HashJoin(
+        JoinKind kind,
+        PhysicalPlan left,
+        PhysicalPlan right,
+        List<Keys> alternatives,
+        boolean nullsMatch,
+        @Nullable Expr residual) {
+      this(kind, left, right, alternatives, nullsMatch, residual, null);
+    }
+
+    public HashJoin with(FewOuterRows other) {
+      return new HashJoin(kind, left, right, alternatives, nullsMatch, residual, other);
     }
 
     /** The same join of other inputs with the same columns. */

@@ -211,7 +211,7 @@ public final class Plans {
    * @param rowsOfAll how many rows the plan reads for all outer rows together
    */
   public static double rowsARun(PhysicalPlan plan, double rowsOfAll) {
-    var rows = new double[] {ROWS_A_LOOKUP};
+    var rows = new double[] {ROWS_A_LOOKUP * branchesARun(plan)};
     visit(
         plan,
         node -> {
@@ -221,6 +221,28 @@ public final class Plans {
           }
         });
     return rows[0];
+  }
+
+  /** How many branches of unions a run starts, at least 1. */
+  private static int branchesARun(PhysicalPlan plan) {
+    int sum = 0;
+    int most = 1;
+    for (PhysicalPlan input : inputs(plan)) {
+      int branches = input instanceof PhysicalPlan.Spool ? 1 : branchesARun(input);
+      sum += branches;
+      most = Math.max(most, branches);
+    }
+    boolean startsAll =
+        plan instanceof PhysicalPlan.Append append
+            && (append.choice() == null
+                || append.choice().wanted().stream().allMatch(each -> Exprs.isFixed(each.value())));
+    return startsAll ? Math.max(sum, most) : most;
+  }
+
+  /** Whether a plan joins or unites tables, so that each of its runs starts several scans. */
+  public static boolean readsSeveral(PhysicalPlan plan) {
+    return has(
+        plan, node -> node instanceof PhysicalPlan.HashJoin || node instanceof PhysicalPlan.Append);
   }
 
   /**

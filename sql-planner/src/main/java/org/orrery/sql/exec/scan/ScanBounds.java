@@ -14,6 +14,7 @@ import org.orrery.data.PlainOrder;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -24,7 +25,6 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TupleId;
-import org.orrery.sql.exec.stream.LateError;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.Branch;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -59,7 +59,7 @@ public final class ScanBounds {
     try {
       return ExpressionCompiler.evaluateOnce(expressions.compile(value));
     } catch (OrreryException e) {
-      if (!LateError.isOfValue(e)
+      if (!ValueErrors.isOfValue(e)
           || Exprs.isFixed(value)
           || Exprs.hasEffects(value)
           || Exprs.has(
@@ -197,7 +197,7 @@ public final class ScanBounds {
    * filter: computing the part again gives the same error.
    */
   static boolean mayWaitForRow(OrreryException error) {
-    return LateError.isOfValue(error) || !OF_CIRCUMSTANCES.contains(error.code().substring(0, 2));
+    return ValueErrors.isOfValue(error) || !OF_CIRCUMSTANCES.contains(error.code().substring(0, 2));
   }
 
   /** The rows that a tid or an array of tids names; null for none. */

@@ -7,6 +7,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
@@ -59,7 +60,7 @@ public final class FilterOperator implements Operator {
       try {
         isRefused = !Long.valueOf(1).equals(ExpressionCompiler.evaluateOnce(oneTime.get(i)));
       } catch (OrreryException e) {
-        if (!LateError.isOfValue(e)) {
+        if (!ValueErrors.isOfValue(e)) {
           throw e;
         }
         failure = failure == null ? e : failure;

@@ -1,11 +1,11 @@
 package org.orrery.sql.exec.stream;
 
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 
@@ -17,13 +17,6 @@ import org.orrery.sql.exec.plan.Exprs;
  * <p>Cost: none until a batch fails; then its rows are computed again, one by one.
  */
 public final class LateError {
-  /**
-   * Classes of SQLSTATE that a value causes: several rows, bad data, and broken rules of domains.
-   */
-  private static final Set<String> OF_VALUES = Set.of("21", "22", "23");
-
-  /** The same of other classes: an unknown unit, bad text of a type such as tsquery, a size. */
-  private static final Set<String> CODES_OF_VALUES = Set.of("0A000", "42601", "54000");
 
   private final List<? extends Expr> expressions;
   private @Nullable OrreryException held;
@@ -31,12 +24,6 @@ public final class LateError {
   /** Serves an operator that computes these expressions. */
   public LateError(List<? extends Expr> expressions) {
     this.expressions = expressions;
-  }
-
-  /** Whether a value has caused an error, so that other rows may be computed without it. */
-  public static boolean isOfValue(OrreryException error) {
-    return OF_VALUES.contains(error.code().substring(0, 2))
-        || CODES_OF_VALUES.contains(error.code());
   }
 
   /** Throws the error that is held back, if there is one. */
@@ -60,7 +47,7 @@ public final class LateError {
    * @throws OrreryException when the first row fails, or rows must not be computed twice
    */
   public Batch rowsBefore(OrreryException error, Batch batch, Consumer<Batch> computation) {
-    if (!isOfValue(error) || !expressions.stream().allMatch(LateError::isRepeatable)) {
+    if (!ValueErrors.isOfValue(error) || !expressions.stream().allMatch(LateError::isRepeatable)) {
       throw error;
     }
     var positions = new int[batch.size()];

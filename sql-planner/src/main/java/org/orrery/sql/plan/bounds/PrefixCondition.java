@@ -3,6 +3,8 @@ package org.orrery.sql.plan.bounds;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -28,6 +30,13 @@ enum PrefixCondition {
 
   /** What of a regular expression stands for more than itself. */
   private static final String SPECIAL = ".[](){}*+?^$|\\";
+
+  /**
+   * A choice of names as dashboards write it, {@code ^(a|b)$}. Each bar in its group parts two
+   * branches, because the group has no brackets and no escaped bar.
+   */
+  private static final Pattern CHOICE =
+      Pattern.compile("\\^\\((?:\\?:)?+((?:[^()\\[\\\\]|\\\\[.*+$^/-])*+)\\)\\$?");
 
   /** The condition that a function tests; null for other functions. */
   static @Nullable PrefixCondition of(FunctionDef function) {
@@ -108,11 +117,29 @@ enum PrefixCondition {
   }
 
   private static String ofRegex(String regex) {
-    if (!regex.startsWith("^") || regex.contains("|")) {
-      return "";
+    Matcher choice = CHOICE.matcher(regex);
+    if (choice.matches()) {
+      return Arrays.stream(choice.group(1).split("\\|", -1))
+          .map(PrefixCondition::ofBranch)
+          .reduce(PrefixCondition::common)
+          .orElse("");
     }
+    return regex.startsWith("^") && !regex.contains("|") ? ofBranch(regex.substring(1)) : "";
+  }
+
+  /** The beginning that two strings share, in whole code points. */
+  private static String common(String one, String other) {
+    int end = 0;
+    while (end < Math.min(one.length(), other.length())
+        && one.codePointAt(end) == other.codePointAt(end)) {
+      end += Character.charCount(one.codePointAt(end));
+    }
+    return one.substring(0, end);
+  }
+
+  private static String ofBranch(String regex) {
     var prefix = new StringBuilder();
-    for (int at = 1; at < regex.length(); ) {
+    for (int at = 0; at < regex.length(); ) {
       boolean isEscaped =
           regex.charAt(at) == '\\'
               && at + 1 < regex.length()

@@ -1,19 +1,25 @@
 package org.orrery.sql.plan.estimate;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.orrery.data.PhysicalKind;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.set.DistinctElements;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -77,6 +83,30 @@ public final class RowEstimates {
     }
     double least = Math.min(all, 1);
     return isKey(scan.table(), equal) ? least : Math.max(least, all * share(scan, scan.filter()));
+  }
+
+  /**
+   * The rows of a plan, or all rows of its table where a costly condition is computed for each, as
+   * for a pattern or a member of a document.
+   */
+  public double rowsTested(PhysicalPlan plan) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
+    Expr filter = scan == null ? null : scan.filter();
+    return scan != null
+            && filter != null
+            && scan.bounds().isEmpty()
+            && scan.indexes().asked().equals(ScanIndexes.NONE.asked())
+            && Exprs.has(filter, RowEstimates::isCostly)
+        ? rowsOf(scan.table().tableOid())
+        : rows(plan);
+  }
+
+  private static boolean isCostly(Expr node) {
+    return node instanceof Expr.Call call
+        && !call.function().isLeakproof()
+        && call.arguments().stream()
+            .anyMatch(
+                each -> each.type().kind() == PhysicalKind.BYTES && !Exprs.isSameForAllRows(each));
   }
 
   /** Whether no two rows are equal in the columns at these positions of the schema. */
@@ -143,17 +173,25 @@ public final class RowEstimates {
 
   /**
    * Whether a subquery's rows are best looked up for many values of some keys together: one of the
-   * keys is a column of a plain table with few rows for each value.
+   * keys is a column of a plain table with few rows for each value. A union goes by its largest
+   * input.
    *
    * @param mayEndEarly whether a run for one value needs only the first rows. In a single table it
    *     then stays cheap even for a rare value with many rows
    */
   public boolean isListable(PhysicalPlan plan, List<Expr> keys, boolean mayEndEarly) {
-    if (mayEndEarly && !Plans.has(plan, PhysicalPlan.HashJoin.class::isInstance)) {
+    if (mayEndEarly && !Plans.readsSeveral(plan)) {
       return false;
     }
     for (Expr key : keys) {
       ColumnSource source = ColumnSource.of(plan, key);
+      while (source != null
+          && source.plan() instanceof PhysicalPlan.Append union
+          && !union.inputs().isEmpty()) {
+        PhysicalPlan largest =
+            Collections.max(union.inputs(), Comparator.comparingDouble(this::rows));
+        source = ColumnSource.of(largest, source.column());
+      }
       if (source != null
           && source.plan() instanceof PhysicalPlan.TableScan scan
           && scan.table().partitioning() == null
