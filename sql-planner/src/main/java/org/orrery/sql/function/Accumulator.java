@@ -58,7 +58,7 @@ public interface Accumulator {
   /** Writes the results of {@code count} groups from {@code firstGroup} on to rows from 0 on. */
   void results(int firstGroup, int count, Vector target);
 
-  /** Bytes of heap held, roughly. */
+  /** Bytes of heap held, roughly. Asked after each batch, so it must not walk over the groups. */
   long retainedBytes();
 
   /**

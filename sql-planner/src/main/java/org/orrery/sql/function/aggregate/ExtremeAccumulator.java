@@ -277,6 +277,7 @@ public final class ExtremeAccumulator {
     private final PhysicalKind kind;
     private final RowOrder order;
     private @Nullable Vector[] best = new Vector[0];
+    private long valueBytes;
 
     OfRows(boolean isMax, PhysicalKind kind, RowOrder order) {
       this.isMax = isMax;
@@ -313,9 +314,15 @@ public final class ExtremeAccumulator {
         if (isMax ? comparison <= 0 : comparison >= 0) {
           return;
         }
+        valueBytes -= bytes(current);
         current.clear();
       }
       current.copyFrom(input, row, 0);
+      valueBytes += bytes(current);
+    }
+
+    private static long bytes(@Nullable Vector value) {
+      return value == null ? 0 : 64 + value.retainedBytes();
     }
 
     @Override
@@ -340,6 +347,7 @@ public final class ExtremeAccumulator {
       for (int group = 0; states.isReading() && group < values.length; group++) {
         if (values[group] != null) {
           Vector read = Vector.of(kind, values[group]);
+          valueBytes += bytes(read) - bytes(best[group]);
           best[group] = read;
         }
       }
@@ -359,11 +367,7 @@ public final class ExtremeAccumulator {
 
     @Override
     public long retainedBytes() {
-      long bytes = 8L * best.length;
-      for (Vector value : best) {
-        bytes += value == null ? 0 : 64 + value.retainedBytes();
-      }
-      return bytes;
+      return 8L * best.length + valueBytes;
     }
   }
 }

@@ -28,6 +28,7 @@ final class StateAccumulator implements RowAccumulator {
 
   private final Supplier<State> factory;
   private @Nullable State[] states = new State[0];
+  private long stateBytes;
 
   StateAccumulator(Supplier<State> factory) {
     this.factory = factory;
@@ -45,13 +46,17 @@ final class StateAccumulator implements RowAccumulator {
     if (state == null) {
       state = factory.get();
       states[group] = state;
+      stateBytes += state.retainedBytes();
     }
     return state;
   }
 
   @Override
   public void addRow(Vector[] arguments, int row, int group) {
-    state(group).add(arguments, row);
+    State state = state(group);
+    long before = state.retainedBytes();
+    state.add(arguments, row);
+    stateBytes += state.retainedBytes() - before;
   }
 
   @Override
@@ -60,7 +65,10 @@ final class StateAccumulator implements RowAccumulator {
     for (int i = 0; i < groups.length && i < from.states.length; i++) {
       State more = from.states[i];
       if (more != null) {
-        state(groups[i]).merge(more);
+        State state = state(groups[i]);
+        long before = state.retainedBytes();
+        state.merge(more);
+        stateBytes += state.retainedBytes() - before;
       }
     }
   }
@@ -74,10 +82,6 @@ final class StateAccumulator implements RowAccumulator {
 
   @Override
   public long retainedBytes() {
-    long bytes = 8L * states.length;
-    for (State state : states) {
-      bytes += state == null ? 0 : state.retainedBytes();
-    }
-    return bytes;
+    return 8L * states.length + stateBytes;
   }
 }

@@ -13,6 +13,7 @@ import org.orrery.sql.function.Accumulator;
 final class StringAccumulator extends ColumnAccumulator {
 
   private @Nullable ByteSink[] texts = new ByteSink[0];
+  private long textBytes;
 
   /** Bytes of the first value's delimiter, which only a merge behind other values needs. */
   private byte[][] firstDelimiters = new byte[0][];
@@ -44,6 +45,7 @@ final class StringAccumulator extends ColumnAccumulator {
     var delimiter = (BytesVector) arguments[1];
     boolean hasDelimiter = !delimiter.isNull(row);
     ByteSink text = texts[group];
+    long before = bytes(text);
     if (text == null) {
       text = new ByteSink(Math.max(16, value.lengths()[row]));
       texts[group] = text;
@@ -52,6 +54,11 @@ final class StringAccumulator extends ColumnAccumulator {
       delimiter.writeTo(row, text);
     }
     value.writeTo(row, text);
+    textBytes += bytes(text) - before;
+  }
+
+  private static long bytes(@Nullable ByteSink text) {
+    return text == null ? 0 : 32L + text.array().length;
   }
 
   @Override
@@ -63,6 +70,7 @@ final class StringAccumulator extends ColumnAccumulator {
         continue;
       }
       ByteSink text = texts[groups[i]];
+      long before = bytes(text);
       if (text == null) {
         texts[groups[i]] = more;
         firstDelimiters[groups[i]] = from.firstDelimiters[i];
@@ -70,6 +78,7 @@ final class StringAccumulator extends ColumnAccumulator {
         text.writeBytes(from.firstDelimiters[i], 0, from.firstDelimiters[i].length);
         text.writeBytes(more.array(), 0, more.length());
       }
+      textBytes += bytes(texts[groups[i]]) - before;
     }
   }
 
@@ -87,10 +96,6 @@ final class StringAccumulator extends ColumnAccumulator {
 
   @Override
   public long retainedBytes() {
-    long bytes = 16L * texts.length;
-    for (ByteSink text : texts) {
-      bytes += text == null ? 0 : 32L + text.array().length;
-    }
-    return bytes;
+    return 16L * texts.length + textBytes;
   }
 }

@@ -23,6 +23,7 @@ final class JsonAccumulator implements RowAccumulator {
   private final boolean isBinary;
   private final String separator;
   private @Nullable ByteSink[] texts = new ByteSink[0];
+  private long textBytes;
 
   /** An array of one argument's values, or an object of the first one's keys. */
   JsonAccumulator(EvaluationContext context, List<SqlType> types, boolean isBinary) {
@@ -47,6 +48,7 @@ final class JsonAccumulator implements RowAccumulator {
   @Override
   public void addRow(Vector[] arguments, int row, int group) {
     ByteSink text = texts[group];
+    long before = bytes(text);
     if (text == null) {
       text = new ByteSink(32);
       texts[group] = text;
@@ -61,6 +63,11 @@ final class JsonAccumulator implements RowAccumulator {
       text.writeString(" : ");
     }
     printer.write(types.getLast(), arguments[types.size() - 1], row, text);
+    textBytes += bytes(text) - before;
+  }
+
+  private static long bytes(@Nullable ByteSink text) {
+    return text == null ? 0 : 32L + text.array().length;
   }
 
   @Override
@@ -72,12 +79,14 @@ final class JsonAccumulator implements RowAccumulator {
         continue;
       }
       ByteSink text = texts[groups[i]];
+      long before = bytes(text);
       if (text == null) {
         texts[groups[i]] = more;
       } else {
         text.writeString(separator);
         text.writeBytes(more.array(), 0, more.length());
       }
+      textBytes += bytes(texts[groups[i]]) - before;
     }
   }
 
@@ -100,10 +109,6 @@ final class JsonAccumulator implements RowAccumulator {
 
   @Override
   public long retainedBytes() {
-    long bytes = 8L * texts.length;
-    for (ByteSink text : texts) {
-      bytes += text == null ? 0 : 32L + text.array().length;
-    }
-    return bytes;
+    return 8L * texts.length + textBytes;
   }
 }

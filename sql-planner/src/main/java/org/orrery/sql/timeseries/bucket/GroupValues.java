@@ -24,6 +24,7 @@ final class GroupValues {
   private long[] longs = new long[0];
   private double[] doubles = new double[0];
   private @Nullable Object[] objects = new Object[0];
+  private long objectBytes;
 
   GroupValues(SqlType type) {
     this.type = type;
@@ -58,7 +59,7 @@ final class GroupValues {
     switch (kind) {
       case LONG -> longs[group] = ((LongVector) source).values()[row];
       case DOUBLE -> doubles[group] = ((DoubleVector) source).values()[row];
-      case BYTES, NUMERIC, INTERVAL -> objects[group] = source.get(row);
+      case BYTES, NUMERIC, INTERVAL -> put(group, source.get(row));
     }
   }
 
@@ -67,8 +68,17 @@ final class GroupValues {
     switch (kind) {
       case LONG -> longs[group] = source.longs[sourceGroup];
       case DOUBLE -> doubles[group] = source.doubles[sourceGroup];
-      case BYTES, NUMERIC, INTERVAL -> objects[group] = source.objects[sourceGroup];
+      case BYTES, NUMERIC, INTERVAL -> put(group, source.objects[sourceGroup]);
     }
+  }
+
+  private void put(int group, @Nullable Object value) {
+    objectBytes += bytes(value) - bytes(objects[group]);
+    objects[group] = value;
+  }
+
+  private static long bytes(@Nullable Object value) {
+    return value instanceof byte[] array ? 16L + array.length : value == null ? 0 : 64;
   }
 
   void get(int group, Vector target, int row) {
@@ -107,13 +117,10 @@ final class GroupValues {
       case DOUBLE -> states.doubles(doubles, 1);
       case BYTES, NUMERIC, INTERVAL -> states.objects(objects);
     }
+    objectBytes = Arrays.stream(objects).mapToLong(GroupValues::bytes).sum();
   }
 
   long retainedBytes() {
-    long bytes = isNull.length + 8L * (longs.length + doubles.length);
-    for (Object object : objects) {
-      bytes += 8 + (object instanceof byte[] array ? 16 + array.length : object == null ? 0 : 64);
-    }
-    return bytes;
+    return isNull.length + 8L * (longs.length + doubles.length + objects.length) + objectBytes;
   }
 }

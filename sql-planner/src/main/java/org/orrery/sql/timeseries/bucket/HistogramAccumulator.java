@@ -23,6 +23,9 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
 
   private int[][] counts = new int[0][];
 
+  /** Of all groups together. */
+  private long bucketCount;
+
   @Override
   public void ensureGroups(int count) {
     if (count > counts.length) {
@@ -49,6 +52,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
     if (target.length == 0) {
       target = empty(buckets);
       counts[group] = target;
+      bucketCount += target.length;
     } else if (target.length != buckets + 2) {
       throw Errors.invalidParameter("number of buckets must not change between calls");
     }
@@ -102,6 +106,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
       }
       if (target.length == 0) {
         counts[groups[i]] = source.clone();
+        bucketCount += source.length;
         continue;
       }
       if (target.length != source.length) {
@@ -116,6 +121,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
   @Override
   public void transfer(StateTransfer states) {
     states.objects(counts);
+    bucketCount = Arrays.stream(counts).mapToLong(buckets -> buckets.length).sum();
   }
 
   @Override
@@ -136,10 +142,6 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
 
   @Override
   public long retainedBytes() {
-    long bytes = 8L * counts.length;
-    for (int[] buckets : counts) {
-      bytes += 4L * buckets.length;
-    }
-    return bytes;
+    return 8L * counts.length + 4 * bucketCount;
   }
 }
