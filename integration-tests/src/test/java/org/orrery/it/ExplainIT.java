@@ -69,6 +69,20 @@ class ExplainIT extends HypertableSession {
   }
 
   @Test
+  void aQueueThatReadsTheClockLooksItsFirstRowsUp() throws SQLException {
+    execute(
+        "CREATE TABLE queue AS SELECT g AS id, now() + (g % 2 * 2 - 1) * interval '1 day' AS due"
+            + " FROM generate_series(1, 20000) g; CREATE INDEX ON queue (id)");
+
+    String plan =
+        explain(
+            "(ANALYZE) SELECT id FROM queue WHERE due <= clock_timestamp() ORDER BY id LIMIT 5"
+                + " FOR UPDATE SKIP LOCKED");
+
+    assertThat(plan).containsPattern("^Limit .* rows=5 loops=1").doesNotContain("rows=10000 loops");
+  }
+
+  @Test
   void columnsKeepTheirNamesAboveJoinsAndAggregates() throws SQLException {
     String plan =
         explain(

@@ -53,6 +53,7 @@ import org.orrery.sql.exec.top.AnyRow;
 import org.orrery.sql.exec.top.NearestRows;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.RepeatedOrder;
+import org.orrery.sql.exec.top.SettledClock;
 import org.orrery.sql.exec.top.SettledOrder;
 import org.orrery.sql.exec.top.TimedGroups;
 import org.orrery.sql.exec.top.TopOfParts;
@@ -490,7 +491,8 @@ public final class OperatorFactory implements Operators {
       PhysicalPlan plan, Function<PhysicalPlan.Sort, Operator> operatorOfSort) {
     return switch (plan) {
       case PhysicalPlan.Sort sort ->
-          MeasuredOperator.of(sort, operatorOfSort.apply(settled(sort)), context, null);
+          MeasuredOperator.of(
+              sort, SettledClock.of(settled(sort), context, operatorOfSort), context, null);
       case PhysicalPlan.Project project ->
           new ProjectOperator(
               overSort(project.input(), operatorOfSort), project.expressions(), expressions);
