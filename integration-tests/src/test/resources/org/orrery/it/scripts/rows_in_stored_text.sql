@@ -72,3 +72,54 @@ CREATE FUNCTION put(s text) RETURNS void BEGIN ATOMIC INSERT INTO shorts VALUES 
 SELECT put('abc');
 --> ERROR | 22001 | value too long for type character varying(2)
 --> context: SQL function "put" statement 1
+
+-- A subquery's whole row becomes a row of a type field by field.
+CREATE TABLE growing (id int PRIMARY KEY, c text);
+INSERT INTO growing VALUES (1, 'a');
+--> 1 row
+CREATE FUNCTION text_of(growing) RETURNS text LANGUAGE sql AS 'SELECT $1::text';
+SELECT s::growing::text FROM (SELECT 1.6, true) s;
+--> (s text)
+--> (2,true)
+CREATE VIEW too_short AS SELECT ROW(s.*)::growing FROM (SELECT 1) s;
+--> ERROR | 42846 | cannot cast type record to growing
+--> position: 41
+--> detail: Input has too few columns.
+
+-- Stored whole rows outlive a new column.
+CREATE VIEW by_key AS SELECT to_json(g)::text FROM growing g GROUP BY id;
+CREATE VIEW by_star AS SELECT ROW(g.*)::growing::text AS cast_row, text_of(ROW(g.*)) FROM growing g;
+CREATE VIEW by_subquery AS SELECT s::growing::text AS cast_row, text_of(s) FROM (SELECT * FROM growing) s;
+CREATE FUNCTION by_body() RETURNS text RETURN (SELECT text_of(s) FROM (SELECT * FROM growing) s);
+ALTER TABLE growing ADD COLUMN later json;
+SELECT *, by_body() FROM by_key, by_star, by_subquery;
+--> (to_json text, cast_row text, text_of text, cast_row text, text_of text, by_body text)
+--> {"id":1,"c":"a","later":null} | (1,a,) | (1,a,) | (1,a,) | (1,a,) | (1,a,)
+
+-- A whole row beside its key needs that key, so a dump creates the view after it.
+CREATE VIEW by_field AS SELECT (g).c, json_agg(g) FROM growing g GROUP BY id, c;
+ALTER TABLE growing DROP CONSTRAINT growing_pkey;
+--> ERROR | 2BP01 | cannot drop constraint growing_pkey on table growing because other objects depend on it
+--> detail: view by_key depends on constraint growing_pkey on table growing
+--> hint: Use DROP ... CASCADE to drop the dependent objects too.
+
+-- A stored write may name a column as a field of its row.
+CREATE TABLE before_renaming (id int, a int);
+INSERT INTO before_renaming VALUES (1, 2);
+--> 1 row
+CREATE FUNCTION touched() RETURNS text BEGIN ATOMIC
+  UPDATE before_renaming SET a = (before_renaming).a + 1
+    RETURNING (SELECT s.a FROM (SELECT (before_renaming).a) s) || (before_renaming).to_json::text; END;
+ALTER TABLE before_renaming RENAME TO after_renaming;
+ALTER TABLE after_renaming RENAME a TO b;
+ALTER TABLE after_renaming ADD COLUMN later int;
+SELECT touched();
+--> (touched text)
+--> 3{"id":1,"b":3,"later":null}
+
+-- A star in VALUES is shown as its columns, under their present names.
+CREATE VIEW listed_row AS SELECT l.* FROM after_renaming, LATERAL (VALUES (after_renaming.*), (1, 2, 3)) l;
+ALTER TABLE after_renaming RENAME TO renamed_again;
+SELECT pg_get_viewdef('listed_row');
+--> (pg_get_viewdef text)
+--> « SELECT l.column1,¶    l.column2,¶    l.column3¶   FROM renamed_again,¶    LATERAL ( VALUES (renamed_again.id,renamed_again.b,renamed_again.later), (1,2,3)) l;»

@@ -68,7 +68,7 @@ public final class TextReferences {
   private final Set<ObjectAddress> found = new LinkedHashSet<>();
   private final ObjectsInText objects;
 
-  /** The columns that were met outside the arguments of aggregates, in order. */
+  /** The columns and whole rows that were met outside the arguments of aggregates, in order. */
   private final List<ObjectAddress> ungrouped = new ArrayList<>();
 
   /**
@@ -579,6 +579,15 @@ public final class TextReferences {
     }
   }
 
+  /** A whole row needs none of its columns, but it must be grouped like one. */
+  private void useWholeRow(List<TextColumn> columns) {
+    for (TextColumn column : columns) {
+      if (column.origin() != null && !column.isField()) {
+        ungrouped.add(column.origin().whole());
+      }
+    }
+  }
+
   private void visit(@Nullable Expression expression, Scope scope) {
     if (expression == null) {
       return;
@@ -591,13 +600,21 @@ public final class TextReferences {
       subqueryTypes.put(subquery, result.isEmpty() ? null : result.getFirst().type());
     }
     switch (expression) {
-      case Expression.ColumnRef column when !column.star() ->
-          use(column, meant(column.names(), scope));
+      case Expression.ColumnRef column -> {
+        List<TextColumn> meant = column.star() ? List.of() : meant(column.names(), scope);
+        use(column, meant);
+        if (meant.isEmpty()) {
+          useWholeRow(all(column.names(), scope));
+        }
+      }
       case Expression.Row row ->
           row.fields().stream()
               .filter(each -> each instanceof Expression.ColumnRef column && column.star())
               .forEach(each -> use(fields(each, scope)));
       case Expression.FieldSelection selection -> {
+        if (selection.operand() instanceof Expression.ColumnRef) {
+          ungrouped.subList(first, ungrouped.size()).removeIf(each -> !each.isColumn());
+        }
         List<TextColumn> fields = fields(selection.operand(), scope);
         if (selection.field() == null) {
           use(fields);

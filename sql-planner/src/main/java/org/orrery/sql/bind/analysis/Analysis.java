@@ -257,8 +257,12 @@ public final class Analysis {
    * may have one name, which then means the first: earlier versions stored and dumped such texts.
    */
   public boolean isOfStoredText() {
+    return isOfCatalogOrDump() || (variables != null && storedNames == null);
+  }
+
+  /** The same without routines' bodies that are kept as they were written. */
+  boolean isOfCatalogOrDump() {
     return searchPath.isOfCatalog()
-        || (variables != null && storedNames == null)
         || !context.evaluation().session(SessionSettings.class).isOn("check_function_bodies");
   }
 

@@ -2,6 +2,8 @@ package org.orrery.sql.bind.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -197,7 +199,10 @@ public final class Coercion {
           return composite(whole.fields(), target, context, whole.position());
         }
         default -> {
-          // Converted like other values.
+          List<Bound> fields = fittingFields(value, target, context);
+          if (fields != null) {
+            return composite(fields, target, context, value.position());
+          }
         }
       }
     }
@@ -225,10 +230,40 @@ public final class Coercion {
     }
   }
 
+  /**
+   * The fields of a subquery's whole row, if each can become a composite type's field. Null for
+   * other values; a record is then converted by its text.
+   */
+  private @Nullable List<Bound> fittingFields(Bound value, SqlType target, Context context) {
+    if (!(value instanceof Bound.Value whole
+        && whole.type() == BuiltinTypes.RECORD
+        && whole.rex() instanceof RexCall call
+        && call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.RowOf
+        && !call.getOperands().isEmpty()
+        && !Volatility.isVolatile(call))) {
+      return null;
+    }
+    List<Bound> fields =
+        Composites.expand(analysis, whole, whole.position()).stream().map(Target::value).toList();
+    List<SqlType.Attribute> attributes = target.attributes();
+    boolean fits =
+        fields.size() <= attributes.size()
+            && IntStream.range(0, fields.size())
+                .allMatch(i -> isPossible(fields.get(i).type(), attributes.get(i).type(), context));
+    return fits ? fields : null;
+  }
+
   /** A row with its fields converted to the fields of a composite type. */
   private Bound.Value composite(
-      List<? extends Bound> fields, SqlType target, Context context, int position) {
+      List<? extends Bound> given, SqlType target, Context context, int position) {
     List<SqlType.Attribute> attributes = target.attributes();
+    var fields = new ArrayList<Bound>(given);
+    // A stored row such as ROW(t.*) has NULL for the fields that the type has got since.
+    while (fields.size() < attributes.size() && analysis.isOfCatalogOrDump()) {
+      SqlType type = attributes.get(fields.size()).type();
+      fields.add(new Bound.Value(analysis.constant(type, null), type, -1, position));
+    }
     if (fields.size() != attributes.size()) {
       throw rowMismatch(target, position)
           .withDetail(

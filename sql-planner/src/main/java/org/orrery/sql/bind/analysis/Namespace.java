@@ -1,5 +1,6 @@
 package org.orrery.sql.bind.analysis;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexInputRef;
@@ -178,6 +179,15 @@ public final class Namespace {
     public Item withUnlisted(List<Column> unlisted) {
       return with(
           columns, new RowFacts(chunk(), rowName(), writer(), presence(), unlisted, facts.later));
+    }
+
+    /**
+     * The columns of its whole row, also those that the relation got after the query was stored.
+     */
+    public List<Column> allColumns() {
+      var all = new ArrayList<>(columns);
+      all.addAll(facts.later);
+      return all;
     }
 
     /** A copy with columns that only its whole row has. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.orrery.sql.bind.analysis.Namespace.Column;
 import org.orrery.sql.bind.analysis.Namespace.Item;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.parser.deparse.NamesInQuery;
@@ -28,6 +30,8 @@ public final class NotedSources {
   private final IdentityHashMap<TableRef, List<Item>> items = new IdentityHashMap<>();
   private final IdentityHashMap<Expression, Expression> spelled = new IdentityHashMap<>();
   private final IdentityHashMap<Expression.ColumnRef, Use> uses = new IdentityHashMap<>();
+  private final IdentityHashMap<QueryBody.Values, Map<Integer, List<Expression>>> starless =
+      new IdentityHashMap<>();
   private final Set<Expression> listed = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /** The entries inside joins with names, which nothing after the join can name. */
@@ -122,6 +126,18 @@ public final class NotedSources {
         }
       }
     }
+  }
+
+  /** Notes, by their places, the rows of VALUES whose stars the binder replaces by columns. */
+  public void noteStarless(QueryBody.Values values, Map<Integer, List<Expression>> rows) {
+    starless.put(values, rows);
+  }
+
+  /** The rows of VALUES with columns in the places of their stars. */
+  public List<List<Expression>> starless(QueryBody.Values values) {
+    var rows = new ArrayList<>(values.rows());
+    starless.getOrDefault(values, Map.of()).forEach(rows::set);
+    return rows;
   }
 
   /** Notes an entry of a list in which a star would be expanded. */

@@ -513,9 +513,7 @@ public final class Scope {
   private Bound.Value row(Found found, int position) {
     var names = new ArrayList<String>();
     var fields = new ArrayList<Bound.Value>();
-    var columns = new ArrayList<>(found.item().columns());
-    columns.addAll(found.item().facts().later());
-    for (Column column : columns) {
+    for (Column column : found.item().allColumns()) {
       names.add(column.name());
       fields.add(value(found.owner(), found.item(), column.withName("*"), position));
     }

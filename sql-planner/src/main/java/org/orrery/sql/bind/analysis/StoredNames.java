@@ -69,6 +69,10 @@ public final class StoredNames implements NamesInQuery {
   private final IdentityHashMap<Expression, Expression.FunctionCall> columnCalls =
       new IdentityHashMap<>();
 
+  /** Columns that are written like selections of fields: {@code (t).c} for {@code t.c}. */
+  private final IdentityHashMap<Expression, Expression.ColumnRef> selected =
+      new IdentityHashMap<>();
+
   /** Stars that are written like selections of fields: {@code (t).*} for {@code t.*}. */
   private final IdentityHashMap<Expression, Expression.ColumnRef> stars = new IdentityHashMap<>();
 
@@ -126,6 +130,17 @@ public final class StoredNames implements NamesInQuery {
   public Expression asCall(Expression written) {
     Expression call = columnCalls.get(written);
     return call == null ? written : call;
+  }
+
+  /** Notes that what is written like the selection of a field is a column. */
+  public void noteColumn(Expression written, Expression.ColumnRef column) {
+    selected.put(written, column);
+  }
+
+  /** The column that is written like the selection of a field; any other expression as it is. */
+  public Expression asColumn(Expression written) {
+    Expression column = selected.get(written);
+    return column == null ? written : asCall(column);
   }
 
   /** Notes that what is written like a selection of fields is a star. */

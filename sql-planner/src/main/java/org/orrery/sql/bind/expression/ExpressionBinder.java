@@ -468,7 +468,11 @@ public final class ExpressionBinder {
         // One column is read, but the right to read the whole row is needed.
         Bound _ = scope.wholeRow(row, reference.position());
         names.add(field);
-        return column(new Expression.ColumnRef(names, false, reference.position()));
+        var column = new Expression.ColumnRef(names, false, reference.position());
+        if (analysis.storedNames != null) {
+          analysis.storedNames.noteColumn(selection, column);
+        }
+        return column(column);
       }
     }
     if (field == null) {

@@ -229,7 +229,7 @@ final class GroupRewriter extends RexShuttle {
 
     /** Whether a column is one of a table's, or gives one of its system columns. */
     private static boolean isOf(Namespace.Item item, RexNode column) {
-      return item.columns().stream().anyMatch(each -> each.rex().equals(column))
+      return item.allColumns().stream().anyMatch(each -> each.rex().equals(column))
           || (column instanceof RexInputRef input
               && Stream.of(item.presence(), item.rowName(), item.chunk(), item.writer())
                   .anyMatch(

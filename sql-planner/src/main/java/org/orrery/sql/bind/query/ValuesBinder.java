@@ -57,6 +57,8 @@ public final class ValuesBinder {
   /** Bound expressions that are no constants, by row and column. */
   private final Map<Long, Bound> computed = new HashMap<>();
 
+  private final QueryBody.Values values;
+
   /** The rows that have stars, with columns in their places. */
   private final Map<Integer, List<Expression>> starless = new HashMap<>();
 
@@ -64,6 +66,7 @@ public final class ValuesBinder {
     this.analysis = analysis;
     this.scope = scope;
     this.binder = ExpressionBinder.plain(scope, Clause.VALUES);
+    this.values = values;
     this.rows = values.rows();
   }
 
@@ -72,9 +75,12 @@ public final class ValuesBinder {
     StoredNames stored = analysis.storedNames;
     if (stored != null) {
       rows.forEach(row -> row.forEach(stored.sources::noteInList));
+      stored.sources.noteStarless(values, starless);
     }
     if (rows.size() == 1) {
-      return oneRow(binder.bindFields(rows.getFirst()));
+      List<Expression> only = VariableBinder.expanded(scope, rows.getFirst());
+      starless.put(0, only);
+      return oneRow(binder.bindFields(only));
     }
     int width = VariableBinder.expanded(scope, rows.getFirst()).size();
 

@@ -372,9 +372,10 @@ public final class RulePlaceholders implements NamesInQuery {
         written.position());
   }
 
+  /** Only columns get placeholders, so {@code (t).c} becomes one. */
   @Override
   public Expression expression(Expression written) {
-    return noted.expression(written);
+    return noted.asColumn(noted.expression(written));
   }
 
   @Override
@@ -396,6 +397,9 @@ public final class RulePlaceholders implements NamesInQuery {
     return switch (value) {
       case Expression.ColumnRef column ->
           !column.star() && !column(column).names().getLast().equals(column.names().getLast());
+      case Expression.FieldSelection field ->
+          noted.asColumn(field) instanceof Expression.ColumnRef column
+              && isNamedByPlaceholder(column);
       case Expression.TypeCast cast -> isNamedByPlaceholder(cast.operand());
       case Expression.Collate collate -> isNamedByPlaceholder(collate.operand());
       case Expression.Subscript subscript -> isNamedByPlaceholder(subscript.operand());

@@ -325,12 +325,13 @@ public final class ShownQuery implements NamesInQuery {
 
   private QueryBody values(QueryBody.Values values) {
     var types = new ArrayList<@Nullable SqlType>();
-    for (int i = 0; i < values.rows().getFirst().size(); i++) {
+    List<List<Expression>> written = noted.sources.starless(values);
+    for (int i = 0; i < written.getFirst().size(); i++) {
       int column = i;
-      types.add(noted.types.common(values.rows().stream().map(row -> row.get(column)).toList()));
+      types.add(noted.types.common(written.stream().map(row -> row.get(column)).toList()));
     }
     var rows = new ArrayList<List<Expression>>();
-    for (List<Expression> row : values.rows()) {
+    for (List<Expression> row : written) {
       rows.add(
           IntStream.range(0, row.size())
               .mapToObj(i -> explicit.constantAs(row.get(i), types.get(i)))
