@@ -128,3 +128,31 @@ insert into moods values ('calm');
 --> schema: type_attributes
 --> table: moods
 --> constraint: moods_felt
+
+-- Values that were stored before their type gained a field compare as new ones do.
+create type early as (a int);
+create table earlies (k early, ks early[]);
+insert into earlies values ('(1)', '{(1)}'), (null, null);
+--> 2 rows
+alter type early add attribute b text;
+insert into earlies values ('(1,)', '{"(1,)"}');
+--> 1 row
+select k is not null as whole, k = row(1, null::text) as same, k *= '(1,)'::early as image, k in (select '(1,)'::early) as listed from earlies order by k;
+--> (whole bool, same bool, image bool, listed bool)
+--> f | t | t | t
+--> f | t | t | t
+--> f | NULL | NULL | NULL
+select ks @> array['(1,)'::early] as has, ks && array['(1,)'::early] as shares, array_position(ks, '(1,)'), array_remove(ks, '(1,)') from earlies order by k;
+--> (has bool, shares bool, array_position int4, array_remove _early)
+--> t | t | 1 | {}
+--> t | t | 1 | {}
+--> NULL | NULL | NULL | NULL
+select count(*) from earlies where k not in (select '(1,)'::early);
+--> (count int8)
+--> 0
+create unique index earlies_listed on earlies ((array[k]));
+--> ERROR | 23505 | could not create unique index "earlies_listed"
+--> detail: Key ((ARRAY[k]))=({"(1,)"}) is duplicated.
+--> schema: type_attributes
+--> table: earlies
+--> constraint: earlies_listed

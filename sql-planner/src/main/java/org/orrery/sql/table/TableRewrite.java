@@ -120,7 +120,12 @@ public final class TableRewrite {
         session,
         before,
         TableRows.target(session, moved, column -> !isThere(before, column)),
-        withDefaults(before, moved, rows, changed),
+        withDefaults(
+            before,
+            moved,
+            rows,
+            // Keys are computed from the values' bytes.
+            (column, value) -> TypeChange.completed(column.type(), changed.apply(column, value))),
         keepsRows);
     return moved;
   }

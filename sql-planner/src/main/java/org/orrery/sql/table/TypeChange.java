@@ -11,8 +11,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.data.PhysicalKind;
-import org.orrery.data.Vector;
 import org.orrery.data.type.RecordShapes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
@@ -35,6 +33,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.WholeRows;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.AssignmentTarget;
@@ -261,24 +260,16 @@ public final class TypeChange {
     return false;
   }
 
-  /** Writes NULL into a table's rows for the fields that their types have gained. */
+  /** Writes a table anew, which completes its values and computes its keys. */
   private void complete(TableEntry locked) {
     TableEntry table = TableTree.table(session.catalog(), locked.oid());
-    new TableRewrite(session)
-        .reshape(table, table, (column, value) -> completed(column.type(), value));
+    new TableRewrite(session).reshape(table, table, (_, value) -> value);
   }
 
-  private static Expr completed(SqlType type, Expr value) {
-    return type.kind() != PhysicalKind.BYTES
-        ? value
-        : call(
-            type,
-            value,
-            Kernels.rows(
-                (_, a, row, result) -> {
-                  Vector whole = RecordShapes.completed(type, a[0], row);
-                  result.copyFrom(whole, whole == a[0] ? row : 0, row);
-                }));
+  /** A value with NULL for the fields that its type has gained since it was stored. */
+  static Expr completed(SqlType type, Expr value) {
+    ScalarKernel same = Kernels.rows((_, a, row, result) -> result.copyFrom(a[0], row, row));
+    return RecordShapes.holdsComposites(type) ? call(type, value, WholeRows.of(same)) : value;
   }
 
   /** Writes the values of added columns into the rows, so that all values have one shape. */

@@ -165,7 +165,8 @@ public final class RecordShapes {
     return target;
   }
 
-  private static boolean lacksFields(SqlType type, Vector value, int row) {
+  /** Whether {@link #completed} would add anything to a value. */
+  public static boolean lacksFields(SqlType type, Vector value, int row) {
     if (!holdsComposites(type) || value.isNull(row)) {
       return false;
     }
@@ -190,7 +191,8 @@ public final class RecordShapes {
     return false;
   }
 
-  private static boolean holdsComposites(SqlType type) {
+  /** Whether a type is composite, or an array of such a type. */
+  public static boolean holdsComposites(SqlType type) {
     SqlType element = type.element();
     return (element == null ? type : element.base()).variety() == SqlType.Variety.COMPOSITE;
   }

@@ -26,6 +26,7 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.WholeRows;
 
 /** Fields of records whose shape is known. */
 public final class Composites {
@@ -251,7 +252,7 @@ public final class Composites {
                         .allMatch(field -> field.isNull(0) != isNegated));
     FunctionDef test =
         (isNegated ? InternalFunction.RECORD_IS_NOT_NULL : InternalFunction.RECORD_IS_NULL)
-            .of(List.of(BuiltinTypes.RECORD), BuiltinTypes.BOOL, kernel);
+            .of(List.of(BuiltinTypes.RECORD), BuiltinTypes.BOOL, WholeRows.of(kernel));
     return analysis.call(test, BuiltinTypes.BOOL, List.of(record));
   }
 

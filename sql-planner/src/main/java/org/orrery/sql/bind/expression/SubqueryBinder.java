@@ -285,8 +285,9 @@ public final class SubqueryBinder {
               && RecordKeys.holdsRows(columnType)
               && (!isEquality || hasKeys(left.get(i)));
       isKnown &= !isOrderOfRows;
-      SqlType rightType = isOrderOfRows ? columnType : match.right();
-      SqlType leftType = isOrderOfRows ? columnType : match.left();
+      boolean keepsType = isOrderOfRows || isOneComposite(left.get(i).type(), columnType, match);
+      SqlType rightType = keepsType ? columnType : match.right();
+      SqlType leftType = keepsType ? columnType : match.left();
       RexNode value =
           analysis.coercion.implicit(left.get(i), leftType == null ? rightType : leftType);
       if (Placeholder.findIn(value, false) != null) {
@@ -318,6 +319,13 @@ public final class SubqueryBinder {
     return count > 1 || !isKnown
         ? byConditions(rel, operands, operator, isAll, position)
         : quantified(rel, operands, operator, isAll);
+  }
+
+  /** Whether rows of one composite type are compared, which says what fields an old row lacks. */
+  private static boolean isOneComposite(SqlType left, SqlType right, OperatorResolver.Match match) {
+    return left == right
+        && right.variety() == SqlType.Variety.COMPOSITE
+        && match.right() == BuiltinTypes.RECORD;
   }
 
   private boolean hasKeys(Bound row) {

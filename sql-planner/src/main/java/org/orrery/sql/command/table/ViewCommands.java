@@ -110,10 +110,14 @@ public final class ViewCommands {
       session.permissions().requireOwner(old);
       checkReplaces(old, view);
     }
-    boolean isWider = existing != null && existing.columns().size() < columns.size();
+    put(view, schema, existing != null && existing.columns().size() < columns.size());
+    return "CREATE VIEW";
+  }
+
+  /** A view that has got more columns changes its row type. */
+  private void put(ViewEntry view, SchemaEntry schema, boolean isWider) {
     new TypeChange(session, isWider ? List.of(RowTypes.oid(view)) : List.of())
         .apply(new CatalogChange(session.catalog()).dependOn(schema).put(view));
-    return "CREATE VIEW";
   }
 
   /** A view of what is temporary is temporary, too. */

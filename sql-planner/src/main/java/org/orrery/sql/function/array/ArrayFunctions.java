@@ -26,6 +26,7 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Comparison;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.WholeRows;
 
 /** Operators and functions of arrays. */
 public final class ArrayFunctions {
@@ -50,22 +51,25 @@ public final class ArrayFunctions {
           "array_" + comparison.suffix() + "(anyarray,anyarray)");
     }
     to.scalar(
-        Kernels.test(
-            1,
-            (a, row) -> read(a, 1, row),
-            (inner, a, row) -> new ElementSet(read(a, 0, row)).hasAll(inner)),
+        WholeRows.of(
+            Kernels.test(
+                1,
+                (a, row) -> read(a, 1, row),
+                (inner, a, row) -> new ElementSet(read(a, 0, row)).hasAll(inner))),
         "arraycontains(anyarray,anyarray)");
     to.scalar(
-        Kernels.test(
-            1,
-            (a, row) -> new ElementSet(read(a, 1, row)),
-            (outer, a, row) -> outer.hasAll(read(a, 0, row))),
+        WholeRows.of(
+            Kernels.test(
+                1,
+                (a, row) -> new ElementSet(read(a, 1, row)),
+                (outer, a, row) -> outer.hasAll(read(a, 0, row)))),
         "arraycontained(anyarray,anyarray)");
     to.scalar(
-        Kernels.test(
-            1,
-            (a, row) -> new ElementSet(read(a, 1, row)),
-            (one, a, row) -> one.hasAny(read(a, 0, row))),
+        WholeRows.of(
+            Kernels.test(
+                1,
+                (a, row) -> new ElementSet(read(a, 1, row)),
+                (one, a, row) -> one.hasAny(read(a, 0, row)))),
         "arrayoverlap(anyarray,anyarray)");
   }
 
@@ -147,10 +151,10 @@ public final class ArrayFunctions {
         Kernels.rows((_, a, row, result) -> concatenate(a, row, result)),
         "array_cat(anycompatiblearray,anycompatiblearray)");
     to.scalar(
-        Kernels.rows((_, a, row, result) -> replace(a, row, result, true)),
+        WholeRows.of(Kernels.rows((_, a, row, result) -> replace(a, row, result, true))),
         "array_remove(anycompatiblearray,anycompatible)");
     to.scalar(
-        Kernels.rows((_, a, row, result) -> replace(a, row, result, false)),
+        WholeRows.of(Kernels.rows((_, a, row, result) -> replace(a, row, result, false))),
         "array_replace(anycompatiblearray,anycompatible,anycompatible)");
     to.scalar(
         Kernels.typed(
@@ -369,24 +373,27 @@ public final class ArrayFunctions {
   }
 
   private static void bindSearches(Bindings to) {
-    to.scalar(ArrayFunctions::positions, "array_position(anycompatiblearray,anycompatible)");
     to.scalar(
-        Kernels.rows(
-            (_, a, row, result) -> {
-              if (a[0].isNull(row)) {
-                result.setNull(row);
-                return;
-              }
-              ArrayValue array = read(a, 0, row);
-              checkSearchable(array);
-              var found = new ArrayList<Object>();
-              for (int i = indexOf(array, a[1], row, 0);
-                  i >= 0;
-                  i = indexOf(array, a[1], row, i + 1)) {
-                found.add((long) i + array.lowerBounds()[0]);
-              }
-              ArrayElements.store(BuiltinTypes.INT4, found, 1, (BytesVector) result, row);
-            }),
+        WholeRows.of(ArrayFunctions::positions),
+        "array_position(anycompatiblearray,anycompatible)");
+    to.scalar(
+        WholeRows.of(
+            Kernels.rows(
+                (_, a, row, result) -> {
+                  if (a[0].isNull(row)) {
+                    result.setNull(row);
+                    return;
+                  }
+                  ArrayValue array = read(a, 0, row);
+                  checkSearchable(array);
+                  var found = new ArrayList<Object>();
+                  for (int i = indexOf(array, a[1], row, 0);
+                      i >= 0;
+                      i = indexOf(array, a[1], row, i + 1)) {
+                    found.add((long) i + array.lowerBounds()[0]);
+                  }
+                  ArrayElements.store(BuiltinTypes.INT4, found, 1, (BytesVector) result, row);
+                })),
         "array_positions(anycompatiblearray,anycompatible)");
     to.scalar(
         Kernels.rows(
@@ -404,7 +411,7 @@ public final class ArrayFunctions {
             }),
         "trim_array(anyarray,int4)");
     to.scalar(
-        Kernels.rows((_, a, row, result) -> position(a, row, result, true)),
+        WholeRows.of(Kernels.rows((_, a, row, result) -> position(a, row, result, true))),
         "array_position(anycompatiblearray,anycompatible,int4)");
   }
 

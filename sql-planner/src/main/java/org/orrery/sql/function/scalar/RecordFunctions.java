@@ -11,6 +11,7 @@ import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.kernel.Comparison;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.WholeRows;
 
 /** Comparisons of rows. Rows of a composite type order their enums by the enums' values. */
 final class RecordFunctions {
@@ -20,30 +21,34 @@ final class RecordFunctions {
   static void bind(Bindings to) {
     for (Comparison comparison : Comparison.values()) {
       to.scalar(
-          Kernels.typed(
-              (types, _) -> {
-                SqlType type =
-                    types.getFirst() == types.getLast() ? types.getFirst() : BuiltinTypes.RECORD;
-                return comparison.by(
-                    (_, a, b, row) -> TypeOrder.compareRecords(type, a, row, b, row));
-              }),
+          WholeRows.of(
+              Kernels.typed(
+                  (types, _) -> {
+                    SqlType type =
+                        types.getFirst() == types.getLast()
+                            ? types.getFirst()
+                            : BuiltinTypes.RECORD;
+                    return comparison.by(
+                        (_, a, b, row) -> TypeOrder.compareRecords(type, a, row, b, row));
+                  })),
           "record_" + comparison.suffix() + "(record,record)");
       to.scalar(
-          comparison.by((_, a, b, row) -> compareImages(a, b, row)),
+          WholeRows.of(comparison.by((_, a, b, row) -> compareImages(a, b, row))),
           "record_image_" + comparison.suffix() + "(record,record)");
     }
     to.scalar(
-        Kernels.typed(
-            (types, _) -> {
-              SqlType type =
-                  types.getFirst() == types.getLast() ? types.getFirst() : BuiltinTypes.RECORD;
-              return Kernels.toLong(
-                  (_, a, row) ->
-                      Integer.signum(TypeOrder.compareRecords(type, a[0], row, a[1], row)));
-            }),
+        WholeRows.of(
+            Kernels.typed(
+                (types, _) -> {
+                  SqlType type =
+                      types.getFirst() == types.getLast() ? types.getFirst() : BuiltinTypes.RECORD;
+                  return Kernels.toLong(
+                      (_, a, row) ->
+                          Integer.signum(TypeOrder.compareRecords(type, a[0], row, a[1], row)));
+                })),
         "btrecordcmp(record,record)");
     to.scalar(
-        Kernels.toLong((_, a, row) -> compareImages(a[0], a[1], row)),
+        WholeRows.of(Kernels.toLong((_, a, row) -> compareImages(a[0], a[1], row))),
         "btrecordimagecmp(record,record)");
   }
 
