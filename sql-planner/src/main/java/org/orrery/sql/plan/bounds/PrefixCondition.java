@@ -85,8 +85,11 @@ enum PrefixCondition {
         Vector result) {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        byte[] edge = utf8(prefix.in(((BytesVector) arguments[0]).getString(row)));
+        String operand = ((BytesVector) arguments[0]).getString(row);
+        byte[] only = prefix == REGEX ? onlyMatch(operand) : null;
+        byte[] edge = only == null ? utf8(prefix.in(operand)) : only;
         if (isGreatest
+            && only == null
             && edge.length > 0
             && (prefix != JSONB_EQUALS || Ascii.isDigit((char) edge[edge.length - 1]))) {
           // UTF-8 has no such byte.
@@ -195,7 +198,9 @@ enum PrefixCondition {
         symbol = regex.charAt(at);
       }
       // A letter behind a backslash is a class, a digit a reference.
-      if (isEscaped == (Character.isLetterOrDigit(symbol) || symbol == '_')) {
+      if (isEscaped
+          ? Character.isLetterOrDigit(symbol) || symbol == '_'
+          : SPECIAL.indexOf(symbol) >= 0) {
         return null;
       }
       only.append(symbol);
