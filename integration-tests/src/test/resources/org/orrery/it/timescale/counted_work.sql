@@ -288,11 +288,21 @@ SELECT answer, rows_read < 3000 AS few FROM unnest(ARRAY['open', 'done']) s, unn
 --> {(10)} | t
 --> {(4)} | t
 --> {(7)} | t
+-- It stays a join where the index leaves a condition on the outer row to be tested.
+SELECT answer, scans < 5 AS few FROM work_of('SELECT count(*) FROM tickets a WHERE state = ''open''
+  AND EXISTS (SELECT FROM tickets b WHERE b.desk = a.desk AND b.at + 0 > a.at + 2000)', 'tickets');
+--> (answer text, few bool)
+--> {(7)} | t
 -- EXISTS computes a costly condition up to each key's first partner, although a key has none.
 SELECT answer, rows_read < 3000 AS few FROM work_of('SELECT count(*) FROM (VALUES (0), (1), (2), (7)) v (d)
   WHERE EXISTS (SELECT FROM tickets WHERE desk = d AND state || at LIKE ''%e1%'')', 'tickets');
 --> (answer text, few bool)
 --> {(3)} | t
+-- Where the first keys have no partner, one scan answers for the others.
+SELECT answer, scans < 12 AS few FROM work_of('SELECT count(*) FROM (SELECT id FROM parents LIMIT 20) p
+  WHERE NOT EXISTS (SELECT FROM tickets WHERE desk = id - 9 AND upper(state) = ''OPEN'')', 'tickets');
+--> (answer text, few bool)
+--> {(16)} | t
 
 -- A cursor over a join of large tables begins with the partners of a few rows.
 CREATE FUNCTION first_row(query text) RETURNS bool LANGUAGE plpgsql AS $$
@@ -331,6 +341,15 @@ SELECT pattern, answer, rows_read < 3000 AS few FROM unnest(ARRAY['^(open)$', '^
 --> ^(open|done)$ | {(12000)} | f
 --> ^(x?open)$ | {(11)} | f
 --> ^(o)|(ne)$ | {(12000)} | f
+-- One name is one value, also as a parameter.
+CREATE TABLE hosts AS SELECT 'host-' || g AS name FROM generate_series(1, 9999) g;
+--> 9999 rows
+CREATE INDEX ON hosts (name);
+CREATE FUNCTION hosts_like(pattern text) RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT count(*) FROM hosts WHERE name ~ pattern); END';
+SELECT answer, rows_read < 100 AS few FROM unnest(ARRAY['SELECT count(*) FROM hosts WHERE name ~ ''^(host-1)$''', 'SELECT hosts_like(''^host-2$'')']) query, work_of(query, 'hosts');
+--> (answer text, few bool)
+--> {(1)} | t
+--> {(1)} | t
 
 -- A value that reads no row is computed once for all runs of a subquery.
 SET statement_timeout = '10s';

@@ -363,6 +363,7 @@ final class RexLowering {
         new PhysicalPlan.Project(rows, columns),
         operands,
         context.estimates().rowsTested(rows),
+        context.estimates().rows(rows),
         isListable,
         residual);
   }

@@ -3,6 +3,7 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -24,6 +25,7 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.sql.rule.SubqueryJoin;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * Lowers the conjuncts of a filter. [NOT] EXISTS and {@code x = ANY} become semi- and anti-joins,
@@ -148,11 +150,15 @@ final class SemiJoins {
         : null;
   }
 
-  /** Lets a join with a large table become look-ups if its outer rows prove to be few. */
+  /**
+   * Lets a join with a large table become look-ups if its outer rows prove to be few. A join by
+   * keys alone hands them to its scan, and ends when each has a partner.
+   */
   private Lowered orRowByRow(
       Lowered joined, RexNode conjunct, SubqueryJoin inner, Lowered input, PhysicalPlan rows) {
     double rowCount = context.estimates().rowsTested(rows);
     if (!(joined.plan() instanceof PhysicalPlan.HashJoin join)
+        || join.residual() == null
         || rowCount < TESTED_ROWS_MIN
         || Pipelines.scan(rows) == null
         || Plans.hasSubqueries(rows)
@@ -173,27 +179,56 @@ final class SemiJoins {
         : joined;
   }
 
-  /** Whether an expression is a subquery whose rows an index finds by the outer row's values. */
+  /**
+   * Whether an expression is a subquery whose conditions on the outer row one index answers. Else
+   * each run might go through many rows, which a join reads once.
+   */
   private static boolean isLookedUp(Expr node) {
     PhysicalPlan.TableScan scan =
         node instanceof Expr.Subquery subquery ? Pipelines.scan(subquery.plan()) : null;
-    if (scan == null) {
+    Expr filter = scan == null ? null : scan.filter();
+    if (scan == null || filter == null) {
       return false;
     }
-    var ranged = new HashSet<Integer>();
-    for (Bound bound : scan.bounds()) {
-      int column = bound.column();
-      // An open range may have most of the table.
-      boolean isNarrow =
-          !Exprs.isFixed(bound.value())
-              && (bound.comparison() == Comparison.EQUAL || !ranged.add(column));
-      if (isNarrow
-          && (FewRows.leadsOrder(scan.table(), column)
-              || FewRows.isIndexed(scan.table(), column))) {
-        return true;
+    var compared = new HashSet<Integer>();
+    for (Expr conjunct : Exprs.conjuncts(filter)) {
+      for (int input : Exprs.isFixed(conjunct) ? Set.<Integer>of() : Exprs.inputs(conjunct)) {
+        if (input >= scan.columns().size()
+            || !(conjunct instanceof Expr.Call call)
+            || call.arguments().stream().noneMatch(each -> Pipelines.input(each) == input)) {
+          return false;
+        }
+        compared.add(scan.columns().get(input));
       }
     }
-    return false;
+    TableSchema table = scan.table();
+    var indexes = new ArrayList<>(table.indexes());
+    indexes.add(table.sortColumnIds());
+    if (table.partitioning() != null) {
+      indexes.add(List.of(table.partitioning().timeColumnId()));
+    }
+    return !compared.isEmpty()
+        && indexes.stream().anyMatch(index -> answered(scan, index).containsAll(compared));
+  }
+
+  /** The first columns of an index that have one value each, and the next if it has a range. */
+  private static List<Integer> answered(PhysicalPlan.TableScan scan, List<Integer> index) {
+    var columns = new ArrayList<Integer>();
+    for (int id : index) {
+      List<Bound> bounds =
+          scan.bounds().stream()
+              .filter(bound -> scan.table().columns().get(bound.column()).columnId() == id)
+              .toList();
+      boolean isValue = bounds.stream().anyMatch(bound -> bound.comparison() == Comparison.EQUAL);
+      // An open range of the first column may have most of the table.
+      if (isValue || bounds.size() >= (columns.isEmpty() ? 2 : 1)) {
+        columns.add(bounds.getFirst().column());
+      }
+      if (!isValue) {
+        break;
+      }
+    }
+    return columns;
   }
 
   /** Whether an index finds the rows of a key, of which the first decides an EXISTS. */

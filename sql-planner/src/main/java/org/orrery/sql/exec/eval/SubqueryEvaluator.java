@@ -36,6 +36,15 @@ final class SubqueryEvaluator implements Evaluator {
   /** So many rows that an index finds are read in the time of one run, roughly. */
   private static final int COUNTED_ROWS_A_RUN = 128;
 
+  /** So many runs of EXISTS tell whether most keys have a row. */
+  private static final int TRIAL_RUNS = 8;
+
+  /** A row that a run looks up costs at least four times as much as one that a scan reads. */
+  private static final int EMPTY_RUNS_MIN = TRIAL_RUNS / 4;
+
+  /** So many rows go into a hash table in the time of a run that tests a key's rows in vain. */
+  private static final double ROWS_AN_EMPTY_RUN = 1_000;
+
   private final ExecutionContext context;
   private final Subplans operators;
   private final Expr.Subquery subquery;
@@ -53,6 +62,8 @@ final class SubqueryEvaluator implements Evaluator {
   private @Nullable MemberRows members;
   private final double rowsARun;
   private double runs;
+  private long singleRunCount;
+  private long emptyRunCount;
 
   /** After how many runs storage is next asked how many rows there are for all keys. */
   private double runsAtCount = COUNTED_RUNS_MIN;
@@ -136,10 +147,22 @@ final class SubqueryEvaluator implements Evaluator {
         return result;
       }
     }
+    return oneByOne(compared, captured, selection, count, result)
+        ? result
+        : evaluate(input, selection, count);
+  }
+
+  /** Runs the subquery for each row; false when it has read the rows for all keys instead. */
+  private boolean oneByOne(
+      Vector[] compared, Batch captured, int @Nullable [] selection, int count, Vector result) {
     var one = new int[1];
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
       RowStore rows = rows(captured, row);
+      if (together != null && areRunsInVain(together, rows)) {
+        members = members(together.plan());
+        return false;
+      }
       switch (subquery.kind()) {
         case SCALAR -> scalar(rows, row, result);
         case EXISTS -> result.set(row, rows.rowCount() > 0 ? 1L : 0L);
@@ -153,7 +176,7 @@ final class SubqueryEvaluator implements Evaluator {
         }
       }
     }
-    return result;
+    return true;
   }
 
   /** What ANY or ALL compares, or the keys of EXISTS. */
@@ -267,6 +290,19 @@ final class SubqueryEvaluator implements Evaluator {
     // Estimates take all values of a column to be equally frequent, but 'open' may be rare.
     runsAtCount = 4 * runs;
     return operators.findsAtMost(membership.plan(), (long) (runs * COUNTED_ROWS_A_RUN));
+  }
+
+  /**
+   * Notes a run of EXISTS; true if several of the first runs have computed a costly condition for
+   * all rows of their keys. One scan then computes it sooner.
+   */
+  private boolean areRunsInVain(Expr.Subquery.Membership membership, RowStore found) {
+    emptyRunCount += found.rowCount() == 0 ? 1 : 0;
+    return ++singleRunCount == TRIAL_RUNS
+        && emptyRunCount >= EMPTY_RUNS_MIN
+        && membership.residual() == null
+        && membership.rowsPassing() < membership.rows()
+        && runs * ROWS_AN_EMPTY_RUN >= membership.rowsPassing();
   }
 
   /** Answers EXISTS from its rows for the keys of a batch; false when it must run for each row. */

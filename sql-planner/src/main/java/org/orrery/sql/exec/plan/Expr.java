@@ -275,6 +275,7 @@ public sealed interface Expr {
      * row of the plan, as keys of a hash table.
      *
      * @param rows how many rows the plan reads, roughly
+     * @param rowsPassing how many of them it gives; fewer where a costly condition tests them all
      * @param isListable see {@link PhysicalPlan.KeyedRows#isListable}
      * @param residual what else must hold, over the plan's columns behind the keys and then the
      *     captured values; null for nothing. With it the plan runs only for listed keys
@@ -283,6 +284,7 @@ public sealed interface Expr {
         PhysicalPlan plan,
         List<Expr> operands,
         double rows,
+        double rowsPassing,
         boolean isListable,
         @Nullable Expr residual) {
       public Membership {
