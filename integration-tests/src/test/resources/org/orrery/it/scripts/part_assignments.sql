@@ -58,3 +58,23 @@ INSERT INTO missing_arrays VALUES ('{}');
 UPDATE missing_arrays SET doc['a'][-2]['b'] = '1' RETURNING doc;
 --> (doc jsonb)
 --> {"a": [{"b": 1}]}
+
+-- The type of the first subscript, not its text, says whether a NULL becomes an array.
+CREATE TABLE years (named jsonb, numbered jsonb);
+INSERT INTO years VALUES (NULL, NULL);
+--> 1 row
+UPDATE years SET named['2026']['2'] = '1', numbered[1]['a'] = '1' RETURNING *;
+--> (named jsonb, numbered jsonb)
+--> {"2026": [null, null, 1]} | [null, {"a": 1}]
+UPDATE years SET named['2026'][4][1] = NULL, numbered[-1]['é"'] = '[]' RETURNING *;
+--> (named jsonb, numbered jsonb)
+--> {"2026": [null, null, 1, null, [null, null]]} | [null, {"a": 1, "é\"": []}]
+UPDATE years SET numbered[-3] = '1';
+--> ERROR | 22023 | path element at position 1 is out of range: -3
+UPDATE years SET numbered[0]['a'] = '1';
+--> ERROR | 22023 | cannot replace existing key
+--> detail: The path assumes key is a composite object, but it is a scalar value.
+CREATE FUNCTION first_years(OUT named jsonb, OUT numbered jsonb) LANGUAGE plpgsql AS $$ BEGIN named['2'] := '1'; numbered[2] := '1'; END $$;
+SELECT * FROM first_years();
+--> (named jsonb, numbered jsonb)
+--> {"2": 1} | [null, null, 1]

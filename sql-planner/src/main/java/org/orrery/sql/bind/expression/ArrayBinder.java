@@ -237,13 +237,17 @@ public final class ArrayBinder {
   private Bound jsonbSubscript(Bound.Value value, Expression.Subscript subscript) {
     var arguments = new ArrayList<Bound>();
     arguments.add(value);
-    arguments.addAll(jsonbKeys(subscript.indexes()));
+    jsonbKeys(subscript.indexes()).forEach(key -> arguments.add(asText(key)));
     return binder.calls().invoke("jsonb_extract_path", arguments, subscript.position());
   }
 
-  /** Subscripts of jsonb as text. */
-  public List<RexNode> keys(List<Expression.Index> indexes) {
-    return jsonbKeys(indexes).stream().map(Bound.Value::rex).toList();
+  /** Whether the first subscript of a jsonb is an integer, then all of them as text. */
+  public List<RexNode> assignedKeys(List<Expression.Index> indexes) {
+    List<Bound> keys = jsonbKeys(indexes);
+    var operands = new ArrayList<RexNode>();
+    operands.add(analysis.constant(BuiltinTypes.BOOL, isInteger(keys.getFirst()) ? 1L : 0L));
+    keys.forEach(key -> operands.add(asText(key).rex()));
+    return operands;
   }
 
   /** The one subscript of an hstore, as text. */
@@ -283,8 +287,18 @@ public final class ArrayBinder {
     }
   }
 
-  private List<Bound.Value> jsonbKeys(List<Expression.Index> indexes) {
-    var arguments = new ArrayList<Bound.Value>();
+  private boolean isInteger(Bound key) {
+    return !key.isUnknown()
+        && analysis.coercion.tryConvert(key, BuiltinTypes.INT4, -1, Context.IMPLICIT) != null;
+  }
+
+  private Bound.Value asText(Bound key) {
+    return analysis.coercion.convertOrFail(
+        key, BuiltinTypes.TEXT, -1, Context.EXPLICIT, key.position());
+  }
+
+  private List<Bound> jsonbKeys(List<Expression.Index> indexes) {
+    var arguments = new ArrayList<Bound>();
     for (Expression.Index index : indexes) {
       Expression key = index.upper();
       if (index.slice() || key == null) {
@@ -299,7 +313,7 @@ public final class ArrayBinder {
       }
       Bound bound = binder.bind(key);
       if (!bound.isUnknown()
-          && analysis.coercion.tryConvert(bound, BuiltinTypes.INT4, -1, Context.IMPLICIT) == null
+          && !isInteger(bound)
           && analysis.coercion.tryConvert(bound, BuiltinTypes.TEXT, -1, Context.IMPLICIT) == null) {
         throw OrreryException.of(
                 SqlState.DATATYPE_MISMATCH,
@@ -308,9 +322,7 @@ public final class ArrayBinder {
             .withHint("jsonb subscript must be coercible to either integer or text.")
             .at(bound.position());
       }
-      arguments.add(
-          analysis.coercion.convertOrFail(
-              bound, BuiltinTypes.TEXT, -1, Context.EXPLICIT, bound.position()));
+      arguments.add(bound);
     }
     return arguments;
   }

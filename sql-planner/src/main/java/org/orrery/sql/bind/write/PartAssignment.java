@@ -125,7 +125,7 @@ final class PartAssignment {
     operands.add(whole.rex());
     if (whole.type() == BuiltinTypes.JSONB) {
       operands.add(converted(value, BuiltinTypes.JSONB, -1, requires, whole.position()));
-      operands.addAll(binder.arrays().keys(indexes));
+      operands.addAll(binder.arrays().assignedKeys(indexes));
       return analysis.call(JsonbAssignment.PUT, BuiltinTypes.JSONB, operands);
     }
     if (whole.type() == BuiltinTypes.HSTORE && rest.isEmpty()) {

@@ -62,25 +62,19 @@ final class JsonAccess {
         Kernels.test(
             (_, a, row) ->
                 Jsons.texts(a, 1, row).stream()
-                    .anyMatch(key -> key != null && exists(jsonb(a, row), key))),
+                    .anyMatch(key -> key != null && exists(Jsons.cursor(a[0], row), key))),
         "jsonb_exists_any(jsonb,_text)");
     to.scalar(
         Kernels.test(
             (_, a, row) ->
                 Jsons.texts(a, 1, row).stream()
-                    .allMatch(key -> key == null || exists(jsonb(a, row), key))),
+                    .allMatch(key -> key == null || exists(Jsons.cursor(a[0], row), key))),
         "jsonb_exists_all(jsonb,_text)");
   }
 
   private static JsonCursor cursor(Vector[] arguments, int row) {
     var cursor = new JsonCursor();
     cursor.reset((BytesVector) arguments[0], row);
-    return cursor;
-  }
-
-  private static JsonCursor jsonb(Vector[] arguments, int row) {
-    var cursor = new JsonCursor();
-    cursor.resetCanonical((BytesVector) arguments[0], row);
     return cursor;
   }
 

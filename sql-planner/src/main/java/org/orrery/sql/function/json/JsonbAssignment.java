@@ -1,18 +1,15 @@
 package org.orrery.sql.function.json;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteSink;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
-import org.orrery.data.json.JsonValue;
-import org.orrery.data.json.JsonValue.JsonArray;
-import org.orrery.data.json.JsonValue.JsonNull;
-import org.orrery.data.json.JsonValue.JsonObject;
+import org.orrery.data.json.JsonCursor;
+import org.orrery.data.json.JsonWriter;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Errors;
@@ -21,89 +18,107 @@ import org.orrery.sql.function.kernel.Kernels;
 /** jsonb with another value in one place, which is made when it is not there. */
 public final class JsonbAssignment {
 
-  /** The jsonb, the value and the subscripts as text to the new one; not in {@code pg_proc}. */
+  /**
+   * Takes the jsonb, the value, whether a NULL jsonb begins as an array, and the subscripts as
+   * text. It is not in {@code pg_proc}.
+   */
   public static final FunctionDef PUT =
       FunctionDef.internal(
           -996,
           "jsonb_put",
-          List.of(BuiltinTypes.JSONB, BuiltinTypes.JSONB, BuiltinTypes.TEXT),
+          List.of(BuiltinTypes.JSONB, BuiltinTypes.JSONB, BuiltinTypes.BOOL, BuiltinTypes.TEXT),
           BuiltinTypes.JSONB,
           false,
           FunctionDef.Volatility.IMMUTABLE,
-          Kernels.rows((_, a, row, result) -> Jsons.store(put(a, row), result, row)));
+          Kernels.rows((_, a, row, result) -> put(a, row, (BytesVector) result)));
+
+  private static final byte[] NULL_ELEMENT = "null, ".getBytes(StandardCharsets.UTF_8);
 
   private final List<String> path;
-  private final JsonValue value;
+  private final JsonCursor value;
 
-  private JsonbAssignment(List<String> path, JsonValue value) {
+  private JsonbAssignment(List<String> path, JsonCursor value) {
     this.path = path;
     this.value = value;
   }
 
-  private static JsonValue put(Vector[] a, int row) {
+  private static void put(Vector[] a, int row, BytesVector result) {
     var path = new ArrayList<String>();
-    for (int i = 2; i < a.length; i++) {
+    for (int i = 3; i < a.length; i++) {
       if (a[i].isNull(row)) {
         throw OrreryException.of(
             SqlState.NULL_VALUE_NOT_ALLOWED, "jsonb subscript in assignment must not be null");
       }
       path.add(Kernels.textAt(a, i, row));
     }
-    JsonValue value = a[1].isNull(row) ? JsonNull.INSTANCE : Jsons.at(a, 1, row);
-    return new JsonbAssignment(path, value).at(a[0].isNull(row) ? null : Jsons.at(a, 0, row), 0);
+    JsonCursor value = a[1].isNull(row) ? Jsons.cursor("null") : Jsons.cursor(a[1], row);
+    JsonCursor whole =
+        a[0].isNull(row)
+            ? Jsons.cursor(Kernels.boolAt(a, 2, row) ? "[]" : "{}")
+            : Jsons.cursor(a[0], row);
+    var sink = new ByteSink(64);
+    new JsonbAssignment(path, value).write(whole, sink);
+    result.setBytes(row, sink);
   }
 
-  private JsonValue at(@Nullable JsonValue here, int level) {
-    if (level == path.size()) {
-      return value;
+  /** Follows the path as far as it exists, and sets what is missing there as one value. */
+  private void write(JsonCursor whole, ByteSink sink) {
+    var here = new JsonCursor();
+    here.reset(whole);
+    var missing = new ByteSink(64);
+    int level = 0;
+    while (step(here, level, missing) && level < path.size() - 1) {
+      level++;
     }
-    String step = path.get(level);
-    Integer index = Jsons.index(step);
-    if (here == null && index != null && index < 0 && level > 0) {
-      // A missing inner array gets its first element for any negative index.
-      return new JsonArray(List.of(at(null, level + 1)));
-    }
-    return switch (here) {
-      case null ->
-          index == null ? inObject(new LinkedHashMap<>(), level) : inArray(List.of(), level);
-      case JsonObject(var members) -> inObject(new LinkedHashMap<>(members), level);
-      case JsonArray(var elements) -> inArray(elements, level);
-      default ->
-          throw Errors.invalidParameter("cannot replace existing key")
-              .withDetail("The path assumes key is a composite object, but it is a scalar value.");
-    };
+    writeMissing(level + 1, missing);
+    var added = new JsonCursor();
+    added.reset(missing.array(), 0, missing.length());
+    JsonbPaths.set(whole, path.subList(0, level + 1), added, JsonbPaths.Change.CREATE, sink);
   }
 
-  private JsonValue inObject(Map<String, JsonValue> members, int level) {
-    String key = path.get(level);
-    members.put(key, at(members.get(key), level + 1));
-    return JsonObject.of(members);
-  }
-
-  private JsonValue inArray(List<JsonValue> present, int level) {
-    Integer index = Jsons.index(path.get(level));
-    if (index == null) {
-      throw OrreryException.of(
-          SqlState.INVALID_TEXT_REPRESENTATION,
-          "path element at position %d is not an integer: \"%s\"",
-          level + 1,
-          path.get(level));
+  /** Moves to a part if it exists. Else writes the nulls that fill an array up to it. */
+  private boolean step(JsonCursor here, int level, ByteSink missing) {
+    if (here.isObject()) {
+      return JsonbPaths.hasMember(here, path.get(level));
     }
-    int place = index < 0 ? index + present.size() : index;
-    if (place < 0) {
+    if (!here.isArray()) {
+      throw Errors.invalidParameter("cannot replace existing key")
+          .withDetail("The path assumes key is a composite object, but it is a scalar value.");
+    }
+    int index = JsonbPaths.index(path.get(level), level);
+    int count = here.count();
+    if (index < -count) {
       throw Errors.invalidParameter(
           "path element at position " + (level + 1) + " is out of range: " + index);
     }
-    List<JsonValue> elements = new ArrayList<>(present);
-    HeapGuard.require(8L * Math.max(0, place - elements.size()));
-    while (elements.size() < place) {
-      elements.add(JsonNull.INSTANCE);
+    writeNulls((long) index - count, missing);
+    return here.element(index);
+  }
+
+  /** Writes the value within new arrays and objects for the steps from a level on. */
+  private void writeMissing(int level, ByteSink sink) {
+    if (level == path.size()) {
+      sink.writeBytes(value.data(), value.start(), value.end() - value.start());
+      return;
     }
-    if (place == elements.size()) {
-      elements.add(at(null, level + 1));
+    Integer index = Jsons.index(path.get(level));
+    if (index == null) {
+      sink.writeByte('{');
+      JsonWriter.writeString(path.get(level), sink);
+      sink.writeString(": ");
     } else {
-      elements.set(place, at(elements.get(place), level + 1));
+      // A missing inner array gets its first element for any negative index.
+      sink.writeByte('[');
+      writeNulls(index, sink);
     }
-    return new JsonArray(elements);
+    writeMissing(level + 1, sink);
+    sink.writeByte(index == null ? '}' : ']');
+  }
+
+  private static void writeNulls(long count, ByteSink sink) {
+    sink.ensure(Math.clamp(count * NULL_ELEMENT.length, 0, Integer.MAX_VALUE));
+    for (long i = 0; i < count; i++) {
+      sink.writeBytes(NULL_ELEMENT, 0, NULL_ELEMENT.length);
+    }
   }
 }

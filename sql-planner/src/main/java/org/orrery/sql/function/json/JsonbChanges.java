@@ -1,6 +1,5 @@
 package org.orrery.sql.function.json;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -17,8 +16,6 @@ import org.orrery.sql.function.kernel.Kernels;
 /** Functions that make another jsonb of one: concatenation, deletion, setting, stripping. */
 final class JsonbChanges {
 
-  private static final byte[] NULL = "null".getBytes(StandardCharsets.UTF_8);
-
   private JsonbChanges() {}
 
   /** Writes the jsonb that is made of the first argument. */
@@ -30,7 +27,7 @@ final class JsonbChanges {
   static void bind(Bindings to) {
     bind(
         to,
-        (value, a, row, sink) -> JsonbPieces.concatenate(value, cursor(a[1], row), sink),
+        (value, a, row, sink) -> JsonbPieces.concatenate(value, Jsons.cursor(a[1], row), sink),
         "jsonb_concat(jsonb,jsonb)");
     bind(
         to,
@@ -54,7 +51,7 @@ final class JsonbChanges {
         "jsonb_delete_path(jsonb,_text)");
     bind(
         to,
-        (value, a, row, sink) -> set(value, cursor(a[2], row), a, row, sink),
+        (value, a, row, sink) -> set(value, Jsons.cursor(a[2], row), a, row, sink),
         "jsonb_set(jsonb,_text,jsonb,bool)");
     bind(
         to,
@@ -62,7 +59,7 @@ final class JsonbChanges {
             JsonbPaths.set(
                 value,
                 Jsons.path(a, 1, row),
-                cursor(a[2], row),
+                Jsons.cursor(a[2], row),
                 Kernels.boolAt(a, 3, row) ? Change.INSERT_AFTER : Change.INSERT_BEFORE,
                 sink),
         "jsonb_insert(jsonb,_text,jsonb,bool)");
@@ -91,17 +88,11 @@ final class JsonbChanges {
   }
 
   private static void store(Edit edit, Vector[] a, int row, Vector result) {
-    JsonCursor value = cursor(a[0], row);
+    JsonCursor value = Jsons.cursor(a[0], row);
     var sink = new ByteSink(64);
     sink.ensure(value.end() - value.start() + 64);
     edit.write(value, a, row, sink);
     ((BytesVector) result).setBytes(row, sink);
-  }
-
-  private static JsonCursor cursor(Vector values, int row) {
-    var cursor = new JsonCursor();
-    cursor.resetCanonical((BytesVector) values, row);
-    return cursor;
   }
 
   private static void delete(
@@ -133,7 +124,7 @@ final class JsonbChanges {
       throw unknownTreatment();
     }
     if (!a[2].isNull(row)) {
-      set(value, cursor(a[2], row), a, row, sink);
+      set(value, Jsons.cursor(a[2], row), a, row, sink);
       return;
     }
     switch (Kernels.textAt(a, 4, row)) {
@@ -144,11 +135,7 @@ final class JsonbChanges {
               .withHint(
                   "To avoid, either change the null_value_treatment argument or ensure that an"
                       + " SQL NULL is not passed.");
-      case "use_json_null" -> {
-        var replacement = new JsonCursor();
-        replacement.reset(NULL, 0, NULL.length);
-        set(value, replacement, a, row, sink);
-      }
+      case "use_json_null" -> set(value, Jsons.cursor("null"), a, row, sink);
       case "delete_key" -> JsonbPaths.delete(value, Jsons.path(a, 1, row), sink);
       case "return_target" -> ((BytesVector) a[0]).writeTo(row, sink);
       default -> throw unknownTreatment();

@@ -59,7 +59,7 @@ final class JsonbPaths {
   /** Writes the result of {@code jsonb_set} or {@code jsonb_insert}. */
   static void set(
       JsonCursor value,
-      List<@Nullable String> path,
+      List<? extends @Nullable String> path,
       JsonCursor replacement,
       Change change,
       ByteSink sink) {
@@ -71,11 +71,11 @@ final class JsonbPaths {
   }
 
   /** Writes the result of {@code #-}. */
-  static void delete(JsonCursor value, List<@Nullable String> path, ByteSink sink) {
+  static void delete(JsonCursor value, List<? extends @Nullable String> path, ByteSink sink) {
     set(value, path, new JsonCursor(), Change.DELETE, sink);
   }
 
-  private void write(List<@Nullable String> path) {
+  private void write(List<? extends @Nullable String> path) {
     boolean isEmpty = end - done == "[]".length();
     boolean goesOn = !isEmpty || change.adds();
     for (int level = 0; goesOn && level < path.size(); level++) {
@@ -157,12 +157,14 @@ final class JsonbPaths {
     return object;
   }
 
-  private static boolean hasMember(JsonCursor value, String key) {
+  /** Moves to the member of a key; false when there is none. */
+  static boolean hasMember(JsonCursor value, String key) {
     byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
     return value.member(bytes, 0, bytes.length);
   }
 
-  private static int index(String step, int level) {
+  /** The index that a step into an array is. */
+  static int index(String step, int level) {
     Integer index = Jsons.index(step);
     if (index == null) {
       throw OrreryException.of(

@@ -1,9 +1,9 @@
 package org.orrery.sql.function.json;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.json.JsonCursor;
@@ -28,11 +28,19 @@ final class Jsons {
     return value.isArray() || value.isObject();
   }
 
-  /** Stores a tree as jsonb. */
-  static void store(JsonValue value, Vector target, int row) {
-    var sink = new ByteSink(64);
-    value.write(sink);
-    ((BytesVector) target).setBytes(row, sink);
+  /** A cursor at the jsonb of a row. */
+  static JsonCursor cursor(Vector values, int row) {
+    var cursor = new JsonCursor();
+    cursor.resetCanonical((BytesVector) values, row);
+    return cursor;
+  }
+
+  /** A cursor at a text of JSON. */
+  static JsonCursor cursor(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    var cursor = new JsonCursor();
+    cursor.reset(bytes, 0, bytes.length);
+    return cursor;
   }
 
   /** An argument that is a {@code text[]}, null for NULL elements. */

@@ -2,6 +2,7 @@ package org.orrery.sql.routine.plpgsql;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -112,7 +113,7 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
   }
 
   private @Nullable Object inJson(List<Subscript> subscripts, @Nullable Object part) {
-    var types = new ArrayList<>(List.of(type, type));
+    var types = new ArrayList<>(List.of(type, type, BuiltinTypes.BOOL));
     var values = new ArrayList<@Nullable Object>();
     values.add(value);
     values.add(part);
@@ -121,8 +122,12 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
         throw OrreryException.of(
             SqlState.DATATYPE_MISMATCH, "jsonb subscript does not support slices");
       }
+      Queries.Value key = queries.evaluate(Objects.requireNonNull(subscript.upper()));
+      if (values.size() < types.size()) {
+        values.add(key.type().base().isInteger() ? 1L : 0L);
+      }
       types.add(BuiltinTypes.TEXT);
-      values.add(evaluated(subscript.upper(), BuiltinTypes.TEXT));
+      values.add(frame.convert(key.value(), key.type(), BuiltinTypes.TEXT, -1));
     }
     return call(JsonbAssignment.PUT, types, values);
   }
