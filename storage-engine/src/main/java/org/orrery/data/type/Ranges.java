@@ -48,14 +48,36 @@ public final class Ranges {
     return result;
   }
 
+  /** The index of the first range that does not end before a bound; their number if all do. */
+  private static int firstReaching(List<RangeValue> ranges, RangeBound bound) {
+    int low = 0;
+    int high = ranges.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (ranges.get(middle).upper().compareTo(bound) < 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  /** The ranges that share values with one. */
+  private static List<RangeValue> overlapping(List<RangeValue> ranges, RangeValue range) {
+    int from = firstReaching(ranges, range.lower());
+    int to = from;
+    while (to < ranges.size() && ranges.get(to).lower().compareTo(range.upper()) <= 0) {
+      to++;
+    }
+    return ranges.subList(from, to);
+  }
+
   /** Whether all values of {@code inner} are in {@code outer}. */
   public static boolean contains(List<RangeValue> outer, List<RangeValue> inner) {
     for (RangeValue each : inner) {
-      if (outer.stream()
-          .noneMatch(
-              range ->
-                  range.lower().compareTo(each.lower()) <= 0
-                      && range.upper().compareTo(each.upper()) >= 0)) {
+      int at = firstReaching(outer, each.upper());
+      if (at == outer.size() || outer.get(at).lower().compareTo(each.lower()) > 0) {
         return false;
       }
     }
@@ -71,11 +93,13 @@ public final class Ranges {
 
   /** Whether some value is in both. */
   public static boolean overlap(List<RangeValue> a, List<RangeValue> b) {
+    if (a.size() > b.size()) {
+      return overlap(b, a);
+    }
     for (RangeValue each : a) {
-      for (RangeValue other : b) {
-        if (overlap(each, other)) {
-          return true;
-        }
+      int at = firstReaching(b, each.lower());
+      if (at < b.size() && overlap(each, b.get(at))) {
+        return true;
       }
     }
     return false;
@@ -110,14 +134,12 @@ public final class Ranges {
   public static List<RangeValue> intersection(List<RangeValue> a, List<RangeValue> b) {
     var result = new ArrayList<RangeValue>();
     for (RangeValue each : a) {
-      for (RangeValue other : b) {
-        if (overlap(each, other)) {
-          result.add(
-              new RangeValue(
-                  false,
-                  each.lower().compareTo(other.lower()) >= 0 ? each.lower() : other.lower(),
-                  each.upper().compareTo(other.upper()) <= 0 ? each.upper() : other.upper()));
-        }
+      for (RangeValue other : overlapping(b, each)) {
+        result.add(
+            new RangeValue(
+                false,
+                each.lower().compareTo(other.lower()) >= 0 ? each.lower() : other.lower(),
+                each.upper().compareTo(other.upper()) <= 0 ? each.upper() : other.upper()));
       }
     }
     return apart(result);
@@ -125,22 +147,20 @@ public final class Ranges {
 
   /** The values of {@code a} that are not in {@code b}. */
   public static List<RangeValue> difference(List<RangeValue> a, List<RangeValue> b) {
-    List<RangeValue> left = a;
-    for (RangeValue taken : b) {
-      var next = new ArrayList<RangeValue>();
-      for (RangeValue range : left) {
-        if (!overlap(range, taken)) {
-          next.add(range);
-          continue;
+    var left = new ArrayList<RangeValue>();
+    for (RangeValue range : a) {
+      RangeBound lower = range.lower();
+      boolean hasRest = true;
+      for (RangeValue taken : overlapping(b, range)) {
+        if (lower.compareTo(taken.lower()) < 0) {
+          left.add(new RangeValue(false, lower, taken.lower().flipped()));
         }
-        if (range.lower().compareTo(taken.lower()) < 0) {
-          next.add(new RangeValue(false, range.lower(), taken.lower().flipped()));
-        }
-        if (range.upper().compareTo(taken.upper()) > 0) {
-          next.add(new RangeValue(false, taken.upper().flipped(), range.upper()));
-        }
+        hasRest = range.upper().compareTo(taken.upper()) > 0;
+        lower = hasRest ? taken.upper().flipped() : lower;
       }
-      left = next;
+      if (hasRest) {
+        left.add(new RangeValue(false, lower, range.upper()));
+      }
     }
     return left;
   }

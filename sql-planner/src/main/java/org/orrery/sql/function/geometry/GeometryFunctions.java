@@ -24,6 +24,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.type.Shape;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Binds the functions and operators of shapes to their rows of {@code pg_proc}. */
@@ -106,14 +107,13 @@ public final class GeometryFunctions {
 
   private <A, B> void bind(
       String names, Operand<A> first, Operand<B> second, Binary<A, B> function) {
-    bindRows(
+    bindKernel(
         names,
         first.type + "," + second.type,
-        (_, a, row, result) ->
-            store(
-                function.apply(first.reader.apply(a[0], row), second.reader.apply(a[1], row)),
-                result,
-                row));
+        Kernels.pairs(
+            (a, row) -> first.reader.apply(a[0], row),
+            (a, row) -> second.reader.apply(a[1], row),
+            (a, b, row, result) -> store(function.apply(a, b), result, row)));
   }
 
   /** Binds a function, and binds it again under a second name with the arguments swapped. */
@@ -124,8 +124,12 @@ public final class GeometryFunctions {
   }
 
   private void bindRows(String names, String types, Kernels.RowFunction function) {
+    bindKernel(names, types, Kernels.rows(function));
+  }
+
+  private void bindKernel(String names, String types, ScalarKernel kernel) {
     to.scalar(
-        Kernels.rows(function),
+        kernel,
         Arrays.stream(names.split(" "))
             .map(name -> name + "(" + types + ")")
             .toArray(String[]::new));

@@ -3,6 +3,7 @@ package org.orrery.sql.function.kernel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleToLongFunction;
 import java.util.function.DoubleUnaryOperator;
@@ -143,22 +144,40 @@ public final class Kernels {
       int shared, Preparation<T> preparation, PreparedTest<T> predicate) {
     return (_, arguments, selection, count, result) -> {
       long[] target = ((LongVector) result).values();
-      var values = (BytesVector) arguments[shared];
-      T prepared = null;
-      int last = -1;
+      var argument = new SharedArgument<>(shared, preparation);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        boolean isSame =
-            last >= 0
-                && values.offsets()[row] == values.offsets()[last]
-                && values.lengths()[row] == values.lengths()[last];
-        if (prepared == null || !isSame) {
-          prepared = preparation.of(arguments, row);
-        }
-        last = row;
-        target[row] = predicate.test(prepared, arguments, row) ? 1 : 0;
+        target[row] = predicate.test(argument.of(arguments, row), arguments, row) ? 1 : 0;
       }
     };
+  }
+
+  /** Stores the result of a row, given what was made of its two arguments. */
+  @FunctionalInterface
+  public interface PairFunction<A, B> {
+    void apply(A first, B second, int row, Vector result);
+  }
+
+  /** A function of two arguments, each of which is read once for all rows that share its bytes. */
+  public static <A, B> ScalarKernel pairs(
+      Preparation<A> first, Preparation<B> second, PairFunction<A, B> function) {
+    return (_, arguments, selection, count, result) -> {
+      var left = new SharedArgument<>(0, first);
+      var right = new SharedArgument<>(1, second);
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        function.apply(left.of(arguments, row), right.of(arguments, row), row, result);
+      }
+    };
+  }
+
+  /** A boolean of two arguments that are read as by {@link #pairs}. */
+  public static <A, B> ScalarKernel testPairs(
+      Preparation<A> first, Preparation<B> second, BiPredicate<A, B> predicate) {
+    return pairs(
+        first,
+        second,
+        (a, b, row, result) -> ((LongVector) result).values()[row] = predicate.test(a, b) ? 1 : 0);
   }
 
   /** A long of a row. */

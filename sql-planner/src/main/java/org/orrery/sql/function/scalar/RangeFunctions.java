@@ -262,24 +262,23 @@ public final class RangeFunctions {
       Bindings to, BiPredicate<List<RangeValue>, List<RangeValue>> relation, String signature) {
     to.scalar(
         Kernels.typed(
-            (types, _) ->
-                Kernels.test(
-                    (_, a, row) ->
-                        relation.test(
-                            RangeValue.all(types.get(0), a[0], row),
-                            RangeValue.all(types.get(1), a[1], row)))),
+            (types, _) -> Kernels.testPairs(ranges(types, 0), ranges(types, 1), relation)),
         signature);
+  }
+
+  private static Kernels.Preparation<List<RangeValue>> ranges(List<SqlType> types, int index) {
+    return (a, row) -> RangeValue.all(types.get(index), a[index], row);
   }
 
   private static ScalarKernel element(int range, int element) {
     return Kernels.typed(
         (types, _) ->
             Kernels.test(
-                (_, a, row) ->
+                range,
+                ranges(types, range),
+                (ranges, a, row) ->
                     Ranges.contains(
-                        RangeValue.all(types.get(range), a[range], row),
-                        Objects.requireNonNull(a[element].get(row)),
-                        types.get(element))));
+                        ranges, Objects.requireNonNull(a[element].get(row)), types.get(element))));
   }
 
   // ---- operations
@@ -315,28 +314,23 @@ public final class RangeFunctions {
     String shown = name.equals("minus") ? "difference" : name;
     to.scalar(
         Kernels.typed(
-            (types, _) -> {
-              SqlType type = types.getFirst();
-              return Kernels.rows(
-                  (_, a, row, result) ->
-                      Ranges.single(apply(operation, type, a, row), shown)
-                          .store(type.boundType(), result, row));
-            }),
+            (types, _) ->
+                Kernels.pairs(
+                    ranges(types, 0),
+                    ranges(types, 1),
+                    (a, b, row, result) ->
+                        Ranges.single(operation.apply(a, b), shown)
+                            .store(types.getFirst().boundType(), result, row))),
         "range_" + name + "(anyrange,anyrange)");
     to.scalar(
         Kernels.typed(
-            (types, _) -> {
-              SqlType type = types.getFirst();
-              return Kernels.rows(
-                  (_, a, row, result) ->
-                      RangeValue.storeAll(
-                          type.boundType(), apply(operation, type, a, row), result, row));
-            }),
+            (types, _) ->
+                Kernels.pairs(
+                    ranges(types, 0),
+                    ranges(types, 1),
+                    (a, b, row, result) ->
+                        RangeValue.storeAll(
+                            types.getFirst().boundType(), operation.apply(a, b), result, row))),
         "multirange_" + name + "(anymultirange,anymultirange)");
-  }
-
-  private static List<RangeValue> apply(
-      BinaryOperator<List<RangeValue>> operation, SqlType type, Vector[] a, int row) {
-    return operation.apply(RangeValue.all(type, a[0], row), RangeValue.all(type, a[1], row));
   }
 }
