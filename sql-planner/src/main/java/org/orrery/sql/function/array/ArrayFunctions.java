@@ -52,24 +52,24 @@ public final class ArrayFunctions {
     }
     to.scalar(
         WholeRows.of(
-            Kernels.test(
-                1,
+            Kernels.testPairs(
+                (a, row) -> new ElementSet(read(a, 0, row)),
                 (a, row) -> read(a, 1, row),
-                (inner, a, row) -> new ElementSet(read(a, 0, row)).hasAll(inner))),
+                ElementSet::hasAll)),
         "arraycontains(anyarray,anyarray)");
     to.scalar(
         WholeRows.of(
-            Kernels.test(
-                1,
+            Kernels.testPairs(
+                (a, row) -> read(a, 0, row),
                 (a, row) -> new ElementSet(read(a, 1, row)),
-                (outer, a, row) -> outer.hasAll(read(a, 0, row)))),
+                (inner, outer) -> outer.hasAll(inner))),
         "arraycontained(anyarray,anyarray)");
     to.scalar(
         WholeRows.of(
-            Kernels.test(
-                1,
+            Kernels.testPairs(
+                (a, row) -> new ElementSet(read(a, 0, row)),
                 (a, row) -> new ElementSet(read(a, 1, row)),
-                (one, a, row) -> one.hasAny(read(a, 0, row)))),
+                ElementSet::overlaps)),
         "arrayoverlap(anyarray,anyarray)");
   }
 
@@ -163,8 +163,7 @@ public final class ArrayFunctions {
         "array_fill(anyelement,_int4)",
         "array_fill(anyelement,_int4,_int4)");
     to.scalar(
-        Kernels.typed(
-            (types, _) -> Kernels.toLong((_, a, row) -> bucket(types.getFirst(), a, row))),
+        Kernels.typed((types, _) -> buckets(types.getFirst())),
         "width_bucket(anycompatible,anycompatiblearray)");
   }
 
@@ -348,8 +347,15 @@ public final class ArrayFunctions {
     return count;
   }
 
-  /** How many thresholds of a sorted array are at most a value. */
-  private static int bucket(SqlType type, Vector[] a, int row) {
+  private static ScalarKernel buckets(SqlType type) {
+    return Kernels.pairs(
+        (a, _) -> a[0],
+        (a, row) -> thresholds(type, a, row),
+        (values, thresholds, row, result) ->
+            ((LongVector) result).values()[row] = bucket(type, values, row, thresholds));
+  }
+
+  private static ArrayValue thresholds(SqlType type, Vector[] a, int row) {
     ArrayValue thresholds = ArrayValue.read(type, (BytesVector) a[1], row);
     if (thresholds.dimensions() > 1) {
       throw OrreryException.of(
@@ -361,11 +367,16 @@ public final class ArrayFunctions {
             SqlState.NULL_VALUE_NOT_ALLOWED, "thresholds array must not contain NULLs");
       }
     }
+    return thresholds;
+  }
+
+  /** How many thresholds of a sorted array are at most a value. */
+  private static int bucket(SqlType type, Vector values, int row, ArrayValue thresholds) {
     int low = 0;
     int high = thresholds.count();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      boolean isBelow = TypeOrder.compare(type, a[0], row, thresholds.elements(), middle) < 0;
+      boolean isBelow = TypeOrder.compare(type, values, row, thresholds.elements(), middle) < 0;
       high = isBelow ? middle : high;
       low = isBelow ? low : middle + 1;
     }

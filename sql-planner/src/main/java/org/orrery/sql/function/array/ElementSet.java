@@ -69,8 +69,12 @@ final class ElementSet {
     return found;
   }
 
-  /** Whether an element of another array is in the set. */
-  boolean hasAny(ArrayValue other) {
+  /** Whether an element is in both sets; those of the smaller one are looked up. */
+  boolean overlaps(ElementSet other) {
+    return array.count() > other.array.count() ? hasAny(other.array) : other.hasAny(array);
+  }
+
+  private boolean hasAny(ArrayValue other) {
     Vector elements = other.elements();
     for (int i = other.count() - 1; i >= 0; i--) {
       if (!elements.isNull(i) && has(elements, i)) {
