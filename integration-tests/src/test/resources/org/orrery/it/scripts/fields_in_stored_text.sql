@@ -62,3 +62,36 @@ DROP SCHEMA after_renaming;
 --> ERROR | 2BP01 | cannot drop schema after_renaming because other objects depend on it
 --> detail: view home depends on schema after_renaming
 --> hint: Use DROP ... CASCADE to drop the dependent objects too.
+
+-- A field that is written like a call follows its new name.
+CREATE TYPE two_sides AS (near int, far int);
+CREATE TABLE swapped (p int, q int, s two_sides, CHECK (near(s) < far(s)));
+INSERT INTO swapped VALUES (1, 2, '(3,4)');
+--> 1 row
+SELECT p(swapped) FROM swapped GROUP BY p;
+--> (p int4)
+--> 1
+CREATE VIEW called AS SELECT p(w), near(s), (SELECT i.q FROM (SELECT q(w)) i) FROM swapped w;
+CREATE FUNCTION called_in_write() RETURNS int BEGIN ATOMIC UPDATE swapped SET q = q RETURNING (SELECT i.p FROM (SELECT p(swapped)) i); END;
+ALTER TABLE swapped RENAME p TO r;
+ALTER TABLE swapped RENAME q TO p;
+ALTER TYPE two_sides RENAME ATTRIBUTE near TO close;
+SELECT *, called_in_write() FROM called;
+--> (p int4, near int4, q int4, called_in_write int4)
+--> 1 | 3 | 2 | 1
+SELECT pg_get_viewdef('called');
+--> (pg_get_viewdef text)
+--> « SELECT w.r AS p,¶    (w.s).close AS near,¶    ( SELECT i.q¶           FROM ( SELECT w.p AS q) i) AS q¶   FROM swapped w;»
+INSERT INTO swapped VALUES (1, 2, '(4,3)');
+--> ERROR | 23514 | new row for relation "swapped" violates check constraint "swapped_s_check"
+--> detail: Failing row contains (1, 2, (4,3)).
+--> schema: fields_in_stored_text
+--> table: swapped
+--> constraint: swapped_s_check
+CREATE FUNCTION doubled(int) RETURNS int IMMUTABLE RETURN 2 * $1;
+CREATE TABLE by_function (n int) PARTITION BY LIST (doubled(n));
+INSERT INTO by_function VALUES (1);
+--> ERROR | 23514 | no partition of relation "by_function" found for row
+--> detail: Partition key of the failing row contains (doubled(n)) = (2).
+--> schema: fields_in_stored_text
+--> table: by_function

@@ -69,6 +69,9 @@ public final class StoredNames implements NamesInQuery {
   private final IdentityHashMap<Expression, Expression.FunctionCall> columnCalls =
       new IdentityHashMap<>();
 
+  /** Fields that are written like calls: {@code c(t)} for {@code (t).c}. */
+  private final IdentityHashMap<Expression, Expression> calledFields = new IdentityHashMap<>();
+
   /** Columns that are written like selections of fields: {@code (t).c} for {@code t.c}. */
   private final IdentityHashMap<Expression, Expression.ColumnRef> selected =
       new IdentityHashMap<>();
@@ -126,10 +129,18 @@ public final class StoredNames implements NamesInQuery {
     columnCalls.put(written, call);
   }
 
-  /** The call that is written like a column; any other expression as it is. */
-  public Expression asCall(Expression written) {
+  /**
+   * The call that is written like a column, or the field that is written like a call; any other
+   * expression as it is.
+   */
+  public Expression asMeant(Expression written) {
     Expression call = columnCalls.get(written);
-    return call == null ? written : call;
+    return call == null ? calledFields.getOrDefault(written, written) : call;
+  }
+
+  /** Notes that what is written like a call is the selection of a field. */
+  public void noteField(Expression.FunctionCall written, Expression.FieldSelection field) {
+    calledFields.put(written, field);
   }
 
   /** Notes that what is written like the selection of a field is a column. */
@@ -139,8 +150,8 @@ public final class StoredNames implements NamesInQuery {
 
   /** The column that is written like the selection of a field; any other expression as it is. */
   public Expression asColumn(Expression written) {
-    Expression column = selected.get(written);
-    return column == null ? written : asCall(column);
+    Expression column = selected.get(calledFields.getOrDefault(written, written));
+    return column == null ? written : asMeant(column);
   }
 
   /** Notes that what is written like a selection of fields is a star. */
@@ -343,8 +354,8 @@ public final class StoredNames implements NamesInQuery {
       // Written out, the conversion shows that the text needs the user's cast.
       return new StoredConstants(analysis).cast(written, wanted);
     }
-    if (columnCalls.containsKey(written)) {
-      return columnCalls.get(written);
+    if (columnCalls.containsKey(written) || calledFields.containsKey(written)) {
+      return asMeant(written);
     }
     if (written instanceof Expression.TypeCast cast
         && cast.operand() instanceof Expression.Row row) {

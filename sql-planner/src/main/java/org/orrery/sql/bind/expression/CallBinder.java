@@ -83,12 +83,22 @@ public final class CallBinder {
       if (field == null) {
         throw e;
       }
-      return field;
+      return asField(written, field);
     }
     if (resolved == null) {
       return cast(call, arguments.getFirst());
     }
     return bind(call, arguments, resolved);
+  }
+
+  /** {@code c(t)} is {@code (t).c}: it reads one column, and follows the column's new name. */
+  private Bound asField(FunctionCall call, Bound field) {
+    Expression row = call.arguments().getFirst().value();
+    var selection = new Expression.FieldSelection(row, call.name().getFirst(), call.position());
+    if (analysis.storedNames != null) {
+      analysis.storedNames.noteField(call, selection);
+    }
+    return row instanceof Expression.ColumnRef ? binder.bind(selection) : field;
   }
 
   private Bound bind(FunctionCall call, List<Bound> arguments, ResolvedCall resolved) {

@@ -323,7 +323,7 @@ public final class StoredExpressions {
 
       @Override
       public Expression expression(Expression written) {
-        return explicit.of(names.asCall(written));
+        return explicit.of(names.asMeant(written));
       }
 
       @Override

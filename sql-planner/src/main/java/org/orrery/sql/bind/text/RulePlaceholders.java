@@ -397,8 +397,8 @@ public final class RulePlaceholders implements NamesInQuery {
     return switch (value) {
       case Expression.ColumnRef column ->
           !column.star() && !column(column).names().getLast().equals(column.names().getLast());
-      case Expression.FieldSelection field ->
-          noted.asColumn(field) instanceof Expression.ColumnRef column
+      case Expression.FieldSelection _, Expression.FunctionCall _ ->
+          noted.asColumn(value) instanceof Expression.ColumnRef column
               && isNamedByPlaceholder(column);
       case Expression.TypeCast cast -> isNamedByPlaceholder(cast.operand());
       case Expression.Collate collate -> isNamedByPlaceholder(collate.operand());
