@@ -123,3 +123,29 @@ ALTER TABLE after_renaming RENAME TO renamed_again;
 SELECT pg_get_viewdef('listed_row');
 --> (pg_get_viewdef text)
 --> « SELECT l.column1,¶    l.column2,¶    l.column3¶   FROM renamed_again,¶    LATERAL ( VALUES (renamed_again.id,renamed_again.b,renamed_again.later), (1,2,3)) l;»
+
+-- A later column does not hide the whole row of its name.
+CREATE TABLE note (a int, CHECK (to_jsonb(note) ->> 'a' <> '9'));
+CREATE TABLE origin (a int);
+INSERT INTO note VALUES (1);
+--> 1 row
+INSERT INTO origin VALUES (2);
+--> 1 row
+CREATE FUNCTION noted() RETURNS text BEGIN ATOMIC
+  UPDATE note SET a = note.a FROM origin RETURNING note::text || to_json(origin)::text || (note IS NULL); END;
+ALTER TABLE note ADD COLUMN note int, ADD COLUMN origin int;
+SELECT noted();
+--> (noted text)
+--> (1,,){"a":2}false
+ALTER TABLE note RENAME note TO other;
+ALTER TABLE note RENAME other TO note;
+ALTER TABLE note DROP COLUMN note;
+INSERT INTO note VALUES (9);
+--> ERROR | 23514 | new row for relation "note" violates check constraint "note_check"
+--> detail: Failing row contains (9, null).
+--> schema: rows_in_stored_text
+--> table: note
+--> constraint: note_check
+SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'note'::regclass;
+--> (pg_get_constraintdef text)
+--> CHECK (((to_jsonb(note.*) ->> 'a'::text) <> '9'::text))

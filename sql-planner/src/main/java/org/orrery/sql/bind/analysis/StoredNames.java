@@ -28,6 +28,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.QueryBody;
@@ -79,6 +80,9 @@ public final class StoredNames implements NamesInQuery {
   /** Stars that are written like selections of fields: {@code (t).*} for {@code t.*}. */
   private final IdentityHashMap<Expression, Expression.ColumnRef> stars = new IdentityHashMap<>();
 
+  /** Whole rows that are the operands of calls, operators, tests and casts. */
+  private final Set<Expression> rowOperands = Collections.newSetFromMap(new IdentityHashMap<>());
+
   /** Rows that have a cast. */
   private final Set<Expression> castRows = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -122,6 +126,22 @@ public final class StoredNames implements NamesInQuery {
       sources.noteOther(scope, reference);
     }
     sources.noteRows(scope, expression);
+    if (expression instanceof Expression.FunctionCall
+        || expression instanceof Expression.OperatorCall
+        || expression instanceof Expression.NullTest
+        || expression instanceof Expression.TypeCast) {
+      Operands.of(expression).stream().filter(wholeRows::containsKey).forEach(rowOperands::add);
+    }
+  }
+
+  /**
+   * A whole row as {@code t.*}, which no later column {@code t} can hide. Where a star would be
+   * expanded, and for anything else, the reference stays as it is.
+   */
+  public Expression.ColumnRef starred(Expression.ColumnRef written) {
+    return rowOperands.contains(written)
+        ? new Expression.ColumnRef(written.names(), true, written.position())
+        : written;
   }
 
   /** Notes that what is written like a column is a call. */

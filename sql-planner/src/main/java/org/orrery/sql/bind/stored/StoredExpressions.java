@@ -313,7 +313,7 @@ public final class StoredExpressions {
   /**
    * The names for an expression of a table. Columns stand alone, since the table may be renamed.
    */
-  private static NamesInQuery ofTable(
+  private NamesInQuery ofTable(
       StoredNames names, ExplicitExpressions explicit, boolean isQualified) {
     return new NamesInQuery() {
       @Override
@@ -333,6 +333,9 @@ public final class StoredExpressions {
           return written.names().size() == 1
               ? new Expression.ColumnRef(written.names(), true, written.position())
               : written;
+        }
+        if (binder.clause == Clause.CHECK && written.names().size() == 1) {
+          return names.starred(written);
         }
         return written.star() || written.names().size() == 1
             ? written

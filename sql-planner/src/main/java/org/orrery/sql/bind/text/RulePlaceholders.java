@@ -341,7 +341,7 @@ public final class RulePlaceholders implements NamesInQuery {
 
   @Override
   public Expression.ColumnRef column(Expression.ColumnRef written) {
-    Expression.ColumnRef qualified = noted.column(written);
+    Expression.ColumnRef qualified = noted.starred(noted.column(written));
     List<String> names = qualified.names();
     if (bySchema != null && noted.isOfUnaliased(written, bySchema)) {
       return new Expression.ColumnRef(
@@ -352,7 +352,7 @@ public final class RulePlaceholders implements NamesInQuery {
     if (unaliased != null && noted.isWholeRow(written, unaliased) && isUnaliased(names.getLast())) {
       return new Expression.ColumnRef(
           List.of(RuleEntry.placeholder(unaliased, RuleEntry.BARE_NAME)),
-          false,
+          qualified.star(),
           written.position());
     }
     Relation relation =
@@ -394,12 +394,9 @@ public final class RulePlaceholders implements NamesInQuery {
   }
 
   private boolean isNamedByPlaceholder(@Nullable Expression value) {
-    return switch (value) {
+    return switch (value == null ? null : noted.asColumn(value)) {
       case Expression.ColumnRef column ->
           !column.star() && !column(column).names().getLast().equals(column.names().getLast());
-      case Expression.FieldSelection _, Expression.FunctionCall _ ->
-          noted.asColumn(value) instanceof Expression.ColumnRef column
-              && isNamedByPlaceholder(column);
       case Expression.TypeCast cast -> isNamedByPlaceholder(cast.operand());
       case Expression.Collate collate -> isNamedByPlaceholder(collate.operand());
       case Expression.Subscript subscript -> isNamedByPlaceholder(subscript.operand());

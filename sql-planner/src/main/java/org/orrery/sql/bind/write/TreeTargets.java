@@ -29,10 +29,10 @@ import org.orrery.sql.exec.plan.TreeTarget;
 import org.orrery.sql.inheritance.PartitionKeys;
 import org.orrery.sql.inheritance.Partitions;
 import org.orrery.sql.inheritance.TableTree;
+import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.plan.RowExpressions;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.lock.LockMode;
-import org.orrery.sql.pgcatalog.text.StoredText;
 
 /** Binds a write to a table that stands for several: which of them takes each row. */
 public final class TreeTargets {
@@ -158,7 +158,13 @@ public final class TreeTargets {
         table.oid(),
         ErrorSubject.table(analysis.catalog.storageSchema(table).schemaName(), table.name()),
         key.stream()
-            .map(each -> new TreeTarget.KeyPart(each.column(), StoredText.shown(analysis.catalog, analysis.context.searchPath(), each.sql()), expression(each.sql())))
+            .map(
+                each ->
+                    new TreeTarget.KeyPart(
+                        each.column(),
+                        StoredText.shown(
+                            analysis.catalog, analysis.context.searchPath(), each.sql()),
+                        expression(each.sql())))
             .toList(),
         branches,
         first == 0
