@@ -316,7 +316,11 @@ END $$;
 SELECT answer, rows_read < 6000 AS few FROM work_of('SELECT first_row(''SELECT a.desk, b.desk FROM tickets a JOIN tickets b USING (at)'')', 'tickets');
 --> (answer text, few bool)
 --> {(t)} | t
--- Its later rounds do not see what the transaction has written since.
+-- Where a condition leaves few keys, they still narrow the other side.
+SELECT answer, rows_read < 3000 AS few FROM work_of('SELECT first_row(''SELECT t.desk FROM tickets t JOIN children c ON c.id = t.at WHERE c.id + 0 = 5999'')', 'tickets');
+--> (answer text, few bool)
+--> {(t)} | t
+-- A cursor's later rounds do not see what the transaction has written since.
 BEGIN;
 DECLARE pairs CURSOR FOR SELECT a.desk, b.desk FROM tickets a JOIN tickets b USING (at);
 MOVE 5 IN pairs;

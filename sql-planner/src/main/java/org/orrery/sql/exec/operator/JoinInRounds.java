@@ -36,6 +36,12 @@ final class JoinInRounds implements Operator {
   /** Rounds may be in vain where conditions leave out right rows, so they must cost less. */
   private static final int FILTERED_ROWS_A_KEY = 256;
 
+  /** For so many rows a cursor's join looks partners up at first. */
+  private static final int CURSOR_ROWS = 32;
+
+  /** With more left rows for each right one, the right keys may spare the left scan much. */
+  private static final int CURSOR_LEFT_ROWS_MAX = 4;
+
   private static final long ALL = Long.MAX_VALUE;
 
   private final HashJoin join;
@@ -145,6 +151,27 @@ final class JoinInRounds implements Operator {
       }
     }
     return 0;
+  }
+
+  /** The rows of a cursor, which may read few or all. */
+  static Operator ofCursor(PhysicalPlan plan, OperatorFactory factory) {
+    return suits(plan, factory) && needsAllLeftRows(plan, factory)
+        ? of(plan, CURSOR_ROWS, factory)
+        : factory.create(plan);
+  }
+
+  /** Whether the joins lose little when their left scan is not narrowed by their right keys. */
+  private static boolean needsAllLeftRows(PhysicalPlan plan, OperatorFactory factory) {
+    if (!(plan instanceof HashJoin given)) {
+      return !(plan instanceof PhysicalPlan.Project project)
+          || needsAllLeftRows(project.input(), factory);
+    }
+    HashJoin join = turned(given);
+    boolean keepsLeft = join.kind() == JoinKind.LEFT || join.kind() == JoinKind.ANTI;
+    double rowsMax = CURSOR_LEFT_ROWS_MAX * indexedRows(join, factory);
+    return needsAllLeftRows(join.left(), factory)
+        && (keepsLeft
+            || (isRead(join.right(), false) && !factory.readsTableOf((int) rowsMax, join.left())));
   }
 
   /** All rows of a plan, of which the first {@code rows} are likely to be enough. */

@@ -65,9 +65,6 @@ import org.orrery.storage.api.Split;
 /** Makes the operators of a plan for one execution. */
 public final class OperatorFactory implements Operators {
 
-  /** For so many rows a cursor's join looks partners up at first. */
-  private static final int CURSOR_ROWS = 32;
-
   private final ExecutionContext context;
   private final ExpressionCompiler expressions;
 
@@ -170,7 +167,7 @@ public final class OperatorFactory implements Operators {
     return whole(
         isOverSort(plan) && !NeededRows.matter(plan)
             ? overSort(plan, this::ofCursor)
-            : JoinInRounds.of(plan, CURSOR_ROWS, this));
+            : JoinInRounds.ofCursor(plan, this));
   }
 
   private Operator ofCursor(PhysicalPlan.Sort sort) {
