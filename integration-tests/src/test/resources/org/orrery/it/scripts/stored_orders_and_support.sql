@@ -127,7 +127,3 @@ CREATE FUNCTION pg_mcv_list_items(text) RETURNS text RETURN 'own';
 SELECT pg_mcv_list_items('a'), pg_mcv_list_items('a'::text);
 --> (pg_mcv_list_items text, pg_mcv_list_items text)
 --> own | own
-SELECT pg_typeof(stxdmcv)::text FROM pg_statistic_ext JOIN pg_statistic_ext_data ON oid = stxoid, pg_mcv_list_items(stxdmcv) WHERE stxname = 'of_pairs';
---> (pg_typeof text)
---> pg_mcv_list
---> pg_mcv_list

@@ -8,7 +8,9 @@ import org.orrery.sql.catalog.RoutineEntry.Parameter;
 import org.orrery.sql.function.FunctionDef.Volatility;
 
 /** Functions that PostgreSQL has in every database, written in its languages. */
-final class StandardRoutines {
+public final class StandardRoutines {
+
+  private static final int COMMON_COMBINATIONS_OID = 3427;
 
   /** Leaves updates out that change no byte: equal values may still differ in their form. */
   private static final RoutineEntry SUPPRESS_REDUNDANT_UPDATES =
@@ -117,6 +119,14 @@ final class StandardRoutines {
     return Oids.isBuiltIn(routine.oid());
   }
 
+  /**
+   * Whether a function of {@code pg_catalog} takes other types than PostgreSQL's does. A program
+   * may have its own function of that signature.
+   */
+  public static boolean hasOwnSignature(int functionOid) {
+    return functionOid == COMMON_COMBINATIONS_OID;
+  }
+
   static RoutineEntry trigger(int oid, String name, String source) {
     return new RoutineEntry(
         oid,
@@ -145,7 +155,7 @@ final class StandardRoutines {
   /** Reads {@code stxdmcv}: for each combination its two shares, then its values. */
   private static RoutineEntry commonCombinations() {
     return new RoutineEntry(
-        3427,
+        COMMON_COMBINATIONS_OID,
         SystemSchemas.PG_CATALOG,
         "pg_mcv_list_items",
         SystemSchemas.POSTGRES_ROLE,
@@ -153,7 +163,7 @@ final class StandardRoutines {
         RoutineEntry.SQL,
         0,
         List.of(
-            new Parameter('i', "mcv_list", BuiltinTypes.PG_MCV_LIST, null),
+            new Parameter('i', "mcv_list", BuiltinTypes.TEXT, null),
             new Parameter('o', "index", BuiltinTypes.INT4, null),
             new Parameter('o', "values", BuiltinTypes.TEXT_ARRAY, null),
             new Parameter('o', "nulls", BuiltinTypes.BOOL_ARRAY, null),
@@ -173,7 +183,7 @@ final class StandardRoutines {
         SELECT i - 1, ARRAY(SELECT pg_catalog.unnest(a[i:i][3:])),
           ARRAY(SELECT v IS NULL FROM pg_catalog.unnest(a[i:i][3:]) AS v),
           a[i][1]::pg_catalog.float8, a[i][2]::pg_catalog.float8
-        FROM (SELECT $1::pg_catalog.text::pg_catalog.text[]) AS list (a), pg_catalog.generate_subscripts(a, 1) AS i\
+        FROM (SELECT $1::pg_catalog.text[]) AS list (a), pg_catalog.generate_subscripts(a, 1) AS i\
         """,
         null,
         null);

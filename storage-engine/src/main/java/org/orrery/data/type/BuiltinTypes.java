@@ -109,9 +109,6 @@ public final class BuiltinTypes {
 
   public static final SqlType PG_NODE_TREE = text(194, "pg_node_tree", 'Z', -1);
 
-  /** The common combinations of a statistics object, as the text of an array. */
-  public static final SqlType PG_MCV_LIST = text(5017, "pg_mcv_list", 'Z', -1);
-
   public static final SqlType FLOAT4 =
       base(700, "float4", 'N', false, 4, PhysicalKind.DOUBLE, new FloatCodec(true));
 

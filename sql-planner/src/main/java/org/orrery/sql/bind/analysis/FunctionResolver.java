@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.ClusterNames;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
+import org.orrery.sql.catalog.StandardRoutines;
 import org.orrery.sql.catalog.StoredFunction;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TemporaryObjects;
@@ -242,12 +243,13 @@ public final class FunctionResolver {
 
   /**
    * An extension's functions can be called before it is created, but then never in the place of a
-   * user's function that takes the arguments.
+   * user's function that takes the arguments. Nor does a signature that PostgreSQL lacks hide one.
    */
   private List<Match> ofUsersFirst(List<Match> matches, Call call) {
     return matches.stream().anyMatch(match -> !isBuiltIn(match.function()) && takes(match, call))
         ? matches.stream()
             .filter(match -> AvailableExtension.isCreated(analysis.catalog, match.function()))
+            .filter(match -> !StandardRoutines.hasOwnSignature(match.function().oid()))
             .toList()
         : matches;
   }
