@@ -122,6 +122,22 @@ SELECT proname, proowner::regrole::text FROM pg_proc WHERE pronamespace = 'routi
 --> watch | postgres
 --> who | rout_bob
 --> writes | rout_bob
+
+-- A change of a type runs no function of another role's table in the name of the type's owner.
+GRANT CREATE ON SCHEMA routine_privileges TO rout_bob;
+SET ROLE rout_ann;
+CREATE TYPE pair AS (a int, b int);
+SET ROLE rout_bob;
+CREATE FUNCTION as_bob(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN ASSERT current_user = ''rout_bob''; RETURN n; END';
+CREATE TABLE pairs (k pair UNIQUE, n int);
+CREATE UNIQUE INDEX ON pairs (as_bob(n));
+INSERT INTO pairs VALUES ('(1,2)', 1);
+--> 1 row
+SET ROLE rout_ann;
+ALTER TYPE pair ADD ATTRIBUTE c int;
+ALTER TYPE pair DROP ATTRIBUTE c;
+RESET ROLE;
+DROP TABLE pairs;
 DROP OWNED BY rout_ann;
 DROP ROLE rout_ann;
 DROP OWNED BY rout_bob CASCADE;

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,11 @@ import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
+import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.StoredTexts;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.TextReferences;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionDef;
@@ -111,7 +114,9 @@ public final class TypeChange {
     }
     session.apply(change);
     session.lockAll(_ -> List.copyOf(outdated), LockMode.ACCESS_EXCLUSIVE).forEach(this::rewrite);
-    session.lockAll(_ -> withFormerKeys(before), LockMode.ACCESS_EXCLUSIVE).forEach(this::complete);
+    session
+        .lockAll(_ -> withFormerKeys(before, outdated), LockMode.ACCESS_EXCLUSIVE)
+        .forEach(this::complete);
   }
 
   /**
@@ -221,36 +226,32 @@ public final class TypeChange {
 
   /**
    * The tables with a unique key that is written otherwise now. Storage compares keys by their
-   * bytes, so an old key would not conflict with an equal new one.
+   * bytes, so an old key would not conflict with an equal new one. Another session's temporary
+   * table is out of reach, and keeps its keys.
+   *
+   * @param rewritten the tables that have got new keys already
    */
-  private List<TableEntry> withFormerKeys(CatalogValue before) {
+  private List<TableEntry> withFormerKeys(CatalogValue before, Set<TableEntry> rewritten) {
     CatalogValue now = session.catalog();
     var tables = new LinkedHashSet<TableEntry>();
     for (IndexEntry index : now.all(IndexEntry.class)) {
-      IndexEntry former = before.index(index.oid());
-      if (former != null
-          && index.isEnforced()
-          && before.relation(index.tableOid()) instanceof TableEntry old
+      if (index.isEnforced()
           && now.relation(index.tableOid()) instanceof TableEntry table
-          // A table that has been written anew has new keys.
-          && old.storageId() == table.storageId()
-          && hasFormerKey(old, former, table, index)) {
+          && hasFormerKey(before, table, index)
+          && rewritten.stream().noneMatch(each -> each.oid() == table.oid())
+          && !isOfOtherSession(table)) {
         tables.add(table);
       }
     }
     return List.copyOf(tables);
   }
 
-  private static boolean hasFormerKey(
-      TableEntry old, IndexEntry former, TableEntry table, IndexEntry index) {
-    for (int i = 0; i < index.keys().size(); i++) {
-      IndexEntry.Key key = index.keys().get(i);
-      SqlType was = former.keys().get(i).type();
-      SqlType is = key.type();
-      if (key.column() != 0) {
-        was = old.column(key.column()).type();
-        is = table.column(key.column()).type();
-      }
+  /** Goes by the types alone: others may have made or refilled the index during a wait. */
+  private boolean hasFormerKey(CatalogValue before, TableEntry table, IndexEntry index) {
+    for (IndexEntry.Key key : index.keys()) {
+      SqlType type = key.column() == 0 ? key.type() : table.column(key.column()).type();
+      SqlType was = type == null ? null : before.type(type.oid());
+      SqlType is = type == null ? null : session.catalog().type(type.oid());
       if (was != null
           && is != null
           && (RecordShapes.hasGainedFields(was, is) || RecordShapes.isOutdated(was, is))) {
@@ -260,10 +261,22 @@ public final class TypeChange {
     return false;
   }
 
+  private boolean isOfOtherSession(TableEntry table) {
+    SchemaEntry own = session.temporaryTables().schema();
+    return TemporaryObjects.isTemporary(session.catalog(), table.schemaOid())
+        && (own == null || own.oid() != table.schemaOid());
+  }
+
   /** Writes a table anew, which completes its values and computes its keys. */
   private void complete(TableEntry locked) {
     TableEntry table = TableTree.table(session.catalog(), locked.oid());
-    new TableRewrite(session).reshape(table, table, (_, value) -> value);
+    reshape(table, table, (_, value) -> value);
+  }
+
+  /** The table's expressions run in its owner's name, who need not be the type's. */
+  private void reshape(
+      TableEntry before, TableEntry after, BiFunction<ColumnEntry, Expr, Expr> changed) {
+    session.maintain(before, () -> new TableRewrite(session).reshape(before, after, changed));
   }
 
   /** A value with NULL for the fields that its type has gained since it was stored. */
@@ -277,22 +290,19 @@ public final class TypeChange {
     List<ColumnEntry> columns =
         table.columns().stream().map(each -> each.withMissing(null)).toList();
     if (!columns.equals(table.columns())) {
-      new TableRewrite(session)
-          .reshape(
-              table,
-              table.with(columns, table.lastColumnNumber(), table.checks()),
-              (_, value) -> value);
+      reshape(
+          table,
+          table.with(columns, table.lastColumnNumber(), table.checks()),
+          (_, value) -> value);
     }
   }
 
   private void rewrite(TableEntry before) {
     TableEntry now = TableTree.table(session.catalog(), before.oid());
-    new TableRewrite(session)
-        .reshape(
-            now,
-            now,
-            (column, value) ->
-                reshaped(before.column(column.number()).type(), column.type(), value));
+    reshape(
+        now,
+        now,
+        (column, value) -> reshaped(before.column(column.number()).type(), column.type(), value));
   }
 
   private static Expr reshaped(SqlType before, SqlType after, Expr value) {
