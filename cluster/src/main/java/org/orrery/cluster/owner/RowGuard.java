@@ -65,7 +65,8 @@ final class RowGuard {
     int count = 0;
     for (long rowId : rowIds) {
       try {
-        long name = free(rowId, snapshot, strength, proposed, true);
+        // FOR KEY SHARE is on the row itself if it is older than the identity, and would be lost.
+        long name = free(rowId, snapshot, RowLock.UPDATE, proposed, true);
         if (name != GONE) {
           allowed[count++] = name;
         }
