@@ -261,7 +261,7 @@ public final class Analysis {
   }
 
   /** The same without routines' bodies that are kept as they were written. */
-  boolean isOfCatalogOrDump() {
+  public boolean isOfCatalogOrDump() {
     return searchPath.isOfCatalog()
         || !context.evaluation().session(SessionSettings.class).isOn("check_function_bodies");
   }

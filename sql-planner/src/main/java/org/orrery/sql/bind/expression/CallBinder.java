@@ -83,7 +83,8 @@ public final class CallBinder {
       if (field == null) {
         throw e;
       }
-      return asField(written, field);
+      // An earlier version stored the call as it was written, and its query may group by the row.
+      return analysis.isOfCatalogOrDump() ? field : asField(written, field);
     }
     if (resolved == null) {
       return cast(call, arguments.getFirst());

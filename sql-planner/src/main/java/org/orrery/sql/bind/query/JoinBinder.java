@@ -389,19 +389,20 @@ final class JoinBinder {
     UnionTypes.Common common = UnionTypes.of(analysis.coercion, both, "JOIN/USING");
     RexNode left = UnionTypes.convert(analysis.coercion, both.get(0), common.type(), "JOIN/USING");
     RexNode right = UnionTypes.convert(analysis.coercion, both.get(1), common.type(), "JOIN/USING");
-    // An inner join takes the value that needs no conversion, such as 1.00 beside an integer. Equal
-    // texts are alike, and stored queries may group by the left one.
-    boolean isOfRight =
-        type == JoinRelType.INNER
-            ? a.type() != common.type() && b.type() == common.type() && b.type().category() != 'S'
-            : type == JoinRelType.RIGHT;
-    Column origin = isOfRight ? b : a;
+    // PostgreSQL's inner join takes the side that needs no conversion. Here it is always the left
+    // one, by which stored queries may group and sort.
+    Column origin = type == JoinRelType.RIGHT ? b : a;
     boolean isSame = origin.type() == common.type() && type != JoinRelType.FULL;
     RexNode rex =
-        type == JoinRelType.FULL
-            ? analysis.rex.makeCall(
-                analysis.relType(common.type()), SqlStdOperatorTable.COALESCE, List.of(left, right))
-            : isOfRight ? right : left;
+        switch (type) {
+          case RIGHT -> right;
+          case FULL ->
+              analysis.rex.makeCall(
+                  analysis.relType(common.type()),
+                  SqlStdOperatorTable.COALESCE,
+                  List.of(left, right));
+          default -> left;
+        };
     return new Column(
             name,
             rex,
