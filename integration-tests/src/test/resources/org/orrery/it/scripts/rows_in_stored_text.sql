@@ -149,3 +149,16 @@ INSERT INTO note VALUES (9);
 SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'note'::regclass;
 --> (pg_get_constraintdef text)
 --> CHECK (((to_jsonb(note.*) ->> 'a'::text) <> '9'::text))
+
+-- Nor does it hide the whole row in an index.
+CREATE TABLE tag (a int, spare int);
+CREATE FUNCTION number_of(tag) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT $1.a';
+CREATE INDEX tag_call ON tag (number_of(tag)) WHERE number_of(tag) > 0;
+CREATE INDEX tag_row ON tag ((tag));
+ALTER TABLE tag DROP COLUMN spare, ADD COLUMN tag text;
+INSERT INTO tag VALUES (1, 'x');
+--> 1 row
+SELECT indexdef FROM pg_indexes WHERE indexname IN ('tag_call', 'tag_row') ORDER BY 1;
+--> (indexdef text)
+--> CREATE INDEX tag_call ON rows_in_stored_text.tag USING btree (number_of(tag.*)) WHERE (number_of(tag.*) > 0)
+--> CREATE INDEX tag_row ON rows_in_stored_text.tag USING btree ((tag.*))

@@ -120,7 +120,8 @@ public final class TextReferences {
   /** Searches an expression; null has no names. */
   @CanIgnoreReturnValue
   TextReferences expression(@Nullable String sql) {
-    return sql == null ? this : statements("SELECT " + sql);
+    // Not as a select list, where a whole row t.* would stand for its columns.
+    return sql == null ? this : statements("SELECT ARRAY[" + sql + "]");
   }
 
   /** Searches queries and statements that write. */

@@ -3,6 +3,7 @@ package org.orrery.sql.bind.stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexNode;
@@ -42,6 +43,10 @@ import org.orrery.sql.session.StatementPlanner.WrittenExpressions;
  * them: {@code a > 'x'} becomes {@code a > 'x'::text}.
  */
 public final class StoredExpressions {
+
+  /** Where a whole row is kept as {@code t.*}. */
+  private static final Set<Clause> WITH_STARS =
+      Set.of(Clause.CHECK, Clause.INDEX, Clause.INDEX_PREDICATE);
 
   private final ExpressionBinder binder;
 
@@ -160,7 +165,13 @@ public final class StoredExpressions {
           "functions in index %s must be marked IMMUTABLE",
           isPredicate ? "predicate" : "expression");
     }
-    String sql = stored.text(written, isPredicate ? BuiltinTypes.BOOL : null);
+    Expression key =
+        written instanceof Expression.ColumnRef row
+                && row.names().equals(List.of(table.name()))
+                && table.column(table.name()) == null
+            ? new Expression.ColumnRef(row.names(), true, row.position())
+            : written;
+    String sql = stored.text(key, isPredicate ? BuiltinTypes.BOOL : null);
     // Earlier versions took such indexes, and their tables can still be altered.
     if (!analysis.searchPath().isOfCatalog() && !systemColumns(table, sql).isEmpty()) {
       throw OrreryException.notSupported("index creation on system columns is not supported");
@@ -334,7 +345,7 @@ public final class StoredExpressions {
               ? new Expression.ColumnRef(written.names(), true, written.position())
               : written;
         }
-        if (binder.clause == Clause.CHECK && written.names().size() == 1) {
+        if (WITH_STARS.contains(binder.clause) && written.names().size() == 1) {
           return names.starred(written);
         }
         return written.star() || written.names().size() == 1
