@@ -172,3 +172,19 @@ create unlogged view never as select 1;
 --> ERROR | 42601 | views cannot be unlogged because they do not have storage
 create view never as select 1 into x;
 --> ERROR | 0A000 | views must not contain SELECT INTO
+
+-- The domain of an outer view's column comes before an inner view's default.
+CREATE DOMAIN three AS int DEFAULT 3;
+CREATE TABLE of_three (i int, a three, b int);
+CREATE VIEW inner_three AS SELECT * FROM of_three;
+CREATE VIEW outer_three AS SELECT * FROM inner_three;
+CREATE VIEW narrow_three AS SELECT i FROM inner_three;
+ALTER VIEW inner_three ALTER a SET DEFAULT 7, ALTER b SET DEFAULT 8;
+INSERT INTO outer_three (i) VALUES (1);
+--> 1 row
+INSERT INTO narrow_three VALUES (2);
+--> 1 row
+SELECT * FROM of_three ORDER BY i;
+--> (i int4, a int4, b int4)
+--> 1 | 3 | 8
+--> 2 | 7 | 8

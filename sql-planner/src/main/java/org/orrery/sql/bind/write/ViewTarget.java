@@ -22,6 +22,7 @@ import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.CatalogExpressions;
 import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.DomainRules;
 import org.orrery.sql.bind.analysis.InternalFunction;
 import org.orrery.sql.bind.analysis.Namespace.Column;
 import org.orrery.sql.bind.analysis.Namespace.Item;
@@ -328,15 +329,21 @@ public final class ViewTarget {
     return ExpressionBinder.plain(scope, Clause.WHERE).condition(where, "WHERE");
   }
 
-  /** The default that the uppermost view has for a column of the table; null for none. */
+  /**
+   * The default that the uppermost view has for a column of the table; null for none. The domain of
+   * a view's column comes before the default of a view below.
+   */
   @Nullable String defaultOf(int place) {
+    String inner = below == null ? null : below.defaultOf(place);
     for (int i = 0; i < view.columns().size(); i++) {
-      String sql = view.columns().get(i).defaultSql();
+      ColumnEntry column = view.columns().get(i);
+      String sql =
+          inner == null ? column.defaultSql() : DomainRules.defaultOf(analysis.catalog, column);
       if (sql != null && place(i) == place) {
         return sql;
       }
     }
-    return below == null ? null : below.defaultOf(place);
+    return inner;
   }
 
   /** Attribute number of the column of a name, which there is. */
