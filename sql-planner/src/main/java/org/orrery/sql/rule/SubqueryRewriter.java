@@ -28,6 +28,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.DistinctOnRel;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.PgForm;
@@ -174,9 +175,26 @@ final class SubqueryRewriter {
       }
       var captures = new CaptureShuttle(node, 0);
       RelNode _ = union.accept(captures);
-      return captures.fields.isEmpty() || !OuterValues.isRepeatable(subquery.rel)
+      return captures.fields.isEmpty()
+              || !OuterValues.isRepeatable(subquery.rel)
+              || needsGuard(union)
           ? List.of()
           : union.getInputs();
+    }
+
+    /** Whether rows that no outer row asks for, which a join would read, are likely to fail. */
+    private static boolean needsGuard(RelNode rows) {
+      var found = new boolean[1];
+      RelNode _ =
+          rows.accept(
+              new RexShuttle() {
+                @Override
+                public RexNode visitCall(RexCall call) {
+                  found[0] |= Failures.needsGuard(call);
+                  return call;
+                }
+              });
+      return found[0] || rows.getInputs().stream().anyMatch(each -> needsGuard(each));
     }
 
     /**

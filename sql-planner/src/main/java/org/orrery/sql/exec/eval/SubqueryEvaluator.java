@@ -71,7 +71,7 @@ final class SubqueryEvaluator implements Evaluator {
   /** Whether EXISTS looks the keys of a batch up together; not after that has failed once. */
   private boolean isListing;
 
-  /** How EXISTS is answered for many outer rows together; null once a key has failed. */
+  /** How EXISTS is answered for many outer rows together; null once a key or a row has failed. */
   private Expr.Subquery.@Nullable Membership together;
 
   private final @Nullable Evaluator residual;
@@ -118,7 +118,7 @@ final class SubqueryEvaluator implements Evaluator {
       return result;
     }
     Expr.Subquery.Membership membership = together;
-    if (membership != null && isWorthAll(membership, count)) {
+    if (membership != null && isWorthAll(membership, count) && readAll(membership)) {
       members(membership.plan()).test(compared, selection, count, result);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
@@ -159,8 +159,7 @@ final class SubqueryEvaluator implements Evaluator {
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
       RowStore rows = rows(captured, row);
-      if (together != null && areRunsInVain(together, rows)) {
-        members = members(together.plan());
+      if (together != null && areRunsInVain(together, rows) && readAll(together)) {
         return false;
       }
       switch (subquery.kind()) {
@@ -272,6 +271,21 @@ final class SubqueryEvaluator implements Evaluator {
       remember(members.retainedBytes());
     }
     return members;
+  }
+
+  /** Reads the rows of EXISTS for all keys; false when one of them fails. */
+  private boolean readAll(Expr.Subquery.Membership membership) {
+    try {
+      members = members(membership.plan());
+      return true;
+    } catch (OrreryException e) {
+      if (!ValueErrors.isOfValue(e)) {
+        throw e;
+      }
+      // The runs for each row tell whether any outer row asks for the failing row.
+      together = null;
+      return false;
+    }
   }
 
   /** Whether EXISTS should read its rows for all keys, now that more rows ask. */
