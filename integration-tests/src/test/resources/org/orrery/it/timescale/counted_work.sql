@@ -293,6 +293,18 @@ SELECT answer, scans < 5 AS few FROM work_of('SELECT count(*) FROM tickets a WHE
   AND EXISTS (SELECT FROM tickets b WHERE b.desk = a.desk AND b.at + 0 > a.at + 2000)', 'tickets');
 --> (answer text, few bool)
 --> {(7)} | t
+-- So does a join that gives pairs, unless they prove to be many. A bound that fails counts only if a pair gets that far.
+SELECT answer, rows_read < 3000 AS few FROM unnest(ARRAY[
+  'JOIN tickets b ON b.at > a.at + 1000 AND b.at < a.at + 1003',
+  'LEFT JOIN tickets b ON b.desk = a.desk AND b.at > a.at + 2000 AND b.at < a.at + 2012',
+  'JOIN tickets b ON b.desk = a.desk AND b.at > a.at',
+  'JOIN tickets b ON b.desk = a.desk AND b.at > a.at AND b.at < a.at + 6 + (a.at % 5 / 4) * 2147483600'
+  ]) test, work_of(format('SELECT count(*), sum(a.at), sum(b.at) FROM tickets a %s WHERE a.state = ''open''', test), 'tickets');
+--> (answer text, few bool)
+--> {"(20,110110,130140)"} | t
+--> {"(18,98098,92169)"} | t
+--> {"(10985,45339294,88592829)"} | f
+--> {"(9,53053,53098)"} | t
 -- EXISTS computes a costly condition up to each key's first partner, although a key has none.
 SELECT answer, rows_read < 3000 AS few FROM work_of('SELECT count(*) FROM (VALUES (0), (1), (2), (7)) v (d)
   WHERE EXISTS (SELECT FROM tickets WHERE desk = d AND state || at LIKE ''%e1%'')', 'tickets');

@@ -15,6 +15,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
@@ -253,11 +254,10 @@ final class JoinLowering {
             isSwapped ? rightPlan.types().size() : 0,
             right.columns(),
             isSwapped ? 0 : leftPlan.types().size());
-    Expr residual =
-        residual(
-            condition.residual(),
-            new Lowered(leftPlan, columns),
-            isSwapped ? List.of(rightPlan, leftPlan) : List.of(leftPlan, rightPlan));
+    var pair = new Lowered(leftPlan, columns);
+    List<PhysicalPlan> sides =
+        isSwapped ? List.of(rightPlan, leftPlan) : List.of(leftPlan, rightPlan);
+    Expr residual = residual(condition.residual(), pair, sides);
     PhysicalPlan plan;
     if (condition.hasKeys()) {
       plan =
@@ -269,6 +269,11 @@ final class JoinLowering {
                   Arrays.asList(alternatives),
                   condition.nullsMatch(),
                   residual));
+      if (plan instanceof PhysicalPlan.HashJoin join && mayBeLookedUp(join, condition)) {
+        plan =
+            loops.orRowByRow(
+                join, () -> expressions.over(sides).lowerAll(condition.conjuncts(), pair::column));
+      }
     } else {
       var all = new PhysicalPlan.NestedLoop(kind, leftPlan, rightPlan, -1, residual);
       plan = isClueBest(all) ? all : loops.of(all, condition.isUnguarded());
@@ -278,6 +283,18 @@ final class JoinLowering {
       }
     }
     return new Lowered(plan, kind.givesPairs() ? columns : left.columns());
+  }
+
+  /**
+   * Whether a join's conjuncts say all of it and may be computed for each row of a side. A join by
+   * keys alone has no use for that: it hands them to its scan.
+   */
+  private static boolean mayBeLookedUp(PhysicalPlan.HashJoin join, JoinCondition condition) {
+    return join.residual() != null
+        && join.alternatives().size() == 1
+        && join.alternatives().getFirst().left().size() == condition.others().equalities().size()
+        && condition.isUnguarded()
+        && condition.conjuncts().stream().noneMatch(SubqueryFinder::hasSubquery);
   }
 
   /** Whether an index of the smaller side, made for the join, costs less than any look-ups. */

@@ -1,21 +1,27 @@
 package org.orrery.sql.plan;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.sql.plan.bounds.PartitionPruning;
 import org.orrery.sql.rule.PlanContext;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * Joins by a condition that an index answers, such as BETWEEN, ANY or ranges that overlap: instead
@@ -27,6 +33,21 @@ final class LookupLoops {
   private static final int ROWS_MIN = 1_000;
 
   private static final int ROWS_MIN_OF_ARRAYS = 50;
+
+  /** A hash join with fewer rows of a table is fast for any outer rows. */
+  static final double JOINED_ROWS_MIN = 10_000;
+
+  /** How many rows of one table pass through a hash join in the time of one look-up. */
+  private static final double ROWS_A_LOOKUP = 250;
+
+  /**
+   * Look-ups before a join's first pair: half as many as pay, as they may be in vain, and at most
+   * these.
+   */
+  private static final long PAIRED_ROWS_MAX = 4_000;
+
+  /** So many partners are fetched by an index in the time of one more look-up. */
+  private static final long PAIRS_A_LOOKUP = 16;
 
   private final PlanContext context;
   private final ScanLowering scans;
@@ -67,6 +88,95 @@ final class LookupLoops {
             context.estimates().rows(side.isRight() ? join.right() : join.left()) >= rowsMin
                 && scan.indexes().asked().terms().stream()
                     .anyMatch(term -> !term.kind().isSpan() && side.isOther(term.value())));
+  }
+
+  /**
+   * Lets a hash join become look-ups in its left table if its right rows prove to be few. The table
+   * has no condition of its own, so that each row that is looked up is a partner.
+   *
+   * @param condition all that the join asks of a pair, its keys too; lowered only if need be
+   */
+  PhysicalPlan orRowByRow(PhysicalPlan.HashJoin join, Supplier<List<Expr>> condition) {
+    if ((join.kind() != JoinKind.INNER && join.kind() != JoinKind.RIGHT)
+        || !(join.left() instanceof PhysicalPlan.TableScan scan)
+        || scan.filter() != null
+        || !scan.bounds().isEmpty()
+        || scan.table().partitioning() != null
+        || context.estimates().rows(scan) < JOINED_ROWS_MIN
+        || Plans.has(
+            join, node -> node instanceof PhysicalPlan.TableScan each && each.withRowIds())) {
+      return join;
+    }
+    var side = new Side(context.nextCorrelation(), scan.types().size(), false);
+    Expr seen = side.seen(new Expr.And(condition.get()));
+    if (seen == null
+        || !Exprs.isRepeatable(seen)
+        || !(scans.filter(scan, seen) instanceof PhysicalPlan.TableScan looked)
+        || !isAnswered(looked)
+        || !IndexPath.goesBy(looked, looked.bounds(), context.catalog())) {
+      return join;
+    }
+    JoinKind kind = join.kind() == JoinKind.RIGHT ? JoinKind.LEFT : JoinKind.INNER;
+    var loop =
+        new PhysicalPlan.NestedLoop(
+            kind, /* left= */ join.right(), /* right= */ looked, side.correlation(), null);
+    long rowsMax = Math.min(PAIRED_ROWS_MAX, lookupsMax(context.estimates().rows(scan)) / 2);
+    return join.with(new FewOuterRows.Paired(loop, rowsMax, rowsMax * PAIRS_A_LOOKUP));
+  }
+
+  /** How many look-ups take the time of a hash join with so many rows of a table. */
+  static long lookupsMax(double rowCount) {
+    return (long) (rowCount / ROWS_A_LOOKUP);
+  }
+
+  /**
+   * Whether one index answers a scan's conditions on the outer row. Else each run might go through
+   * many rows, which a join reads once.
+   */
+  static boolean isAnswered(PhysicalPlan.TableScan scan) {
+    Expr filter = scan.filter();
+    if (filter == null) {
+      return false;
+    }
+    var compared = new HashSet<Integer>();
+    for (Expr conjunct : Exprs.conjuncts(filter)) {
+      for (int input : Exprs.isFixed(conjunct) ? Set.<Integer>of() : Exprs.inputs(conjunct)) {
+        if (input >= scan.columns().size()
+            || !(conjunct instanceof Expr.Call call)
+            || call.arguments().stream().noneMatch(each -> Pipelines.input(each) == input)) {
+          return false;
+        }
+        compared.add(scan.columns().get(input));
+      }
+    }
+    TableSchema table = scan.table();
+    var indexes = new ArrayList<>(table.indexes());
+    indexes.add(table.sortColumnIds());
+    if (table.partitioning() != null) {
+      indexes.add(List.of(table.partitioning().timeColumnId()));
+    }
+    return !compared.isEmpty()
+        && indexes.stream().anyMatch(index -> answered(scan, index).containsAll(compared));
+  }
+
+  /** The first columns of an index that have one value each, and the next if it has a range. */
+  private static List<Integer> answered(PhysicalPlan.TableScan scan, List<Integer> index) {
+    var columns = new ArrayList<Integer>();
+    for (int id : index) {
+      List<Bound> bounds =
+          scan.bounds().stream()
+              .filter(bound -> scan.table().columns().get(bound.column()).columnId() == id)
+              .toList();
+      boolean isValue = bounds.stream().anyMatch(bound -> bound.comparison() == Comparison.EQUAL);
+      // An open range of the first column may have most of the table.
+      if (isValue || bounds.size() >= (columns.isEmpty() ? 2 : 1)) {
+        columns.add(bounds.getFirst().column());
+      }
+      if (!isValue) {
+        break;
+      }
+    }
+    return columns;
   }
 
   /** Each look-up would open all chunks or partitions of another table. */

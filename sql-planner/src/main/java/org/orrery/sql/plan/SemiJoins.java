@@ -1,9 +1,7 @@
 package org.orrery.sql.plan;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -18,14 +16,11 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.sql.rule.SubqueryJoin;
-import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * Lowers the conjuncts of a filter. [NOT] EXISTS and {@code x = ANY} become semi- and anti-joins,
@@ -36,12 +31,6 @@ final class SemiJoins {
 
   /** How many rows are joined in the time of running a subquery with a join once. */
   private static final double ROWS_A_LOOKUP = 1_000;
-
-  /** How many rows of one table are joined in the time of one look-up by a subquery. */
-  private static final double ROWS_A_TEST = 250;
-
-  /** A join with fewer rows of a subquery's table is fast for any outer rows. */
-  private static final double TESTED_ROWS_MIN = 10_000;
 
   /** With so many partners for a row, IN asks only for the first, as EXISTS does. */
   private static final double PARTNERS_MIN = 250;
@@ -159,7 +148,7 @@ final class SemiJoins {
     double rowCount = context.estimates().rowsTested(rows);
     if (!(joined.plan() instanceof PhysicalPlan.HashJoin join)
         || join.residual() == null
-        || rowCount < TESTED_ROWS_MIN
+        || rowCount < LookupLoops.JOINED_ROWS_MIN
         || Pipelines.scan(rows) == null
         || Plans.hasSubqueries(rows)
         || inner.conditions().stream().anyMatch(SubqueryFinder::hasSubquery)) {
@@ -175,60 +164,15 @@ final class SemiJoins {
     }
     Expr test = expressions.over(List.of(input.plan())).lower(exists, input::column);
     return Exprs.has(test, SemiJoins::isLookedUp)
-        ? joined.over(join.with(new FewOuterRows(test, (long) (rowCount / ROWS_A_TEST))))
+        ? joined.over(join.with(new FewOuterRows.Tested(test, LookupLoops.lookupsMax(rowCount))))
         : joined;
   }
 
-  /**
-   * Whether an expression is a subquery whose conditions on the outer row one index answers. Else
-   * each run might go through many rows, which a join reads once.
-   */
+  /** Whether an expression is a subquery whose conditions on the outer row one index answers. */
   private static boolean isLookedUp(Expr node) {
     PhysicalPlan.TableScan scan =
         node instanceof Expr.Subquery subquery ? Pipelines.scan(subquery.plan()) : null;
-    Expr filter = scan == null ? null : scan.filter();
-    if (scan == null || filter == null) {
-      return false;
-    }
-    var compared = new HashSet<Integer>();
-    for (Expr conjunct : Exprs.conjuncts(filter)) {
-      for (int input : Exprs.isFixed(conjunct) ? Set.<Integer>of() : Exprs.inputs(conjunct)) {
-        if (input >= scan.columns().size()
-            || !(conjunct instanceof Expr.Call call)
-            || call.arguments().stream().noneMatch(each -> Pipelines.input(each) == input)) {
-          return false;
-        }
-        compared.add(scan.columns().get(input));
-      }
-    }
-    TableSchema table = scan.table();
-    var indexes = new ArrayList<>(table.indexes());
-    indexes.add(table.sortColumnIds());
-    if (table.partitioning() != null) {
-      indexes.add(List.of(table.partitioning().timeColumnId()));
-    }
-    return !compared.isEmpty()
-        && indexes.stream().anyMatch(index -> answered(scan, index).containsAll(compared));
-  }
-
-  /** The first columns of an index that have one value each, and the next if it has a range. */
-  private static List<Integer> answered(PhysicalPlan.TableScan scan, List<Integer> index) {
-    var columns = new ArrayList<Integer>();
-    for (int id : index) {
-      List<Bound> bounds =
-          scan.bounds().stream()
-              .filter(bound -> scan.table().columns().get(bound.column()).columnId() == id)
-              .toList();
-      boolean isValue = bounds.stream().anyMatch(bound -> bound.comparison() == Comparison.EQUAL);
-      // An open range of the first column may have most of the table.
-      if (isValue || bounds.size() >= (columns.isEmpty() ? 2 : 1)) {
-        columns.add(bounds.getFirst().column());
-      }
-      if (!isValue) {
-        break;
-      }
-    }
-    return columns;
+    return scan != null && LookupLoops.isAnswered(scan);
   }
 
   /** Whether an index finds the rows of a key, of which the first decides an EXISTS. */

@@ -63,6 +63,9 @@ final class SharedInput implements AutoCloseable {
   /** The rows at the bottom of the chain, if they were read before the join's right input. */
   private @Nullable LeftRowsFirst early;
 
+  /** The rows at the bottom of the chain, if look-ups took the place of a join. */
+  private @Nullable LookedUpPairs lookedUp;
+
   /**
    * The operators from a node down.
    *
@@ -285,7 +288,7 @@ final class SharedInput implements AutoCloseable {
             : null;
     early = first == null ? early : first;
     List<KeyFilter> ofRight = first == null ? handed.right() : first.narrow(handed.right());
-    FewOuterRows few = join.ifFew();
+    FewOuterRows.Tested few = join.ifFew() instanceof FewOuterRows.Tested test ? test : null;
     if (few != null && join.kind().givesLeft() && first != null && first.hasAtMost(few.rowsMax())) {
       return tested(first, few);
     }
@@ -298,6 +301,16 @@ final class SharedInput implements AutoCloseable {
     }
     if (few != null && !join.kind().givesLeft() && build.rows().rowCount() <= few.rowsMax()) {
       return tested(new StoredRowsOperator(build.rows()), few);
+    }
+    // Keys from above may leave fewer left rows than the look-ups would find.
+    if (join.ifFew() instanceof FewOuterRows.Paired paired
+        && handed.left().isEmpty()
+        && build.rows().rowCount() <= paired.rowsMax()) {
+      var pairs = new LookedUpPairs(paired, factory);
+      if (pairs.read(build.rows())) {
+        lookedUp = pairs;
+        return new Chain(pairs::start, null);
+      }
     }
     if (first != null) {
       return new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null);
@@ -326,7 +339,7 @@ final class SharedInput implements AutoCloseable {
         join.residual() == null || Pipelines.isParallelSafe(join.residual()) ? left.splits : null);
   }
 
-  private Chain tested(Operator outerRows, FewOuterRows few) {
+  private Chain tested(Operator outerRows, FewOuterRows.Tested few) {
     return new Chain(() -> new FilterOperator(outerRows, few.test(), factory.expressions()), null);
   }
 
@@ -349,6 +362,9 @@ final class SharedInput implements AutoCloseable {
   public void close() {
     if (early != null) {
       early.close();
+    }
+    if (lookedUp != null) {
+      lookedUp.close();
     }
     owned.forEach(JoinBuild::close);
   }

@@ -1,12 +1,26 @@
 package org.orrery.sql.exec.plan;
 
 /**
- * What takes the place of a semi or anti join whose outer rows prove to be few. Estimates take all
- * values of a column to be equally frequent, so they cannot tell that {@code state = 'open'} is
- * rare.
- *
- * @param test says of an outer row whether the join gives it, by a subquery that an index serves.
- *     It reads and computes nothing that the join does not
- * @param rowsMax with more outer rows the join costs less
+ * What takes the place of a hash join whose outer rows prove to be few. Estimates take all values
+ * of a column to be equally frequent, so they cannot tell that {@code state = 'open'} is rare. It
+ * reads and computes nothing that the join does not. With more than {@code rowsMax} outer rows the
+ * join costs less.
  */
-public record FewOuterRows(Expr test, long rowsMax) {}
+public sealed interface FewOuterRows {
+
+  /**
+   * For a semi or anti join.
+   *
+   * @param test says of an outer row whether the join gives it, by a subquery that an index serves
+   */
+  record Tested(Expr test, long rowsMax) implements FewOuterRows {}
+
+  /**
+   * For a join that gives pairs, whose outer rows are the right ones.
+   *
+   * @param loop the join with its sides exchanged, in which an index finds each row's partners
+   * @param pairsMax with more pairs the join costs less
+   */
+  record Paired(PhysicalPlan.NestedLoop loop, long rowsMax, long pairsMax)
+      implements FewOuterRows {}
+}

@@ -399,7 +399,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
    * @param alternatives partners are equal in the keys of at least one of these
    * @param residual further condition over left then right columns, which with several alternatives
    *     says that one holds; null for none
-   * @param ifFew another way to the rows of a semi or anti join; null for none
+   * @param ifFew another way to the same rows; null for none
    */
   record HashJoin(
       JoinKind kind,
