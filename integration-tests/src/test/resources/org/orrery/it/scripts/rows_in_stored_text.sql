@@ -162,3 +162,70 @@ SELECT indexdef FROM pg_indexes WHERE indexname IN ('tag_call', 'tag_row') ORDER
 --> (indexdef text)
 --> CREATE INDEX tag_call ON rows_in_stored_text.tag USING btree (number_of(tag.*)) WHERE (number_of(tag.*) > 0)
 --> CREATE INDEX tag_row ON rows_in_stored_text.tag USING btree ((tag.*))
+
+-- A write follows the new name of the constraint that decides its conflicts, and needs it.
+CREATE TABLE stock (id int CONSTRAINT by_id PRIMARY KEY, n int);
+CREATE TABLE price (id int, cents int);
+INSERT INTO price VALUES (1, 20);
+--> 1 row
+CREATE FUNCTION restock() RETURNS int BEGIN ATOMIC
+  INSERT INTO stock VALUES (1, 1) ON CONFLICT ON CONSTRAINT by_id DO UPDATE SET n = stock.n + 1 RETURNING n; END;
+ALTER TABLE stock RENAME CONSTRAINT by_id TO stock_key;
+SELECT restock(), restock();
+--> (restock int4, restock int4)
+--> 1 | 2
+ALTER TABLE stock DROP CONSTRAINT stock_key;
+--> ERROR | 2BP01 | cannot drop constraint stock_key on table stock because other objects depend on it
+--> detail: function restock() depends on constraint stock_key on table stock
+--> hint: Use DROP ... CASCADE to drop the dependent objects too.
+
+-- A write that also reads its table keeps the columns that it meant.
+CREATE FUNCTION priced() RETURNS int BEGIN ATOMIC
+  UPDATE stock SET n = (SELECT cents FROM stock NATURAL JOIN price) RETURNING n; END;
+CREATE FUNCTION of_namesake() RETURNS text BEGIN ATOMIC
+  UPDATE stock SET n = n + 1 WHERE id IN (SELECT stock.id FROM price stock)
+  RETURNING ROW(stock, 1)::text || COALESCE(stock, stock)::text; END;
+CREATE FUNCTION own_row() RETURNS stock BEGIN ATOMIC UPDATE stock SET n = 3 RETURNING stock; END;
+CREATE FUNCTION joined() RETURNS int BEGIN ATOMIC
+  UPDATE stock SET n = k FROM (VALUES (7)) a (k) JOIN (VALUES (7)) b (k) USING (k) RETURNING n; END;
+ALTER TABLE stock RENAME id TO item;
+ALTER TABLE stock ADD COLUMN cents int, ADD COLUMN stock int, ADD COLUMN k int;
+SELECT priced(), of_namesake(), own_row(), joined();
+--> (priced int4, of_namesake text, own_row stock, joined int4)
+--> 20 | ("(1,21,,,)",1)(1,21,,,) | (1,3,,,) | 7
+
+-- A whole row in a list stays one value.
+CREATE TABLE history (was price, now price);
+CREATE RULE keep AS ON UPDATE TO price DO ALSO INSERT INTO history VALUES (old.*::price, new);
+SELECT substring(definition FROM 'VALUES.*') FROM pg_rules WHERE rulename = 'keep' AND tablename = 'price';
+--> (substring text)
+--> VALUES (old.*::price, new.*::price);
+CREATE TABLE nested (a int CHECK (ROW(nested.*::nested, 1)::text <> '(1,1)'));
+INSERT INTO nested VALUES (1);
+--> 1 row
+CREATE TRIGGER same BEFORE UPDATE ON nested FOR EACH ROW WHEN (ROW(old, 1)::text <> '(1,1)')
+  EXECUTE FUNCTION suppress_redundant_updates_trigger();
+UPDATE nested SET a = a;
+
+-- An argument's star fills several columns.
+CREATE FUNCTION add_price(p price) RETURNS int BEGIN ATOMIC INSERT INTO price VALUES (p.*) RETURNING cents; END;
+SELECT add_price((2, 30));
+--> (add_price int4)
+--> 30
+CREATE FUNCTION too_wide(p price) RETURNS void BEGIN ATOMIC INSERT INTO price (id) VALUES (p.*); END;
+--> ERROR | 42601 | INSERT has more expressions than target columns
+--> position: 92
+
+-- Its primary key determines a whole row in every grouping set.
+SELECT s, n FROM stock s GROUP BY item, ROLLUP (n) ORDER BY n;
+--> (s stock, n int4)
+--> (1,7,,,) | 7
+--> (1,7,,,) | NULL
+
+-- (t).* in a list keeps its columns.
+CREATE VIEW price_rows AS SELECT ROW((price).*)::text AS r FROM price;
+ALTER TABLE price RENAME cents TO amount;
+SELECT r FROM price_rows ORDER BY 1;
+--> (r text)
+--> (1,20)
+--> (2,30)

@@ -119,6 +119,15 @@ final class ObjectsInText {
     return meant.implementation() instanceof FunctionDef.Implementation.Aggregate;
   }
 
+  /** Notes the constraint that ON CONFLICT names, of the table that has some columns. */
+  void arbiter(List<TextColumn> columns, @Nullable String name) {
+    ObjectAddress first = columns.isEmpty() ? null : columns.getFirst().origin();
+    IndexEntry index = first == null ? null : RuleEntry.arbiter(catalog, first.oid(), name);
+    if (index != null) {
+      found.add(ObjectAddress.constraint(index.constraintOid()));
+    }
+  }
+
   /** Notes the operators after USING. */
   void order(List<SortItem> items) {
     for (SortItem item : items) {

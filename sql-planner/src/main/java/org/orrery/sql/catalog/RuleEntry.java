@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public record RuleEntry(
   public static final int BARE_NAME = -1;
 
   private static final Pattern QUOTED =
-      Pattern.compile("'[^']*'|\"#(\\d{1,10})\\.(-?\\d{1,4})\"|\"[^\"]*\"");
+      Pattern.compile("'[^']*'|\"#(\\d{1,10})\\.(?:(-?\\d{1,4})|key(\\d{1,10}))\"|\"[^\"]*\"");
 
   private static final Pattern COLUMN = Pattern.compile("#(\\d{1,10})\\.([1-9]\\d{0,3})");
 
@@ -53,6 +54,22 @@ public record RuleEntry(
   /** The identifier that stands for a column of a relation, or for the relation's name. */
   public static String placeholder(Relation relation, int number) {
     return "#" + Integer.toUnsignedString(relation.oid()) + "." + number;
+  }
+
+  /** The identifier that stands for the name of an index's constraint. */
+  public static String placeholder(IndexEntry index) {
+    return "#%s.key%s"
+        .formatted(
+            Integer.toUnsignedString(index.tableOid()),
+            Integer.toUnsignedString(index.constraintOid()));
+  }
+
+  /** The index of the constraint that ON CONFLICT names; null for none. */
+  public static @Nullable IndexEntry arbiter(Catalog catalog, int table, @Nullable String name) {
+    return catalog.indexes(table).stream()
+        .filter(each -> each.constraintOid() != 0 && each.name().equals(name))
+        .findAny()
+        .orElse(null);
   }
 
   /** The column that an identifier stands for; null unless it is a column's placeholder. */
@@ -74,11 +91,21 @@ public record RuleEntry(
                   match.group(1) == null
                       ? null
                       : catalog.relation((int) Long.parseLong(match.group(1)));
+              if (relation == null) {
+                return Matcher.quoteReplacement(match.group());
+              }
               return Matcher.quoteReplacement(
-                  relation == null
-                      ? match.group()
+                  match.group(2) == null
+                      ? keyName(catalog, relation, match.group(3)).orElse(match.group())
                       : name(catalog, relation, Integer.parseInt(match.group(2))));
             });
+  }
+
+  private static Optional<String> keyName(Catalog catalog, Relation table, String constraint) {
+    return catalog.indexes(table.oid()).stream()
+        .filter(each -> each.constraintOid() == (int) Long.parseLong(constraint))
+        .map(each -> Deparser.identifier(each.name()))
+        .findAny();
   }
 
   private static String name(Catalog catalog, Relation relation, int number) {

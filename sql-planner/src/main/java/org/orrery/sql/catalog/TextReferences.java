@@ -194,6 +194,7 @@ public final class TextReferences {
           visit(element.expression(), scope);
         }
         visit(conflict.target().where(), scope);
+        objects.arbiter(own, conflict.target().constraint());
       }
       var inner = new Scope(scope);
       inner.items().add(new Item("excluded", own, null));

@@ -122,7 +122,6 @@ public final class NotedSources {
           spelled.put(written, new Expression.Row(all, isExplicit, at));
         } else {
           all.add(each);
-          noteInList(each);
         }
       }
     }
@@ -142,15 +141,24 @@ public final class NotedSources {
 
   /** Notes an entry of a list in which a star would be expanded. */
   public void noteInList(Expression entry) {
-    if (entry instanceof Expression.ColumnRef reference && !reference.star()) {
-      listed.add(reference);
+    if (!(entry instanceof Expression.ColumnRef reference && reference.star())) {
+      listed.add(entry);
     }
   }
 
-  /** Whether a reference is a whole row that must stay one value in its list. */
-  public boolean isListedRow(Expression.ColumnRef reference) {
-    Use use = use(reference);
-    return listed.contains(reference) && use != null && use.column() == null;
+  /** Notes a list in which stars are expanded. */
+  public void noteList(Scope scope, List<Expression> entries) {
+    for (Expression entry : entries) {
+      noteInList(entry);
+      if (entry instanceof Expression.ColumnRef reference && reference.star()) {
+        noteOther(scope, reference);
+      }
+    }
+  }
+
+  /** Whether an expression must stay one value in a list in which a star would be expanded. */
+  public boolean isListed(Expression entry) {
+    return listed.contains(entry);
   }
 
   private Expression column(Scope scope, Expression.ColumnRef row, String name, int position) {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +50,11 @@ public final class StoredNames implements NamesInQuery {
 
   public final Analysis analysis;
   private final IdentityHashMap<TableRef.Relation, Relation> relations = new IdentityHashMap<>();
-  private final IdentityHashMap<Expression.ColumnRef, List<List<String>>> columns =
+  private final IdentityHashMap<Expression.ColumnRef, List<Expression.ColumnRef>> columns =
       new IdentityHashMap<>();
+
+  /** Columns after USING, each with the name of the side whose column it is. */
+  private final IdentityHashMap<Expression.ColumnRef, String> sides = new IdentityHashMap<>();
 
   private final IdentityHashMap<Expression.ColumnRef, Item> items = new IdentityHashMap<>();
   private final IdentityHashMap<Expression.ColumnRef, Item> wholeRows = new IdentityHashMap<>();
@@ -80,7 +84,7 @@ public final class StoredNames implements NamesInQuery {
   /** Stars that are written like selections of fields: {@code (t).*} for {@code t.*}. */
   private final IdentityHashMap<Expression, Expression.ColumnRef> stars = new IdentityHashMap<>();
 
-  /** Whole rows that are the operands of calls, operators, tests and casts. */
+  /** Whole rows that are operands, where a star is not expanded. */
   private final Set<Expression> rowOperands = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /** Rows that have a cast. */
@@ -126,10 +130,8 @@ public final class StoredNames implements NamesInQuery {
       sources.noteOther(scope, reference);
     }
     sources.noteRows(scope, expression);
-    if (expression instanceof Expression.FunctionCall
-        || expression instanceof Expression.OperatorCall
-        || expression instanceof Expression.NullTest
-        || expression instanceof Expression.TypeCast) {
+    if (!(expression instanceof Expression.Row
+        || expression instanceof Expression.FieldSelection)) {
       Operands.of(expression).stream().filter(wholeRows::containsKey).forEach(rowOperands::add);
     }
   }
@@ -142,6 +144,28 @@ public final class StoredNames implements NamesInQuery {
     return rowOperands.contains(written)
         ? new Expression.ColumnRef(written.names(), true, written.position())
         : written;
+  }
+
+  /** A relation's whole row with a cast, which keeps its star whole in a list; else as it is. */
+  public Expression castIfWhole(Expression written) {
+    SqlType type = wholeRows.containsKey(written) ? types.of(written) : null;
+    if (type == null || !StoredConstants.isInAnySchema(type) || !isOfRelation(written)) {
+      return written;
+    }
+    return rowOperands.add(written) ? new StoredConstants(analysis).cast(written, type) : written;
+  }
+
+  private boolean isOfRelation(Expression row) {
+    return Objects.requireNonNull(wholeRows.get(row)).relation() != null;
+  }
+
+  /** As {@link #column}, but a column after USING has its side's name, where it is that side's. */
+  public Expression.ColumnRef ofSide(Expression.ColumnRef written) {
+    String side = sides.get(written);
+    return side == null
+        ? column(written)
+        : new Expression.ColumnRef(
+            List.of(side, written.names().getLast()), false, written.position());
   }
 
   /** Notes that what is written like a column is a call. */
@@ -254,11 +278,10 @@ public final class StoredNames implements NamesInQuery {
 
   /** Notes what a reference gives: one column, or all columns of a star. */
   void note(Scope scope, Expression.ColumnRef reference, Item item, List<Column> given) {
-    List<List<String>> names = columns.computeIfAbsent(reference, _ -> new ArrayList<>());
+    List<Expression.ColumnRef> meant = columns.computeIfAbsent(reference, _ -> new ArrayList<>());
     if (!reference.star()) {
-      names.clear();
+      meant.clear();
       items.put(reference, item);
-      sources.note(scope, reference, item, given.getFirst());
     } else {
       sources.noteOther(scope, reference);
     }
@@ -266,7 +289,25 @@ public final class StoredNames implements NamesInQuery {
     for (Column column : given) {
       var name = new ArrayList<>(prefix);
       name.add(column.name());
-      names.add(name);
+      var named = new Expression.ColumnRef(name, false, reference.position());
+      meant.add(named);
+      Expression.ColumnRef asked = reference.star() ? named : reference;
+      sources.note(scope, asked, item, column);
+      if (prefix.isEmpty()) {
+        noteSide(scope, asked);
+      }
+    }
+  }
+
+  private void noteSide(Scope scope, Expression.ColumnRef column) {
+    NotedSources.Use use = sources.use(column);
+    String side = use == null ? null : use.entry().item().name();
+    Scope.Found found = side == null ? null : scope.itemOrNull(List.of(side));
+    if (use != null
+        && side != null
+        && found != null
+        && sources.levelOf(found.owner()) == use.entry().level()) {
+      sides.put(column, side);
     }
   }
 
@@ -280,12 +321,18 @@ public final class StoredNames implements NamesInQuery {
     List<String> written = reference.names();
     var names = new ArrayList<>(written.subList(written.size() - parts, written.size()));
     names.addFirst("$" + number);
-    columns.put(reference, new ArrayList<>(List.of(names)));
+    var named = new Expression.ColumnRef(names, false, reference.position());
+    columns.put(reference, new ArrayList<>(List.of(named)));
   }
 
   /** Notes that a single name means the whole row of an item. */
   void noteWholeRow(Expression.ColumnRef reference, Item item) {
     wholeRows.put(reference, item);
+  }
+
+  /** Whether a single name means a whole row. */
+  public boolean isWholeRow(Expression.ColumnRef reference) {
+    return wholeRows.containsKey(reference);
   }
 
   /** Whether a single name means the whole row of a relation. */
@@ -475,16 +522,14 @@ public final class StoredNames implements NamesInQuery {
     };
   }
 
-  private @Nullable List<List<String>> noted(Expression expression) {
+  private @Nullable List<Expression.ColumnRef> noted(Expression expression) {
     return expression instanceof Expression.ColumnRef column ? columns.get(column) : null;
   }
 
   @Override
   public Expression.ColumnRef column(Expression.ColumnRef written) {
-    List<List<String>> names = written.star() ? null : noted(written);
-    return names == null
-        ? written
-        : new Expression.ColumnRef(names.getFirst(), false, written.position());
+    List<Expression.ColumnRef> meant = written.star() ? null : noted(written);
+    return meant == null ? written : meant.getFirst();
   }
 
   @Override
@@ -525,17 +570,10 @@ public final class StoredNames implements NamesInQuery {
       }
     }
     boolean isStar = written.expression() instanceof Expression.ColumnRef column && column.star();
-    List<List<String>> names = isStar ? noted(written.expression()) : null;
-    return names == null || areAmbiguous(names)
+    List<Expression.ColumnRef> meant = isStar ? noted(written.expression()) : null;
+    return meant == null || areAmbiguous(meant.stream().map(Expression.ColumnRef::names).toList())
         ? List.of(written)
-        : names.stream()
-            .map(
-                name ->
-                    new TargetItem(
-                        new Expression.ColumnRef(name, false, written.position()),
-                        null,
-                        written.position()))
-            .toList();
+        : meant.stream().map(each -> new TargetItem(each, null, written.position())).toList();
   }
 
   /**

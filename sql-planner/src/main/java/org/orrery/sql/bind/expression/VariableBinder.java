@@ -129,6 +129,9 @@ public final class VariableBinder {
 
   /** Expressions with each {@code name.*} among them as its columns, as rows have it. */
   public static List<Expression> expanded(Scope scope, List<Expression> expressions) {
+    if (scope.analysis.storedNames != null) {
+      scope.analysis.storedNames.sources.noteList(scope, expressions);
+    }
     boolean hasStar = false;
     for (Expression expression : expressions) {
       hasStar |= isStar(expression);
@@ -151,10 +154,16 @@ public final class VariableBinder {
         }
       } else if (expression instanceof Expression.FieldSelection star && star.isStar()) {
         Bound row = ExpressionBinder.plain(scope, Clause.SELECT).bind(star.operand());
-        List<String> fields =
-            Composites.expand(scope.analysis, row, star.position()).stream()
-                .map(Target::name)
-                .toList();
+        // An item of FROM has its own names for the fields of its row type.
+        Scope.Found item =
+            star.operand() instanceof Expression.ColumnRef bare && !bare.star()
+                ? scope.rowBeforeField(bare)
+                : null;
+        List<Target> parts =
+            item == null || item.item().relation() == null
+                ? Composites.expand(scope.analysis, row, star.position())
+                : scope.expand(item, star.position());
+        List<String> fields = parts.stream().map(Target::name).toList();
         // With a table's bare name, a field would be looked up as a column, which must be unique.
         Expression whole =
             Set.copyOf(fields).size() < fields.size()

@@ -96,11 +96,27 @@ final class GroupRewriter extends RexShuttle {
     if (key != null) {
       return key;
     }
+    if (determined != null && isRowWithLeftOutKey(call, determined)) {
+      groups.addDetermined(call);
+      return call;
+    }
     RexCall ofRow = analysis.rowTests.get(call);
     if (ofRow != null && key(ofRow.getOperands().getFirst()) != null) {
       return determined == null ? super.visitCall(ofRow) : call;
     }
     return super.visitCall(call);
+  }
+
+  /** A whole row that its primary key determines stays whole where a set leaves a column out. */
+  private boolean isRowWithLeftOutKey(RexCall call, PrimaryKeys primaryKeys) {
+    List<RexNode> fields = call.getOperands();
+    return fields.stream().anyMatch(each -> key(each) != null && !groups.isInAllSets(each))
+        && fields.stream()
+            .allMatch(
+                each ->
+                    each instanceof Namespace.ColumnRef column
+                        && column.display().endsWith(".*")
+                        && primaryKeys.determines(groups, each));
   }
 
   @Override

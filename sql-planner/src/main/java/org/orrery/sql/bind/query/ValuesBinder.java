@@ -74,7 +74,6 @@ public final class ValuesBinder {
   QueryDraft bind() {
     StoredNames stored = analysis.storedNames;
     if (stored != null) {
-      rows.forEach(row -> row.forEach(stored.sources::noteInList));
       stored.sources.noteStarless(values, starless);
     }
     if (rows.size() == 1) {

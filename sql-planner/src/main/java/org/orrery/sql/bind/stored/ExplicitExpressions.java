@@ -254,7 +254,12 @@ public final class ExplicitExpressions {
       return new Expression.TypeCast(operand, name, cast.position());
     }
     if (types.declared(operand) == type && own.typmod() == target.typmod()) {
-      return of(operand);
+      // Without the cast, a star in a list would be expanded.
+      return names.sources.isListed(cast)
+              && operand instanceof Expression.ColumnRef row
+              && (row.star() || names.isWholeRow(row))
+          ? new Expression.TypeCast(operand, name, cast.position())
+          : of(operand);
     }
     if (!hasModifier && (own.isUnknown() || own instanceof Bound.Row) && type != own.type()) {
       return as(operand, type);

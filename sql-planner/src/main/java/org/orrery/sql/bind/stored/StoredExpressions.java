@@ -340,8 +340,8 @@ public final class StoredExpressions {
       @Override
       public Expression.ColumnRef column(Expression.ColumnRef written) {
         if (isQualified) {
-          // A name without a qualifier is a whole row there.
-          return written.names().size() == 1
+          // A name without a qualifier is a whole row there. In a list, a star would be expanded.
+          return written.names().size() == 1 && !names.sources.isListed(written)
               ? new Expression.ColumnRef(written.names(), true, written.position())
               : written;
         }

@@ -8,10 +8,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.bind.Binder;
+import org.orrery.sql.bind.analysis.NotedSources;
 import org.orrery.sql.bind.analysis.StoredNames;
 import org.orrery.sql.bind.query.RelationBinder;
 import org.orrery.sql.bind.write.RuleActions;
 import org.orrery.sql.bind.write.RuleRows;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RuleEntry;
 import org.orrery.sql.catalog.StoredRelation;
@@ -58,6 +60,9 @@ public final class RulePlaceholders implements NamesInQuery {
   /** The written relation, if only its schema tells it from another entry of its name. */
   private @Nullable Relation bySchema;
 
+  /** The name that qualifies the columns of the written relation. */
+  private @Nullable String targetName;
+
   RulePlaceholders(StoredNames noted, Relation ruled) {
     this.noted = noted;
     qualifiers.put(RuleRows.OLD, ruled);
@@ -98,12 +103,15 @@ public final class RulePlaceholders implements NamesInQuery {
     String qualifier = alias == null ? target.name() : alias.name();
     qualifiers.put("excluded", target);
     if (!isOfAnother(write, qualifier, target)) {
-      qualifiers.put(qualifier, target);
       unaliased = alias == null ? target : null;
     } else if (alias == null && isNamedBySchema(write, target)) {
       bySchema = target;
     } else if (alias == null) {
       alias = new TableRef.Alias(qualifier, List.of(), NOWHERE);
+    }
+    if (bySchema == null) {
+      qualifiers.put(qualifier, target);
+      targetName = qualifier;
     }
     var table = new TableRef.Relation(name(target), written.only(), alias, null, NOWHERE);
     return switch (write) {
@@ -255,7 +263,7 @@ public final class RulePlaceholders implements NamesInQuery {
         NOWHERE);
   }
 
-  private static InsertStatement.OnConflict conflict(
+  private InsertStatement.OnConflict conflict(
       InsertStatement.OnConflict conflict, Relation target) {
     InsertStatement.ConflictTarget key = conflict.target();
     if (key != null) {
@@ -273,7 +281,14 @@ public final class RulePlaceholders implements NamesInQuery {
                           e.nulls(),
                           NOWHERE))
               .toList();
-      key = new InsertStatement.ConflictTarget(elements, key.where(), key.constraint(), NOWHERE);
+      String constraint = key.constraint();
+      IndexEntry index = RuleEntry.arbiter(noted.analysis.catalog, target.oid(), constraint);
+      key =
+          new InsertStatement.ConflictTarget(
+              elements,
+              key.where(),
+              index == null ? constraint : RuleEntry.placeholder(index),
+              NOWHERE);
     }
     return new InsertStatement.OnConflict(
         key,
@@ -292,7 +307,10 @@ public final class RulePlaceholders implements NamesInQuery {
                 : StoredNames.firstTargets(body).stream().map(TargetItem::expression).toList());
     boolean hasStar =
         first.stream()
-            .anyMatch(each -> each instanceof Expression.FieldSelection all && all.isStar());
+            .anyMatch(
+                each ->
+                    (each instanceof Expression.FieldSelection all && all.isStar())
+                        || (each instanceof Expression.ColumnRef row && row.star()));
     return hasStar ? 0 : first.size();
   }
 
@@ -305,6 +323,7 @@ public final class RulePlaceholders implements NamesInQuery {
   }
 
   private List<Expression> expanded(List<Expression> row) {
+    row.forEach(noted.sources::noteInList);
     return row.stream()
         .flatMap(each -> noted.targets(new TargetItem(each, null, NOWHERE)).stream())
         .map(TargetItem::expression)
@@ -322,17 +341,20 @@ public final class RulePlaceholders implements NamesInQuery {
         && written.alias() == null) {
       return new TableRef.Relation(name(bySchema), written.only(), null, written.sample(), NOWHERE);
     }
-    Relation same = alias == null ? null : qualifiers.get(alias.name());
+    Relation same =
+        alias == null || alias.name().equals(targetName) ? null : qualifiers.get(alias.name());
     if (read == null || alias == null || same == null || same.oid() != read.oid()) {
       return stored;
     }
-    // Its columns are qualified as the target's are, so they get the same placeholders.
+    // Its columns are qualified as those of OLD, NEW or EXCLUDED, so they get placeholders too.
     return new TableRef.Relation(
-        name(same),
-        written.only(),
-        isUnaliased(alias.name()) ? null : written.alias(),
-        written.sample(),
-        NOWHERE);
+        name(same), written.only(), written.alias(), written.sample(), NOWHERE);
+  }
+
+  /** Whether a reference is to an item of FROM with the target's name. It keeps its old names. */
+  private boolean isOfNamesake(Expression.ColumnRef written) {
+    NotedSources.Use use = noted.sources.use(written);
+    return use != null && targetName != null && targetName.equals(use.entry().item().name());
   }
 
   private boolean isUnaliased(String qualifier) {
@@ -341,7 +363,10 @@ public final class RulePlaceholders implements NamesInQuery {
 
   @Override
   public Expression.ColumnRef column(Expression.ColumnRef written) {
-    Expression.ColumnRef qualified = noted.starred(noted.column(written));
+    Expression.ColumnRef qualified = noted.starred(noted.ofSide(written));
+    if (isOfNamesake(written)) {
+      return qualified;
+    }
     List<String> names = qualified.names();
     if (bySchema != null && noted.isOfUnaliased(written, bySchema)) {
       return new Expression.ColumnRef(
@@ -375,7 +400,11 @@ public final class RulePlaceholders implements NamesInQuery {
   /** Only columns get placeholders, so {@code (t).c} becomes one. */
   @Override
   public Expression expression(Expression written) {
-    return noted.asColumn(noted.expression(written));
+    return written instanceof Expression.ColumnRef row
+            && noted.sources.isListed(row)
+            && noted.castIfWhole(row) instanceof Expression.TypeCast cast
+        ? cast
+        : noted.asColumn(noted.expression(written));
   }
 
   @Override
@@ -411,6 +440,10 @@ public final class RulePlaceholders implements NamesInQuery {
     var targets = new ArrayList<TargetItem>();
     for (TargetItem each : noted.targets(written)) {
       boolean isRenamable = each.alias() == null && isNamedByPlaceholder(each.expression());
+      if (each.expression() instanceof Expression.ColumnRef row && noted.isWholeRow(row)) {
+        noted.sources.noteInList(row);
+        isRenamable = true;
+      }
       targets.add(
           isRenamable ? new TargetItem(each.expression(), ColumnNames.of(each), NOWHERE) : each);
     }

@@ -148,12 +148,15 @@ public final class ShownQuery implements NamesInQuery {
 
   @Override
   public Expression expression(Expression written) {
-    if (written instanceof Expression.ColumnRef row && noted.sources.isListedRow(row)) {
+    Expression value = explicit.of(spelled(written));
+    if (noted.sources.isListed(written)
+        && value instanceof Expression.ColumnRef row
+        && column(row).star()) {
       // Without a cast, the star would be expanded.
       return explicit.wholeRow(
           column(row), Objects.requireNonNullElse(noted.types.of(row), BuiltinTypes.RECORD));
     }
-    return present.expression(explicit.of(spelled(written)));
+    return present.expression(value);
   }
 
   /** Also writes the field of a routine's argument as {@code (argument).field}. */
@@ -326,6 +329,7 @@ public final class ShownQuery implements NamesInQuery {
   private QueryBody values(QueryBody.Values values) {
     var types = new ArrayList<@Nullable SqlType>();
     List<List<Expression>> written = noted.sources.starless(values);
+    written.forEach(row -> row.forEach(noted.sources::noteInList));
     for (int i = 0; i < written.getFirst().size(); i++) {
       int column = i;
       types.add(noted.types.common(written.stream().map(row -> row.get(column)).toList()));
@@ -402,6 +406,12 @@ public final class ShownQuery implements NamesInQuery {
     TableRef.Relation target = RuleActions.target(statement);
     if (target != null && target.alias() != null) {
       sources.reserve(target.alias().name());
+    }
+    // A rule's VALUES is bound as a SELECT, so the binder has not seen these lists.
+    if (statement instanceof InsertStatement insert
+        && insert.source() != null
+        && insert.source().body() instanceof QueryBody.Values values) {
+      values.rows().forEach(row -> row.forEach(noted.sources::noteInList));
     }
     return switch (statement) {
       case InsertStatement i ->

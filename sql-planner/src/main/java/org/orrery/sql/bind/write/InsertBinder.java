@@ -205,10 +205,11 @@ final class InsertBinder {
     var binder =
         new ExpressionBinder(scope, Clause.VALUES, null, values.rows().size() == 1 ? sets : null);
     ValuesBinder.Rows rows = rows(target, values.rows().size());
-    int width = VariableBinder.expanded(scope, values.rows().getFirst()).size();
+    List<Expression> firstRow = VariableBinder.expanded(scope, values.rows().getFirst());
+    int width = firstRow.size();
     fills(target, columns.subList(0, Math.min(width, columns.size())), !insert.columns().isEmpty());
     if (width > columns.size() || (!insert.columns().isEmpty() && width < columns.size())) {
-      checkWidth(insert.columns(), columns, width, places(values.rows().getFirst()));
+      checkWidth(insert.columns(), columns, width, places(firstRow));
     }
     boolean hasParts = insert.columns().stream().anyMatch(each -> !each.indirection().isEmpty());
     List<Integer> given = columns.subList(0, width);
