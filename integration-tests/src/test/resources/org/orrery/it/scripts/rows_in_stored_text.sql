@@ -229,3 +229,38 @@ SELECT r FROM price_rows ORDER BY 1;
 --> (r text)
 --> (1,20)
 --> (2,30)
+
+-- A join's columns keep their sides, whatever else has a side's name.
+CREATE SCHEMA rows_in_stored_text_other;
+CREATE TABLE rows_in_stored_text_other.price (id int, tax int);
+INSERT INTO rows_in_stored_text_other.price VALUES (1, 2);
+--> 1 row
+CREATE FUNCTION taxed() RETURNS int BEGIN ATOMIC
+  UPDATE stock SET n = (SELECT amount + tax FROM price JOIN rows_in_stored_text_other.price USING (id)) RETURNING n; END;
+SELECT taxed();
+--> (taxed int4)
+--> 22
+DROP FUNCTION taxed;
+DROP TABLE rows_in_stored_text_other.price;
+DROP SCHEMA rows_in_stored_text_other;
+CREATE TABLE sold (item int, n int);
+INSERT INTO sold VALUES (1, 4);
+--> 1 row
+CREATE FUNCTION less_sold() RETURNS int BEGIN ATOMIC
+  UPDATE stock SET n = (SELECT n FROM sold excluded JOIN price ON id = item) RETURNING n; END;
+CREATE RULE count_sold AS ON UPDATE TO stock DO ALSO
+  UPDATE price SET amount = (SELECT n FROM sold old JOIN price ON id = item) WHERE id = new.item;
+ALTER TABLE stock RENAME n TO pieces;
+SELECT less_sold();
+--> (less_sold int4)
+--> 4
+SELECT amount FROM price WHERE id = 1;
+--> (amount int4)
+--> 4
+CREATE FUNCTION by_schema() RETURNS int BEGIN ATOMIC
+  UPDATE sold SET n = (SELECT amount FROM price sold WHERE sold.id = rows_in_stored_text.sold.item)
+    + (SELECT n FROM sold JOIN price ON id = item) RETURNING n; END;
+ALTER TABLE sold RENAME TO sales;
+SELECT by_schema();
+--> (by_schema int4)
+--> 8

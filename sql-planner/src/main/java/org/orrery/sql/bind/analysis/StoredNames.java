@@ -306,8 +306,14 @@ public final class StoredNames implements NamesInQuery {
     if (use != null
         && side != null
         && found != null
-        && sources.levelOf(found.owner()) == use.entry().level()) {
+        && sources.levelOf(found.owner()) == use.entry().level()
+        // Tables of two schemas may share the name.
+        && sources.entries(use.entry().level()).stream()
+                .filter(each -> side.equals(each.item().name()))
+                .count()
+            == 1) {
       sides.put(column, side);
+      items.put(column, use.entry().item());
     }
   }
 

@@ -60,9 +60,6 @@ public final class RulePlaceholders implements NamesInQuery {
   /** The written relation, if only its schema tells it from another entry of its name. */
   private @Nullable Relation bySchema;
 
-  /** The name that qualifies the columns of the written relation. */
-  private @Nullable String targetName;
-
   RulePlaceholders(StoredNames noted, Relation ruled) {
     this.noted = noted;
     qualifiers.put(RuleRows.OLD, ruled);
@@ -111,7 +108,6 @@ public final class RulePlaceholders implements NamesInQuery {
     }
     if (bySchema == null) {
       qualifiers.put(qualifier, target);
-      targetName = qualifier;
     }
     var table = new TableRef.Relation(name(target), written.only(), alias, null, NOWHERE);
     return switch (write) {
@@ -334,27 +330,22 @@ public final class RulePlaceholders implements NamesInQuery {
   public TableRef.Relation relation(TableRef.Relation written) {
     TableRef.Relation stored = noted.relation(written);
     StoredRelation read = StoredRelation.of(stored.name());
-    TableRef.Alias alias = stored.alias();
     if (bySchema != null
         && read != null
         && read.oid() == bySchema.oid()
         && written.alias() == null) {
       return new TableRef.Relation(name(bySchema), written.only(), null, written.sample(), NOWHERE);
     }
-    Relation same =
-        alias == null || alias.name().equals(targetName) ? null : qualifiers.get(alias.name());
-    if (read == null || alias == null || same == null || same.oid() != read.oid()) {
-      return stored;
-    }
-    // Its columns are qualified as those of OLD, NEW or EXCLUDED, so they get placeholders too.
-    return new TableRef.Relation(
-        name(same), written.only(), written.alias(), written.sample(), NOWHERE);
+    return stored;
   }
 
-  /** Whether a reference is to an item of FROM with the target's name. It keeps its old names. */
+  /**
+   * Whether a reference is to an item of FROM that is named like the target, OLD, NEW or EXCLUDED.
+   * It keeps its old names.
+   */
   private boolean isOfNamesake(Expression.ColumnRef written) {
     NotedSources.Use use = noted.sources.use(written);
-    return use != null && targetName != null && targetName.equals(use.entry().item().name());
+    return use != null && qualifiers.containsKey(use.entry().item().name());
   }
 
   private boolean isUnaliased(String qualifier) {
