@@ -137,6 +137,20 @@ class ExplainIT extends HypertableSession {
   }
 
   @Test
+  void anImpliedBoundIsAValueOfItsType() throws SQLException {
+    execute(
+        "CREATE TABLE faults (time date NOT NULL, code smallint) WITH (tsdb.hypertable,"
+            + " tsdb.partition_column = 'time')");
+    execute("CREATE INDEX ON faults (code)");
+    execute("INSERT INTO faults VALUES ('2026-01-01', -32768), ('2026-01-01', NULL)");
+    String query = "SELECT code FROM faults WHERE code IS NOT NULL";
+
+    assertThat(explain(query)).contains("code >= '-32768'::smallint");
+    assertThat(rows(query)).containsExactly(List.of("-32768"));
+    execute("DROP TABLE faults");
+  }
+
+  @Test
   void changesAreMadeByAnalyzeOnly() throws SQLException {
     explain("DELETE FROM devices WHERE id = 2");
     assertThat(explain("(ANALYZE, TIMING off) INSERT INTO devices VALUES (7, 'x')"))

@@ -28,9 +28,10 @@ public final class ImpliedBounds {
 
   private static final String FIRST_WORD = "^[^\u0001- ]*";
 
-  /** The least and greatest values of the types whose ranges give bounds. */
+  /** The least and greatest values of the types whose bounds are implied. */
   private static final Map<SqlType, List<Long>> EXTREMES =
       Map.of(
+          BuiltinTypes.INT2, List.of((long) Short.MIN_VALUE, (long) Short.MAX_VALUE),
           BuiltinTypes.INT4, List.of((long) Integer.MIN_VALUE, (long) Integer.MAX_VALUE),
           BuiltinTypes.INT8, List.of(Long.MIN_VALUE, Long.MAX_VALUE),
           BuiltinTypes.DATE, List.of(Dates.DATE_NEGATIVE_INFINITY, Dates.DATE_INFINITY),
@@ -160,7 +161,7 @@ public final class ImpliedBounds {
     }
     Object least =
         switch (type.kind()) {
-          case LONG -> Long.MIN_VALUE;
+          case LONG -> EXTREMES.getOrDefault(type, List.of(Long.MIN_VALUE)).getFirst();
           case BYTES -> ScanOrder.isSame(type, BuiltinTypes.TEXT) ? new byte[0] : null;
           case DOUBLE, NUMERIC, INTERVAL -> null;
         };
