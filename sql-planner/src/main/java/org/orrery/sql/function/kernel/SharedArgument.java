@@ -23,8 +23,7 @@ final class SharedArgument<T> {
   T of(Vector[] arguments, int row) {
     if (prepared == null
         || !(arguments[index] instanceof BytesVector values)
-        || values.offsets()[row] != values.offsets()[last]
-        || values.lengths()[row] != values.lengths()[last]) {
+        || !values.isAt(row, last)) {
       prepared = preparation.of(arguments, row);
       last = row;
     }
