@@ -22,3 +22,7 @@ SELECT v FROM unnest('{"a b","b","aa","a:1","a:2","a:1A","a",""}'::tsvector[]) v
 SELECT 'a:A'::tsquery = 'a', tsquery_cmp('a', 'b & c'), 'a:1'::tsvector > 'b';
 --> (?column? bool, tsquery_cmp int4, ?column? bool)
 --> t | -1 | t
+-- At the last position, the first document's weight stays.
+SELECT 'a:16383C b:1'::tsvector || 'a:1A,2B c:5'::tsvector AS joined;
+--> (joined tsvector)
+--> 'a':16383C 'b':1 'c':16383

@@ -1,7 +1,5 @@
 package org.orrery.data.search;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -31,7 +29,7 @@ public record Lexeme(String word, List<Position> positions) {
    * @param at from 1
    * @param weight 0 for D to 3 for A
    */
-  public record Position(int at, int weight) implements Comparable<Position> {
+  public record Position(int at, int weight) {
 
     /** Weights by their letters. */
     static final String WEIGHTS = "DCBA";
@@ -45,16 +43,16 @@ public record Lexeme(String word, List<Position> positions) {
     public static int weightOf(char letter) {
       return WEIGHTS.indexOf(Character.toUpperCase(letter));
     }
-
-    @Override
-    public int compareTo(Position other) {
-      return Integer.compare(at, other.at);
-    }
   }
 
-  /** The order of words: by their bytes in UTF-8. */
+  /** The order of words: by their bytes in UTF-8, which is the order of code points. */
   public static int compare(String a, String b) {
-    return Arrays.compareUnsigned(
-        a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8));
+    int common = Math.min(a.length(), b.length());
+    for (int i = 0; i < common; i++) {
+      if (a.charAt(i) != b.charAt(i)) {
+        return a.codePointAt(i) - b.codePointAt(i);
+      }
+    }
+    return a.length() - b.length();
   }
 }

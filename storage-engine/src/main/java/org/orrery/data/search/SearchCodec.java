@@ -19,6 +19,13 @@ public enum SearchCodec implements TypeCodec {
     String format(byte[] bytes, int offset, int length) {
       return TsVector.read(bytes, offset, length).toString();
     }
+
+    @Override
+    public void parseBinary(
+        byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
+      target.setNotNull(row);
+      TsVectors.normalized(TsVector.read(bytes, offset, length)).store((BytesVector) target, row);
+    }
   },
   QUERY {
     @Override
@@ -29,6 +36,15 @@ public enum SearchCodec implements TypeCodec {
     @Override
     String format(byte[] bytes, int offset, int length) {
       return TsQuery.read(bytes, offset, length).toString();
+    }
+
+    @Override
+    public void parseBinary(
+        byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
+      // Takes the value apart only to check it.
+      var _ = format(bytes, offset, length);
+      target.setNotNull(row);
+      ((BytesVector) target).setBytes(row, bytes, offset, length);
     }
   };
 
@@ -55,15 +71,6 @@ public enum SearchCodec implements TypeCodec {
   public void formatText(Vector source, int row, FormatSettings settings, ByteSink sink) {
     var vector = (BytesVector) source;
     sink.writeString(format(vector.data(), vector.offsets()[row], vector.lengths()[row]));
-  }
-
-  @Override
-  public void parseBinary(
-      byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
-    // Takes the value apart only to check it.
-    var _ = format(bytes, offset, length);
-    target.setNotNull(row);
-    ((BytesVector) target).setBytes(row, bytes, offset, length);
   }
 
   @Override

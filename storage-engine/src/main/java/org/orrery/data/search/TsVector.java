@@ -1,45 +1,64 @@
 package org.orrery.data.search;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
+import org.orrery.data.BytesVector;
 import org.orrery.data.search.Lexeme.Position;
 
 /**
  * The type {@code tsvector}: the different words of a document, sorted. In memory and on the wire:
  * int32 number of words; per word its UTF-8 and a zero byte, int16 number of places, and per place
  * int16, the weight in the two upper bits.
+ *
+ * <p>A value is a view of those bytes, and is valid while they stay unchanged. Words are named by
+ * their index, and only those that are asked for become objects.
  */
-public record TsVector(List<Lexeme> lexemes) {
+public final class TsVector {
 
-  private static final int WEIGHT_SHIFT = 14;
+  static final int WEIGHT_SHIFT = 14;
 
-  public TsVector {
-    lexemes = List.copyOf(lexemes);
+  /** The zero byte and the number of places, between a word and its places. */
+  private static final int GAP = 3;
+
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+  private final byte[] bytes;
+  private final int offset;
+
+  /** Where each word's zero byte stands. */
+  private final int[] wordEnds;
+
+  private TsVector(byte[] bytes, int offset, int[] wordEnds) {
+    this.bytes = bytes;
+    this.offset = offset;
+    this.wordEnds = wordEnds;
   }
 
   /** Collects words and places in any order. */
   public static final class Builder {
 
-    private final Map<String, TreeSet<Position>> words = new TreeMap<>(Lexeme::compare);
+    /** Of the same place with several weights the highest comes first. */
+    private static final Comparator<Position> ORDER =
+        (a, b) -> a.at() != b.at() ? a.at() - b.at() : b.weight() - a.weight();
+
+    private final Map<String, List<Position>> words = new HashMap<>();
 
     /** Adds a word; of the same place with several weights the highest counts. */
     public Builder add(String word, Collection<Position> positions) {
-      TreeSet<Position> known = words.computeIfAbsent(word, _ -> new TreeSet<>());
-      for (Position position : positions) {
-        Position same = known.floor(position);
-        if (same != null && same.at() == position.at() && same.weight() < position.weight()) {
-          known.remove(same);
-        }
-        known.add(position);
-      }
+      words.computeIfAbsent(word, _ -> new ArrayList<>(positions.size())).addAll(positions);
       return this;
     }
 
@@ -50,11 +69,19 @@ public record TsVector(List<Lexeme> lexemes) {
 
     /** The words so far, each with its first positions. */
     public TsVector build(int positionsMax) {
-      var lexemes = new ArrayList<Lexeme>(words.size());
-      words.forEach(
-          (word, positions) ->
-              lexemes.add(new Lexeme(word, positions.stream().limit(positionsMax).toList())));
-      return new TsVector(lexemes);
+      var sorted = new ArrayList<>(words.entrySet());
+      sorted.sort(Map.Entry.comparingByKey(Lexeme::compare));
+      var writer = new TsVectorWriter(16 * sorted.size());
+      for (var word : sorted) {
+        writer.word(word.getKey());
+        word.getValue().sort(ORDER);
+        for (Position position : word.getValue()) {
+          if (writer.placeCount() < positionsMax) {
+            writer.place(position.at(), position.weight());
+          }
+        }
+      }
+      return writer.finish();
     }
   }
 
@@ -72,44 +99,47 @@ public record TsVector(List<Lexeme> lexemes) {
     return builder.build();
   }
 
-  /** Reads the form in memory. */
+  /**
+   * Views the form in memory.
+   *
+   * @throws OrreryException {@code 22P03}
+   */
   public static TsVector read(byte[] bytes, int offset, int length) {
-    int end = offset + length;
-    int at = offset + 4;
-    if (length < 4) {
+    int count = length < 4 ? -1 : shortAt(bytes, offset) << 16 | shortAt(bytes, offset + 2);
+    if (count < 0 || count > length / GAP) {
       throw malformed();
     }
-    int count = intAt(bytes, offset);
-    var lexemes = new ArrayList<Lexeme>();
+    int end = offset + length;
+    int at = offset + 4;
+    int[] wordEnds = new int[count];
     for (int i = 0; i < count; i++) {
-      int start = at;
-      while (at < end && bytes[at] != 0) {
-        at++;
-      }
-      if (at + 3 > end) {
+      at = firstZero(bytes, at, end);
+      if (at + GAP > end) {
         throw malformed();
       }
-      var word = new String(bytes, start, at - start, StandardCharsets.UTF_8);
-      int places = shortAt(bytes, at + 1);
-      at += 3;
-      if (at + 2L * places > end) {
-        throw malformed();
-      }
-      var positions = new ArrayList<Position>(places);
-      for (int place = 0; place < places; place++, at += 2) {
-        int packed = shortAt(bytes, at);
-        positions.add(new Position(packed & Lexeme.POSITION_MAX, packed >>> WEIGHT_SHIFT));
-      }
-      lexemes.add(new Lexeme(word, positions));
+      wordEnds[i] = at;
+      at += GAP + 2 * shortAt(bytes, at + 1);
     }
     if (at != end) {
       throw malformed();
     }
-    return new TsVector(lexemes);
+    return new TsVector(bytes, offset, wordEnds);
   }
 
-  private static int intAt(byte[] bytes, int at) {
-    return shortAt(bytes, at) << 16 | shortAt(bytes, at + 2);
+  /** Reads eight bytes at a time, since the processor cannot foresee where a word ends. */
+  private static int firstZero(byte[] bytes, int from, int end) {
+    int at = from;
+    for (; at <= end - Long.BYTES; at += Long.BYTES) {
+      long eight = (long) LONGS.get(bytes, at);
+      long zeros = (eight - 0x0101010101010101L) & ~eight & 0x8080808080808080L;
+      if (zeros != 0) {
+        return at + Long.numberOfTrailingZeros(zeros) / Byte.SIZE;
+      }
+    }
+    while (at < end && bytes[at] != 0) {
+      at++;
+    }
+    return at;
   }
 
   private static int shortAt(byte[] bytes, int at) {
@@ -120,38 +150,113 @@ public record TsVector(List<Lexeme> lexemes) {
     return OrreryException.of(SqlState.INVALID_BINARY_REPRESENTATION, "invalid size of tsvector");
   }
 
-  /** Appends the form in memory. */
-  public void write(ByteSink sink) {
-    sink.writeInt(lexemes.size());
-    for (Lexeme lexeme : lexemes) {
-      sink.writeString(lexeme.word());
-      sink.writeByte(0);
-      writeShort(lexeme.positions().size(), sink);
-      for (Position position : lexeme.positions()) {
-        writeShort(position.weight() << WEIGHT_SHIFT | position.at(), sink);
-      }
-    }
+  /** The number of different words. */
+  public int size() {
+    return wordEnds.length;
   }
 
-  private static void writeShort(int value, ByteSink sink) {
-    sink.writeByte(value >>> 8);
-    sink.writeByte(value);
+  /** Where a word begins; for {@link #size} the end of the value. */
+  private int start(int word) {
+    return word == 0 ? offset + 4 : wordEnds[word - 1] + GAP + 2 * placeCount(word - 1);
+  }
+
+  /** A word's text. */
+  public String word(int word) {
+    return new String(bytes, start(word), wordBytes(word), StandardCharsets.UTF_8);
+  }
+
+  /** The length of a word in UTF-8. */
+  public int wordBytes(int word) {
+    return wordEnds[word] - start(word);
+  }
+
+  /** How many places of a word are known. */
+  public int placeCount(int word) {
+    return shortAt(bytes, wordEnds[word] + 1);
+  }
+
+  /** Where a word stands; its places ascend. */
+  public int position(int word, int place) {
+    return shortAt(bytes, wordEnds[word] + GAP + 2 * place) & Lexeme.POSITION_MAX;
+  }
+
+  /** The weight of one of a word's places: 0 for D to 3 for A. */
+  public int weight(int word, int place) {
+    return shortAt(bytes, wordEnds[word] + GAP + 2 * place) >>> WEIGHT_SHIFT;
+  }
+
+  /** A word with its places. */
+  public Lexeme lexeme(int word) {
+    var positions = new Position[placeCount(word)];
+    Arrays.setAll(positions, place -> new Position(position(word, place), weight(word, place)));
+    return new Lexeme(word(word), List.of(positions));
+  }
+
+  /** The order of a word and one of another document. */
+  public int compareWord(int word, TsVector other, int otherWord) {
+    return Arrays.compareUnsigned(
+        bytes,
+        start(word),
+        wordEnds[word],
+        other.bytes,
+        other.start(otherWord),
+        other.wordEnds[otherWord]);
+  }
+
+  /** The first word that is not less than a text in UTF-8; {@link #size} if there is none. */
+  public int firstFrom(byte[] text) {
+    int low = 0;
+    int high = size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (Arrays.compareUnsigned(bytes, start(middle), wordEnds[middle], text, 0, text.length)
+          < 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  /** Whether a word begins with a text in UTF-8. */
+  public boolean startsWith(int word, byte[] text) {
+    int start = start(word);
+    return wordEnds[word] - start >= text.length
+        && Arrays.equals(bytes, start, start + text.length, text, 0, text.length);
+  }
+
+  void writeWord(int word, ByteSink sink) {
+    sink.writeBytes(bytes, start(word), wordBytes(word));
+  }
+
+  /** The length of the form in memory. */
+  int length() {
+    return start(size()) - offset;
+  }
+
+  /** Appends the form in memory. */
+  void write(ByteSink sink) {
+    sink.writeBytes(bytes, offset, length());
+  }
+
+  /** Makes it the value of a row. */
+  public void store(BytesVector target, int row) {
+    target.setBytes(row, bytes, offset, length());
   }
 
   /** The text form. */
   @Override
   public String toString() {
     var text = new StringBuilder();
-    for (Lexeme lexeme : lexemes) {
-      text.append(text.isEmpty() ? "" : " ");
-      quote(lexeme.word(), text);
-      char separator = ':';
-      for (Position position : lexeme.positions()) {
-        text.append(separator).append(position.at());
-        if (position.weight() > 0) {
-          text.append(Position.WEIGHTS.charAt(position.weight()));
+    for (int word = 0; word < size(); word++) {
+      text.append(word == 0 ? "" : " ");
+      quote(word(word), text);
+      for (int place = 0; place < placeCount(word); place++) {
+        text.append(place == 0 ? ':' : ',').append(position(word, place));
+        if (weight(word, place) > 0) {
+          text.append(Position.WEIGHTS.charAt(weight(word, place)));
         }
-        separator = ',';
       }
     }
     return text.toString();

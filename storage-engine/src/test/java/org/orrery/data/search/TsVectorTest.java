@@ -3,14 +3,17 @@ package org.orrery.data.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
+import org.orrery.data.BytesVector;
 import org.orrery.data.search.Lexeme.Position;
 
 /** A document survives its text and its bytes, and damaged bytes are refused. */
@@ -48,9 +51,38 @@ class TsVectorTest {
 
       document.write(sink);
 
-      assertThat(TsVector.parse(document.toString())).isEqualTo(document);
-      assertThat(TsVector.read(sink.array(), 0, sink.length())).isEqualTo(document);
+      assertThat(lexemes(TsVector.parse(document.toString()))).isEqualTo(lexemes(document));
+      assertThat(lexemes(TsVector.read(sink.array(), 0, sink.length())))
+          .isEqualTo(lexemes(document));
     }
+  }
+
+  private static List<Lexeme> lexemes(TsVector document) {
+    return IntStream.range(0, document.size()).mapToObj(document::lexeme).toList();
+  }
+
+  @Test
+  void everyWordIsFoundByItsBytes() {
+    for (int round = 0; round < 200; round++) {
+      TsVector document = TsVectors.joined(document(), document());
+
+      for (int word = 0; word < document.size(); word++) {
+        byte[] text = document.word(word).getBytes(StandardCharsets.UTF_8);
+        assertThat(document.firstFrom(text)).isEqualTo(word);
+      }
+    }
+  }
+
+  @Test
+  void wordsThatAClientSendsOutOfOrderAreSorted() {
+    byte[] sent = {0, 0, 0, 2, 'b', 0, 0, 1, 0, 1, 'a', 0, 0, 1, 0, 2};
+    var target = new BytesVector(1);
+    var stored = new ByteSink(16);
+
+    SearchCodec.VECTOR.parseBinary(sent, 0, sent.length, -1, target, 0);
+    SearchCodec.VECTOR.formatBinary(target, 0, stored);
+
+    assertThat(TsVector.read(stored.array(), 0, stored.length())).hasToString("'a':2 'b':1");
   }
 
   @Test

@@ -1,10 +1,11 @@
 package org.orrery.sql.function.search;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.search.Lexeme;
-import org.orrery.data.search.Lexeme.Position;
 import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsQuery.Word;
 import org.orrery.data.search.TsVector;
@@ -16,46 +17,52 @@ record Matcher(TsVector document) implements Condition {
     return new Matcher(document).holds(query.root());
   }
 
+  /** The words of the document from {@code first} to before {@code end}. */
+  private record Found(int first, int end) {}
+
+  private Found find(Word word) {
+    byte[] text = word.word().getBytes(StandardCharsets.UTF_8);
+    int first = document.firstFrom(text);
+    int end = first;
+    while (end < document.size()
+        && document.startsWith(end, text)
+        && (word.isPrefix() || document.wordBytes(end) == text.length)) {
+      end++;
+    }
+    return new Found(first, end);
+  }
+
   /** The lexemes that a word of a query finds, whatever their weights. */
   List<Lexeme> lexemes(Word word) {
-    List<Lexeme> all = document.lexemes();
-    int low = 0;
-    int high = all.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (Lexeme.compare(all.get(middle).word(), word.word()) < 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
+    Found found = find(word);
+    var lexemes = new ArrayList<Lexeme>(found.end - found.first);
+    for (int i = found.first; i < found.end; i++) {
+      lexemes.add(document.lexeme(i));
     }
-    while (high < all.size() && word.finds(all.get(high).word())) {
-      high++;
-    }
-    return all.subList(low, high);
+    return lexemes;
   }
 
   /** A lexeme without positions has every weight. */
   @Override
   public int @Nullable [] positions(Word word) {
-    List<Lexeme> found = lexemes(word);
+    Found found = find(word);
     int count = 0;
-    for (Lexeme lexeme : found) {
-      if (lexeme.positions().isEmpty()) {
+    for (int i = found.first; i < found.end; i++) {
+      if (document.placeCount(i) == 0) {
         return null;
       }
-      count += lexeme.positions().size();
+      count += document.placeCount(i);
     }
     int[] positions = new int[count];
     count = 0;
-    for (Lexeme lexeme : found) {
-      for (Position place : lexeme.positions()) {
-        if (word.takes(place.weight())) {
-          positions[count++] = place.at();
+    for (int i = found.first; i < found.end; i++) {
+      for (int place = 0; place < document.placeCount(i); place++) {
+        if (word.takes(document.weight(i, place))) {
+          positions[count++] = document.position(i, place);
         }
       }
     }
-    return found.size() > 1
+    return found.end - found.first > 1
         ? Arrays.stream(positions, 0, count).sorted().distinct().toArray()
         : Arrays.copyOf(positions, count);
   }

@@ -1,6 +1,7 @@
 package org.orrery.sql.function.search;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +61,7 @@ final class Ranking {
 
   /** {@code ts_rank}. */
   float rank(int normalization) {
-    if (query.root() == null || document.lexemes().isEmpty()) {
+    if (query.root() == null || document.size() == 0) {
       return 0;
     }
     Map<String, Word> byText = new TreeMap<>(Lexeme::compare);
@@ -133,10 +134,10 @@ final class Ranking {
   /** {@code ts_rank} rounds after each step; {@code ts_rank_cd} takes the length's natural log. */
   private float normalized(double rank, int normalization, boolean isCover, double nearness) {
     int length = 0;
-    for (Lexeme lexeme : document.lexemes()) {
-      length += Math.max(1, lexeme.positions().size());
+    int unique = document.size();
+    for (int word = 0; word < unique; word++) {
+      length += Math.max(1, document.placeCount(word));
     }
-    int unique = document.lexemes().size();
     double result = rank;
     for (int flag = LOG_LENGTH; flag <= TO_ONE && unique > 0; flag <<= 1) {
       result /=
@@ -177,14 +178,20 @@ final class Ranking {
   }
 
   private boolean fits(List<Hit> passage) {
-    Condition within =
-        word ->
-            passage.stream()
-                .filter(hit -> word.finds(hit.lexeme) && word.takes(hit.weight))
-                .mapToInt(Hit::at)
-                .distinct()
-                .toArray();
+    Condition within = word -> positions(word, passage);
     return within.holds(query.root());
+  }
+
+  private static int[] positions(Word word, List<Hit> passage) {
+    int[] positions = new int[passage.size()];
+    int count = 0;
+    for (Hit hit : passage) {
+      boolean isNew = count == 0 || positions[count - 1] != hit.at;
+      if (isNew && word.finds(hit.lexeme) && word.takes(hit.weight)) {
+        positions[count++] = hit.at;
+      }
+    }
+    return Arrays.copyOf(positions, count);
   }
 
   /** {@code ts_rank_cd}. */

@@ -64,9 +64,7 @@ public final class SearchFunctions {
   }
 
   static void store(TsVector value, Vector result, int row) {
-    var sink = new ByteSink(64);
-    value.write(sink);
-    ((BytesVector) result).setBytes(row, sink);
+    value.store((BytesVector) result, row);
   }
 
   /** Makes a query the result of a row. */

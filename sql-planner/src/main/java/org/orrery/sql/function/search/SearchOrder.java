@@ -1,8 +1,6 @@
 package org.orrery.sql.function.search;
 
 import java.nio.charset.StandardCharsets;
-import org.orrery.data.search.Lexeme;
-import org.orrery.data.search.Lexeme.Position;
 import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsVector;
 
@@ -30,10 +28,10 @@ final class SearchOrder {
   }
 
   static int compare(TsVector a, TsVector b) {
-    int order =
-        bytes(a) != bytes(b) ? bytes(a) - bytes(b) : a.lexemes().size() - b.lexemes().size();
-    for (int i = 0; order == 0 && i < a.lexemes().size(); i++) {
-      order = compare(a.lexemes().get(i), b.lexemes().get(i));
+    int order = bytes(a) - bytes(b);
+    order = order != 0 ? order : a.size() - b.size();
+    for (int word = 0; order == 0 && word < a.size(); word++) {
+      order = compare(a, b, word);
     }
     return order;
   }
@@ -41,24 +39,22 @@ final class SearchOrder {
   /** Four bytes for each lexeme, then the words with their positions, which are aligned. */
   private static int bytes(TsVector document) {
     int bytes = 0;
-    for (Lexeme lexeme : document.lexemes()) {
-      bytes += bytes(lexeme.word());
-      if (!lexeme.positions().isEmpty()) {
-        bytes += bytes % 2 + 2 + 2 * lexeme.positions().size();
+    for (int word = 0; word < document.size(); word++) {
+      bytes += document.wordBytes(word);
+      if (document.placeCount(word) > 0) {
+        bytes += bytes % 2 + 2 + 2 * document.placeCount(word);
       }
     }
-    return bytes + 4 * document.lexemes().size();
+    return bytes + 4 * document.size();
   }
 
-  private static int compare(Lexeme a, Lexeme b) {
-    int order = Boolean.compare(a.positions().isEmpty(), b.positions().isEmpty());
-    order = order != 0 ? order : Lexeme.compare(a.word(), b.word());
-    order = order != 0 ? order : b.positions().size() - a.positions().size();
-    for (int i = 0; order == 0 && i < a.positions().size(); i++) {
-      Position first = a.positions().get(i);
-      Position second = b.positions().get(i);
-      order =
-          first.at() != second.at() ? second.at() - first.at() : second.weight() - first.weight();
+  private static int compare(TsVector a, TsVector b, int word) {
+    int order = Boolean.compare(a.placeCount(word) == 0, b.placeCount(word) == 0);
+    order = order != 0 ? order : a.compareWord(word, b, word);
+    order = order != 0 ? order : b.placeCount(word) - a.placeCount(word);
+    for (int place = 0; order == 0 && place < a.placeCount(word); place++) {
+      order = b.position(word, place) - a.position(word, place);
+      order = order != 0 ? order : b.weight(word, place) - a.weight(word, place);
     }
     return order;
   }

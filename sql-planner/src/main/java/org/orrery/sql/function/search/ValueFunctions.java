@@ -7,11 +7,13 @@ import static org.orrery.sql.function.search.SearchFunctions.queryAt;
 import static org.orrery.sql.function.search.SearchFunctions.store;
 import static org.orrery.sql.function.search.SearchFunctions.vectorAt;
 
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -24,6 +26,7 @@ import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsQuery.Node;
 import org.orrery.data.search.TsQuery.Operator;
 import org.orrery.data.search.TsVector;
+import org.orrery.data.search.TsVectors;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -63,69 +66,75 @@ final class ValueFunctions {
         : SearchOrder.compare(vectorAt(a, 0, row), vectorAt(a, 1, row));
   }
 
-  private static void vector(Bindings to, String signature, UnaryOperator<TsVector> function) {
+  /** Makes a document of a function's first argument, which is a document, and its others. */
+  @FunctionalInterface
+  private interface Change {
+    TsVector apply(TsVector document, Vector[] arguments, int row);
+  }
+
+  private static void change(Bindings to, String signature, Change change) {
     to.scalar(
         Kernels.rows(
-            (_, a, row, result) -> store(function.apply(vectorAt(a, 0, row)), result, row)),
+            (_, a, row, result) -> store(change.apply(vectorAt(a, 0, row), a, row), result, row)),
         signature);
   }
 
   private static void bindVectors(Bindings to) {
-    to.scalar(
-        Kernels.toLong((_, a, row) -> vectorAt(a, 0, row).lexemes().size()), "length(tsvector)");
-    vector(
+    to.scalar(Kernels.toLong((_, a, row) -> vectorAt(a, 0, row).size()), "length(tsvector)");
+    change(to, "strip(tsvector)", (document, _, _) -> TsVectors.stripped(document));
+    change(
         to,
-        "strip(tsvector)",
-        value -> mapped(value, lexeme -> new Lexeme(lexeme.word(), List.of())));
-    to.scalar(
-        Kernels.rows(
-            (_, a, row, result) -> {
-              int weight = weight(longAt(a, 1, row));
-              Set<@Nullable String> chosen =
-                  a.length > 2 ? new HashSet<>(TextArrays.texts(a, 2, row)) : Set.of();
-              TsVector weighted =
-                  mapped(
-                      vectorAt(a, 0, row),
-                      lexeme ->
-                          a.length > 2 && !chosen.contains(lexeme.word())
-                              ? lexeme
-                              : weighted(lexeme, weight));
-              store(weighted, result, row);
-            }),
         "setweight(tsvector,char)",
-        "setweight(tsvector,char,_text)");
-    to.scalar(
-        Kernels.rows(
-            (_, a, row, result) ->
-                store(joined(vectorAt(a, 0, row), vectorAt(a, 1, row)), result, row)),
-        "tsvector_concat(tsvector,tsvector)");
-    to.scalar(
-        Kernels.rows(
-            (_, a, row, result) ->
-                store(without(vectorAt(a, 0, row), Set.of(textAt(a, 1, row))), result, row)),
-        "ts_delete(tsvector,text)");
-    to.scalar(
-        Kernels.rows(
-            (_, a, row, result) ->
-                store(
-                    without(vectorAt(a, 0, row), new HashSet<>(TextArrays.texts(a, 1, row))),
-                    result,
-                    row)),
-        "ts_delete(tsvector,_text)");
-    to.scalar(
-        Kernels.rows((_, a, row, result) -> store(filtered(a, row), result, row)),
-        "ts_filter(tsvector,_char)");
+        (document, a, row) -> TsVectors.weighted(document, weight(longAt(a, 1, row)), _ -> true));
+    change(
+        to,
+        "setweight(tsvector,char,_text)",
+        (document, a, row) ->
+            TsVectors.weighted(
+                document, weight(longAt(a, 1, row)), among(document, TextArrays.texts(a, 2, row))));
+    change(
+        to,
+        "tsvector_concat(tsvector,tsvector)",
+        (document, a, row) -> TsVectors.joined(document, vectorAt(a, 1, row)));
+    change(
+        to,
+        "ts_delete(tsvector,text)",
+        (document, a, row) ->
+            TsVectors.without(document, among(document, List.of(textAt(a, 1, row)))));
+    change(
+        to,
+        "ts_delete(tsvector,_text)",
+        (document, a, row) ->
+            TsVectors.without(document, among(document, TextArrays.texts(a, 1, row))));
+    change(
+        to,
+        "ts_filter(tsvector,_char)",
+        (document, a, row) -> TsVectors.filtered(document, weights(a, row)));
     to.scalar(
         Kernels.rows(
             (_, a, row, result) -> store(ofWords(TextArrays.texts(a, 0, row)), result, row)),
         "array_to_tsvector(_text)");
     to.scalar(
         Kernels.rows(
-            (_, a, row, result) ->
-                texts(vectorAt(a, 0, row).lexemes().stream().map(Lexeme::word).toList())
-                    .store((BytesVector) result, row)),
+            (_, a, row, result) -> {
+              TsVector document = vectorAt(a, 0, row);
+              texts(IntStream.range(0, document.size()).mapToObj(document::word).toList())
+                  .store((BytesVector) result, row);
+            }),
         "tsvector_to_array(tsvector)");
     to.set(ValueFunctions::unnest, "unnest(tsvector)");
+  }
+
+  /** Which words of a document are in a list. */
+  private static IntPredicate among(TsVector document, List<? extends @Nullable String> words) {
+    var found = new BitSet(document.size());
+    for (String word : words) {
+      int first = word == null ? -1 : document.firstFrom(word.getBytes(StandardCharsets.UTF_8));
+      if (first >= 0 && first < document.size() && document.word(first).equals(word)) {
+        found.set(first);
+      }
+    }
+    return found::get;
   }
 
   private static TsVector ofWords(List<@Nullable String> words) {
@@ -160,44 +169,10 @@ final class ValueFunctions {
     return weight;
   }
 
-  private static TsVector mapped(TsVector value, UnaryOperator<Lexeme> function) {
-    return new TsVector(value.lexemes().stream().map(function).toList());
-  }
-
-  private static Lexeme weighted(Lexeme lexeme, int weight) {
-    return new Lexeme(
-        lexeme.word(),
-        lexeme.positions().stream().map(place -> new Position(place.at(), weight)).toList());
-  }
-
-  /** Both vectors; the second vector's positions follow the first's. */
-  private static TsVector joined(TsVector first, TsVector second) {
-    int last = 0;
-    var builder = new TsVector.Builder();
-    for (Lexeme lexeme : first.lexemes()) {
-      builder.add(lexeme.word(), lexeme.positions());
-      last =
-          lexeme.positions().isEmpty() ? last : Math.max(last, lexeme.positions().getLast().at());
-    }
-    int offset = last;
-    for (Lexeme lexeme : second.lexemes()) {
-      builder.add(
-          lexeme.word(),
-          lexeme.positions().stream()
-              .map(place -> Position.of(place.at() + offset, place.weight()))
-              .toList());
-    }
-    return builder.build();
-  }
-
-  private static TsVector without(TsVector value, Set<? extends @Nullable String> words) {
-    return new TsVector(
-        value.lexemes().stream().filter(lexeme -> !words.contains(lexeme.word())).toList());
-  }
-
-  private static TsVector filtered(Vector[] a, int row) {
+  /** The second argument of {@code ts_filter}, as a bit for each weight. */
+  private static int weights(Vector[] a, int row) {
     ArrayValue letters = ArrayValue.read(BuiltinTypes.CHAR, (BytesVector) a[1], row);
-    Set<Integer> weights = new HashSet<>();
+    int weights = 0;
     for (int i = 0; i < letters.count(); i++) {
       if (letters.elements().isNull(i)) {
         throw OrreryException.of(
@@ -207,30 +182,22 @@ final class ValueFunctions {
       if (Position.weightOf(letter) < 0) {
         throw Errors.invalidParameter("unrecognized weight: \"" + letter + "\"");
       }
-      weights.add(Position.weightOf(letter));
+      weights |= 1 << Position.weightOf(letter);
     }
-    var kept = new ArrayList<Lexeme>();
-    for (Lexeme lexeme : vectorAt(a, 0, row).lexemes()) {
-      List<Position> places =
-          lexeme.positions().stream().filter(place -> weights.contains(place.weight())).toList();
-      if (!places.isEmpty()) {
-        kept.add(new Lexeme(lexeme.word(), places));
-      }
-    }
-    return new TsVector(kept);
+    return weights;
   }
 
   private static SetFunction.Rows unnest(
       EvaluationContext context, @Nullable Object[] arguments, SqlType[] types) {
     var source = new BytesVector(1);
     source.set(0, arguments[0]);
-    List<Lexeme> lexemes = vectorAt(new Vector[] {source}, 0, 0).lexemes();
-    var words = new BytesVector(lexemes.size());
-    var places = new BytesVector(lexemes.size());
-    var weights = new BytesVector(lexemes.size());
-    for (int i = 0; i < lexemes.size(); i++) {
-      List<Position> positions = lexemes.get(i).positions();
-      words.setString(i, lexemes.get(i).word());
+    TsVector document = vectorAt(new Vector[] {source}, 0, 0);
+    var words = new BytesVector(document.size());
+    var places = new BytesVector(document.size());
+    var weights = new BytesVector(document.size());
+    for (int i = 0; i < document.size(); i++) {
+      List<Position> positions = document.lexeme(i).positions();
+      words.setString(i, document.word(i));
       if (positions.isEmpty()) {
         places.setNull(i);
         weights.setNull(i);
@@ -247,7 +214,7 @@ final class ValueFunctions {
                   .toList())
           .store(weights, i);
     }
-    return VectorRows.of(context, lexemes.size(), words, places, weights);
+    return VectorRows.of(context, document.size(), words, places, weights);
   }
 
   private static void bindQueries(Bindings to) {

@@ -109,13 +109,13 @@ final class SearchQueries {
   }
 
   private static void count(TsVector document, int weights, Map<String, long[]> counts) {
-    for (Lexeme lexeme : document.lexemes()) {
-      long entries =
-          weights == 0
-              ? Math.max(1, lexeme.positions().size())
-              : lexeme.positions().stream().filter(it -> (weights >> it.weight() & 1) != 0).count();
+    for (int word = 0; word < document.size(); word++) {
+      long entries = weights == 0 && document.placeCount(word) == 0 ? 1 : 0;
+      for (int place = 0; place < document.placeCount(word); place++) {
+        entries += weights == 0 ? 1 : weights >> document.weight(word, place) & 1;
+      }
       if (entries > 0) {
-        long[] count = counts.computeIfAbsent(lexeme.word(), _ -> new long[2]);
+        long[] count = counts.computeIfAbsent(document.word(word), _ -> new long[2]);
         count[0]++;
         count[1] += entries;
       }
