@@ -16,3 +16,23 @@ select count(m -> k), count(*) filter (where m ? k) from asked, (select map || '
 select count((select map from doc) -> k) from asked;
 --> (count int8)
 --> 61
+-- Containment reads both texts side by side: zeros behind a point, escaped keys, a key left out.
+SELECT a, b, a @> b AS contains, a <@ b AS is_contained
+FROM (VALUES ('10.0'::jsonb, '10'::jsonb), ('10', '1'), ('100', '100.00'), ('0.0', '0'), ('"a0"', '"a"'),
+  ('{"\n": 1, "b": [1.50, 2], "aa": 3}', '{"b": [1.5]}'), ('{"b": 1, "aa": 3}', '{"\n": 1}'),
+  ('{"a": 1, "b": 2, "c": 3}', '{"a": 1, "c": 3}'), ('{"a": 1}', '{"a": 1, "b": 2}'),
+  ('[[1], 2]', '1'), ('[[1], 2]', '2'), ('{"a": [2]}', '{"a": 2}'), ('{}', '[]')) v (a, b);
+--> (a jsonb, b jsonb, contains bool, is_contained bool)
+--> 10.0 | 10 | t | t
+--> 10 | 1 | f | f
+--> 100 | 100.00 | t | t
+--> 0.0 | 0 | t | t
+--> "a0" | "a" | f | f
+--> {"\n": 1, "b": [1.50, 2], "aa": 3} | {"b": [1.5]} | t | f
+--> {"b": 1, "aa": 3} | {"\n": 1} | f | f
+--> {"a": 1, "b": 2, "c": 3} | {"a": 1, "c": 3} | t | f
+--> {"a": 1} | {"a": 1, "b": 2} | f | t
+--> [[1], 2] | 1 | f | f
+--> [[1], 2] | 2 | t | f
+--> {"a": [2]} | {"a": 2} | f | f
+--> {} | [] | f | f

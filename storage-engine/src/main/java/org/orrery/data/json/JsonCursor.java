@@ -263,6 +263,20 @@ public final class JsonCursor {
   }
 
   /**
+   * Stays at the current member of a jsonb object, or moves on, until its key is that of another
+   * cursor's member in a jsonb; false, at an unspecified place, when there is none.
+   */
+  public boolean advanceToKeyOf(JsonCursor other) {
+    int length = other.keyEnd - other.keyStart;
+    do {
+      if (isWrittenKey(other.data, other.keyStart, other.keyEnd)) {
+        return true;
+      }
+    } while ((hasKeyEscape || keyEnd - keyStart <= length) && next());
+    return false;
+  }
+
+  /**
    * Moves to an element, counted from 0 or from the end when negative; false when there is none.
    */
   public boolean element(long index) {
@@ -323,6 +337,10 @@ public final class JsonCursor {
       byte[] decoded = key().getBytes(StandardCharsets.UTF_8);
       return Arrays.equals(decoded, 0, decoded.length, key, from, to);
     }
+    return isWrittenKey(key, from, to);
+  }
+
+  private boolean isWrittenKey(byte[] key, int from, int to) {
     // Keys of one length often differ only at their ends.
     return keyEnd - keyStart == to - from
         && (to == from || data[keyEnd - 1] == key[to - 1])

@@ -2,9 +2,11 @@ package org.orrery.sql.function.json;
 
 import java.util.function.IntPredicate;
 import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.json.JsonOrder;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** The order and equality of jsonb, and containment. */
@@ -20,18 +22,20 @@ final class JsonbComparisons {
     comparison(to, "gt", order -> order > 0);
     comparison(to, "ge", order -> order >= 0);
     to.scalar(Kernels.toLong((_, a, row) -> compare(a, row)), "jsonb_cmp(jsonb,jsonb)");
-    to.scalar(
-        Kernels.test(
-            1,
-            (a, row) -> new JsonbContainment(Jsons.at(a, 1, row)),
-            (part, a, row) -> part.isIn((BytesVector) a[0], row)),
-        "jsonb_contains(jsonb,jsonb)");
-    to.scalar(
-        Kernels.test(
-            0,
-            (a, row) -> new JsonbContainment(Jsons.at(a, 0, row)),
-            (part, a, row) -> part.isIn((BytesVector) a[1], row)),
-        "jsonb_contained(jsonb,jsonb)");
+    to.scalar(containment(0, 1), "jsonb_contains(jsonb,jsonb)");
+    to.scalar(containment(1, 0), "jsonb_contained(jsonb,jsonb)");
+  }
+
+  private static ScalarKernel containment(int wholeAt, int partAt) {
+    return (_, a, selection, count, result) -> {
+      long[] target = ((LongVector) result).values();
+      var containment = new JsonbContainment();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        target[row] =
+            containment.contains((BytesVector) a[wholeAt], (BytesVector) a[partAt], row) ? 1 : 0;
+      }
+    };
   }
 
   private static void comparison(Bindings to, String suffix, IntPredicate holds) {

@@ -1,110 +1,99 @@
 package org.orrery.sql.function.json;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.json.JsonCursor;
-import org.orrery.data.json.JsonNumbers;
-import org.orrery.data.json.JsonValue;
-import org.orrery.data.json.JsonValue.JsonArray;
-import org.orrery.data.json.JsonValue.JsonNumber;
-import org.orrery.data.json.JsonValue.JsonObject;
 
-/** Looks for one value in many jsonbs, of whose text it makes no trees. One thread. */
+/** Tells whether one jsonb contains another, from their texts and without trees. One thread. */
 final class JsonbContainment {
 
-  private final Part wanted;
+  private final JsonCursor value = new JsonCursor();
+  private final JsonCursor wanted = new JsonCursor();
 
-  /** One for each level that is looked into. */
-  private final List<JsonCursor> cursors = new ArrayList<>();
+  /** Looks at the parts of this level's two values; made when they first have parts. */
+  private @Nullable JsonbContainment inner;
 
-  /** A part of the value that is looked for, as it stands in text. */
-  private sealed interface Part {}
-
-  private record Members(List<byte[]> keys, List<Part> values) implements Part {}
-
-  private record Elements(List<Part> values) implements Part {}
-
-  private record Scalar(byte[] text, boolean isNumber) implements Part {}
-
-  JsonbContainment(JsonValue wanted) {
-    this.wanted = part(wanted);
-  }
-
-  private static Part part(JsonValue value) {
-    return switch (value) {
-      case JsonObject(var members) ->
-          new Members(
-              members.keySet().stream().map(key -> key.getBytes(StandardCharsets.UTF_8)).toList(),
-              members.values().stream().map(JsonbContainment::part).toList());
-      case JsonArray(var elements) ->
-          new Elements(elements.stream().map(JsonbContainment::part).toList());
-      default ->
-          new Scalar(value.toText().getBytes(StandardCharsets.UTF_8), value instanceof JsonNumber);
-    };
-  }
-
-  /** Whether the jsonb of a row contains the value. */
-  boolean isIn(BytesVector source, int row) {
-    JsonCursor whole = cursor(0);
-    whole.resetCanonical(source, row);
+  /** Whether the jsonb of a row in {@code values} contains that row's in {@code parts}. */
+  boolean contains(BytesVector values, BytesVector parts, int row) {
+    value.resetCanonical(values, row);
+    wanted.resetCanonical(parts, row);
     // An array contains a scalar that is its element, but only as a whole value.
-    return (whole.isArray() && wanted instanceof Scalar)
-        ? hasElement(whole, wanted, 1)
-        : contains(whole, wanted, 1);
+    return (value.isArray() && !wanted.isArray() && !wanted.isObject())
+        ? inner().hasElement(value, wanted)
+        : contains(value, wanted);
   }
 
-  private JsonCursor cursor(int depth) {
-    if (depth == cursors.size()) {
-      cursors.add(new JsonCursor());
+  private JsonbContainment inner() {
+    if (inner == null) {
+      inner = new JsonbContainment();
     }
-    return cursors.get(depth);
+    return inner;
   }
 
-  private boolean contains(JsonCursor value, Part part, int depth) {
-    return switch (part) {
-      case Members(List<byte[]> keys, List<Part> values) -> {
-        boolean has = value.isObject();
-        for (int i = 0; has && i < keys.size(); i++) {
-          JsonCursor member = cursor(depth);
-          member.reset(value);
-          byte[] key = keys.get(i);
-          has = member.member(key, 0, key.length) && contains(member, values.get(i), depth + 1);
-        }
-        yield has;
-      }
-      case Elements(List<Part> values) -> {
-        boolean has = value.isArray();
-        for (int i = 0; has && i < values.size(); i++) {
-          has = hasElement(value, values.get(i), depth);
-        }
-        yield has;
-      }
-      case Scalar(byte[] text, boolean isNumber) -> isSame(value, text, isNumber);
-    };
+  private boolean contains(JsonCursor outer, JsonCursor part) {
+    if (part.isObject()) {
+      return outer.isObject() && inner().hasMembers(outer, part);
+    }
+    if (part.isArray()) {
+      return outer.isArray() && inner().hasElements(outer, part);
+    }
+    return isSame(outer, part);
   }
 
-  private boolean hasElement(JsonCursor array, Part part, int depth) {
-    JsonCursor element = cursor(depth);
-    element.reset(array);
-    for (boolean has = element.enter(); has; has = element.next()) {
-      if (contains(element, part, depth + 1)) {
+  /** Both objects have their keys in one order, so each is read once. */
+  private boolean hasMembers(JsonCursor object, JsonCursor members) {
+    value.reset(object);
+    wanted.reset(members);
+    boolean isFirst = true;
+    for (boolean has = wanted.enter(); has; has = wanted.next()) {
+      boolean hasMore = isFirst ? value.enter() : value.next();
+      if (!hasMore || !value.advanceToKeyOf(wanted) || !contains(value, wanted)) {
+        return false;
+      }
+      isFirst = false;
+    }
+    return true;
+  }
+
+  private boolean hasElements(JsonCursor array, JsonCursor elements) {
+    wanted.reset(elements);
+    for (boolean has = wanted.enter(); has; has = wanted.next()) {
+      if (!hasElement(array, wanted)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasElement(JsonCursor array, JsonCursor element) {
+    value.reset(array);
+    for (boolean has = value.enter(); has; has = value.next()) {
+      if (contains(value, element)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean isSame(JsonCursor value, byte[] text, boolean isNumber) {
-    if (Arrays.equals(value.data(), value.start(), value.end(), text, 0, text.length)) {
-      return true;
+  private static boolean isSame(JsonCursor a, JsonCursor b) {
+    return Arrays.equals(a.data(), a.start(), valueEnd(a), b.data(), b.start(), valueEnd(b));
+  }
+
+  /** Where a value ends without the zeros behind a decimal point, which do not count. */
+  private static int valueEnd(JsonCursor value) {
+    byte[] text = value.data();
+    int end = value.end();
+    if (!value.isNumber() || text[end - 1] != '0') {
+      return end;
     }
-    return isNumber
-        && value.isNumber()
-        && JsonNumbers.parse(value.text())
-                .compareTo(JsonNumbers.parse(new String(text, StandardCharsets.UTF_8)))
-            == 0;
+    int point = value.start();
+    while (point < end && text[point] != '.') {
+      point++;
+    }
+    while (end > point && (text[end - 1] == '0' || end - 1 == point)) {
+      end--;
+    }
+    return end;
   }
 }
