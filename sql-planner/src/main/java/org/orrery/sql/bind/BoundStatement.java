@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
@@ -12,6 +11,7 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.session.PlannedStatement.Kind;
+import org.orrery.sql.session.PlannedStatement.Locked;
 import org.orrery.sql.session.PlannedStatement.RuleQuery;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -23,7 +23,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param columns columns of the result the client sees; none for a write without RETURNING
  * @param parameterTypes types of {@code $1} on
  * @param dependencies OIDs of the relations it reads or writes, and how they are locked
- * @param lockedLate those of them that are locked only when a row goes to them
+ * @param locked when each of them is locked
  * @param privileges what one needs to run it
  * @param rowIds for a cursor's query, the row ids of its tables, which follow {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
@@ -35,7 +35,7 @@ public record BoundStatement(
     List<ResultColumn> columns,
     List<SqlType> parameterTypes,
     Map<Integer, LockMode> dependencies,
-    Set<Integer> lockedLate,
+    Map<Integer, Locked> locked,
     RequiredPrivileges privileges,
     List<RowIdColumns> rowIds,
     boolean namesPresent,
@@ -44,7 +44,7 @@ public record BoundStatement(
   public BoundStatement {
     columns = List.copyOf(columns);
     parameterTypes = List.copyOf(parameterTypes);
-    lockedLate = Set.copyOf(lockedLate);
+    locked = Map.copyOf(locked);
     rowIds = List.copyOf(rowIds);
     dependencies = Collections.unmodifiableMap(new LinkedHashMap<>(dependencies));
   }

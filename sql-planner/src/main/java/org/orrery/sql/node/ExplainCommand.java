@@ -19,6 +19,7 @@ import org.orrery.sql.explain.Explanation;
 import org.orrery.sql.node.portal.Execution;
 import org.orrery.sql.node.portal.QueryExecution;
 import org.orrery.sql.node.portal.UtilityExecution;
+import org.orrery.sql.node.transaction.PlanLocks;
 import org.orrery.sql.parser.ast.DdlStatement.CreateTableAs;
 import org.orrery.sql.parser.ast.DdlStatement.RefreshMaterializedView;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -74,7 +75,7 @@ final class ExplainCommand {
     if (statement instanceof Execute execute) {
       PreparedStatement prepared = statements.get(execute.name());
       parameters = cursors.arguments(execute, prepared);
-      plan = statements.plan(prepared, queryOf(prepared.statement(), statement));
+      plan = statements.plan(prepared, queryOf(prepared.statement(), statement), PlanLocks.Run.ANY);
     } else {
       parameters = access.given();
       plan = statements.planInternal(queryOf(statement, statement));

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.dump.LoadedChanges;
+import org.orrery.sql.node.transaction.PlanLocks;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 
@@ -53,7 +54,9 @@ final class OwnPlans {
     }
     var key = new Key(sql, List.copyOf(types), session.planBasis());
     Kept kept = plans.get(key);
-    if (kept != null && kept.uses++ < kept.usesMax && session.lock(kept.plan, now)) {
+    if (kept != null
+        && kept.uses++ < kept.usesMax
+        && session.planLocks().lockAgain(kept.plan, PlanLocks.Run.ANY, now)) {
       return kept.plan;
     }
     PlannedStatement plan =

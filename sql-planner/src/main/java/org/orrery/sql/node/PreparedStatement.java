@@ -35,6 +35,19 @@ record PreparedStatement(
     long createdMicros,
     LatestPlan latest) {
 
+  /**
+   * The values of a plan's parameters: the client's, or the literals of a shared plan. None if the
+   * plan reads them as other types.
+   */
+  List<@Nullable Object> valuesFor(PlannedStatement plan, List<@Nullable Object> given) {
+    Statements.SharedPlan shared = latest.shared;
+    List<SqlType> types = shared == null ? parameterTypes : shared.plan().parameterTypes();
+    if (!plan.parameterTypes().equals(types)) {
+      return List.of();
+    }
+    return shared == null ? given : shared.values();
+  }
+
   /** A plan, and what it was made or found good for. Thread: the session's. */
   static final class LatestPlan {
 

@@ -36,6 +36,7 @@ import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.SpillFiles;
 import org.orrery.sql.function.RandomNumbers;
 import org.orrery.sql.node.transaction.PlanLocks;
+import org.orrery.sql.node.transaction.PlanLocks.Run;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -223,12 +224,22 @@ final class RunningSession implements SessionAccess {
 
   @Override
   public ExecutionContext execution(List<@Nullable Object> parameters, Snapshot snapshot) {
+    return execution(parameters, transaction(), snapshot);
+  }
+
+  @Override
+  public ExecutionContext executionOfValues(List<@Nullable Object> parameters) {
+    return execution(parameters, null, new Snapshot(0, 0));
+  }
+
+  private ExecutionContext execution(
+      List<@Nullable Object> values, @Nullable Transaction in, Snapshot snapshot) {
     return new ExecutionContext(
         statement(),
         tables(),
-        transaction(),
+        in,
         snapshot,
-        parameters.toArray(),
+        values.toArray(),
         session.node().scheduler(),
         memory());
   }
@@ -454,7 +465,7 @@ final class RunningSession implements SessionAccess {
     if (reader.equals(RowReader.SERVER)) {
       // Indexes are made of materialized views before these have rows.
       return planLocks.locked(
-          () -> planner().plan(query, types, planning().as(reader).ofCatalog()));
+          () -> planner().plan(query, types, planning().as(reader).ofCatalog()), Run.ANY);
     }
     Variables names = parameterTypes.isEmpty() ? given.names() : null;
     return locked(() -> planner().plan(query, types, planning().as(reader).with(names)));
@@ -480,13 +491,9 @@ final class RunningSession implements SessionAccess {
 
   @Override
   public PlannedStatement planView(SelectStatement query) {
-    return planLocks.locked(
-        () ->
-            planner()
-                .plan(
-                    query,
-                    typesOr(List.of()),
-                    planning().as(RowReader.SERVER).with(given.names()).forDefinition()));
+    Supplier<PlanningContext> in =
+        () -> planning().as(RowReader.SERVER).with(given.names()).forDefinition();
+    return planLocks.locked(() -> planner().plan(query, typesOr(List.of()), in.get()), Run.ANY);
   }
 
   private List<@Nullable SqlType> typesOr(List<@Nullable SqlType> parameterTypes) {
@@ -495,20 +502,11 @@ final class RunningSession implements SessionAccess {
 
   /** A plan whose relations are locked and have not changed since it was made. */
   PlannedStatement locked(Supplier<PlannedStatement> plans) {
-    PlannedStatement plan = planLocks.locked(plans);
-    planLocks.requirePopulated(plan);
-    return plan;
+    return planLocks.populated(plans, Run.ANY);
   }
 
-  /**
-   * Locks the relations of a plan that has run before.
-   *
-   * @param known the catalog in which it ran
-   * @return false when they have changed since
-   */
-  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
-  boolean lock(PlannedStatement plan, CatalogValue known) {
-    return planLocks.hold(plan, known) && catalog() == known;
+  PlanLocks planLocks() {
+    return planLocks;
   }
 
   @Override

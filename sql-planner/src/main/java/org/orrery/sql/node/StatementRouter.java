@@ -22,6 +22,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.node.portal.Execution;
 import org.orrery.sql.node.portal.QueryExecution;
 import org.orrery.sql.node.portal.UtilityExecution;
+import org.orrery.sql.node.transaction.PlanLocks;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.Definition;
@@ -107,7 +108,8 @@ final class StatementRouter {
       List<@Nullable Object> parameters,
       ResultSink receiver) {
     if (statement instanceof PreparableStatement preparable && !preparable.isSelectInto()) {
-      PlannedStatement plan = statements.plan(prepared, preparable);
+      PlannedStatement plan =
+          statements.plan(prepared, preparable, each -> prepared.valuesFor(each, parameters));
       Statements.SharedPlan shared = prepared.latest().shared;
       return query(plan, shared == null ? parameters : shared.values());
     }
@@ -143,7 +145,7 @@ final class StatementRouter {
         if (preparable.isSelectInto()) {
           yield UtilityExecution.done(run(statement));
         }
-        PlannedStatement plan = statements.plan(preparable, sql, List.of());
+        PlannedStatement plan = statements.plan(preparable, sql, List.of(), PlanLocks.Run.ANY);
         if (plan.parameterTypes().size() > parameters.size()) {
           throw OrreryException.of(
               SqlState.UNDEFINED_PARAMETER, "there is no parameter $%d", parameters.size() + 1);

@@ -23,8 +23,8 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
-import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.node.transaction.PlanLocks.Run;
 import org.orrery.sql.packing.RelayedValues;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ParsedStatement;
@@ -38,7 +38,6 @@ import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.StatementRunner;
-import org.orrery.storage.api.Snapshot;
 
 /** The session's prepared statements and the plans it remembers. Thread: the session's. */
 final class Statements {
@@ -246,7 +245,8 @@ final class Statements {
     List<SqlType> parameterTypes = List.of();
     if (statement instanceof PreparableStatement preparable && !preparable.isSelectInto()) {
       SharedPlan shared = latest.shared;
-      PlannedStatement plan = shared == null ? plan(preparable, sql, types) : shared.plan();
+      PlannedStatement plan =
+          shared == null ? plan(preparable, sql, types, Run.NOT_YET) : shared.plan();
       // A literal such as 'now' means the time of this preparation. Nothing else remembers the
       // plan of a long text.
       boolean isKept = shared != null || plan.namesPresent() || sql.length() > PLAN_CHARACTERS_MAX;
@@ -296,10 +296,19 @@ final class Statements {
 
   /** Null when the statement is to be planned as it is written, if only to say what is wrong. */
   @Nullable SharedPlan share(SharedStatement shared) {
-    return share(shared, () -> plan(shared.statement(), shared.text(), List.of()));
+    return share(shared, runOf(shared));
   }
 
-  private @Nullable SharedPlan share(SharedStatement shared, Supplier<PlannedStatement> planning) {
+  private @Nullable SharedPlan share(SharedStatement shared, Run run) {
+    return shareOf(shared, () -> plan(shared.statement(), shared.text(), List.of(), run));
+  }
+
+  private Run runOf(SharedStatement shared) {
+    return plan -> shared.values(plan.parameterTypes(), session.access().statement().format());
+  }
+
+  private @Nullable SharedPlan shareOf(
+      SharedStatement shared, Supplier<PlannedStatement> planning) {
     try {
       PlannedStatement plan = planning.get();
       List<@Nullable Object> values =
@@ -339,18 +348,7 @@ final class Statements {
         return false;
       }
     }
-    RunningSession access = session.access();
-    // These calls read no tables, so the transaction takes no snapshot for them.
-    ConstantCalls.compute(
-        calls,
-        new ExecutionContext(
-            access.statement(),
-            null,
-            null,
-            new Snapshot(0, 0),
-            values.toArray(),
-            session.node().scheduler(),
-            access.memory()));
+    ConstantCalls.compute(calls, session.access().executionOfValues(values));
     return true;
   }
 
@@ -375,7 +373,7 @@ final class Statements {
   /** Throws the errors of a statement's {@link ConstantCalls}. */
   void checkConstants(PreparedStatement prepared) {
     if (prepared.statement() instanceof PreparableStatement statement) {
-      PlannedStatement plan = plan(prepared, statement);
+      PlannedStatement plan = plan(prepared, statement, Run.NOT_YET);
       ConstantCalls.check(plan.plan(), session.access());
       setChecked(plan);
     }
@@ -399,7 +397,8 @@ final class Statements {
   }
 
   /** The plan of a statement, remembered or new. */
-  PlannedStatement plan(PreparableStatement statement, String sql, List<@Nullable SqlType> types) {
+  PlannedStatement plan(
+      PreparableStatement statement, String sql, List<@Nullable SqlType> types, Run run) {
     RunningSession access = session.access();
     if (statement instanceof InsertStatement insert
         && SystemSchemas.CATALOG_SCHEMA.equals(insert.table().schema())
@@ -410,7 +409,7 @@ final class Statements {
       new DumpLoading(access.planning().evaluation())
           .endBefore(planUnlocked(statement, sql, types, 0).privileges());
     }
-    return planLocked(statement, sql, types, 0);
+    return planLocked(statement, sql, types, 0, run);
   }
 
   /** See {@link StatementRunner#plan}. */
@@ -420,16 +419,26 @@ final class Statements {
     SharedPlan plan =
         shared == null
             ? null
-            : share(
-                shared, () -> planLocked(shared.statement(), shared.text(), List.of(), rowsMax));
+            : shareOf(
+                shared,
+                () ->
+                    planLocked(
+                        shared.statement(), shared.text(), List.of(), rowsMax, runOf(shared)));
     return plan == null
-        ? new StatementRunner.Kept(planLocked(statement, sql, types, rowsMax), List.of())
+        ? new StatementRunner.Kept(planLocked(statement, sql, types, rowsMax, Run.ANY), List.of())
         : new StatementRunner.Kept(plan.plan(), plan.values());
   }
 
   private PlannedStatement planLocked(
-      PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
-    return session.access().locked(() -> planUnlocked(statement, sql, types, rowsMax));
+      PreparableStatement statement,
+      String sql,
+      List<@Nullable SqlType> types,
+      int rowsMax,
+      Run run) {
+    return session
+        .access()
+        .planLocks()
+        .populated(() -> planUnlocked(statement, sql, types, rowsMax), run);
   }
 
   private PlannedStatement planUnlocked(
@@ -565,30 +574,31 @@ final class Statements {
   }
 
   /** The current plan of a prepared statement. */
-  PlannedStatement plan(PreparedStatement prepared, PreparableStatement statement) {
+  PlannedStatement plan(PreparedStatement prepared, PreparableStatement statement, Run run) {
     RunningSession access = session.access();
     CatalogValue catalog = access.catalog();
     Object basis = access.planBasis();
     PlannedStatement latest = prepared.latest().in(catalog, basis);
-    if (latest != null && access.lock(latest, catalog)) {
+    if (latest != null && access.planLocks().lockAgain(latest, run, catalog)) {
       return latest;
     }
-    PlannedStatement plan = newPlan(prepared, statement);
+    PlannedStatement plan = newPlan(prepared, statement, run);
     if (!DumpedCatalog.isLoading(catalog)) {
       prepared.latest().set(plan, catalog, basis);
     }
     return plan;
   }
 
-  private PlannedStatement newPlan(PreparedStatement prepared, PreparableStatement statement) {
-    PlannedStatement plan = sharedPlan(prepared.latest());
+  private PlannedStatement newPlan(
+      PreparedStatement prepared, PreparableStatement statement, Run run) {
+    PlannedStatement plan = sharedPlan(prepared.latest(), run);
     if (plan == null) {
       PreparableStatement written =
           prepared.latest().isUnparsed
               ? (PreparableStatement)
                   PgParser.parse(prepared.sql(), prepared.dialect()).getFirst().statement()
               : statement;
-      plan = plan(written, prepared.sql(), current(prepared.declaredTypes()));
+      plan = plan(written, prepared.sql(), current(prepared.declaredTypes()), run);
     }
     if (!sameColumns(plan.columns(), prepared.columns())) {
       throw OrreryException.notSupported("cached plan must not change result type")
@@ -598,13 +608,13 @@ final class Statements {
   }
 
   /** The shared plan as it is now; null when there is none, or the literals no longer fit it. */
-  private @Nullable PlannedStatement sharedPlan(PreparedStatement.LatestPlan latest) {
+  private @Nullable PlannedStatement sharedPlan(PreparedStatement.LatestPlan latest, Run run) {
     SharedPlan before = latest.shared;
     if (before == null) {
       return null;
     }
     // Times were read when the statement was parsed, and stay; so the values are not made anew.
-    SharedPlan now = share(before.statement());
+    SharedPlan now = share(before.statement(), run);
     if (now != null && now.plan().parameterTypes().equals(before.plan().parameterTypes())) {
       return now.plan();
     }

@@ -1,7 +1,11 @@
 package org.orrery.sql.planner;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +47,7 @@ import org.orrery.sql.plan.RowExpressions;
 import org.orrery.sql.plan.estimate.TableStatistics;
 import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.role.Permissions;
+import org.orrery.sql.session.ChosenDependencies;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Dependency;
 import org.orrery.sql.session.PlanningContext;
@@ -81,12 +86,15 @@ public final class SqlPlanner implements StatementPlanner {
     if (bound.kind() == PlannedStatement.Kind.SELECT || !bound.columns().isEmpty()) {
       columns = bound.columns();
     }
+    Map<Integer, Dependency> dependencies = dependencies(bound, context.catalog());
+    List<ChosenDependencies> choices = ChosenDependencies.of(plan, dependencies);
     return new PlannedStatement(
         bound.kind(),
         plan,
         columns,
         bound.parameterTypes(),
-        dependencies(bound, context.catalog()),
+        List.copyOf(dependencies.values()),
+        choices,
         bound.privileges(),
         bound.rowIds(),
         bound.namesPresent(),
@@ -115,15 +123,16 @@ public final class SqlPlanner implements StatementPlanner {
     return planner.rowsEstimate(node, catalog);
   }
 
-  private static List<Dependency> dependencies(BoundStatement bound, Catalog catalog) {
-    var relations = new ArrayList<Dependency>();
+  private static Map<Integer, Dependency> dependencies(BoundStatement bound, Catalog catalog) {
+    var relations = new LinkedHashMap<Integer, Dependency>();
     bound
         .dependencies()
         .forEach(
             (oid, mode) -> {
               Relation relation = catalog.relation(oid);
               if (relation != null) {
-                relations.add(new Dependency(relation, mode, bound.lockedLate().contains(oid)));
+                relations.put(
+                    oid, new Dependency(relation, mode, requireNonNull(bound.locked().get(oid))));
               }
             });
     return relations;

@@ -25,6 +25,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param columns the result's columns in text format; null when the statement returns no rows
  * @param parameterTypes types of $1, $2, …
  * @param dependencies relations as the plan knows them, in the order to lock them
+ * @param choices how parameters choose among those that are locked {@link Locked#IF_CHOSEN}
  * @param privileges what one needs to run it
  * @param rowIds for a cursor's query, the row ids of its tables, which follow {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
@@ -36,6 +37,7 @@ public record PlannedStatement(
     @Nullable List<ResultColumn> columns,
     List<SqlType> parameterTypes,
     List<Dependency> dependencies,
+    List<ChosenDependencies> choices,
     RequiredPrivileges privileges,
     List<RowIdColumns> rowIds,
     boolean namesPresent,
@@ -45,6 +47,7 @@ public record PlannedStatement(
     columns = columns == null ? null : List.copyOf(columns);
     parameterTypes = List.copyOf(parameterTypes);
     dependencies = List.copyOf(dependencies);
+    choices = List.copyOf(choices);
     rowIds = List.copyOf(rowIds);
   }
 
@@ -114,14 +117,24 @@ public record PlannedStatement(
    * A relation that a statement reads or writes.
    *
    * @param mode how it is locked while the transaction lasts
-   * @param isLockedLate whether it is a partition that is locked only when a row goes to it
+   * @param locked when it is
    */
-  public record Dependency(Relation relation, LockMode mode, boolean isLockedLate) {
+  public record Dependency(Relation relation, LockMode mode, Locked locked) {
 
     /** A relation that is locked before the statement runs. */
     public Dependency(Relation relation, LockMode mode) {
-      this(relation, mode, false);
+      this(relation, mode, Locked.ALWAYS);
     }
+  }
+
+  /** When a relation is locked. All but {@link #ALWAYS} are for tables below a named one. */
+  public enum Locked {
+    /** Before the statement runs. */
+    ALWAYS,
+    /** Before the statement runs, unless its constants or parameters leave the table out. */
+    IF_CHOSEN,
+    /** When a new row goes to it. */
+    LATE
   }
 
   /**

@@ -75,6 +75,9 @@ public interface PlanningAccess extends SessionInfo {
   /** An execution of a plan with the client's parameters of the running utility statement. */
   ExecutionContext execution();
 
+  /** An execution of expressions that read no tables. It begins no transaction in storage. */
+  ExecutionContext executionOfValues(List<@Nullable Object> parameters);
+
   /** An execution of an internal plan. */
   ExecutionContext execution(List<@Nullable Object> parameters, Snapshot snapshot);
 

@@ -544,6 +544,7 @@ final class FakePlanner implements StatementPlanner {
         columns,
         parameterTypes,
         dependencies,
+        List.of(),
         RequiredPrivileges.NONE,
         List.of(),
         false,

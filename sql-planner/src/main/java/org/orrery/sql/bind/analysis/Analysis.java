@@ -45,6 +45,7 @@ import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.PlannedStatement;
+import org.orrery.sql.session.PlannedStatement.Locked;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.Variables;
 import org.orrery.storage.api.lock.LockMode;
@@ -75,8 +76,8 @@ public final class Analysis {
   /** Relations and the strongest lock that the statement needs on each. */
   public final Map<Integer, LockMode> dependencies = new LinkedHashMap<>();
 
-  /** Those among the dependencies that are locked only when a row goes to them. */
-  public final Set<Integer> lockedLate = new HashSet<>();
+  /** When each of the dependencies is locked. */
+  public final Map<Integer, Locked> locked = new HashMap<>();
 
   /** What it takes to be allowed to run the statement. */
   public final Accesses accesses = new Accesses();
@@ -442,19 +443,13 @@ public final class Analysis {
 
   /** Notes that the statement reads or writes a relation, and how it must be locked for that. */
   void depend(int relationOid, LockMode mode) {
-    dependencies.merge(relationOid, mode, (a, b) -> a.compareTo(b) < 0 ? b : a);
-    lockedLate.remove(relationOid);
+    depend(relationOid, mode, Locked.ALWAYS);
   }
 
-  /**
-   * Notes a partition that new rows may go to. One that is also used otherwise is locked at once.
-   */
-  public void dependLate(Relation partition) {
-    if (dependencies.putIfAbsent(partition.oid(), LockMode.ROW_EXCLUSIVE) == null) {
-      lockedLate.add(partition.oid());
-    } else if (!lockedLate.contains(partition.oid())) {
-      depend(partition, LockMode.ROW_EXCLUSIVE);
-    }
+  /** Notes a table below a named one. One that is used in different ways is always locked. */
+  public void depend(int relationOid, LockMode mode, Locked when) {
+    dependencies.merge(relationOid, mode, (a, b) -> a.compareTo(b) < 0 ? b : a);
+    locked.merge(relationOid, when, (a, b) -> a == b ? a : Locked.ALWAYS);
   }
 
   /** Notes that the statement depends on a relation; a chunk needs its table too. */

@@ -20,6 +20,7 @@ import org.orrery.sql.parser.ast.SelectStatement.LockStrength;
 import org.orrery.sql.parser.ast.SelectStatement.LockWait;
 import org.orrery.sql.parser.ast.SelectStatement.LockingClause;
 import org.orrery.sql.privilege.Privilege;
+import org.orrery.sql.session.PlannedStatement;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.lock.LockMode;
@@ -127,7 +128,7 @@ public final class RowLocking {
     }
     Locked locked = tables.removeLast();
     for (TableEntry each : all) {
-      analysis.depend(each.oid(), LockMode.ROW_SHARE);
+      analysis.depend(each.oid(), LockMode.ROW_SHARE, PlannedStatement.Locked.IF_CHOSEN);
       tables.add(new Locked(each, locked.lock(), locked.policy()));
     }
     return true;

@@ -27,6 +27,7 @@ import org.orrery.sql.inheritance.PartitionOrder;
 import org.orrery.sql.inheritance.Partitions;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.plan.RowExpressions;
+import org.orrery.sql.session.PlannedStatement.Locked;
 import org.orrery.storage.api.lock.LockMode;
 
 /** Binds a table that stands for several, which is read as their union. */
@@ -62,7 +63,7 @@ public final class TreeBinder {
         analysis.isRun()
             ? PartitionOrder.withRows(analysis.catalog, root)
             : List.<TableEntry>of()) {
-      analysis.depend(table, LockMode.ACCESS_SHARE);
+      analysis.depend(table.oid(), LockMode.ACCESS_SHARE, Locked.IF_CHOSEN);
       RelNode scan = relations.read(table, true);
       var expressions = new ArrayList<RexNode>();
       for (int column : columns(table, root)) {

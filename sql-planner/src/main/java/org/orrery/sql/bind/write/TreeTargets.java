@@ -31,6 +31,7 @@ import org.orrery.sql.inheritance.Partitions;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.plan.RowExpressions;
+import org.orrery.sql.session.PlannedStatement.Locked;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -74,15 +75,17 @@ public final class TreeTargets {
     boolean isPartitioned = TableTree.isPartitioned(analysis.catalog, root);
     boolean mayLeave = isPartitioned && mayLeave(TableTree.withRows(analysis.catalog, root));
     boolean mayMove = mayLeave && kind != Kind.INSERT;
+    boolean isRouted = isPartitioned && (inserts || mayMove);
     var late = new TreeTarget.Late(analysis.catalog, root.oid(), changed, deciding);
     var parts = new ArrayList<TreeTarget.Part>();
     for (TableEntry table : TableTree.all(analysis.catalog, root)) {
       boolean isLate = kind == Kind.INSERT && TableTree.isLockedLate(analysis.catalog, root, table);
-      if (isLate) {
-        analysis.dependLate(table);
-      } else {
-        analysis.depend(table, LockMode.ROW_EXCLUSIVE);
-      }
+      // Unless new or moved rows may go to it, a table is written only where it is read.
+      boolean isChosen = !isRouted && !TableTree.isPartitioned(analysis.catalog, table);
+      analysis.depend(
+          table.oid(),
+          LockMode.ROW_EXCLUSIVE,
+          isLate ? Locked.LATE : isChosen ? Locked.IF_CHOSEN : Locked.ALWAYS);
       if (!TableTree.isPartitioned(analysis.catalog, table)) {
         // A row that moves is deleted in one table and inserted into another, as by MERGE.
         Kind own = mayMove ? Kind.MERGE : kind;
@@ -90,8 +93,7 @@ public final class TreeTargets {
       }
     }
     Map<Integer, Integer> numbers = TreeTarget.of(parts, null, false).numbers();
-    return TreeTarget.of(
-        parts, isPartitioned && (inserts || mayMove) ? level(root, numbers) : null, mayMove);
+    return TreeTarget.of(parts, isRouted ? level(root, numbers) : null, mayMove);
   }
 
   /** Whether an updated row of one of these partitions may be out of its bounds. */

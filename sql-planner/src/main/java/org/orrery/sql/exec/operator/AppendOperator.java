@@ -3,11 +3,10 @@ package org.orrery.sql.exec.operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.plan.ChosenPartitions;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -27,12 +26,9 @@ final class AppendOperator implements Operator {
   private final OperatorFactory factory;
   private final List<KeyFilter> filters;
   private final Function<PhysicalPlan, Operator> start;
-  private @Nullable List<@Nullable List<Object>> wanted;
+  private @Nullable ChosenPartitions chosen;
   private @Nullable Operator current;
   private int nextInput;
-
-  /** The partitions from here to the last one in order are left out. */
-  private int endOfOrdered;
 
   /** An operator that may leave out the rows that fail some filters. */
   AppendOperator(PhysicalPlan.Append append, OperatorFactory factory, List<KeyFilter> filters) {
@@ -80,11 +76,11 @@ final class AppendOperator implements Operator {
 
   /** The positions of the inputs that are not left out. The operator gives no rows afterwards. */
   List<Integer> chosen() {
-    var chosen = new ArrayList<Integer>();
+    var positions = new ArrayList<Integer>();
     while (hasInput()) {
-      chosen.add(nextInput++);
+      positions.add(nextInput++);
     }
-    return chosen;
+    return positions;
   }
 
   /** Goes to the next input that is not left out; false when there is none. */
@@ -97,72 +93,13 @@ final class AppendOperator implements Operator {
   }
 
   private void skipLeftOut(PartitionChoice choice) {
-    if (wanted == null) {
-      wanted = values(choice);
-      search(choice, wanted);
+    if (chosen == null) {
+      chosen = new ChosenPartitions(choice, values(choice));
     }
-    while (true) {
-      nextInput =
-          nextInput >= endOfOrdered ? Math.max(nextInput, choice.orderedCount()) : nextInput;
-      if (nextInput == append.inputs().size()
-          || !(isLeftOut(choice, wanted, nextInput) || hasNoPartner(choice, nextInput))) {
-        return;
-      }
-      nextInput++;
+    nextInput = chosen.next(nextInput);
+    while (nextInput < append.inputs().size() && hasNoPartner(choice, nextInput)) {
+      nextInput = chosen.next(nextInput + 1);
     }
-  }
-
-  /** Finds the first and the last of the ordered partitions that may have wanted rows. */
-  private void search(PartitionChoice choice, List<@Nullable List<Object>> values) {
-    endOfOrdered = choice.orderedCount();
-    int testCount = endOfOrdered == 0 ? 0 : choice.tests().getFirst().size();
-    for (int i = 0; i < testCount; i++) {
-      int test = i;
-      int number = choice.tests().getFirst().get(test).wanted();
-      Comparison comparison = choice.wanted().get(number).comparison();
-      List<Object> listed = values.get(number);
-      if (listed == null || listed.size() != 1) {
-        continue;
-      }
-      Object value = listed.getFirst();
-      IntFunction<KeyRange> range = input -> choice.tests().get(input).get(test).range();
-      if (comparison != Comparison.LESS && comparison != Comparison.LESS_OR_EQUAL) {
-        nextInput =
-            first(input -> !range.apply(input).excludes(Comparison.GREATER_OR_EQUAL, value));
-      }
-      if (comparison != Comparison.GREATER && comparison != Comparison.GREATER_OR_EQUAL) {
-        endOfOrdered = first(input -> range.apply(input).excludes(Comparison.LESS_OR_EQUAL, value));
-      }
-    }
-  }
-
-  /**
-   * The first of the remaining ordered partitions from which on a condition holds, or their end.
-   */
-  private int first(IntPredicate condition) {
-    int low = nextInput;
-    int high = endOfOrdered;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (condition.test(middle)) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
-  }
-
-  private static boolean isLeftOut(
-      PartitionChoice choice, List<@Nullable List<Object>> wanted, int input) {
-    for (PartitionChoice.Test test : choice.tests().get(input)) {
-      Comparison comparison = choice.wanted().get(test.wanted()).comparison();
-      List<Object> values = wanted.get(test.wanted());
-      if (values != null && excludes(test.range(), comparison, values)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Whether a partition has none of the few keys of a join. */
@@ -181,7 +118,7 @@ final class AppendOperator implements Operator {
       }
       for (KeyRange range : choice.keys().get(input)) {
         if (range.column() == scan.columns().get(column)
-            && excludes(range, Comparison.EQUAL, values)) {
+            && range.excludesAll(Comparison.EQUAL, values)) {
           return true;
         }
       }
@@ -189,33 +126,10 @@ final class AppendOperator implements Operator {
     return false;
   }
 
-  private static boolean excludes(KeyRange range, Comparison comparison, List<Object> values) {
-    Comparison each = comparison == Comparison.ANY ? Comparison.EQUAL : comparison;
-    for (Object value : values) {
-      if (!range.excludes(each, value)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /**
-   * What each comparison is with; nothing where that is NULL, to which no row compares. Null where
-   * it fails, which is left to the scans.
-   */
   private List<@Nullable List<Object>> values(PartitionChoice choice) {
     var values = new ArrayList<@Nullable List<Object>>();
     for (PartitionChoice.Wanted each : choice.wanted()) {
-      Object value = ScanBounds.valueOf(each.value(), factory.expressions());
-      if (value instanceof ScanBounds.Failure) {
-        values.add(null);
-      } else if (value == null) {
-        values.add(List.of());
-      } else if (each.comparison() == Comparison.ANY) {
-        values.add(ScanBounds.elements(each.value().type(), (byte[]) value));
-      } else {
-        values.add(List.of(value));
-      }
+      values.add(ScanBounds.valuesOf(each, factory.expressions()));
     }
     return values;
   }

@@ -28,6 +28,17 @@ public record KeyRange(
     values = List.copyOf(values);
   }
 
+  /** Whether no row compares so with any of some values; ANY compares for equality. */
+  public boolean excludesAll(Comparison comparison, List<Object> listed) {
+    Comparison each = comparison == Comparison.ANY ? Comparison.EQUAL : comparison;
+    for (Object value : listed) {
+      if (!excludes(each, value)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Whether no row of the partition has a value that compares to {@code value} like this. */
   public boolean excludes(Comparison comparison, Object value) {
     if (share != null) {

@@ -18,6 +18,7 @@ import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
@@ -69,6 +70,21 @@ public final class ScanBounds {
       }
       return new Failure(value, e);
     }
+  }
+
+  /**
+   * What partitions are compared with; nothing for NULL, to which no row compares. Null where the
+   * value fails, which is left to the scans.
+   */
+  public static @Nullable List<Object> valuesOf(
+      PartitionChoice.Wanted wanted, ExpressionCompiler expressions) {
+    return switch (valueOf(wanted.value(), expressions)) {
+      case null -> List.of();
+      case Failure _ -> null;
+      case byte[] array when wanted.comparison() == Comparison.ANY ->
+          elements(wanted.value().type(), array);
+      case Object value -> List.of(value);
+    };
   }
 
   /**

@@ -1,9 +1,12 @@
 package org.orrery.sql.node.transaction;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -14,12 +17,17 @@ import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.MaterializedViewEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SystemRelation;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TupleId;
+import org.orrery.sql.session.ChosenDependencies;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Dependency;
-import org.orrery.sql.session.TransactionAccess;
+import org.orrery.sql.session.PlannedStatement.Locked;
+import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.HeldLock;
 import org.orrery.storage.api.lock.LockGroup;
 import org.orrery.storage.api.lock.LockMode;
@@ -27,22 +35,41 @@ import org.orrery.storage.api.lock.LockMode;
 /**
  * Locks the relations of a session's plans. A plan over many relations, such as the partitions of a
  * table, takes them as one {@link LockGroup}, so that its start does not cost by their number.
- * Thread: the session's.
+ * Partitions that constants or parameters leave out are not locked. Thread: the session's.
  */
 @SuppressWarnings("ReferenceEquality") // Versions of the catalog are told apart by identity.
 public final class PlanLocks {
   private static final int GROUPED_MIN = 8;
   private static final int GROUPS_MAX = 64;
 
-  private final TransactionAccess session;
+  /** A statement whose parameters choose more partitions locks all that they might choose. */
+  private static final int CHOSEN_MAX = 32;
+
+  /** The parameters with which a plan is about to run. */
+  @FunctionalInterface
+  public interface Run {
+    /** The plan may run with any parameters. */
+    Run ANY = _ -> List.<@Nullable Object>of();
+
+    /** The plan is locked again before it runs. */
+    Run NOT_YET = _ -> null;
+
+    /** The values; none if they are not known, null if the plan does not run now. */
+    @Nullable List<@Nullable Object> parameters(PlannedStatement plan);
+  }
+
+  /** The locks that a plan always takes, and those together with all that it may choose. */
+  private record Groups(LockGroup always, LockGroup all) {}
+
+  private final SessionAccess session;
   private final SessionTransaction transaction;
 
   /** The groups of plans that are valid in {@link #catalog} and whose relations all have rows. */
-  private final IdentityHashMap<PlannedStatement, LockGroup> groups = new IdentityHashMap<>();
+  private final IdentityHashMap<PlannedStatement, Groups> groups = new IdentityHashMap<>();
 
   private @Nullable CatalogValue catalog;
 
-  public PlanLocks(TransactionAccess session, SessionTransaction transaction) {
+  public PlanLocks(SessionAccess session, SessionTransaction transaction) {
     this.session = session;
     this.transaction = transaction;
   }
@@ -53,23 +80,81 @@ public final class PlanLocks {
    * So any commit between planning and locking makes it void. Whoever changes what rows must
    * satisfy locks their tables, so commits do not matter once the locks were held from the start.
    */
-  public PlannedStatement locked(Supplier<PlannedStatement> plans) {
-    PlannedStatement former = null;
+  public PlannedStatement locked(Supplier<PlannedStatement> plans, Run run) {
+    Set<HeldLock> former = null;
     while (true) {
       CatalogValue known = session.catalog();
       PlannedStatement plan = plans.get();
-      if (hold(plan, known)
-          && (session.catalog() == known
-              || (former != null && Set.copyOf(locks(former)).containsAll(locks(plan))))) {
+      List<Dependency> chosen = chosen(plan, run);
+      boolean isValid = hold(plan, chosen, known);
+      if (isValid && session.catalog() == known) {
         return plan;
       }
-      former = plan;
+      List<HeldLock> held = locks(plan, chosen);
+      if (isValid && former != null && former.containsAll(held)) {
+        return plan;
+      }
+      former = Set.copyOf(held);
     }
   }
 
-  private List<HeldLock> locks(PlannedStatement plan) {
-    return plan.dependencies().stream()
-        .filter(each -> !each.isLockedLate())
+  /** A plan as {@link #locked} gives it, whose relations all have rows. */
+  public PlannedStatement populated(Supplier<PlannedStatement> plans, Run run) {
+    PlannedStatement plan = locked(plans, run);
+    requirePopulated(plan);
+    return plan;
+  }
+
+  /**
+   * Locks the relations of a plan that has run before.
+   *
+   * @param known the catalog in which it ran
+   * @return false when they may have changed since
+   */
+  public boolean lockAgain(PlannedStatement plan, Run run, CatalogValue known) {
+    return hold(plan, chosen(plan, run), known) && session.catalog() == known;
+  }
+
+  /** The partitions that a run's parameters choose; null for all that any parameters may. */
+  private @Nullable List<Dependency> chosen(PlannedStatement plan, Run run) {
+    List<@Nullable Object> parameters = plan.choices().isEmpty() ? null : run.parameters(plan);
+    if (parameters == null) {
+      return List.of();
+    }
+    if (parameters.isEmpty()
+        && plan.choices().stream().anyMatch(ChosenDependencies::readsParameters)) {
+      return null;
+    }
+    var chosen = new ArrayList<Dependency>();
+    try (ExecutionContext context = session.executionOfValues(parameters)) {
+      ExpressionCompiler expressions = new OperatorFactory(context).expressions();
+      for (ChosenDependencies each : plan.choices()) {
+        each.addChosen(expressions, chosen, CHOSEN_MAX + 1);
+      }
+    }
+    return chosen.size() > CHOSEN_MAX ? null : chosen;
+  }
+
+  private static List<Dependency> needed(PlannedStatement plan, @Nullable List<Dependency> chosen) {
+    if (chosen == null) {
+      var mayChoose = new HashSet<Integer>();
+      for (ChosenDependencies choice : plan.choices()) {
+        choice.partitions().values().forEach(each -> mayChoose.add(each.relation().oid()));
+      }
+      return plan.dependencies().stream()
+          .filter(each -> isAlways(each) || mayChoose.contains(each.relation().oid()))
+          .toList();
+    }
+    return Stream.concat(plan.dependencies().stream().filter(PlanLocks::isAlways), chosen.stream())
+        .toList();
+  }
+
+  private static boolean isAlways(Dependency dependency) {
+    return dependency.locked() == Locked.ALWAYS;
+  }
+
+  private List<HeldLock> locks(PlannedStatement plan, @Nullable List<Dependency> chosen) {
+    return needed(plan, chosen).stream()
         .map(each -> new HeldLock(session.lockTag(each.relation().oid()), each.mode()))
         .toList();
   }
@@ -80,16 +165,20 @@ public final class PlanLocks {
    * @param known a catalog in which the plan is valid
    * @return false when the relations have changed since
    */
-  public boolean hold(PlannedStatement plan, CatalogValue known) {
-    LockGroup group = group(plan, known);
+  private boolean hold(
+      PlannedStatement plan, @Nullable List<Dependency> chosen, CatalogValue known) {
+    Groups group = group(plan, known);
     if (group != null) {
-      session.locks().acquire(group);
+      session.locks().acquire(chosen == null ? group.all() : group.always());
     } else {
-      for (Dependency each : plan.dependencies()) {
-        if (!each.isLockedLate() && !(each.relation() instanceof SystemRelation)) {
+      for (Dependency each : chosen == null ? needed(plan, null) : plan.dependencies()) {
+        if ((chosen == null || isAlways(each)) && !(each.relation() instanceof SystemRelation)) {
           session.lock(each.relation(), each.mode());
         }
       }
+    }
+    for (int i = 0; chosen != null && i < chosen.size(); i++) {
+      session.lock(chosen.get(i).relation(), chosen.get(i).mode());
     }
     if (transaction.hasCatalogChanges()) {
       boolean namesRows = namesRows(plan);
@@ -111,12 +200,12 @@ public final class PlanLocks {
             node -> node instanceof Expr.Call call && call.function() == TupleId.FUNCTION);
   }
 
-  private @Nullable LockGroup group(PlannedStatement plan, CatalogValue in) {
+  private @Nullable Groups group(PlannedStatement plan, CatalogValue in) {
     return plan.dependencies().size() >= GROUPED_MIN && in == catalog ? groups.get(plan) : null;
   }
 
   /** Refuses a plan that is held and reads a foreign table, or a materialized view without rows. */
-  public void requirePopulated(PlannedStatement plan) {
+  private void requirePopulated(PlannedStatement plan) {
     CatalogValue now = session.catalog();
     if (group(plan, now) != null) {
       return;
@@ -130,7 +219,9 @@ public final class PlanLocks {
         groups.clear();
         catalog = now;
       }
-      groups.put(plan, new LockGroup(locks(plan)));
+      var always = new LockGroup(locks(plan, List.of()));
+      LockGroup all = plan.choices().isEmpty() ? always : new LockGroup(locks(plan, null));
+      groups.put(plan, new Groups(always, all));
     }
   }
 

@@ -53,7 +53,7 @@ public final class PartitionPruning {
                   : values(bound.value());
           if (values == null) {
             open.add(new Test(number(new Wanted(bound.comparison(), bound.value())), range));
-          } else if (isExcluded(range, bound.comparison(), values)) {
+          } else if (range.excludesAll(bound.comparison(), values)) {
             return;
           }
         }
@@ -71,11 +71,6 @@ public final class PartitionPruning {
     }
     wanted.add(comparison);
     return wanted.size() - 1;
-  }
-
-  private static boolean isExcluded(KeyRange range, Comparison comparison, List<Object> values) {
-    Comparison each = comparison == Comparison.ANY ? Comparison.EQUAL : comparison;
-    return values.stream().allMatch(value -> range.excludes(each, value));
   }
 
   /** The union of the inputs that are left. */
