@@ -133,3 +133,18 @@ SELECT 1 OPERATOR(public.+) 1;
 select 'a,b=>c=>d, e=>,f'::public.hstore::text;
 --> (text text)
 --> "e"=>",f", "a,b"=>"c=>d"
+
+-- Keys are looked up in the bytes of a value: NULL is not the empty text, and short keys come first.
+SET search_path = public;
+SELECT a, b, a @> b AS contains, a <@ b AS is_contained, a = b AS is_equal, a -> 'b' AS b_text,
+  a ? '' AS has_empty, defined(a, 'b') AS has_b, a ?| '{NULL,é,x}' AS has_any, a ?& '{aa,NULL,b}' AS has_all
+FROM (VALUES (''::hstore, ''::hstore), ('b=>NULL', 'b=>""'), ('b=>""', 'b=>""'), ('""=>1, b=>2, aa=>3', 'aa=>3, ""=>1'),
+  ('é=>1, aa=>NULL, b=>1', 'aa=>NULL'), ('b=>1', 'b=>1, aa=>2'), ('b=>12', 'b=>1')) v (a, b);
+--> (a hstore, b hstore, contains bool, is_contained bool, is_equal bool, b_text text, has_empty bool, has_b bool, has_any bool, has_all bool)
+--> «» | «» | t | t | t | NULL | f | f | f | f
+--> "b"=>NULL | "b"=>"" | f | f | f | NULL | f | f | f | f
+--> "b"=>"" | "b"=>"" | t | t | t | «» | f | t | f | f
+--> ""=>"1", "b"=>"2", "aa"=>"3" | ""=>"1", "aa"=>"3" | t | f | f | 2 | t | t | f | t
+--> "b"=>"1", "aa"=>NULL, "é"=>"1" | "aa"=>NULL | t | f | f | 1 | f | t | t | t
+--> "b"=>"1" | "b"=>"1", "aa"=>"2" | f | t | f | 1 | f | t | f | f
+--> "b"=>"12" | "b"=>"1" | f | f | f | 12 | f | t | f | f

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -52,14 +52,9 @@ final class HstoreFunctions {
   private HstoreFunctions() {}
 
   static void declare(FunctionList list) {
-    test(list, "hstore_eq", HSTORE, (value, a) -> value.equals(hstore(a, 1)));
-    test(list, "hstore_ne", HSTORE, (value, a) -> !value.equals(hstore(a, 1)));
-    list.pure(
-        "fetchval",
-        TEXT,
-        Kernels.toText((_, a, row) -> at(a, row).pairs().get(textAt(a, 1, row))),
-        HSTORE,
-        TEXT);
+    list.pure("hstore_eq", BOOL, HstoreSearches.equality(true), HSTORE, HSTORE);
+    list.pure("hstore_ne", BOOL, HstoreSearches.equality(false), HSTORE, HSTORE);
+    list.pure("fetchval", TEXT, HstoreSubscripts.FETCH, HSTORE, TEXT);
     list.pure(
         "slice_array",
         TEXT_ARRAY,
@@ -74,25 +69,15 @@ final class HstoreFunctions {
             }),
         HSTORE,
         TEXT_ARRAY);
-    test(list, "exist", TEXT, (value, a) -> value.pairs().containsKey(textAt(a.vectors, 1, a.row)));
-    test(
-        list, "exists_any", TEXT_ARRAY, (value, a) -> keys(a).anyMatch(value.pairs()::containsKey));
-    test(
-        list, "exists_all", TEXT_ARRAY, (value, a) -> keys(a).allMatch(value.pairs()::containsKey));
+    list.pure("exist", BOOL, HstoreSearches.hasKey(false), HSTORE, TEXT);
+    list.pure("exists_any", BOOL, HstoreSearches.hasKeys(false), HSTORE, TEXT_ARRAY);
+    list.pure("exists_all", BOOL, HstoreSearches.hasKeys(true), HSTORE, TEXT_ARRAY);
     changed(list, "delete", TEXT, (value, a) -> value.pairs().remove(textAt(a.vectors, 1, a.row)));
     changed(list, "delete", TEXT_ARRAY, (value, a) -> keys(a).forEach(value.pairs()::remove));
     changed(list, "delete", HSTORE, (value, a) -> value.pairs().entrySet().removeAll(entries(a)));
     changed(list, "hs_concat", HSTORE, (value, a) -> value.pairs().putAll(hstore(a, 1).pairs()));
-    test(
-        list,
-        "hs_contains",
-        HSTORE,
-        (value, a) -> value.pairs().entrySet().containsAll(entries(a)));
-    test(
-        list,
-        "hs_contained",
-        HSTORE,
-        (value, a) -> hstore(a, 1).pairs().entrySet().containsAll(value.pairs().entrySet()));
+    list.pure("hs_contains", BOOL, HstoreSearches.contains(0, 1), HSTORE, HSTORE);
+    list.pure("hs_contained", BOOL, HstoreSearches.contains(1, 0), HSTORE, HSTORE);
     texts(list, "hstore_to_array", HstoreFunctions::flat);
     list.pure(
         "hstore_to_matrix",
@@ -120,10 +105,10 @@ final class HstoreFunctions {
   }
 
   private static void order(FunctionList list) {
-    test(list, "hstore_lt", HSTORE, (value, a) -> value.compareTo(hstore(a, 1)) < 0);
-    test(list, "hstore_le", HSTORE, (value, a) -> value.compareTo(hstore(a, 1)) <= 0);
-    test(list, "hstore_gt", HSTORE, (value, a) -> value.compareTo(hstore(a, 1)) > 0);
-    test(list, "hstore_ge", HSTORE, (value, a) -> value.compareTo(hstore(a, 1)) >= 0);
+    comparison(list, "hstore_lt", order -> order < 0);
+    comparison(list, "hstore_le", order -> order <= 0);
+    comparison(list, "hstore_gt", order -> order > 0);
+    comparison(list, "hstore_ge", order -> order >= 0);
     ScalarKernel order =
         Kernels.toLong((_, a, row) -> TypeOrder.compare(HSTORE, a[0], row, a[1], row));
     list.pure("hstore_cmp", BuiltinTypes.INT4, order, HSTORE, HSTORE);
@@ -186,21 +171,9 @@ final class HstoreFunctions {
               of(a[0]).pairs().forEach((key, value) -> rows.add(bytes(key), bytes(value)));
               return rows.rows();
             });
-    test(
-        list,
-        "isexists",
-        TEXT,
-        (value, a) -> value.pairs().containsKey(textAt(a.vectors, 1, a.row)));
-    test(
-        list,
-        "defined",
-        TEXT,
-        (value, a) -> value.pairs().get(textAt(a.vectors, 1, a.row)) != null);
-    test(
-        list,
-        "isdefined",
-        TEXT,
-        (value, a) -> value.pairs().get(textAt(a.vectors, 1, a.row)) != null);
+    list.pure("isexists", BOOL, HstoreSearches.hasKey(false), HSTORE, TEXT);
+    list.pure("defined", BOOL, HstoreSearches.hasKey(true), HSTORE, TEXT);
+    list.pure("isdefined", BOOL, HstoreSearches.hasKey(true), HSTORE, TEXT);
     changed(
         list,
         "slice",
@@ -211,10 +184,10 @@ final class HstoreFunctions {
   /** The arguments of a call for one row. */
   private record Arguments(Vector[] vectors, int row) {}
 
-  private static void test(
-      FunctionList list, String name, SqlType second, BiPredicate<Hstore, Arguments> test) {
-    ScalarKernel kernel = Kernels.test((_, a, row) -> test.test(at(a, row), new Arguments(a, row)));
-    list.pure(name, BOOL, kernel, HSTORE, second);
+  private static void comparison(FunctionList list, String name, IntPredicate holds) {
+    ScalarKernel kernel =
+        Kernels.test((_, a, row) -> holds.test(TypeOrder.compare(HSTORE, a[0], row, a[1], row)));
+    list.pure(name, BOOL, kernel, HSTORE, HSTORE);
   }
 
   /** Declares a function that gives its first argument with a change. */

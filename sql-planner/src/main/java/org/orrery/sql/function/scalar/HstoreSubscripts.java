@@ -6,12 +6,29 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.hstore.Hstore;
+import org.orrery.data.hstore.HstoreCursor;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** {@code value['key']} of an {@code hstore}, read and assigned. */
 public final class HstoreSubscripts {
+
+  /** Computes {@code value['key']} and {@code value -> 'key'}. */
+  public static final ScalarKernel FETCH =
+      (_, a, selection, count, result) -> {
+        var pairs = new HstoreCursor();
+        for (int i = 0; i < count; i++) {
+          int row = selection == null ? i : selection[i];
+          pairs.reset((BytesVector) a[0], row);
+          if (pairs.find((BytesVector) a[1], row) && pairs.hasValue()) {
+            pairs.storeValue((BytesVector) result, row);
+          } else {
+            result.setNull(row);
+          }
+        }
+      };
 
   /** The hstore and a key to the key's text. */
   public static final FunctionDef GET =
@@ -22,8 +39,7 @@ public final class HstoreSubscripts {
           BuiltinTypes.TEXT,
           true,
           FunctionDef.Volatility.IMMUTABLE,
-          Kernels.toText(
-              (_, a, row) -> read((BytesVector) a[0], row).pairs().get(Kernels.textAt(a, 1, row))));
+          FETCH);
 
   /** The hstore, which may be NULL, a text and its key to the new hstore. */
   public static final FunctionDef PUT =
