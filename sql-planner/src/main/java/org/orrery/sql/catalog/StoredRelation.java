@@ -3,7 +3,9 @@ package org.orrery.sql.catalog;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.parser.ast.QualifiedName;
 
@@ -36,6 +38,15 @@ public record StoredRelation(
             + (aliasCount == 0 ? "" : " =" + aliasCount)
             + (schema == null ? "" : " ." + schema);
     return new QualifiedName(List.of(SCHEMA, name), position);
+  }
+
+  /** The places of the columns that are not among the relation's present ones. */
+  public List<Integer> dropped(List<Integer> present) {
+    Set<Integer> kept = Set.copyOf(present);
+    return IntStream.range(0, columns.size())
+        .filter(place -> !kept.contains(columns.get(place)))
+        .boxed()
+        .toList();
   }
 
   /** What a name in a stored query means; null when it is an ordinary name. */

@@ -395,31 +395,33 @@ public final class TextReferences {
       }
       case TableRef.Subquery query ->
           add(new Item("", statement(query.query(), scope), null), query.alias(), scope);
-      case TableRef.Function functions -> {
-        var columns = new ArrayList<TextColumn>();
-        String name = "";
-        SqlType type = null;
-        columns.addAll(defined(functions.columnDefinitions()));
-        for (TableRef.TableFunction function : functions.functions()) {
-          visit(function.call(), scope);
-          columns.addAll(defined(function.columnDefinitions()));
-          List<TextColumn> fields = fields(function.call(), scope);
-          boolean isScalar = fields.isEmpty() && function.columnDefinitions().isEmpty();
-          // A scalar takes one of the alias's names before those of the next function.
-          columns.addAll(
-              isScalar && functions.functions().size() > 1
-                  ? List.of(new TextColumn("", null))
-                  : fields);
-          type = functions.functions().size() == 1 ? type(function.call(), scope) : null;
-          name =
-              name.isEmpty() && function.call() instanceof Expression.FunctionCall c
-                  ? c.name().getLast()
-                  : name;
-        }
-        yield add(new Item(name, columns, type), functions.alias(), scope);
-      }
+      case TableRef.Function functions -> functions(functions.expanded(), scope);
       case TableRef.Join join -> join(join, scope);
     };
+  }
+
+  private List<TextColumn> functions(TableRef.Function item, Scope scope) {
+    var calls = new ArrayList<List<TextColumn>>();
+    String name = "";
+    for (TableRef.TableFunction function : item.functions()) {
+      visit(function.call(), scope);
+      var own = new ArrayList<>(defined(item.columnDefinitions()));
+      own.addAll(defined(function.columnDefinitions()));
+      own.addAll(fields(function.call(), scope));
+      // A scalar takes one of the alias's names before those of the next function.
+      calls.add(
+          own.isEmpty() && item.functions().size() > 1 ? List.of(new TextColumn("", null)) : own);
+      name =
+          name.isEmpty() && function.call() instanceof Expression.FunctionCall c
+              ? c.name().getLast()
+              : name;
+    }
+    SqlType type = calls.size() == 1 ? type(item.functions().getFirst().call(), scope) : null;
+    TableRef.Alias alias = item.alias();
+    StoredFields stored = StoredFields.of(alias);
+    return alias == null || stored == null
+        ? add(new Item(name, calls.stream().flatMap(List::stream).toList(), type), alias, scope)
+        : add(new Item(alias.name(), stored.columns(calls), type), null, scope);
   }
 
   /** The columns that FROM lists for a function of records; notes their types. */

@@ -25,7 +25,7 @@ public final class ExpressionSql {
 
   /** Stored expressions with commas between them, as the keys of an index are. */
   public static List<Expression> parseList(String sql) {
-    if (PgParser.parse(PREFIX + sql).getFirst().statement() instanceof SelectStatement select
+    if (PgParser.parseStored(PREFIX + sql).getFirst().statement() instanceof SelectStatement select
         && select.body() instanceof QueryBody.Select body) {
       return body.targets().stream().map(each -> each.expression()).toList();
     }

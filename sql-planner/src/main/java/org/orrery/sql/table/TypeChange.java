@@ -365,6 +365,8 @@ public final class TypeChange {
         case Expression.TypeCast cast -> givesName(cast.operand());
         case Expression.Subscript subscript -> givesName(subscript.operand());
         case Expression.Collate collate -> givesName(collate.operand());
+        case Expression.Case choice when choice.otherwise() != null ->
+            givesName(choice.otherwise());
         default -> meanings.names(value, field);
       };
     }

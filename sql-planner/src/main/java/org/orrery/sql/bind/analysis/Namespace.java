@@ -2,6 +2,7 @@ package org.orrery.sql.bind.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -111,7 +112,7 @@ public final class Namespace {
           areColumnsVisible,
           false,
           null,
-          new RowFacts(null, null, null, null, List.of(), List.of()));
+          new RowFacts(null, null, null, null, List.of(), List.of(), List.of()));
     }
 
     public @Nullable RexNode chunk() {
@@ -158,27 +159,50 @@ public final class Namespace {
     public Item withNames(@Nullable RexNode newChunk, @Nullable RexNode newRowId) {
       return with(
           columns,
-          new RowFacts(newChunk, newRowId, writer(), presence(), facts.unlisted, facts.later));
+          new RowFacts(
+              newChunk,
+              newRowId,
+              writer(),
+              presence(),
+              facts.unlisted,
+              facts.later,
+              facts.dropped));
     }
 
     /** A copy with the expression that gives each row's writer. */
     public Item withWriter(@Nullable RexNode newWriter) {
       return with(
           columns,
-          new RowFacts(chunk(), rowName(), newWriter, presence(), facts.unlisted, facts.later));
+          new RowFacts(
+              chunk(),
+              rowName(),
+              newWriter,
+              presence(),
+              facts.unlisted,
+              facts.later,
+              facts.dropped));
     }
 
     /** This item on the side of an outer join that may have no row. */
     public Item withPresence(RexNode newPresence) {
       return with(
           columns,
-          new RowFacts(chunk(), rowName(), writer(), newPresence, facts.unlisted, facts.later));
+          new RowFacts(
+              chunk(),
+              rowName(),
+              writer(),
+              newPresence,
+              facts.unlisted,
+              facts.later,
+              facts.dropped));
     }
 
     /** A copy with columns that only their names reach. */
     public Item withUnlisted(List<Column> unlisted) {
       return with(
-          columns, new RowFacts(chunk(), rowName(), writer(), presence(), unlisted, facts.later));
+          columns,
+          new RowFacts(
+              chunk(), rowName(), writer(), presence(), unlisted, facts.later, facts.dropped));
     }
 
     /**
@@ -193,7 +217,24 @@ public final class Namespace {
     /** A copy with columns that only its whole row has. */
     public Item withLater(List<Column> later) {
       return with(
-          columns, new RowFacts(chunk(), rowName(), writer(), presence(), facts.unlisted, later));
+          columns,
+          new RowFacts(
+              chunk(), rowName(), writer(), presence(), facts.unlisted, later, facts.dropped));
+    }
+
+    /** The columns that it had when the query was stored; empty where one has been dropped. */
+    public List<Optional<Column>> formerColumns() {
+      var all = new ArrayList<>(columns.stream().map(Optional::of).toList());
+      facts.dropped.forEach(place -> all.add(place, Optional.empty()));
+      return all;
+    }
+
+    /** A copy that has lost columns at these places of its {@link #formerColumns}. */
+    public Item withDropped(List<Integer> places) {
+      return with(
+          columns,
+          new RowFacts(
+              chunk(), rowName(), writer(), presence(), facts.unlisted, facts.later, places));
     }
 
     /** This item as if it came from no table: reading it needs no privilege. */
@@ -228,6 +269,7 @@ public final class Namespace {
    *     there is always one
    * @param unlisted the {@link org.orrery.sql.catalog.SystemRelation#unlisted} columns
    * @param later the columns that the relation has got since the query was stored
+   * @param dropped the places of those that it has lost since, among those that it had; ascending
    */
   record RowFacts(
       @Nullable RexNode chunk,
@@ -235,7 +277,8 @@ public final class Namespace {
       @Nullable RexNode writer,
       @Nullable RexNode presence,
       List<Column> unlisted,
-      List<Column> later) {
+      List<Column> later,
+      List<Integer> dropped) {
     private RowFacts shifted(int offset) {
       return new RowFacts(
           shift(chunk, offset),
@@ -243,7 +286,8 @@ public final class Namespace {
           shift(writer, offset),
           shift(presence, offset),
           shift(unlisted, offset),
-          shift(later, offset));
+          shift(later, offset),
+          dropped);
     }
 
     private static List<Column> shift(List<Column> columns, int offset) {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.bind.analysis.Namespace.Column;
@@ -33,6 +35,10 @@ public final class NotedSources {
   private final IdentityHashMap<QueryBody.Values, Map<Integer, List<Expression>>> starless =
       new IdentityHashMap<>();
   private final Set<Expression> listed = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** For functions, the names of the columns that are newer than the query, by their places. */
+  private final IdentityHashMap<TableRef, SortedMap<Integer, String>> later =
+      new IdentityHashMap<>();
 
   /** The entries inside joins with names, which nothing after the join can name. */
   private final Set<TableRef> hidden = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -70,6 +76,16 @@ public final class NotedSources {
         hideInside(side);
       }
     }
+  }
+
+  /** Notes a column of a function that is newer than the query. */
+  public void noteLater(TableRef.Function function, int place, String name) {
+    later.computeIfAbsent(function, _ -> new TreeMap<>()).put(place, name);
+  }
+
+  /** The names of a function's columns that are newer than the query, by their places among all. */
+  public SortedMap<Integer, String> later(TableRef.Function function) {
+    return later.getOrDefault(function, Collections.emptySortedMap());
   }
 
   /** Notes that a scope has some of the items of another, as WHEN NOT MATCHED has of a MERGE. */

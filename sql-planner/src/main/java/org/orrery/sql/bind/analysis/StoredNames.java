@@ -53,6 +53,9 @@ public final class StoredNames implements NamesInQuery {
   private final IdentityHashMap<Expression.ColumnRef, List<Expression.ColumnRef>> columns =
       new IdentityHashMap<>();
 
+  private final IdentityHashMap<TableRef.Function, TableRef.Alias> aliases =
+      new IdentityHashMap<>();
+
   /** Columns after USING, each with the name of the side whose column it is. */
   private final IdentityHashMap<Expression.ColumnRef, String> sides = new IdentityHashMap<>();
 
@@ -83,6 +86,9 @@ public final class StoredNames implements NamesInQuery {
 
   /** Stars that are written like selections of fields: {@code (t).*} for {@code t.*}. */
   private final IdentityHashMap<Expression, Expression.ColumnRef> stars = new IdentityHashMap<>();
+
+  /** Stars in rows, and those of arguments, each with the fields that it stands for. */
+  private final IdentityHashMap<Expression, List<Expression>> starFields = new IdentityHashMap<>();
 
   /** Whole rows that are operands, where a star is not expanded. */
   private final Set<Expression> rowOperands = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -203,8 +209,36 @@ public final class StoredNames implements NamesInQuery {
     stars.put(written, star);
   }
 
+  /** Notes what a star in a row stands for. It stays if no text can tell these fields apart. */
+  public void noteFields(Expression star, List<Expression> fields) {
+    boolean hasNamesakes =
+        fields.stream()
+            .anyMatch(each -> each instanceof Expression.FieldSelection f && f.namesakes() > 0);
+    if (!fields.isEmpty() && !hasNamesakes) {
+      starFields.put(star, List.copyOf(fields));
+    }
+  }
+
+  /** Without stars, which would also stand for the fields that a type gets later. */
+  @Override
+  public List<Expression> fields(List<Expression> written) {
+    return written.stream()
+        .flatMap(each -> starFields.getOrDefault(each, List.of(each)).stream())
+        .toList();
+  }
+
   public void note(TableRef.Relation reference, Relation relation) {
     relations.put(reference, relation);
+  }
+
+  /** Notes the alias that tells which fields the rows of a function have now. */
+  public void note(TableRef.Function function, TableRef.Alias alias) {
+    aliases.put(function, alias);
+  }
+
+  @Override
+  public TableRef.@Nullable Alias alias(TableRef.Function written) {
+    return aliases.getOrDefault(written, written.alias());
   }
 
   public void note(Expression.FunctionCall call, FunctionDef function) {
@@ -558,6 +592,10 @@ public final class StoredNames implements NamesInQuery {
             && (bare instanceof Expression.StringLiteral || mayBeNamedByType(bare)))) {
       return List.of(
           new TargetItem(written.expression(), ColumnNames.of(written), written.position()));
+    }
+    List<Expression> fields = starFields.get(written.expression());
+    if (fields != null) {
+      return fields.stream().map(each -> new TargetItem(each, null, written.position())).toList();
     }
     Expression.ColumnRef star = stars.get(written.expression());
     if (star != null) {

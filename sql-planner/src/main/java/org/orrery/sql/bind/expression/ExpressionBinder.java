@@ -2,6 +2,7 @@ package org.orrery.sql.bind.expression;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rex.RexNode;
@@ -18,6 +19,7 @@ import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.analysis.Coercion;
 import org.orrery.sql.bind.analysis.Composites;
+import org.orrery.sql.bind.analysis.Namespace;
 import org.orrery.sql.bind.analysis.OperatorResolver;
 import org.orrery.sql.bind.analysis.Placeholder;
 import org.orrery.sql.bind.analysis.Polymorphism;
@@ -459,6 +461,33 @@ public final class ExpressionBinder {
     };
   }
 
+  /**
+   * {@code (t.*).c} by the item's name for the column, which an alias or a stored query keeps from
+   * the row's type; null for other selections.
+   */
+  private @Nullable Bound columnOfStar(
+      Expression.FieldSelection selection, String field, Bound record) {
+    if (!(selection.operand() instanceof Expression.ColumnRef star && star.star())
+        || star.names().isEmpty()
+        || !(scope.itemOrNull(star.names()) instanceof Scope.Found(Scope _, Namespace.Item item))
+        || item.isScalar()) {
+      return null;
+    }
+    List<String> names = item.columns().stream().map(Namespace.Column::name).toList();
+    if (Collections.frequency(names, field) != 1) {
+      return null;
+    }
+    if (analysis.storedNames != null) {
+      var column = new ArrayList<>(star.names());
+      column.add(field);
+      analysis.storedNames.noteColumn(
+          selection, new Expression.ColumnRef(column, false, star.position()));
+    }
+    return Composites.expand(analysis, record, selection.position())
+        .get(names.indexOf(field))
+        .value();
+  }
+
   private Bound fieldSelection(Expression.FieldSelection selection) {
     String field = selection.field();
     if (field != null && selection.operand() instanceof Expression.ColumnRef reference) {
@@ -480,6 +509,10 @@ public final class ExpressionBinder {
           .at(selection.position());
     }
     Bound record = bind(selection.operand());
+    Bound ofItem = columnOfStar(selection, field, record);
+    if (ofItem != null) {
+      return ofItem;
+    }
     try {
       return selection.namesakes() == 0
           ? Composites.field(analysis, record, field, selection.position())

@@ -141,6 +141,7 @@ public final class VariableBinder {
     }
     var all = new ArrayList<Expression>();
     for (Expression expression : expressions) {
+      int first = all.size();
       if (expression instanceof Expression.ColumnRef(var names, boolean _, int position)
           && isStar(expression)) {
         List<String> fields = fields(scope, names, position);
@@ -176,6 +177,9 @@ public final class VariableBinder {
         }
       } else {
         all.add(expression);
+      }
+      if (scope.analysis.storedNames != null && isStar(expression)) {
+        scope.analysis.storedNames.noteFields(expression, all.subList(first, all.size()));
       }
     }
     return all;

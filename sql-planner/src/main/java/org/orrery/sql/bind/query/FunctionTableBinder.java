@@ -82,29 +82,9 @@ final class FunctionTableBinder {
     }
   }
 
-  /** {@code unnest(a, b)} means {@code ROWS FROM (unnest(a), unnest(b))}. */
-  private static TableRef.Function expanded(TableRef.Function item) {
-    var functions = new ArrayList<TableRef.TableFunction>();
-    for (TableRef.TableFunction function : item.functions()) {
-      if (function.call() instanceof Expression.FunctionCall call
-          && call.name().equals(List.of("unnest"))
-          && call.arguments().size() > 1) {
-        for (Expression.Argument argument : call.arguments()) {
-          var one =
-              Expression.FunctionCall.of(call.name(), List.of(argument.value()), call.position());
-          functions.add(
-              new TableRef.TableFunction(one, function.columnDefinitions(), function.position()));
-        }
-      } else {
-        functions.add(function);
-      }
-    }
-    return item.with(functions);
-  }
-
   Source bind(TableRef.Function written, Scope outer) {
     checkDefinitions(written);
-    TableRef.Function item = expanded(written);
+    TableRef.Function item = written.expanded();
     var binder = ExpressionBinder.plain(Scope.inside(analysis, outer), Clause.FROM_FUNCTION);
     var calls = new ArrayList<RexNode>();
     var columns = new ArrayList<Column>();
@@ -113,6 +93,7 @@ final class FunctionTableBinder {
     boolean isComposite = false;
     SqlType rowType = null;
     ResolvedCall last = null;
+    var numbered = new FunctionColumns();
     for (TableRef.TableFunction function : item.functions()) {
       List<TableElement.ColumnDefinition> definitions = definitions(item, function);
       List<SqlType.Attribute> defined = defined(definitions);
@@ -129,6 +110,7 @@ final class FunctionTableBinder {
           isPlain = true;
           calls.add(value.rex());
           columns.add(scalar(name, value.rex(), value.type(), value.typmod()));
+          numbered.add(value.type(), 1);
           continue;
         }
       }
@@ -148,16 +130,18 @@ final class FunctionTableBinder {
         rowType = resolved.type() == BuiltinTypes.RECORD ? null : resolved.type();
         columns.addAll(fields(resolved, defined, isExpression));
       }
+      numbered.add(resolved.type(), definition.isComposite() ? resolved.outputs().size() : 1);
     }
     if (item.withOrdinality()) {
       columns.add(new Column("ordinality", BuiltinTypes.INT8, -1, null));
+      numbered.add(BuiltinTypes.INT8, 1);
     }
     String name = alias == null ? ColumnNames.of(item.functions().getFirst().call()) : alias.name();
     boolean isAlone = item.functions().size() == 1 && !item.withOrdinality();
     RelNode inlined = isAlone && last != null ? inlined(last, columns) : null;
     RelNode rel =
         constrained(inlined == null ? node(item, calls, columns, isPlain) : inlined, columns);
-    Namespace.Item named = FromBinder.item(name, targets(rel, columns, item), alias);
+    Namespace.Item named = numbered.item(analysis, written, name, targets(rel, columns, item));
     return new Source(rel, List.of(isAlone ? alone(named, isComposite, rowType) : named));
   }
 
@@ -361,7 +345,7 @@ final class FunctionTableBinder {
               "multiple column definition lists are not allowed for the same function")
           .at(position);
     }
-    if (expanded(item).functions().size() > 1) {
+    if (item.expanded().functions().size() > 1) {
       throw OrreryException.of(
               SqlState.SYNTAX_ERROR,
               "%s cannot have a column definition list",

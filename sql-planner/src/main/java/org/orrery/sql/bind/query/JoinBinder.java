@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -417,6 +419,33 @@ final class JoinBinder {
   /** What USING makes visible: the merged columns, then all columns of the join. */
   private record Merged(List<Column> merged, List<Column> columns) {}
 
+  /** The places of a join's columns that have been dropped since the query was stored. */
+  private static List<Integer> dropped(List<Item> items, List<Column> merged) {
+    List<String> using = merged.stream().map(Column::name).toList();
+    var places = new ArrayList<Integer>();
+    int place = using.size();
+    for (Item item : items) {
+      for (Optional<Column> column :
+          item.areColumnsVisible() ? item.formerColumns() : List.<Optional<Column>>of()) {
+        if (column.isEmpty()) {
+          places.add(place++);
+        } else if (!using.contains(column.get().name())) {
+          place++;
+        }
+      }
+    }
+    return places;
+  }
+
+  private static TableRef.Alias without(TableRef.Alias alias, List<Integer> places) {
+    List<String> names =
+        IntStream.range(0, alias.columns().size())
+            .filter(place -> !places.contains(place))
+            .mapToObj(alias.columns()::get)
+            .toList();
+    return new TableRef.Alias(alias.name(), names, alias.position());
+  }
+
   /** The names of a join: an alias hides its parts, USING their columns. */
   private List<Item> aliased(TableRef.Join join, List<Item> items, @Nullable Merged merged) {
     TableRef.Alias alias = join.alias();
@@ -425,8 +454,10 @@ final class JoinBinder {
       return items;
     }
     List<Column> columns = merged == null ? visible(items) : merged.columns();
+    List<Integer> dropped = dropped(items, merged == null ? List.of() : merged.merged());
     var result = new ArrayList<Item>();
     if (alias != null) {
+      alias = without(alias, dropped);
       if (alias.columns().size() > columns.size()) {
         throw OrreryException.of(
             SqlState.INVALID_COLUMN_REFERENCE,
@@ -437,16 +468,17 @@ final class JoinBinder {
       }
       result.add(
           new Item(
-              alias.name(),
-              null,
-              null,
-              FromBinder.renamed(alias.name(), columns, alias),
-              true,
-              true));
+                  alias.name(),
+                  null,
+                  null,
+                  FromBinder.renamed(alias.name(), columns, alias),
+                  true,
+                  true)
+              .withDropped(dropped));
       items.stream().filter(RowLocking::isRowIds).forEach(result::add);
       return result;
     }
-    result.add(new Item(null, null, null, columns, false, true));
+    result.add(new Item(null, null, null, columns, false, true).withDropped(dropped));
     if (usingAlias != null && merged != null) {
       result.add(new Item(usingAlias, null, null, merged.merged(), true, false));
       FromBinder.checkNames(analysis, items, result);

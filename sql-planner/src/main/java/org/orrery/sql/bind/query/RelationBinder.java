@@ -123,7 +123,8 @@ public final class RelationBinder {
     return new Item(item.name(), item.schema(), item.relation(), columns, true, true)
         .withNames(item.chunk(), item.rowName())
         .withWriter(item.writer())
-        .withLater(later);
+        .withLater(later)
+        .withDropped(names.dropped(item.columns().stream().map(Column::number).toList()));
   }
 
   private Source bind(

@@ -62,6 +62,9 @@ public final class TargetList {
     if (!reference.names().isEmpty()) {
       Bound row = VariableBinder.row(scope, reference.names(), position);
       if (row != null) {
+        if (binder.analysis.storedNames != null) {
+          List<Bound> _ = binder.bindFields(List.of(reference));
+        }
         targets.addAll(Composites.expand(binder.analysis, row, position));
         return;
       }

@@ -333,6 +333,12 @@ public final class StoredExpressions {
       }
 
       @Override
+      public List<Expression> fields(List<Expression> written) {
+        // What the catalog has already keeps its text, which an index's stored keys go by.
+        return binder.analysis.searchPath().isOfCatalog() ? written : names.fields(written);
+      }
+
+      @Override
       public Expression expression(Expression written) {
         return explicit.of(names.asMeant(written));
       }

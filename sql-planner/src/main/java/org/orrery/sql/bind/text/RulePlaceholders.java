@@ -404,6 +404,16 @@ public final class RulePlaceholders implements NamesInQuery {
   }
 
   @Override
+  public TableRef.@Nullable Alias alias(TableRef.Function written) {
+    return noted.alias(written);
+  }
+
+  @Override
+  public List<Expression> fields(List<Expression> written) {
+    return noted.fields(written);
+  }
+
+  @Override
   public TypeName type(TypeName written) {
     return noted.type(written);
   }

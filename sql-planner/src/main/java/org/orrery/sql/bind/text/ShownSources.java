@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -109,8 +110,13 @@ final class ShownSources {
   }
 
   private static String unique(String name, Set<String> used) {
+    return unique(name, used, _ -> false);
+  }
+
+  /** A name that is not used yet, and by which no join around knows another column. */
+  private static String unique(String name, Set<String> used, Predicate<String> isKept) {
     String unique = name;
-    for (int i = 1; !used.add(unique); i++) {
+    for (int i = 1; isKept.test(unique) || !used.add(unique); i++) {
       unique = name + "_" + i;
     }
     return unique;
@@ -133,7 +139,7 @@ final class ShownSources {
       case TableRef.Relation relation -> relation(relation, entry, isKept);
       case TableRef.Subquery(var query, boolean isLateral, var alias, int at) ->
           new TableRef.Subquery(query, isLateral, alias(entry, hasColumns(alias)), at);
-      case TableRef.Function function -> function(function, entry);
+      case TableRef.Function function -> function(function, entry, isKept);
       default -> written;
     };
   }
@@ -194,21 +200,39 @@ final class ShownSources {
         name(entry), isListed ? shown : List.of(), entry.written().position());
   }
 
-  private TableRef function(TableRef.Function function, Entry entry) {
+  private TableRef function(TableRef.Function function, Entry entry, Predicate<String> isKept) {
     boolean isAlone = function.functions().size() == 1;
     boolean isTable = function.functions().getFirst().call() instanceof Expression.XmlTable;
     boolean isDefined = !function.columnDefinitions().isEmpty();
     boolean hasOwnDefinitions = !function.functions().getFirst().columnDefinitions().isEmpty();
+    TableRef.Alias alias = alias(entry, isTable ? hasColumns(function.alias()) : !isDefined);
     return new TableRef.Function(
         function.functions(),
         function.rowsFrom() && (!isAlone || hasOwnDefinitions),
         function.withOrdinality(),
         function.lateral() || sources.readsBeside(entry),
-        isTable && function.alias() == null
-            ? null
-            : alias(entry, isTable ? hasColumns(function.alias()) : !isDefined),
+        isTable && function.alias() == null ? null : withLater(function, alias, isKept),
         function.columnDefinitions(),
         function.position());
+  }
+
+  /** An alias that also names the columns that were added, as far as its meaning needs that. */
+  private TableRef.Alias withLater(
+      TableRef.Function function, TableRef.Alias alias, Predicate<String> isKept) {
+    SortedMap<Integer, String> later = sources.later(function);
+    if (later.isEmpty()) {
+      return alias;
+    }
+    var all = new ArrayList<>(present(function));
+    var used = new HashSet<>(alias.columns());
+    later.forEach((place, name) -> all.add(place, new Present(null, unique(name, used, isKept))));
+    presentColumns.put(function, all);
+    int count = all.size();
+    while (count > 0 && all.get(count - 1).shown().equals(later.get(count - 1))) {
+      count--;
+    }
+    return new TableRef.Alias(
+        alias.name(), all.stream().limit(count).map(Present::shown).toList(), alias.position());
   }
 
   private TableRef relation(TableRef.Relation written, Entry entry, Predicate<String> isKept) {
@@ -255,9 +279,9 @@ final class ShownSources {
       int index = stored.columns().indexOf(column.number());
       shown.add(
           index < 0
-              ? unique(column.name(), used)
+              ? unique(column.name(), used, isKept)
               : chosen.computeIfAbsent(
-                  alias.columns().get(index), _ -> unique(column.name(), used)));
+                  alias.columns().get(index), _ -> unique(column.name(), used, isKept)));
       all.add(new Present(index < 0 ? null : alias.columns().get(index), shown.getLast()));
     }
     columns.put(entry, chosen);
@@ -325,12 +349,16 @@ final class ShownSources {
       if (all.get(i).written() != null) {
         String name = written.get(place);
         boolean isOwn = place++ < given || isKept.test(name);
-        all.set(i, new Present(name, unique(isOwn ? name : all.get(i).shown(), used)));
+        all.set(
+            i,
+            new Present(
+                name, isOwn ? unique(name, used) : unique(all.get(i).shown(), used, isKept)));
         chosen.putIfAbsent(name, all.get(i).shown());
       }
     }
     all.replaceAll(
-        each -> each.written() == null ? new Present(null, unique(each.shown(), used)) : each);
+        each ->
+            each.written() == null ? new Present(null, unique(each.shown(), used, isKept)) : each);
     columns.put(entry, chosen);
     presentColumns.put(join, all);
     List<String> shown = all.stream().map(Present::shown).toList();

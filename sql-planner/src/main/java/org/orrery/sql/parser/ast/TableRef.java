@@ -1,5 +1,6 @@
 package org.orrery.sql.parser.ast;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,25 @@ public sealed interface TableRef extends AstNode {
     public Function with(List<TableFunction> others) {
       return new Function(
           others, rowsFrom, withOrdinality, lateral, alias, columnDefinitions, position);
+    }
+
+    /** This item with {@code unnest(a, b)} as {@code ROWS FROM (unnest(a), unnest(b))}. */
+    public Function expanded() {
+      var all = new ArrayList<TableFunction>();
+      for (TableFunction function : functions) {
+        if (function.call() instanceof Expression.FunctionCall call
+            && call.name().equals(List.of("unnest"))
+            && call.arguments().size() > 1) {
+          for (Expression.Argument argument : call.arguments()) {
+            var one =
+                Expression.FunctionCall.of(call.name(), List.of(argument.value()), call.position());
+            all.add(new TableFunction(one, function.columnDefinitions(), function.position()));
+          }
+        } else {
+          all.add(function);
+        }
+      }
+      return with(all);
     }
   }
 

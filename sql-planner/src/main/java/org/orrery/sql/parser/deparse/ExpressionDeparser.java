@@ -129,7 +129,7 @@ final class ExpressionDeparser {
       case Expression.ScalarSubquery e -> subquery(e.query());
       case Expression.ArraySubquery e -> prefixed("ARRAY", e.query(), "");
       case Expression.ArrayConstructor e -> bracketed("ARRAY[", e.elements(), ']');
-      case Expression.Row e -> bracketed("ROW(", e.fields(), ')');
+      case Expression.Row e -> bracketed("ROW(", names.fields(e.fields()), ')');
       case Expression.Case e -> caseExpression(e);
       case Expression.Coalesce e -> bracketed("COALESCE(", e.arguments(), ')');
       case Expression.Xml e when e.kind() == Expression.XmlKind.IS_DOCUMENT ->
@@ -167,7 +167,7 @@ final class ExpressionDeparser {
   private void compared(Expression left, String words, SelectStatement query) {
     out.append('(');
     if (left instanceof Expression.Row row && row.fields().size() > 1) {
-      bracketed("(", row.fields(), ')');
+      bracketed("(", names.fields(row.fields()), ')');
     } else {
       Expression value = names.expression(left);
       write(value, isOperation(value));

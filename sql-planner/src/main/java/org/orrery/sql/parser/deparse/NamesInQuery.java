@@ -2,6 +2,7 @@ package org.orrery.sql.parser.deparse;
 
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
@@ -26,6 +27,11 @@ public interface NamesInQuery {
     return written;
   }
 
+  /** The alias of a function in FROM. */
+  default TableRef.@Nullable Alias alias(TableRef.Function written) {
+    return written.alias();
+  }
+
   /** A column in an expression. */
   default Expression.ColumnRef column(Expression.ColumnRef written) {
     return written;
@@ -36,6 +42,11 @@ public interface NamesInQuery {
    * answer may be asked about again.
    */
   default Expression expression(Expression written) {
+    return written;
+  }
+
+  /** What stands in place of the fields of ROW or of a row of VALUES. */
+  default List<Expression> fields(List<Expression> written) {
     return written;
   }
 

@@ -222,7 +222,7 @@ final class QueryDeparser {
     for (int i = 0; i < values.rows().size(); i++) {
       out.append(i == 0 ? "(" : ", (");
       String comma = "";
-      for (Expression value : values.rows().get(i)) {
+      for (Expression value : expressions.names.fields(values.rows().get(i))) {
         out.append(comma);
         expressions.append(value);
         comma = ",";
@@ -406,7 +406,7 @@ final class QueryDeparser {
     }
     out.append(function.rowsFrom() ? ")" : "");
     out.append(function.withOrdinality() ? " WITH ORDINALITY" : "");
-    alias(function.alias());
+    alias(expressions.names.alias(function));
     if (!function.columnDefinitions().isEmpty()) {
       out.append(function.alias() == null ? " AS " : "");
       definitions(function.columnDefinitions());

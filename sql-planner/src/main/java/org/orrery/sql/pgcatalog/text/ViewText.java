@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
+import org.orrery.sql.catalog.StoredFields;
 import org.orrery.sql.catalog.StoredFunction;
 import org.orrery.sql.catalog.StoredRelation;
 import org.orrery.sql.catalog.TextObjects;
@@ -247,6 +248,12 @@ public final class ViewText implements NamesInQuery {
         alias,
         written.sample(),
         written.position());
+  }
+
+  @Override
+  public TableRef.@Nullable Alias alias(TableRef.Function written) {
+    // A text that is bound again keeps the numbers of its fields.
+    return taken == null ? StoredFields.shown(written.alias()) : written.alias();
   }
 
   @Override
