@@ -157,3 +157,41 @@ DECLARE c SCROLL CURSOR FOR SELECT a FROM t FOR SHARE;
 --> ERROR | 0A000 | DECLARE SCROLL CURSOR ... FOR SHARE is not supported
 --> detail: Scrollable cursors must be READ ONLY.
 ROLLBACK;
+
+-- Only a commit lets a cursor outlive its transaction.
+CREATE TABLE late (a int UNIQUE DEFERRABLE INITIALLY DEFERRED);
+DECLARE earlier CURSOR WITH HOLD FOR SELECT 1;
+BEGIN;
+INSERT INTO late VALUES (1), (1);
+--> 2 rows
+DECLARE refused CURSOR WITH HOLD FOR SELECT * FROM late;
+COMMIT;
+--> ERROR | 23505 | duplicate key value violates unique constraint "late_a_key"
+--> detail: Key (a)=(1) already exists.
+--> schema: cursors
+--> table: late
+--> constraint: late_a_key
+BEGIN;
+DECLARE undone CURSOR WITH HOLD FOR SELECT * FROM late;
+INSERT INTO late VALUES (2);
+--> 1 row
+ROLLBACK;
+DO $$BEGIN
+  EXECUTE 'DECLARE of_routine CURSOR WITH HOLD FOR SELECT 1';
+  ROLLBACK;
+  EXECUTE 'DECLARE committed CURSOR WITH HOLD FOR SELECT 1';
+  COMMIT;
+  ROLLBACK;
+  EXECUTE 'DECLARE implicit CURSOR WITH HOLD FOR SELECT 1';
+  INSERT INTO late VALUES (3), (3);
+END$$;
+--> ERROR | 23505 | duplicate key value violates unique constraint "late_a_key"
+--> detail: Key (a)=(3) already exists.
+--> schema: cursors
+--> table: late
+--> constraint: late_a_key
+SELECT name FROM pg_cursors WHERE is_holdable ORDER BY 1;
+--> (name text)
+--> committed
+--> earlier
+CLOSE ALL;

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -177,8 +178,7 @@ final class Portals {
     if (!hasUnreadRows()) {
       return;
     }
-    // Functions that a query calls may open and close cursors.
-    for (Bound bound : List.copyOf(byName.values())) {
+    for (Bound bound : bounds()) {
       if (hasUnreadRows(bound.portal())) {
         keep(bound.portal(), bound.roleOid());
       }
@@ -220,39 +220,62 @@ final class Portals {
     portal.materialize(rows == null ? StatementRouter.types(columns) : rows.types());
   }
 
-  /** Keeps the rows of cursors that outlive the transaction about to commit. */
-  void beforeCommit() {
-    for (Bound bound : byName.values()) {
-      Portal portal = bound.portal();
-      if (portal.isHeld() && !(portal.execution() instanceof UtilityExecution)) {
-        keep(portal);
+  /**
+   * Keeps the rows of cursors that are to outlive the transaction, and closes the other portals.
+   *
+   * @param isCommit false for a routine's ROLLBACK, which only the cursors of its loops outlive
+   */
+  void beforeEnd(boolean isCommit) {
+    // A loop's cursor has no statement of its own.
+    Predicate<Portal> stays = each -> each.isHeld() && (isCommit || each.statement() == null);
+    try {
+      for (Bound bound : bounds()) {
+        if (stays.test(bound.portal()) && !isKept(bound.portal())) {
+          keep(bound.portal());
+        }
       }
+    } finally {
+      closeUnless(stays.and(Portals::isKept));
     }
+  }
+
+  /** The transaction has ended as {@link #beforeEnd} was told, so the kept cursors outlive it. */
+  void afterEnd() {
+    closeUnless(Portals::isKept);
+    bounds().forEach(bound -> bound.portal().outlive());
+  }
+
+  private static boolean isKept(Portal portal) {
+    return portal.isHeld() && portal.execution() instanceof UtilityExecution;
   }
 
   /** Refuses with {@code 0A000} cursors that would outlive a transaction about to be prepared. */
   void beforePrepare() {
     for (Bound bound : byName.values()) {
-      Portal portal = bound.portal();
-      if (portal.isHeld() && !(portal.execution() instanceof UtilityExecution)) {
+      if (bound.portal().isHeld() && !bound.portal().isFromBefore()) {
         throw OrreryException.notSupported(
             "cannot PREPARE a transaction that has created a cursor WITH HOLD");
       }
     }
   }
 
-  /** Closes everything that ends with its transaction. */
+  /** Closes all portals that no commit has let outlive their transaction. */
   void endTransaction() {
+    closeUnless(_ -> false);
+  }
+
+  private void closeUnless(Predicate<Portal> stays) {
     close("");
-    for (Bound bound : byName.isEmpty() ? List.<Bound>of() : new ArrayList<>(byName.values())) {
-      Portal portal = bound.portal();
-      boolean outlives = portal.isHeld() && portal.execution() instanceof UtilityExecution;
-      if (outlives) {
-        portal.outlive();
-      } else {
-        close(portal.name());
+    for (Bound bound : bounds()) {
+      if (!bound.portal().isFromBefore() && !stays.test(bound.portal())) {
+        close(bound.portal().name());
       }
     }
     moves.truncate(0);
+  }
+
+  /** A copy, since functions that a query calls may open and close cursors. */
+  private List<Bound> bounds() {
+    return byName.isEmpty() ? List.of() : List.copyOf(byName.values());
   }
 }

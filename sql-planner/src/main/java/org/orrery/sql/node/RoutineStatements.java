@@ -232,9 +232,9 @@ final class RoutineStatements implements StatementRunner {
           "cannot %s while a subtransaction is active",
           isCommitted ? "commit" : "roll back");
     }
-    session.portals().beforeCommit();
-    session.portals().endTransaction();
+    session.portals().beforeEnd(isCommitted);
     session.access().nextTransaction(isCommitted);
+    session.portals().afterEnd();
   }
 
   @Override

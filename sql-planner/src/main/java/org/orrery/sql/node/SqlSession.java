@@ -441,9 +441,9 @@ public final class SqlSession implements BackendSession {
 
   private void finishImplicit() {
     if (transaction.state() == State.IMPLICIT) {
-      portals.beforeCommit();
-      portals.endTransaction();
+      portals.beforeEnd(true);
       transaction.commit(access::beforeCommit);
+      portals.afterEnd();
     }
   }
 

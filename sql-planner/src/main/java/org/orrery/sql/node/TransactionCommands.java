@@ -115,13 +115,10 @@ final class TransactionCommands {
     } else {
       transaction.commit(
           () -> {
-            try {
-              portals.beforeCommit();
-            } finally {
-              portals.endTransaction();
-            }
+            portals.beforeEnd(true);
             session.access().beforeCommit();
           });
+      portals.afterEnd();
     }
     chain(statement, modes);
     return isFailed ? "ROLLBACK" : "COMMIT";
