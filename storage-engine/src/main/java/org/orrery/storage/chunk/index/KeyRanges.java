@@ -136,6 +136,50 @@ public record KeyRanges(
     return index.subList(0, columns.size());
   }
 
+  /**
+   * What a scan asks of an index for each value of a list, where it asks for the columns behind the
+   * list too. None when no index has such columns, or when that takes more searches.
+   */
+  public static List<KeyRanges> ofCombinations(ScanRequest request, int searchesMax) {
+    List<KeyRanges> best = List.of();
+    for (List<Integer> index : request.schema().indexes()) {
+      KeyRanges first = index.size() > 1 && TermKind.of(index) == null ? of(request, index) : null;
+      List<KeyRanges> each = first == null ? List.of() : first.byValues(request, searchesMax);
+      if (!each.isEmpty()
+          && (best.isEmpty() || each.getFirst().weight() > best.getFirst().weight())) {
+        best = each;
+      }
+    }
+    return best;
+  }
+
+  private List<KeyRanges> byValues(ScanRequest request, int searchesMax) {
+    ColumnRange last = ranges.getLast();
+    List<Object> listed = last.anyOf();
+    if (listed == null || columns.size() == index.size() || listed.size() > searchesMax) {
+      return List.of();
+    }
+    var all = new ArrayList<KeyRanges>();
+    for (Object value : listed) {
+      var values = new ArrayList<>(ranges);
+      values.set(values.size() - 1, new ColumnRange(last.column(), value, value));
+      KeyRanges longer = of(request, index, new ScanRequest.Branch(values, List.of()));
+      if (longer == null
+          || longer.columns.size() == columns.size()
+          || (long) longer.searches() * listed.size() > searchesMax) {
+        return List.of();
+      }
+      List<KeyRanges> further = longer.byValues(request, searchesMax / listed.size());
+      all.addAll(further.isEmpty() ? List.of(longer) : further);
+    }
+    return all;
+  }
+
+  private int searches() {
+    List<Object> listed = ranges.getLast().anyOf();
+    return listed == null ? 1 : listed.size();
+  }
+
   private static @Nullable KeyRanges of(ScanRequest request, List<Integer> index) {
     return of(request, index, NO_BRANCH);
   }

@@ -60,6 +60,11 @@ public final class WantedRows {
     return new WantedRows(all, count);
   }
 
+  /** How many they are. */
+  public int count() {
+    return rows.length;
+  }
+
   /** Whether they are few enough to be looked at one by one. */
   public boolean areFew() {
     return rows.length <= FEW;

@@ -65,6 +65,11 @@ public final class RowLookup {
   /** Blocks from which on a segment is worth an index that only queries of one key ask for. */
   private static final int KEY_BLOCKS_MIN = 32;
 
+  /** So many candidates are read in the time of one search for a combination of listed values. */
+  private static final int ROWS_A_COMBINATION = 64;
+
+  private final ScanRequest request;
+
   /** The best index first. The next is asked where one names many rows. */
   private final List<KeyRanges> keys;
 
@@ -86,6 +91,7 @@ public final class RowLookup {
       @Nullable KeyRanges unindexed,
       List<TermLookup> terms,
       ScanRequest request) {
+    this.request = request;
     this.unindexed = unindexed;
     this.rowIds = request.lookups().rowIds();
     this.isPlain = request.schema().partitioning() == null;
@@ -131,11 +137,14 @@ public final class RowLookup {
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
       found = WantedRows.both(found, in(rows, reader, keys.get(i), keys.get(i).isOfValues()));
     }
+    if (isPlain && (found == null || !found.areFew())) {
+      found = byValues(found, rows.rowCount(), each -> in(rows, reader, each, each.isOfValues()));
+    }
     if (unindexed != null && (found == null || !found.areFew())) {
       found = WantedRows.both(found, byKey(rows, reader, unindexed));
     }
     if (!oneOf.isEmpty() && (found == null || !found.areFew())) {
-      found = WantedRows.both(found, inOneOf(each -> in(rows, reader, each, true)));
+      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true)));
     }
     for (TermLookup each : rows.rowCount() < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
@@ -171,9 +180,18 @@ public final class RowLookup {
     }
   }
 
-  private @Nullable WantedRows inOneOf(Function<KeyRanges, @Nullable WantedRows> lookup) {
-    var all = new ArrayList<WantedRows>(oneOf.size());
-    for (KeyRanges each : oneOf) {
+  /** Narrows many candidates by the columns of an index that come behind a list of values. */
+  private @Nullable WantedRows byValues(
+      @Nullable WantedRows found, int rowCount, Function<KeyRanges, @Nullable WantedRows> lookup) {
+    int searchesMax = (found == null ? rowCount : found.count()) / ROWS_A_COMBINATION;
+    List<KeyRanges> combinations = KeyRanges.ofCombinations(request, searchesMax);
+    return combinations.isEmpty() ? found : WantedRows.both(found, inOneOf(combinations, lookup));
+  }
+
+  private static @Nullable WantedRows inOneOf(
+      List<KeyRanges> branches, Function<KeyRanges, @Nullable WantedRows> lookup) {
+    var all = new ArrayList<WantedRows>(branches.size());
+    for (KeyRanges each : branches) {
       WantedRows found = lookup.apply(each);
       if (found == null) {
         return null;
@@ -276,8 +294,11 @@ public final class RowLookup {
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
       found = WantedRows.both(found, in(rows, rowCount, keys.get(i), seen));
     }
+    if (isPlain && (found == null || !found.areFew())) {
+      found = byValues(found, rowCount, each -> in(rows, rowCount, each, seen));
+    }
     if (!oneOf.isEmpty() && (found == null || !found.areFew())) {
-      found = WantedRows.both(found, inOneOf(each -> in(rows, rowCount, each, seen)));
+      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, rowCount, each, seen)));
     }
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
