@@ -91,20 +91,49 @@ final class LimitedWindows {
         && (function == WindowFunction.ROW_NUMBER || function == WindowFunction.RANK);
   }
 
-  private static @Nullable Expr rowsNeeded(PhysicalPlan.Limit limit) {
+  /** The sum of OFFSET and LIMIT, as a limit further down takes it; null when it is not known. */
+  static @Nullable Expr rowsNeeded(PhysicalPlan.Limit limit) {
     Expr fetch = limit.fetch();
-    if (!limit.tieKeys().isEmpty()) {
+    Expr offset = limit.offset();
+    if (!limit.tieKeys().isEmpty() || fetch == null || !isGiven(fetch)) {
       return null;
     }
-    if (limit.offset() == null) {
-      return fetch instanceof Expr.Constant || fetch instanceof Expr.Parameter ? fetch : null;
+    if (offset == null) {
+      return fetch;
     }
-    return limit.offset() instanceof Expr.Constant(Long skipped, var _)
-            && fetch instanceof Expr.Constant(Long kept, var type)
-            && Math.min(skipped, kept) >= 0
-            && skipped + kept >= 0
-        ? new Expr.Constant(skipped + kept, type)
+    if (offset instanceof Expr.Constant(Long skipped, var _)
+        && fetch instanceof Expr.Constant(Long kept, var type)) {
+      return new Expr.Constant(sum(skipped, kept), type);
+    }
+    var none = new Expr.Constant(0L, BuiltinTypes.INT8);
+    return isGiven(offset)
+        ? call(
+            Kernels.longs(LimitedWindows::sum),
+            List.of(new Expr.Coalesce(List.of(offset, none), BuiltinTypes.INT8), fetch))
         : null;
+  }
+
+  private static boolean isGiven(Expr count) {
+    return Exprs.isFixed(count) && Exprs.isSteady(count) && !Exprs.hasSubquery(count);
+  }
+
+  /** A negative count stays an error. */
+  private static long sum(long more, long rows) {
+    return rows < 0 || more < 0 ? rows : Math.min(rows, ALL - more) + more;
+  }
+
+  private static Expr call(ScalarKernel kernel, List<Expr> counts) {
+    return new Expr.Call(
+        FunctionDef.internal(
+            0,
+            "rows",
+            counts.stream().map(Expr::type).toList(),
+            BuiltinTypes.INT8,
+            true,
+            FunctionDef.Volatility.IMMUTABLE,
+            kernel),
+        counts,
+        BuiltinTypes.INT8);
   }
 
   /**
@@ -150,26 +179,13 @@ final class LimitedWindows {
     return ahead == 0 ? computed : new PhysicalPlan.Limit(computed, null, count, List.of());
   }
 
-  /** The count of the wanted rows and some more; a negative count stays an error. */
+  /** The count of the wanted rows and some more. */
   private Expr countAnd(long more) {
-    if (more == 0) {
-      return count;
-    }
-    ScalarKernel sum = Kernels.longs(rows -> rows < 0 ? rows : Math.min(rows, ALL - more) + more);
-    return Expr.Call.of(
-        FunctionDef.internal(
-            0,
-            "rows",
-            List.of(count.type()),
-            BuiltinTypes.INT8,
-            true,
-            FunctionDef.Volatility.IMMUTABLE,
-            sum),
-        count);
+    return more == 0 ? count : call(Kernels.longs(rows -> sum(more, rows)), List.of(count));
   }
 
   /** A key as a column of a projection's input; -1 when it is computed. */
-  private static SortKey moved(SortKey key, List<Expr> outputs) {
+  static SortKey moved(SortKey key, List<Expr> outputs) {
     int column =
         key.column() >= 0 && outputs.get(key.column()) instanceof Expr.Input(int index, var _)
             ? index

@@ -563,8 +563,8 @@ final class PlanLowering {
         fetch instanceof Expr.Constant(Long count, var _)
             ? aggregates.inOrderOfIndex(input.plan(), count)
             : input.plan();
-    return input.over(
-        LimitedWindows.of(new PhysicalPlan.Limit(rows, constant(limit.offset()), fetch, ties)));
+    var planned = new PhysicalPlan.Limit(rows, constant(limit.offset()), fetch, ties);
+    return input.over(LimitedWindows.of(LimitedLaterals.of(planned)));
   }
 
   /** The order of a sort, as seen above projections that keep its keys; else null. */
