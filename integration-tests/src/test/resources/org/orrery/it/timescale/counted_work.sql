@@ -373,3 +373,108 @@ SELECT sum((SELECT count(*) FROM parents p WHERE p.id = c.parent AND p.id::text 
 --> (sum numeric)
 --> 900
 RESET statement_timeout;
+
+-- A frequent value of an index does not pass for few rows, and a rare one does.
+SELECT answer, rows_read < 3000 AS few FROM unnest(ARRAY[
+  'SELECT a.at FROM tickets a JOIN tickets b ON b.at = a.at + 1 WHERE a.state = ''open'' AND b.state = ''done'' ORDER BY a.at LIMIT 2',
+  'SELECT a.at FROM tickets a JOIN tickets b USING (at) WHERE a.state = ''done'' AND b.state = ''done'' ORDER BY a.at DESC LIMIT 2',
+  'SELECT 1 FROM tickets a JOIN tickets b USING (at) WHERE a.state = ''done'' AND b.state = ''done'' LIMIT 1',
+  'SELECT at FROM tickets a WHERE NOT EXISTS (SELECT FROM tickets b WHERE b.at = a.at AND b.state = ''done'') AND at IN (5, 1001)'
+  ]) query, work_of(query, 'tickets');
+--> (answer text, few bool)
+--> {(1001),(2002)} | t
+--> {(12000),(11999)} | t
+--> {(1)} | t
+--> {(1001)} | t
+-- The keys of a join narrow the scan below ORDER BY and LIMIT.
+CREATE TABLE notes AS SELECT g AS id, g % 3 AS kind, 'n' || g % 4000 AS ref, g * 7919 % 12007 AS rank FROM generate_series(1, 12000) g;
+--> 12000 rows
+CREATE INDEX ON notes (id);
+CREATE INDEX ON notes (kind, rank, id);
+CREATE INDEX ON notes (kind, ref);
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT n.id FROM notes n JOIN children c USING (id) WHERE c.parent = 7 ORDER BY n.rank LIMIT 2', 'notes');
+--> (answer text, few bool)
+--> {(7),(2007)} | t
+-- An index serves the columns behind a list of values too.
+SELECT answer, rows_read < 100 AS few FROM unnest(ARRAY[
+  'SELECT id FROM notes WHERE kind IN (1, 2) AND ref = ''n5'' ORDER BY 1',
+  'SELECT id FROM notes WHERE kind IN (0, 2, NULL) AND rank BETWEEN 5 AND 9 ORDER BY 1',
+  'SELECT id FROM notes WHERE kind IN (0, 1, 2) AND rank IN (7919, 3831) AND id > 1 ORDER BY 1',
+  'SELECT id FROM notes WHERE kind IN (1, 2) AND ref IS NULL',
+  'SELECT id FROM notes JOIN (VALUES (1, ''n1''), (2, ''n2''), (0, ''n0'')) v (kind, ref) USING (kind, ref) ORDER BY 1'
+  ]) query, work_of(query, 'notes');
+--> (answer text, few bool)
+--> {(5),(8005)} | t
+--> {(2990),(4485),(6494),(7989),(11493)} | t
+--> {(2)} | t
+--> {} | t
+--> {(1),(2),(12000)} | t
+
+-- A LATERAL that keeps each row runs for the rows of the page only.
+CREATE FUNCTION page_of(skipped int, kept int) RETURNS SETOF text LANGUAGE plpgsql AS $$
+BEGIN
+  RETURN QUERY SELECT (p.id, x.id)::text FROM parents p LEFT JOIN LATERAL (SELECT id FROM notes WHERE id BETWEEN p.id AND p.id + 1 AND kind > 0) x ON x.id > 2
+    ORDER BY p.up NULLS FIRST, p.id OFFSET skipped LIMIT kept;
+END $$;
+SELECT answer, scans < 10 AS few FROM unnest(ARRAY[
+  'SELECT p.id, x.n FROM parents p, LATERAL (SELECT max(id) AS n FROM notes WHERE id BETWEEN p.id AND p.id + 1) x ORDER BY p.up DESC, p.id LIMIT 3',
+  'SELECT p.id, x.n, c.id FROM parents p LEFT JOIN LATERAL (SELECT max(id) AS n FROM notes WHERE id BETWEEN p.id AND p.id + 1) x ON true
+     LEFT JOIN children c ON c.id = x.n ORDER BY p.up, p.id LIMIT 2 OFFSET 1',
+  'SELECT page_of(1, 2)', 'SELECT page_of(NULL, 1)', 'SELECT count(*) FROM page_of(1, NULL)',
+  'SELECT p.id FROM parents p, LATERAL (SELECT max(id) FROM notes WHERE id BETWEEN p.id AND p.id + 1 HAVING max(id) > 50) x ORDER BY p.up, p.id LIMIT 2',
+  'SELECT p.id FROM parents p, LATERAL (SELECT max(id) AS n FROM notes WHERE id BETWEEN p.id AND p.id + 1) x ORDER BY x.n DESC LIMIT 2'
+  ]) query, work_of(query, 'notes');
+--> (answer text, few bool)
+--> {"(1,2)","(300,301)","(298,299)"} | t
+--> {"(3,4,4)","(4,5,5)"} | t
+--> {"(\"(2,)\")","(\"(3,4)\")"} | t
+--> {"(\"(1,)\")"} | t
+--> {(398)} | f
+--> {(50),(51)} | f
+--> {(300),(299)} | f
+SELECT page_of(-1, 2);
+--> ERROR | 2201X | OFFSET must not be negative
+SELECT page_of(1, -2);
+--> ERROR | 2201W | LIMIT must not be negative
+
+-- EXPLAIN ANALYZE shows the plan that has run in a join's or a subquery's place.
+EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) SELECT b.at FROM tickets a JOIN tickets b ON b.at > a.at AND b.at < a.at + 3 WHERE a.state = 'open' ORDER BY 1;
+--> (QUERY PLAN text)
+--> Sort (actual rows=22 loops=1)
+-->   Sort Key: tickets_1.at
+-->   ->  Nested Loop (actual rows=22 loops=1)
+-->         ->  Index Scan using tickets_state_idx on tickets (actual rows=11 loops=1)
+-->               Index Cond: (state = 'open'::text)
+-->         ->  Index Scan using tickets_at_idx on tickets tickets_1 (actual rows=2 loops=11)
+-->               Index Cond: ((at > tickets.at) AND (at < (tickets.at + 3)))
+EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) SELECT a.at FROM tickets a WHERE state = 'open' AND EXISTS (SELECT FROM tickets b WHERE b.at > a.at AND b.at < a.at + 3);
+--> (QUERY PLAN text)
+--> Index Scan using tickets_state_idx on tickets (actual rows=11 loops=1)
+-->   Index Cond: (state = 'open'::text)
+-->   Filter: (SubPlan 1)
+-->   SubPlan 1
+-->     ->  Index Scan using tickets_at_idx on tickets tickets_1 (actual rows=2 loops=11)
+-->           Index Cond: ((at > tickets.at) AND (at < (tickets.at + 3)))
+EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) SELECT b.at FROM tickets a JOIN tickets b ON b.desk = a.desk AND b.at > a.at AND b.at < a.at + 5000 WHERE a.state = 'open';
+--> (QUERY PLAN text)
+--> Hash Join (actual rows=7386 loops=1)
+-->   Hash Cond: (tickets.desk = tickets_1.desk)
+-->   Join Filter: ((tickets.at > tickets_1.at) AND (tickets.at < (tickets_1.at + 5000)))
+-->   ->  Seq Scan on tickets (actual rows=9600 loops=1)
+-->   ->  Index Scan using tickets_state_idx on tickets tickets_1 (actual rows=11 loops=1)
+-->         Index Cond: (state = 'open'::text)
+-->   Look-ups
+-->     ->  Index Scan using tickets_desk_at_idx on tickets tickets_2 (actual rows=999 loops=2)
+-->           Index Cond: ((desk = tickets_1.desk) AND (at > tickets_1.at) AND (at < (tickets_1.at + 5000)))
+EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) SELECT (SELECT count(*) FROM children WHERE parent = p.id) FROM parents p;
+--> (QUERY PLAN text)
+--> Seq Scan on parents (actual rows=300 loops=1)
+-->   SubPlan 1
+-->     ->  HashAggregate (actual rows=2000 loops=1)
+-->           Group Key: children.parent
+-->           ->  Seq Scan on children (actual rows=6000 loops=1)
+EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) SELECT id FROM parents LIMIT 2 FOR UPDATE;
+--> (QUERY PLAN text)
+--> Limit (actual rows=2 loops=1)
+-->   ->  LockRows (actual rows=2 loops=1)
+-->         ->  Seq Scan on parents (actual rows=300 loops=1)

@@ -9,11 +9,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 
 /** What the operators of a plan gave and how long they took, for EXPLAIN ANALYZE. Thread-safe. */
 public final class PlanMeasures {
 
   private final Map<PhysicalPlan, Measure> byNode =
+      Collections.synchronizedMap(new IdentityHashMap<>());
+
+  private final Map<PhysicalPlan, PhysicalPlan> substitutes =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
   /** The operators of one node of the plan: several when threads share it, or it ran repeatedly. */
@@ -154,8 +158,24 @@ public final class PlanMeasures {
     byNode.put(part, of(whole));
   }
 
+  /** Notes that another plan was started in a node's place. */
+  public void substitute(PhysicalPlan node, PhysicalPlan other) {
+    substitutes.putIfAbsent(node, other);
+  }
+
+  /** The plan that was started in a node's place; null for none. */
+  public @Nullable PhysicalPlan substituteOf(PhysicalPlan node) {
+    return substitutes.get(node);
+  }
+
+  /** Whether any node of a plan has run. */
+  public boolean hasRun(PhysicalPlan plan) {
+    return Plans.has(plan, node -> find(node) != null && of(node).loops() > 0);
+  }
+
   /** Forgets everything: the plan begins anew. */
   void clear() {
     byNode.clear();
+    substitutes.clear();
   }
 }

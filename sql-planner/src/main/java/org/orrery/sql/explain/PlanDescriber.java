@@ -27,6 +27,7 @@ import org.orrery.storage.api.schema.UniqueKey;
 final class PlanDescriber {
 
   private final Catalog catalog;
+  private final Substitutes substitutes;
   private final PlanNames names;
   private final OperatorFactory factory;
   private final boolean isVerbose;
@@ -37,7 +38,8 @@ final class PlanDescriber {
   private PlanDescriber(
       PhysicalPlan root, Catalog catalog, ExecutionContext context, boolean isVerbose) {
     this.catalog = catalog;
-    this.names = new PlanNames(root, catalog, context.format());
+    this.substitutes = new Substitutes(context.measures());
+    this.names = new PlanNames(root, catalog, context.format(), substitutes);
     this.factory = new OperatorFactory(context);
     this.isVerbose = isVerbose;
   }
@@ -60,12 +62,12 @@ final class PlanDescriber {
       details.put("Output", names.columns(plan, names.hasSeveralRelations()));
     }
     var within = new ArrayList<PhysicalPlan>();
-    PhysicalPlan operator = plan;
+    PhysicalPlan operator = substitutes.shown(plan);
     while (operator instanceof PhysicalPlan.Filter
         || operator instanceof PhysicalPlan.Project
         || operator instanceof PhysicalPlan.KeyedRows) {
       within.addFirst(operator);
-      operator = Plans.inputs(operator).getFirst();
+      operator = substitutes.shown(Plans.inputs(operator).getFirst());
     }
     // As in PostgreSQL, a scan's conditions name its own columns alone.
     boolean isQualified =
@@ -81,6 +83,9 @@ final class PlanDescriber {
       inputs.addAll(chunks(scan, details));
     } else if (!(operator instanceof PhysicalPlan.Spool spool) || results.add(spool.number())) {
       inputs.addAll(Plans.inputs(operator).stream().map(this::node).toList());
+    }
+    if (substitutes.beside(operator) instanceof PhysicalPlan.NestedLoop loop) {
+      inputs.add(node(loop.right()).named("Look-ups"));
     }
     addSubplans(inputs, operator);
     within.forEach(each -> addSubplans(inputs, each));

@@ -136,6 +136,9 @@ final class PlanFigures {
   private PlanMeasures.@Nullable Measure measure(PhysicalPlan plan) {
     PlanMeasures.Measure found = measures == null ? null : measures.find(plan);
     boolean isWithin = plan instanceof PhysicalPlan.Filter || plan instanceof PhysicalPlan.Project;
+    if (found == null && plan instanceof PhysicalPlan.KeyedRows keyed) {
+      return measure(keyed.all());
+    }
     return found == null && isWithin ? measure(Plans.inputs(plan).getFirst()) : found;
   }
 

@@ -33,6 +33,7 @@ final class PlanNames {
 
   private final Catalog catalog;
   private final ExprText expressions;
+  private final Substitutes substitutes;
   private final IdentityHashMap<PhysicalPlan, String> aliases = new IdentityHashMap<>();
   private final Set<String> takenAliases = new HashSet<>();
   private final IdentityHashMap<PhysicalPlan, String> subplans = new IdentityHashMap<>();
@@ -48,13 +49,31 @@ final class PlanNames {
 
   private final IdentityHashMap<PhysicalPlan, List<String>> qualified = new IdentityHashMap<>();
 
-  PlanNames(PhysicalPlan root, Catalog catalog, FormatSettings format) {
+  PlanNames(PhysicalPlan root, Catalog catalog, FormatSettings format, Substitutes substitutes) {
+    this.substitutes = substitutes;
     this.catalog = catalog;
     this.expressions = new ExprText(catalog.functions(), format, this);
     note(root);
   }
 
   private void note(PhysicalPlan plan) {
+    PhysicalPlan instead = substitutes.instead(plan);
+    if (instead != null) {
+      note(instead);
+      if (plan instanceof PhysicalPlan.HashJoin join
+          && instead instanceof PhysicalPlan.NestedLoop loop) {
+        // The nodes above read the looked-up table's columns through the join.
+        qualified.put(join.left(), columns(loop.right(), true));
+      }
+      return;
+    }
+    noteOwn(plan);
+    if (substitutes.beside(plan) instanceof PhysicalPlan.NestedLoop loop) {
+      noteOwn(loop);
+    }
+  }
+
+  private void noteOwn(PhysicalPlan plan) {
     if (plan instanceof PhysicalPlan.Spool spool
         && results.putIfAbsent(spool.number(), spool.input()) != null) {
       return;

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.eval;
 
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 
 /** What an operator needs from its execution: its inputs, its expressions and the context. */
 public interface Operators extends Subplans {
@@ -10,4 +11,7 @@ public interface Operators extends Subplans {
 
   /** The compiler of the plan's expressions. */
   ExpressionCompiler expressions();
+
+  /** Whether storage is known to find many rows for a scan. Asks once in an execution. */
+  boolean findsMany(PhysicalPlan.TableScan scan);
 }

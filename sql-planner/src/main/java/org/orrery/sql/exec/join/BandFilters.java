@@ -78,7 +78,7 @@ final class BandFilters {
   }
 
   private boolean isOfLargeTable(int column) {
-    var few = new FewRows(factory.context().access(), List.of());
+    var few = new FewRows(factory.context().access());
     return KeySources.ofWholeTables(join.left(), column).stream()
         .map(KeySources.Source::scan)
         .anyMatch(scan -> !(scan instanceof PhysicalPlan.SystemScan) && !few.isSmall(scan));

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.join;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
@@ -20,18 +22,32 @@ import org.orrery.storage.api.schema.TableSchema;
  * Guesses at run time whether a plan gives few rows, because indexes find them: by the plan's own
  * equalities, or by the keys of {@link KeyFilter}s, which the planner did not know of.
  *
- * @param ignored scans whose own equalities do not count
+ * @param isRare whether the own equalities of a scan count
  */
-public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
+public record FewRows(TableAccess tables, Predicate<PhysicalPlan.TableScan> isRare) {
   /** A table with fewer rows is read as fast as it is asked by an index. */
   static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
+
+  /** Takes each value that an index is asked for to be rare. */
+  public FewRows(TableAccess tables) {
+    this(tables, _ -> true);
+  }
+
+  /** Asks storage whether a value is rare, which costs a look-up: {@code state = 'done'} is not. */
+  public static FewRows counted(Operators factory) {
+    return new FewRows(factory.context().access(), scan -> !factory.findsMany(scan));
+  }
+
+  /** The same guesses, but the own equalities of some scans do not count. */
+  public FewRows ignoring(List<PhysicalPlan> scans) {
+    return new FewRows(tables, scan -> !scans.contains(scan) && isRare.test(scan));
+  }
 
   public boolean of(PhysicalPlan plan, List<KeyFilter> filters) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan ->
-          isLookup(scan)
-              || filters.stream()
-                  .anyMatch(each -> each.listed() != null && finds(scan, each.column()));
+          filters.stream().anyMatch(each -> each.listed() != null && finds(scan, each.column()))
+              || isLookup(scan);
       case PhysicalPlan.SystemScan scan ->
           filters.stream().anyMatch(each -> each.listed() != null)
               || scan.bounds().stream().anyMatch(FewRows::isEquality);
@@ -50,13 +66,18 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
       case PhysicalPlan.DistinctOn first ->
           of(first.input(), KeyFilter.moved(filters, i -> KeySources.key(first, i)));
       case PhysicalPlan.Append append ->
-          append.inputs().stream().allMatch(input -> of(input, filters));
+          append.inputs().stream().allMatch(input -> within(append).of(input, filters));
       case PhysicalPlan.NestedLoop join ->
           join.correlation() >= 0
               && of(join.left(), KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i)));
       case PhysicalPlan.HashJoin join -> of(join, JoinFilters.of(join, filters));
       default -> false;
     };
+  }
+
+  /** Partitions are too many to be counted, and most may be left out. */
+  private FewRows within(PhysicalPlan.Append append) {
+    return append.choice() == null ? this : new FewRows(tables);
   }
 
   private boolean of(PhysicalPlan.HashJoin join, JoinFilters filters) {
@@ -77,7 +98,7 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
     return scan.table().partitioning() == null
         && scan.bounds().stream()
             .anyMatch(bound -> isEquality(bound) && isIndexed(scan.table(), bound.column()))
-        && !ignored.contains(scan);
+        && isRare.test(scan);
   }
 
   private static boolean isEquality(Bound bound) {
@@ -87,20 +108,21 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
   /** Whether a plan gives few rows for few values of some columns. */
   boolean finds(PhysicalPlan plan, List<Integer> columns) {
     for (int column : columns) {
-      List<KeySources.Source> sources = KeySources.of(plan, column);
-      if (isKept(plan, column)) {
-        return true;
-      }
-      if (!sources.isEmpty()
-          && sources.stream()
-              .allMatch(
-                  each ->
-                      !(each.scan() instanceof PhysicalPlan.TableScan scan)
-                          || finds(scan, each.column()))) {
+      List<KeySources.Source> sources = KeySources.ofWholeTables(plan, column);
+      if (isKept(plan, column) || (!sources.isEmpty() && sources.stream().allMatch(this::finds))) {
         return true;
       }
     }
     return false;
+  }
+
+  private boolean finds(KeySources.Source source) {
+    return switch (source.scan()) {
+      case PhysicalPlan.TableScan scan -> finds(scan, source.column());
+      case PhysicalPlan.Append partitions ->
+          partitions.inputs().stream().allMatch(each -> finds(each, List.of(source.column())));
+      default -> true;
+    };
   }
 
   /** Whether a column is an expression that leads an index of a large table. */

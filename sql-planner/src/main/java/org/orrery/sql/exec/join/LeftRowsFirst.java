@@ -59,10 +59,10 @@ public final class LeftRowsFirst implements Operator {
     if (join.right() instanceof PhysicalPlan.WorkTable) {
       return false;
     }
-    var few = new FewRows(factory.context().access(), List.of());
+    var few = new FewRows(factory.context().access());
     return isPossible(join)
         && (few.of(join.left(), filters.left()) || isShortRange(join, few, factory))
-        && !few.of(join.right(), filters.right())
+        && !FewRows.counted(factory).of(join.right(), filters.right())
         && join.alternatives().getFirst().right().stream()
             .anyMatch(
                 column ->

@@ -106,7 +106,7 @@ final class JoinInRounds implements Operator {
     }
     if (join.kind() != JoinKind.LEFT
         && join.kind() != JoinKind.ANTI
-        && new FewRows(factory.context().access(), List.of()).of(join.right(), List.of())) {
+        && FewRows.counted(factory).of(join.right(), List.of())) {
       return false;
     }
     // A right table of few rows is read at once, and its keys may find the left rows.

@@ -42,7 +42,7 @@ final class ListedKeys {
         filters.add(KeyFilter.ofValues(key, types.get(key), values(keys[key], selection, count)));
       }
     }
-    return new FewRows(factory.context().access(), List.of()).of(plan, filters)
+    return new FewRows(factory.context().access()).of(plan, filters)
         // A user's function may raise any error for a row that no outer row would reach.
         && !Plans.hasExpression(
             plan, each -> each instanceof Expr.Call call && call.function().runsStatements())

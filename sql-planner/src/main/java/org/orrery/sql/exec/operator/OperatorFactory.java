@@ -28,6 +28,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBound;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -94,6 +95,9 @@ public final class OperatorFactory implements Operators {
   /** By the node itself: {@link #mayPause}, which a subquery would ask at each of its runs. */
   private @Nullable IdentityHashMap<PhysicalPlan, Boolean> pauses;
 
+  /** By the node itself: {@link #findsMany}. */
+  private @Nullable IdentityHashMap<PhysicalPlan, Boolean> counted;
+
   private @Nullable KeptBuilds builds;
 
   /** The whole plan; null when only parts or expressions are run. */
@@ -138,7 +142,7 @@ public final class OperatorFactory implements Operators {
     }
     return bound == null
         ? TableScanOperator.splits(scan, this, further)
-        : TableScanOperator.splits(scan, this, bound);
+        : TableScanOperator.splits(scan, this, further, bound);
   }
 
   @Override
@@ -260,8 +264,24 @@ public final class OperatorFactory implements Operators {
     return scan != null
         && !scan.bounds().isEmpty()
         && context.snapshot().watch() == null
-        && new FewRows(context.access(), List.of())
-            .hasAtMost(TableScanOperator.splits(scan, this), rowsMax);
+        && new FewRows(context.access()).hasAtMost(TableScanOperator.splits(scan, this), rowsMax);
+  }
+
+  @Override
+  public synchronized boolean findsMany(PhysicalPlan.TableScan scan) {
+    if (pieces != null
+        || context.snapshot().watch() != null
+        || context.access().rowsEstimate(scan.table().storageId()) <= KeyFilter.LISTED_MAX) {
+      return false;
+    }
+    counted = counted == null ? new IdentityHashMap<>(1) : counted;
+    // Outer rows change between runs, and a subquery may fail although the scan never runs.
+    return counted.computeIfAbsent(
+        scan,
+        _ ->
+            !Plans.readsAround(scan)
+                && !Plans.hasSubqueries(scan)
+                && !findsAtMost(scan, KeyFilter.LISTED_MAX));
   }
 
   @Override
@@ -394,7 +414,8 @@ public final class OperatorFactory implements Operators {
     }
     if (limit.input() instanceof PhysicalPlan.LockRows lock && limit.tieKeys().isEmpty()) {
       long rows = LimitOperator.rowsNeeded(limit, expressions);
-      return new LimitOperator(lockRows(lock, rows), limit, expressions);
+      Operator locked = MeasuredOperator.of(lock, lockRows(lock, rows), context, null);
+      return new LimitOperator(locked, limit, expressions);
     }
     if (isCounted) {
       return new LimitOperator(

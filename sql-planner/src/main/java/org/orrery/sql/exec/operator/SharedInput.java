@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.group.DistinctOnOperator;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.join.HashJoinOperator;
@@ -253,7 +254,7 @@ final class SharedInput implements AutoCloseable {
   /** Null unless few keys are wanted: storage may know the first rows of all keys. */
   private @Nullable Chain distinctOn(PhysicalPlan.DistinctOn first, List<KeyFilter> filters) {
     List<KeyFilter> ofKeys = KeyFilter.moved(filters, i -> KeySources.key(first, i));
-    return new FewRows(factory.context().access(), List.of()).of(first.input(), ofKeys)
+    return new FewRows(factory.context().access()).of(first.input(), ofKeys)
         ? new Chain(
             () ->
                 new DistinctOnOperator(
@@ -290,7 +291,7 @@ final class SharedInput implements AutoCloseable {
     List<KeyFilter> ofRight = first == null ? handed.right() : first.narrow(handed.right());
     FewOuterRows.Tested few = join.ifFew() instanceof FewOuterRows.Tested test ? test : null;
     if (few != null && join.kind().givesLeft() && first != null && first.hasAtMost(few.rowsMax())) {
-      return tested(first, few);
+      return tested(join, join.left(), first, few);
     }
     JoinBuild build = kept != null ? kept : build(join, ofRight);
     builds.add(build);
@@ -300,12 +301,13 @@ final class SharedInput implements AutoCloseable {
       return new Chain(() -> files, null);
     }
     if (few != null && !join.kind().givesLeft() && build.rows().rowCount() <= few.rowsMax()) {
-      return tested(new StoredRowsOperator(build.rows()), few);
+      return tested(join, join.right(), new StoredRowsOperator(build.rows()), few);
     }
     // Keys from above may leave fewer left rows than the look-ups would find.
     if (join.ifFew() instanceof FewOuterRows.Paired paired
         && handed.left().isEmpty()
         && build.rows().rowCount() <= paired.rowsMax()) {
+      noteSubstitute(join, paired.loop());
       var pairs = new LookedUpPairs(paired, factory);
       if (pairs.read(build.rows())) {
         lookedUp = pairs;
@@ -339,7 +341,16 @@ final class SharedInput implements AutoCloseable {
         join.residual() == null || Pipelines.isParallelSafe(join.residual()) ? left.splits : null);
   }
 
-  private Chain tested(Operator outerRows, FewOuterRows.Tested few) {
+  private void noteSubstitute(HashJoin join, PhysicalPlan other) {
+    PlanMeasures measures = factory.context().measures();
+    if (measures != null) {
+      measures.substitute(join, other);
+    }
+  }
+
+  private Chain tested(
+      HashJoin join, PhysicalPlan outer, Operator outerRows, FewOuterRows.Tested few) {
+    noteSubstitute(join, new PhysicalPlan.Filter(outer, few.test()));
     return new Chain(() -> new FilterOperator(outerRows, few.test(), factory.expressions()), null);
   }
 

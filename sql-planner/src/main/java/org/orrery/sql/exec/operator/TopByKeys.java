@@ -99,12 +99,12 @@ final class TopByKeys implements Operator {
             : factory.context().isParallelSafe()
                 ? KeySources.ofWholeTables(input, column)
                 : KeySources.of(input, column);
-    var few =
-        new FewRows(
-            factory.context().access(),
-            computed != null
-                ? List.of(computed.scan())
-                : sources.stream().map(KeySources.Source::scan).toList());
+    FewRows few =
+        FewRows.counted(factory)
+            .ignoring(
+                computed != null
+                    ? List.of(computed.scan())
+                    : sources.stream().map(KeySources.Source::scan).toList());
     if (sources.isEmpty()
         || (computed == null && !sources.stream().allMatch(each -> isOrdered(each, sort, few)))
         || few.of(input, List.of())
@@ -207,7 +207,7 @@ final class TopByKeys implements Operator {
           count * Math.max(GROWTH_MIN, GROWTH_MIN * (long) rowsWanted / (rows.rowCount() + 1));
       // Short look-ups cost little, as when others have taken the first jobs of a queue.
       if (count < SHORT_KEYS_MAX
-          && new FewRows(factory.context().access(), List.of()).of(sort.input(), filters)) {
+          && new FewRows(factory.context().access()).of(sort.input(), filters)) {
         more = Math.min(more, count * SHORT_GROWTH);
       } else {
         rounds++;
@@ -366,7 +366,7 @@ final class TopByKeys implements Operator {
    */
   private boolean isSortedAtOnce(PhysicalPlan scan) {
     return scan instanceof PhysicalPlan.Append
-        || new FewRows(factory.context().access(), List.of()).isSmall(scan)
+        || new FewRows(factory.context().access()).isSmall(scan)
         || (scan instanceof PhysicalPlan.TableScan table && table.table().partitioning() != null);
   }
 

@@ -208,8 +208,12 @@ public final class TableScanOperator implements Operator {
   }
 
   /** Splits from the best chunk of a top-N on, which leave out what its bound excludes. */
-  public static ScanSplits splits(PhysicalPlan.TableScan scan, Operators factory, TopBound bound) {
-    ScanSplits plain = splits(scan, factory);
+  public static ScanSplits splits(
+      PhysicalPlan.TableScan scan,
+      Operators factory,
+      List<ScanRequest.ColumnRange> further,
+      TopBound bound) {
+    ScanSplits plain = splits(scan, factory, further);
     List<Split> best = new ArrayList<>(plain.all());
     Comparator<Split> byStart = Comparator.comparingLong(split -> split.chunk().rangeStart());
     best.sort(bound.isDescending() ? byStart.reversed() : byStart);

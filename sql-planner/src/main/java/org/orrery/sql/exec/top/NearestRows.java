@@ -66,7 +66,7 @@ public final class NearestRows implements Operator {
     if (around == null || !Pipelines.mayReadAgain(sort.input())) {
       return null;
     }
-    var few = new FewRows(factory.context().access(), List.of());
+    var few = new FewRows(factory.context().access());
     double share =
         (double) rowsWanted / few.tables().rowsEstimate(around.scan().table().storageId());
     return few.isSmall(around.scan())
