@@ -15,6 +15,12 @@ public final class LookupBudget implements ScanBound {
   /** Before so many rows nobody can tell. */
   private static final int LOOKUPS_MIN = 256;
 
+  /**
+   * Until a row passes, the look-ups may cost this part of a plain scan. The rows that pass often
+   * lie together behind others, as in a queue whose head is not due.
+   */
+  private static final int SHARE_OF_FIRST = 4;
+
   private final long rowsNeeded;
   private final double rowCount;
   private final double rowsMin;
@@ -64,7 +70,8 @@ public final class LookupBudget implements ScanBound {
     // The filter has not yet seen the rows of this block.
     double tested = found == 0 ? lookedUp + block.visibleCount() : lookedUp;
     lookedUp += block.visibleCount();
-    double expected = tested * Math.max(1, rowsNeeded - found) / (found + 1);
+    long missing = found == 0 ? Math.min(rowsNeeded, SHARE_OF_FIRST) : rowsNeeded - found;
+    double expected = tested * Math.max(1, missing) / (found + 1);
     // Another index has to look up all rows that pass, and their share so far tells how many.
     double passing = rowCount * found / Math.max(1, tested);
     double instead = Math.max(rowsMin, Math.min(rowCount, LOOKUP_COST * passing));
