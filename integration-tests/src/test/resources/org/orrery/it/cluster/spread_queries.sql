@@ -51,6 +51,7 @@ SELECT site, count(*) FROM readings LEFT JOIN devices ON devices.id = device AND
 SELECT avg(value) FROM readings WHERE device IN (SELECT id FROM devices WHERE site = 'site 2');
 SELECT count(*) FROM readings WHERE NOT EXISTS (SELECT FROM devices WHERE devices.id = device);
 SELECT readings.id, site FROM readings JOIN devices ON devices.id = device ORDER BY price * factor DESC, 1 LIMIT 10;
+SELECT site, count(*) FROM readings JOIN devices ON devices.id = device AND readings.id BETWEEN devices.id * 100 AND devices.id * 9000::bigint GROUP BY 1 ORDER BY 1;
 
 -- The bounds of a scan convert times of other types.
 SELECT sum(price) FROM readings WHERE since < now() - interval '1 day' AND since > date '2024-02-01';

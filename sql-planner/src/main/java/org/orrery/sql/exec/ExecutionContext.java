@@ -132,7 +132,12 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** A row that an enclosing operator bound for its inner plan. */
   record OuterRow(Batch batch, int position) {}
 
-  /** The tables. */
+  /** False in a fragment, which reads only the pieces that it was sent. */
+  public boolean hasTables() {
+    return access != null;
+  }
+
+  /** The tables; see {@link #hasTables}. */
   public TableAccess access() {
     return Objects.requireNonNull(access);
   }

@@ -57,7 +57,10 @@ public record JoinFilters(List<KeyFilter> left, List<KeyFilter> right) {
   /** The same for a build with one table, and what the ranges of its rows add. */
   public List<KeyFilter> leftWith(JoinBuild build, Operators factory) {
     var all = new ArrayList<>(leftWith(build.join(), build.tables().getFirst()));
-    if (build.join().residual() != null && isNarrowing(build.join())) {
+    // A fragment's scan has got the bounds of these ranges from the leader.
+    if (build.join().residual() != null
+        && isNarrowing(build.join())
+        && factory.context().hasTables()) {
       BandFilters.add(build, factory, all);
     }
     return all;
