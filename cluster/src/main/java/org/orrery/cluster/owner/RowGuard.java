@@ -233,7 +233,10 @@ final class RowGuard {
     Map<Long, Long> proposed = new HashMap<>();
     for (InFlight each : inFlight) {
       for (long rowId : each.rowIds) {
-        proposed.put(chunk.version().translate(rowId), each.transactionId);
+        // The id of a staged row means another row to each transaction.
+        if (!RowIds.isStaged(rowId)) {
+          proposed.put(chunk.version().translate(rowId), each.transactionId);
+        }
       }
     }
     return proposed;

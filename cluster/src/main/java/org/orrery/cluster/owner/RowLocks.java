@@ -13,6 +13,7 @@ import org.orrery.base.limit.HeapGuard;
 import org.orrery.cluster.shard.HeldRows;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.chunk.Chunk;
+import org.orrery.storage.chunk.row.RowIds;
 
 /**
  * Locks on rows of one chunk that are no intents: locks of SELECT … FOR, and of a write that waits
@@ -97,8 +98,14 @@ final class RowLocks {
     return byTransaction.getOrDefault(transactionId, Set.of()).contains(rowId);
   }
 
-  /** Locks a row whose holders do not conflict. */
+  /**
+   * Locks a row whose holders do not conflict. A staged row gets no lock: nobody else can reach it,
+   * and other transactions' staged rows have the same ids.
+   */
   void take(long rowId, long transactionId, int sub, RowLock lock) {
+    if (RowIds.isStaged(rowId)) {
+      return;
+    }
     follow();
     List<Grant> grants = byRow.computeIfAbsent(rowId, _ -> new ArrayList<>(1));
     for (Grant each : grants) {
