@@ -32,6 +32,9 @@ SELECT count(*) FROM asked a WHERE EXISTS (SELECT FROM notes n WHERE n.k = a.k A
 SELECT count(*) FROM asked a WHERE NOT EXISTS (SELECT FROM notes n WHERE n.k = a.k AND body::int > 7 AND k % 50 = 35 UNION ALL SELECT FROM notes n WHERE n.k = a.k + 2 AND body::int = 7);
 --> (count int8)
 --> 360
+SELECT count(*) FROM asked a WHERE NOT EXISTS (SELECT FROM notes n WHERE n.k = a.k AND n.k * 7500000 > 2000000000 UNION ALL SELECT FROM notes n WHERE n.k = a.k + 2 AND body = '9');
+--> (count int8)
+--> 534
 -- One that is asked for does.
 SELECT count(*) FILTER (WHERE EXISTS (SELECT FROM notes n WHERE n.k = a.k + 20 AND body::int > 6)) FROM asked a;
 --> ERROR | 22P02 | invalid input syntax for type integer: "x"

@@ -175,26 +175,24 @@ final class SubqueryRewriter {
       }
       var captures = new CaptureShuttle(node, 0);
       RelNode _ = union.accept(captures);
-      return captures.fields.isEmpty()
-              || !OuterValues.isRepeatable(subquery.rel)
-              || needsGuard(union)
+      return captures.fields.isEmpty() || !OuterValues.isRepeatable(subquery.rel) || mayFail(union)
           ? List.of()
           : union.getInputs();
     }
 
-    /** Whether rows that no outer row asks for, which a join would read, are likely to fail. */
-    private static boolean needsGuard(RelNode rows) {
+    /** Whether rows that no outer row asks for, which a join would read, may fail. */
+    private static boolean mayFail(RelNode rows) {
       var found = new boolean[1];
       RelNode _ =
           rows.accept(
               new RexShuttle() {
                 @Override
                 public RexNode visitCall(RexCall call) {
-                  found[0] |= Failures.needsGuard(call);
+                  found[0] |= !Failures.isSafe(call);
                   return call;
                 }
               });
-      return found[0] || rows.getInputs().stream().anyMatch(each -> needsGuard(each));
+      return found[0] || rows.getInputs().stream().anyMatch(each -> mayFail(each));
     }
 
     /**
