@@ -478,3 +478,16 @@ EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) SELECT id FROM parents LIM
 --> Limit (actual rows=2 loops=1)
 -->   ->  LockRows (actual rows=2 loops=1)
 -->         ->  Seq Scan on parents (actual rows=300 loops=1)
+
+-- The rows of all partitions are locked by the same three columns.
+CREATE TABLE shares (id int) PARTITION BY HASH (id);
+DO $$ BEGIN FOR i IN 0..7 LOOP EXECUTE format('CREATE TABLE shares_%s PARTITION OF shares FOR VALUES WITH (MODULUS 8, REMAINDER %1$s)', i); END LOOP; END $$;
+CREATE FUNCTION width_of(query text) RETURNS int LANGUAGE plpgsql AS $$
+DECLARE plan jsonb;
+BEGIN
+  EXECUTE 'EXPLAIN (VERBOSE, FORMAT JSON) ' || query INTO plan;
+  RETURN jsonb_array_length(plan #> '{0,Plan,Plans,0,Output}');
+END $$;
+SELECT width_of('SELECT id FROM shares FOR UPDATE');
+--> (width_of int4)
+--> 4

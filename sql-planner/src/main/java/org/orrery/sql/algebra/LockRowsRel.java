@@ -5,9 +5,9 @@ import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.SingleRel;
+import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
-import org.orrery.storage.api.schema.TableSchema;
 
 /** Locks the rows of tables that its input was made of. */
 public final class LockRowsRel extends SingleRel {
@@ -17,9 +17,9 @@ public final class LockRowsRel extends SingleRel {
   /**
    * A table whose rows are locked.
    *
-   * @param column the row's chunk in the input; its name follows
+   * @param names where the input names its rows
    */
-  public record Table(TableSchema schema, int column, RowLock lock, RowWait policy) {}
+  public record Table(RowIdColumns names, RowLock lock, RowWait policy) {}
 
   /** Locks rows of tables. */
   public LockRowsRel(RelNode input, List<Table> tables) {

@@ -529,22 +529,13 @@ final class PlanLowering {
   private Lowered lockRows(LockRowsRel lock, ImmutableBitSet needed) {
     ImmutableBitSet used = needed;
     for (LockRowsRel.Table each : lock.tables()) {
-      used = used.union(ImmutableBitSet.of(each.column(), each.column() + 1));
+      int first = each.names().column();
+      used = used.union(ImmutableBitSet.range(first, first + each.names().width()));
     }
     Lowered input = lower(lock.getInput(), used);
     return input.over(
         new PhysicalPlan.LockRows(
-            input.plan(),
-            lock.tables().stream()
-                .map(
-                    each ->
-                        new PhysicalPlan.LockRows.Table(
-                            each.schema(),
-                            input.column(each.column()),
-                            input.column(each.column() + 1),
-                            each.lock(),
-                            each.policy()))
-                .toList()));
+            input.plan(), lock.tables().stream().map(each -> scans.locked(each, input)).toList()));
   }
 
   private Lowered limit(LimitRel limit, ImmutableBitSet needed) {

@@ -16,6 +16,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -33,6 +34,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TermBound;
@@ -46,6 +48,7 @@ import org.orrery.sql.plan.bounds.ImpliedBounds;
 import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.sql.plan.bounds.TermPaths;
 import org.orrery.sql.rule.PlanContext;
+import org.orrery.storage.api.schema.TableSchema;
 
 /** Lowers scans: prunes columns, takes filters into table scans, and derives bounds from them. */
 final class ScanLowering {
@@ -127,6 +130,23 @@ final class ScanLowering {
       }
     }
     return widths;
+  }
+
+  /** A table whose rows a lowered input names for their locks. */
+  PhysicalPlan.LockRows.Table locked(LockRowsRel.Table table, Lowered input) {
+    RowIdColumns names = table.names();
+    var schemas = new HashMap<Integer, TableSchema>();
+    for (int oid : names.tableOids()) {
+      var entry = (TableEntry) Objects.requireNonNull(context.catalog().relation(oid));
+      schemas.put(oid, context.catalog().storageSchema(entry));
+    }
+    return new PhysicalPlan.LockRows.Table(
+        schemas,
+        input.column(names.column()),
+        input.column(names.column() + 1),
+        names.isTree() ? input.column(names.column() + 2) : -1,
+        table.lock(),
+        table.policy());
   }
 
   /** The row that a cursor stands at. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.bind.analysis.Namespace.Column;
 import org.orrery.sql.bind.analysis.Namespace.Item;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SelectStatement.LockStrength;
 import org.orrery.sql.parser.ast.SelectStatement.LockWait;
@@ -31,8 +33,10 @@ import org.orrery.storage.api.lock.LockMode;
  */
 public final class RowLocking {
 
+  private static final String OID_COLUMN = "$oid";
+
   /** How the rows of a table of FROM are locked. */
-  private record Locked(TableEntry table, RowLock lock, RowWait policy) {}
+  private record Locked(List<Integer> tableOids, boolean isTree, RowLock lock, RowWait policy) {}
 
   private final Analysis analysis;
   private final List<LockingClause> clauses;
@@ -93,7 +97,8 @@ public final class RowLocking {
     analysis.depend(table.oid(), LockMode.ROW_SHARE);
     analysis.accesses.needs(table, Privilege.UPDATE);
     RowLock lock = RowLock.valueOf(clause.strength().name());
-    tables.add(new Locked(table, lock, RowWait.valueOf(clause.lockWait().name())));
+    tables.add(
+        new Locked(List.of(table.oid()), false, lock, RowWait.valueOf(clause.lockWait().name())));
     return true;
   }
 
@@ -107,13 +112,10 @@ public final class RowLocking {
   public List<Item> take(RelNode rel, List<LockRowsRel.Table> locks) {
     var items = new ArrayList<Item>();
     for (LockRowsRel.Table each : locks) {
-      if (analysis.catalog.relation(each.schema().tableOid()) instanceof TableEntry table) {
-        tables.add(new Locked(table, each.lock(), each.policy()));
-        items.add(
-            rowIds(
-                table,
-                analysis.rex.makeInputRef(rel, each.column()),
-                analysis.rex.makeInputRef(rel, each.column() + 1)));
+      RowIdColumns at = each.names();
+      if (analysis.catalog.relation(at.tableOids().getFirst()) instanceof TableEntry table) {
+        tables.add(new Locked(at.tableOids(), at.isTree(), each.lock(), each.policy()));
+        items.add(rowIds(analysis, table, rel, at.column(), at.isTree()));
       }
     }
     return items;
@@ -129,7 +131,10 @@ public final class RowLocking {
     Locked locked = tables.removeLast();
     for (TableEntry each : all) {
       analysis.depend(each.oid(), LockMode.ROW_SHARE, PlannedStatement.Locked.IF_CHOSEN);
-      tables.add(new Locked(each, locked.lock(), locked.policy()));
+    }
+    if (!all.isEmpty()) {
+      List<Integer> oids = all.stream().map(TableEntry::oid).toList();
+      tables.add(new Locked(oids, true, locked.lock(), locked.policy()));
     }
     return true;
   }
@@ -171,21 +176,19 @@ public final class RowLocking {
 
   /** The item of FROM that holds the names of a scanned table's rows. */
   public static Item rowIds(Analysis analysis, TableEntry table, RelNode scan) {
-    int width = table.columns().size();
-    return rowIds(
-        table, analysis.rex.makeInputRef(scan, width), analysis.rex.makeInputRef(scan, width + 1));
+    return rowIds(analysis, table, scan, table.columns().size(), false);
   }
 
-  /**
-   * An item of FROM that holds row ids.
-   *
-   * @param chunk NULL for rows of other tables
-   */
-  public static Item rowIds(TableEntry table, RexNode chunk, RexNode row) {
-    var columns =
-        List.of(
-            new Column(Rels.CHUNK_COLUMN, chunk, BuiltinTypes.INT8, -1, 0, 0),
-            new Column(Rels.ROW_COLUMN, row, BuiltinTypes.INT8, -1, 0, 0));
+  /** An item of FROM that holds the {@link RowIdColumns} which begin at a column. */
+  public static Item rowIds(
+      Analysis analysis, TableEntry table, RelNode rows, int first, boolean isTree) {
+    IntFunction<RexNode> at = i -> analysis.rex.makeInputRef(rows, first + i);
+    var columns = new ArrayList<Column>();
+    columns.add(new Column(Rels.CHUNK_COLUMN, at.apply(0), BuiltinTypes.INT8, -1, 0, 0));
+    columns.add(new Column(Rels.ROW_COLUMN, at.apply(1), BuiltinTypes.INT8, -1, 0, 0));
+    if (isTree) {
+      columns.add(new Column(OID_COLUMN, at.apply(2), BuiltinTypes.OID, -1, 0, 0));
+    }
     return new Item(null, null, table, columns, false, false);
   }
 
@@ -201,7 +204,7 @@ public final class RowLocking {
    * Adds the names of locked rows to the columns of the query.
    *
    * @param items what FROM has
-   * @param targets the query's columns, to which two are added for each locked table
+   * @param targets the query's columns, to which those of each locked table are added
    */
   public List<LockRowsRel.Table> addRowIds(List<Item> items, List<Target> targets) {
     requireKnownNames();
@@ -212,8 +215,7 @@ public final class RowLocking {
       Locked locked = tables.get(i);
       locks.add(
           new LockRowsRel.Table(
-              analysis.catalog.storageSchema(locked.table()),
-              targets.size(),
+              new RowIdColumns(locked.tableOids(), targets.size(), locked.isTree()),
               locked.lock(),
               locked.policy()));
       for (Column column : found.get(i).columns()) {

@@ -1,6 +1,5 @@
 package org.orrery.sql.bind.query;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.orrery.base.error.OrreryException;
@@ -40,9 +39,7 @@ final class CursorRowIds {
       List<LockRowsRel.Table> locks,
       List<Target> targets) {
     if (!locks.isEmpty()) {
-      return locks.stream()
-          .map(lock -> new RowIdColumns(lock.schema().tableOid(), lock.column()))
-          .toList();
+      return locks.stream().map(LockRowsRel.Table::names).toList();
     }
     if (items.size() != 1 || items.getFirst().rowName() == null) {
       return List.of();
@@ -59,20 +56,13 @@ final class CursorRowIds {
       Analysis analysis, TableEntry table, RelNode from, List<Target> targets) {
     boolean isTree = TreeBinder.isTree(from, table.columns().size());
     List<TableEntry> tables = isTree ? TableTree.withRows(analysis.catalog, table) : List.of(table);
-    List<Item> names =
-        isTree
-            ? new TreeBinder(analysis, table).rowIds(from, tables)
-            : List.of(RowLocking.rowIds(analysis, table, from));
-    var added = new ArrayList<RowIdColumns>();
-    for (int i = 0; i < tables.size(); i++) {
-      added.add(
-          new RowIdColumns(
-              analysis.catalog.storageSchema(tables.get(i)).tableOid(), targets.size()));
-      for (Column column : names.get(i).columns()) {
-        var value = new Bound.Value(column.rex(), column.type(), -1, OrreryException.NO_POSITION);
-        targets.add(Target.of(column.name(), value));
-      }
+    var names =
+        new RowIdColumns(tables.stream().map(TableEntry::oid).toList(), targets.size(), isTree);
+    for (Column column :
+        RowLocking.rowIds(analysis, table, from, table.columns().size(), isTree).columns()) {
+      var value = new Bound.Value(column.rex(), column.type(), -1, OrreryException.NO_POSITION);
+      targets.add(Target.of(column.name(), value));
     }
-    return added;
+    return List.of(names);
   }
 }

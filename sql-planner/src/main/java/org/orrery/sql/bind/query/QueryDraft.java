@@ -131,15 +131,12 @@ public final class QueryDraft {
 
   /** Leaves the locks to the query around this one, whose FROM gets the names of the rows. */
   List<LockRowsRel.Table> passLocks() {
+    rowIds = locks.stream().map(LockRowsRel.Table::names).toList();
+    List<RowIdColumns> places = rowIdColumns();
     var passed = new ArrayList<LockRowsRel.Table>();
     for (LockRowsRel.Table each : locks) {
-      int column = visible + 2 * passed.size();
-      passed.add(new LockRowsRel.Table(each.schema(), column, each.lock(), each.policy()));
+      passed.add(new LockRowsRel.Table(places.get(passed.size()), each.lock(), each.policy()));
     }
-    rowIds =
-        locks.stream()
-            .map(each -> new RowIdColumns(each.schema().tableOid(), each.column()))
-            .toList();
     locks = List.of();
     return passed;
   }
@@ -151,9 +148,13 @@ public final class QueryDraft {
 
   /** The row ids that were kept, by their places in the result. */
   public List<RowIdColumns> rowIdColumns() {
-    return IntStream.range(0, rowIds.size())
-        .mapToObj(i -> new RowIdColumns(rowIds.get(i).tableOid(), visible + 2 * i))
-        .toList();
+    var places = new ArrayList<RowIdColumns>();
+    int column = visible;
+    for (RowIdColumns each : rowIds) {
+      places.add(each.at(column));
+      column += each.width();
+    }
+    return places;
   }
 
   void sortBy(int column, SortDirections.Direction direction) {
@@ -228,7 +229,7 @@ public final class QueryDraft {
       }
       var keptNames = new ArrayList<>(names.subList(0, visible));
       for (RowIdColumns each : rowIds) {
-        for (int column = each.column(); column < each.column() + 2; column++) {
+        for (int column = each.column(); column < each.column() + each.width(); column++) {
           kept.add(analysis.rex.makeInputRef(rel, column));
           keptNames.add("$" + kept.size());
         }

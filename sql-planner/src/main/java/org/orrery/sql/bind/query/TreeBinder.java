@@ -7,16 +7,13 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.bind.analysis.Analysis;
-import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.CatalogExpressions;
 import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.analysis.DomainRules;
 import org.orrery.sql.bind.analysis.Namespace;
-import org.orrery.sql.bind.analysis.OperatorResolver;
 import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.bind.analysis.RowLocking;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -25,7 +22,6 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.inheritance.PartitionOrder;
 import org.orrery.sql.inheritance.Partitions;
-import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.plan.RowExpressions;
 import org.orrery.sql.session.PlannedStatement.Locked;
 import org.orrery.storage.api.lock.LockMode;
@@ -81,32 +77,11 @@ public final class TreeBinder {
     return inputs.size() == 1 ? inputs.getFirst() : LogicalUnion.create(inputs, true);
   }
 
-  /** Items with the row ids of each table, NULL in the rows of other tables. */
+  /** The item with the row ids of all tables; none when there is no table. */
   List<Namespace.Item> rowIds(RelNode rows, List<TableEntry> tables) {
-    int width = root.columns().size();
-    var place =
-        new Bound.Value(analysis.rex.makeInputRef(rows, width + 2), BuiltinTypes.OID, -1, -1);
-    var items = new ArrayList<Namespace.Item>();
-    for (TableEntry table : tables) {
-      var oid =
-          new Bound.Value(
-              analysis.constant(BuiltinTypes.OID, Integer.toUnsignedLong(table.oid())),
-              BuiltinTypes.OID,
-              -1,
-              -1);
-      RexNode isOfTable =
-          new OperatorResolver(analysis).call(OperatorName.of("="), place, oid, -1).rex();
-      RexNode chunk =
-          analysis.rex.makeCall(
-              analysis.relType(BuiltinTypes.INT8),
-              SqlStdOperatorTable.CASE,
-              List.of(
-                  isOfTable,
-                  analysis.rex.makeInputRef(rows, width),
-                  analysis.constant(BuiltinTypes.INT8, null)));
-      items.add(RowLocking.rowIds(table, chunk, analysis.rex.makeInputRef(rows, width + 1)));
-    }
-    return items;
+    return tables.isEmpty()
+        ? List.of()
+        : List.of(RowLocking.rowIds(analysis, root, rows, root.columns().size(), true));
   }
 
   private RelDataType rowType(List<String> names) {

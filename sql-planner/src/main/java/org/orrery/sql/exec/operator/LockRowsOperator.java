@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * Locks the rows that its input was made of, in order, and leaves out the rows that cannot be
@@ -82,7 +84,6 @@ final class LockRowsOperator implements Operator {
       long[] rowIds = ((LongVector) batch.column(table.rowColumn())).values();
       Map<Long, List<Integer>> byChunk = new LinkedHashMap<>();
       for (int i = 0; i < isLocked.length; i++) {
-        // A row of another table has no chunk in this one.
         if (isLocked[i] && !chunks.isNull(batch.position(from + i))) {
           long chunk = chunks.getLong(batch.position(from + i));
           byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(i);
@@ -98,7 +99,7 @@ final class LockRowsOperator implements Operator {
                 context
                     .transaction()
                     .lock(
-                        table.schema(),
+                        schemaOf(table, batch, batch.position(from + rows.getFirst())),
                         context.snapshot(),
                         chunk,
                         ids,
@@ -118,6 +119,14 @@ final class LockRowsOperator implements Operator {
       }
     }
     return batch.at(positions, kept);
+  }
+
+  private static TableSchema schemaOf(PhysicalPlan.LockRows.Table table, Batch batch, int row) {
+    if (table.oidColumn() < 0) {
+      return table.schemas().values().iterator().next();
+    }
+    long oid = ((LongVector) batch.column(table.oidColumn())).getLong(row);
+    return Objects.requireNonNull(table.schemas().get((int) oid));
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -297,11 +298,18 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
     /**
      * A table whose rows are locked.
      *
+     * @param schemas by their OIDs, the tables that have its rows
      * @param chunkColumn the row's chunk in the input
      * @param rowColumn its name there
+     * @param oidColumn the OID of its table there; -1 when there is one table
      */
     public record Table(
-        TableSchema schema, int chunkColumn, int rowColumn, RowLock lock, RowWait policy) {}
+        Map<Integer, TableSchema> schemas,
+        int chunkColumn,
+        int rowColumn,
+        int oidColumn,
+        RowLock lock,
+        RowWait policy) {}
 
     @Override
     public List<SqlType> types() {

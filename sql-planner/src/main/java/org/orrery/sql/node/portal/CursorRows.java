@@ -1,6 +1,7 @@
 package org.orrery.sql.node.portal;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -40,8 +41,8 @@ public final class CursorRows implements AutoCloseable {
   /** Whether a FETCH has failed, after which the place among the rows is unknown. */
   private boolean hasFailed;
 
-  /** Chunk and row of each of {@link #names} in the row that the portal has given last. */
-  private final @Nullable Long[] last;
+  /** The values of each of {@link #names} in the row that the portal has given last. */
+  private final @Nullable Long[][] last;
 
   /**
    * Number of the current row from 1; 0 before the first, one more than there are after the last.
@@ -85,7 +86,7 @@ public final class CursorRows implements AutoCloseable {
     this.names = names;
     this.relations = relations;
     this.isLocking = isLocking;
-    this.last = new @Nullable Long[names.size() * 2];
+    this.last = names.stream().map(each -> new @Nullable Long[each.width()]).toArray(Long[][]::new);
     this.isScroll = Boolean.TRUE.equals(scroll);
     this.memory = memory;
     this.share = memory.share("A cursor");
@@ -229,7 +230,7 @@ public final class CursorRows implements AutoCloseable {
 
   /** Whether it knows which rows of a table its own were made of. */
   public boolean namesRowsOf(int tableOid) {
-    return names.stream().anyMatch(each -> each.tableOid() == tableOid);
+    return names.stream().anyMatch(each -> each.tableOids().contains(tableOid));
   }
 
   /**
@@ -240,8 +241,8 @@ public final class CursorRows implements AutoCloseable {
   public @Nullable Place place(int tableOid) {
     Place found = null;
     for (int i = 0; i < names.size(); i++) {
-      if (names.get(i).tableOid() == tableOid) {
-        Place place = placeIn(i);
+      if (names.get(i).tableOids().contains(tableOid)) {
+        Place place = placeIn(i, tableOid);
         if (place != null && found != null) {
           throw OrreryException.of(
               SqlState.INVALID_CURSOR_STATE,
@@ -254,27 +255,32 @@ public final class CursorRows implements AutoCloseable {
     return found;
   }
 
-  private @Nullable Place placeIn(int number) {
-    RowIdColumns name = names.get(number);
-    Long chunk = last[2 * number];
-    Long row = last[2 * number + 1];
-    RowStore rows = kept;
-    if (position < readCount && rows != null) {
-      chunk = value(rows, name.column());
-      row = value(rows, name.column() + 1);
-    }
-    return chunk == null || row == null ? null : new Place(chunk, row);
+  private @Nullable Place placeIn(int number, int tableOid) {
+    Long chunk = value(number, 0);
+    Long row = value(number, 1);
+    boolean isOfOther =
+        names.get(number).isTree()
+            && !Objects.equals(value(number, 2), Integer.toUnsignedLong(tableOid));
+    return chunk == null || row == null || isOfOther ? null : new Place(chunk, row);
   }
 
-  private @Nullable Long value(RowStore rows, int column) {
+  /** A value of one of the {@link #names} in the current row. */
+  private @Nullable Long value(int number, int part) {
+    RowStore rows = kept;
+    if (position >= readCount || rows == null) {
+      return last[number][part];
+    }
+    int column = names.get(number).column() + part;
     int row = (int) position - 1;
     return (Long) rows.columnOf(row, column).get(RowStore.positionOf(row));
   }
 
   private void take(Batch batch, @Nullable RowStore output) {
     for (int i = 0; i < last.length; i++) {
-      int column = names.get(i / 2).column() + i % 2;
-      last[i] = (Long) batch.column(column).get(batch.position(batch.size() - 1));
+      for (int part = 0; part < last[i].length; part++) {
+        int column = names.get(i).column() + part;
+        last[i][part] = (Long) batch.column(column).get(batch.position(batch.size() - 1));
+      }
     }
     if (output != null) {
       output.append(batch);
