@@ -184,7 +184,7 @@ final class OwnedTargets {
       case OPERATOR ->
           named(
               SystemClasses.PG_OPERATOR,
-              new OperatorCommands(session).find(wanted.object(), false),
+              new OperatorCommands(session).existing(wanted.object()),
               "operator",
               name);
       case TRIGGER ->

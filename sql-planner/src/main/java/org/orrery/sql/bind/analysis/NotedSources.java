@@ -88,6 +88,11 @@ public final class NotedSources {
     return later.getOrDefault(function, Collections.emptySortedMap());
   }
 
+  /** Notes that a copy of a reference names what the reference does. */
+  void noteCopy(Expression.ColumnRef reference, Expression.ColumnRef copy) {
+    uses.computeIfAbsent(copy, _ -> uses.get(reference));
+  }
+
   /** Notes that a scope has some of the items of another, as WHEN NOT MATCHED has of a MERGE. */
   public void noteNarrowed(Scope part, Scope whole) {
     narrowed.put(part, whole);

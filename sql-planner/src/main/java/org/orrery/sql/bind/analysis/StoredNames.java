@@ -158,7 +158,15 @@ public final class StoredNames implements NamesInQuery {
     if (type == null || !StoredConstants.isInAnySchema(type) || !isOfRelation(written)) {
       return written;
     }
-    return rowOperands.add(written) ? new StoredConstants(analysis).cast(written, type) : written;
+    if (rowOperands.contains(written) || !(written instanceof Expression.ColumnRef row)) {
+      return written;
+    }
+    // A copy, as the reference is written once for each field if it stands inside (…).*.
+    var operand = new Expression.ColumnRef(row.names(), row.star(), row.position());
+    wholeRows.put(operand, wholeRows.get(row));
+    rowOperands.add(operand);
+    sources.noteCopy(row, operand);
+    return new StoredConstants(analysis).cast(operand, type);
   }
 
   private boolean isOfRelation(Expression row) {

@@ -102,7 +102,7 @@ public final class ExpressionBinder {
 
   /** Binds the fields of a row; {@code table.*} stands for the table's columns. */
   public List<Bound> bindFields(List<Expression> fields) {
-    return bindAll(VariableBinder.expanded(scope, fields));
+    return bindAll(VariableBinder.expanded(this, fields));
   }
 
   /** Binds a condition of {@code construct}. */

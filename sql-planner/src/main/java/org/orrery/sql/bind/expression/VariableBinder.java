@@ -12,7 +12,6 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
-import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.analysis.Composites;
 import org.orrery.sql.bind.analysis.Scope;
 import org.orrery.sql.bind.analysis.Target;
@@ -128,7 +127,8 @@ public final class VariableBinder {
   }
 
   /** Expressions with each {@code name.*} among them as its columns, as rows have it. */
-  public static List<Expression> expanded(Scope scope, List<Expression> expressions) {
+  public static List<Expression> expanded(ExpressionBinder binder, List<Expression> expressions) {
+    Scope scope = binder.scope;
     if (scope.analysis.storedNames != null) {
       scope.analysis.storedNames.sources.noteList(scope, expressions);
     }
@@ -154,7 +154,7 @@ public final class VariableBinder {
                   : new Expression.ColumnRef(parts, false, position));
         }
       } else if (expression instanceof Expression.FieldSelection star && star.isStar()) {
-        Bound row = ExpressionBinder.plain(scope, Clause.SELECT).bind(star.operand());
+        Bound row = binder.bind(star.operand());
         // An item of FROM has its own names for the fields of its row type.
         Scope.Found item =
             star.operand() instanceof Expression.ColumnRef bare && !bare.star()

@@ -77,11 +77,11 @@ public final class ValuesBinder {
       stored.sources.noteStarless(values, starless);
     }
     if (rows.size() == 1) {
-      List<Expression> only = VariableBinder.expanded(scope, rows.getFirst());
+      List<Expression> only = VariableBinder.expanded(binder, rows.getFirst());
       starless.put(0, only);
       return oneRow(binder.bindFields(only));
     }
-    int width = VariableBinder.expanded(scope, rows.getFirst()).size();
+    int width = VariableBinder.expanded(binder, rows.getFirst()).size();
 
     var types = new ArrayList<UnionTypes>();
     for (int column = 0; column < width; column++) {
@@ -89,7 +89,7 @@ public final class ValuesBinder {
     }
     for (int row = 0; row < rows.size(); row++) {
       List<Expression> given = rows.get(row);
-      List<Expression> written = VariableBinder.expanded(scope, given);
+      List<Expression> written = VariableBinder.expanded(binder, given);
       if (written.size() != width) {
         written.forEach(binder::bind);
         throw differentLengths(written);

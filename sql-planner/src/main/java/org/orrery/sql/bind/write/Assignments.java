@@ -70,7 +70,7 @@ final class Assignments {
         fromSubquery(assignment, subquery, binder, rowType, row);
         continue;
       }
-      List<Expression> values = values(assignment, scope);
+      List<Expression> values = values(assignment, binder);
       for (int i = 0; i < values.size(); i++) {
         AssignmentTarget column = assignment.targets().get(i);
         int index = column(column);
@@ -174,7 +174,7 @@ final class Assignments {
   }
 
   /** The values of an assignment, one for each of its columns. */
-  private static List<Expression> values(Assignment assignment, Scope scope) {
+  private static List<Expression> values(Assignment assignment, ExpressionBinder binder) {
     if (!assignment.multiple()) {
       return List.of(assignment.value());
     }
@@ -185,7 +185,7 @@ final class Assignments {
               "source for a multiple-column UPDATE item must be a sub-SELECT or ROW() expression")
           .at(Positions.start(assignment.value()));
     }
-    List<Expression> fields = VariableBinder.expanded(scope, row.fields());
+    List<Expression> fields = VariableBinder.expanded(binder, row.fields());
     if (fields.size() != assignment.targets().size()) {
       throw OrreryException.of(
               SqlState.SYNTAX_ERROR, "number of columns does not match number of values")

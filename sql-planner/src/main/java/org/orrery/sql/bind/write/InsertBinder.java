@@ -205,7 +205,7 @@ final class InsertBinder {
     var binder =
         new ExpressionBinder(scope, Clause.VALUES, null, values.rows().size() == 1 ? sets : null);
     ValuesBinder.Rows rows = rows(target, values.rows().size());
-    List<Expression> firstRow = VariableBinder.expanded(scope, values.rows().getFirst());
+    List<Expression> firstRow = VariableBinder.expanded(binder, values.rows().getFirst());
     int width = firstRow.size();
     fills(target, columns.subList(0, Math.min(width, columns.size())), !insert.columns().isEmpty());
     if (width > columns.size() || (!insert.columns().isEmpty() && width < columns.size())) {
@@ -224,7 +224,7 @@ final class InsertBinder {
     boolean isTaken = false;
     for (int row = 0; row < values.rows().size(); row++) {
       if (!isTaken) {
-        List<Expression> expressions = VariableBinder.expanded(scope, values.rows().get(row));
+        List<Expression> expressions = VariableBinder.expanded(binder, values.rows().get(row));
         if (expressions.size() != width) {
           throw ValuesBinder.differentLengths(expressions);
         }
@@ -395,10 +395,18 @@ final class InsertBinder {
     if (values == null) {
       return row(target, List.of(), List.of());
     }
+    var binder = ExpressionBinder.plain(scope, Clause.VALUES);
+    List<Expression> fields = VariableBinder.expanded(binder, values);
+    // Earlier versions took a star for the whole row, which the bodies that they stored may count
+    // on.
+    boolean isWhole =
+        analysis.isOfStoredText()
+            && insert.columns().size() == values.size()
+            && fields.size() > values.size();
+    values = isWhole ? values : fields;
     int width = values.size();
     checkWidth(insert.columns(), columns, width, places(values));
     target.needs(columns.subList(0, width), Privilege.INSERT);
-    var binder = ExpressionBinder.plain(scope, Clause.VALUES);
     List<RexNode> given = given(target, insert.columns(), columns, values, binder);
     return row(target, columns.subList(0, width), given);
   }

@@ -286,7 +286,7 @@ public final class OperatorCommands {
   public String drop(Drop drop) {
     var named = new LinkedHashSet<CatalogEntry>();
     for (ObjectReference reference : drop.objects()) {
-      OperatorEntry operator = find(reference, drop.ifExists());
+      OperatorEntry operator = find(reference, drop.ifExists(), true);
       if (operator != null) {
         session
             .permissions()
@@ -360,8 +360,9 @@ public final class OperatorCommands {
     return "ALTER OPERATOR";
   }
 
-  private OperatorEntry existing(ObjectReference reference) {
-    return Objects.requireNonNull(find(reference, false), "a missing operator was no error");
+  /** The user's operator that a command changes. */
+  public OperatorEntry existing(ObjectReference reference) {
+    return Objects.requireNonNull(find(reference, false, false), "a missing operator was no error");
   }
 
   private @Nullable OperatorDef find(
@@ -377,9 +378,11 @@ public final class OperatorCommands {
   /**
    * The operator that a command names; its operands' types are said there.
    *
-   * @throws OrreryException {@code 42883} when there is none, {@code 2BP01} for PostgreSQL's own
+   * @throws OrreryException {@code 42883} when there is none, {@code 2BP01} or {@code 0A000} for
+   *     PostgreSQL's own
    */
-  public @Nullable OperatorEntry find(ObjectReference reference, boolean isOptional) {
+  private @Nullable OperatorEntry find(
+      ObjectReference reference, boolean isOptional, boolean isDropped) {
     QualifiedName name = reference.name();
     List<SqlType> types =
         Objects.requireNonNull(reference.argumentTypes()).stream()
@@ -403,6 +406,9 @@ public final class OperatorCommands {
       if (!session.currentRole().isSuperuser()) {
         throw OrreryException.of(
             SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of operator %s", name.name());
+      }
+      if (!isDropped) {
+        throw OrreryException.notSupported("changing a built-in operator is not supported");
       }
       AvailableExtension extension = AvailableExtension.ofBuiltIn(operator.oid());
       if (extension != null) {

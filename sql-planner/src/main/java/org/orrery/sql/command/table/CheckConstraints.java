@@ -23,6 +23,7 @@ import org.orrery.sql.parser.ast.Constraint;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.relation.Inherited;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
+import org.orrery.sql.pgcatalog.text.ExpressionText;
 import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -95,7 +96,8 @@ final class CheckConstraints {
   }
 
   /** Adds a constraint of another table, which LIKE names. */
-  void copy(CheckEntry check) {
+  void copy(TableEntry source, CheckEntry check) {
+    refuseWholeRow(source, check, alteration.table());
     add(alteration.table(), check.validated(), true);
   }
 
@@ -123,7 +125,21 @@ final class CheckConstraints {
       if (alteration.skipsChildren()) {
         throw Alteration.invalid("constraint must be added to child tables too");
       }
-      alteration.children(table).forEach(child -> add(alteration.current(child), check, false));
+      for (TableEntry child : alteration.children(table)) {
+        refuseWholeRow(table, check, child);
+        add(alteration.current(child), check, false);
+      }
+    }
+  }
+
+  /** A constraint names its table's whole row by the table's name, which another table lacks. */
+  private static void refuseWholeRow(TableEntry source, CheckEntry check, TableEntry target) {
+    if (!target.name().equals(source.name())
+        && ExpressionText.columnsAndRow(check.conditionSql(), source).contains(0)) {
+      throw OrreryException.notSupported("cannot convert whole-row table reference")
+          .withDetail(
+              "Constraint \"%s\" contains a whole-row reference to table \"%s\"."
+                  .formatted(check.name(), source.name()));
     }
   }
 

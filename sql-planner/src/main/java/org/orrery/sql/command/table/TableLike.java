@@ -117,7 +117,7 @@ final class TableLike {
                 : catalog.relation(sourceOid))
             instanceof TableEntry source) {
       for (TableEntry.CheckEntry check : source.checks()) {
-        new CheckConstraints(alteration).copy(check);
+        new CheckConstraints(alteration).copy(source, check);
         Integer copy =
             ForeignKeyCommands.constraintsOf(session.catalog(), alteration.table())
                 .get(check.name());
