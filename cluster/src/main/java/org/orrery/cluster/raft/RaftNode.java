@@ -260,11 +260,12 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
     if (leadership != null) {
       boolean isLeading = appliedIndex >= leadership.firstIndex();
       return new RaftView(
-          seat.term(), seat.name(), true, isLeading, leadership.isServing(), members);
+          seat.term(), seat.name(), true, isLeading, leadership.isServing(), false, members);
     }
     String leader = following == null ? null : following.leader();
     boolean isServed = following != null && following.isLeaderServing();
-    return new RaftView(seat.term(), leader, false, false, isServed, members);
+    return new RaftView(
+        seat.term(), leader, false, false, isServed, !consensus.hasFiles(), members);
   }
 
   private static void release(Deque<Waiter> waiters, long reached, boolean result) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param isElected whether this node is the leader
  * @param isLeading whether it also has acted on all entries of earlier terms, and may make more
  * @param isServed whether the leader answers clients
+ * @param isCopying whether this node must first copy the leader's files
  * @param members as the newest entries name them
  */
 public record RaftView(
@@ -17,10 +18,12 @@ public record RaftView(
     boolean isElected,
     boolean isLeading,
     boolean isServed,
+    boolean isCopying,
     Members members) {
 
   /** Before a node has started, and after it has ended. */
-  public static final RaftView NONE = new RaftView(0, null, false, false, false, Members.NONE);
+  public static final RaftView NONE =
+      new RaftView(0, null, false, false, false, false, Members.NONE);
 
   /** The leader with its address; null while that is not known. */
   public @Nullable Peer leaderPeer() {

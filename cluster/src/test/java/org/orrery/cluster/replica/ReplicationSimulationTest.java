@@ -339,8 +339,10 @@ class ReplicationSimulationTest {
                       .anyMatch(node -> node.state() == NodeStatus.State.FULL));
           time.sleep(1_000 * MILLI);
           assertThat(cluster.node("a").view().members().voterCount()).as("voters").isEqualTo(2);
+          assertThat(cluster.node("c").view().isCopying()).isTrue();
           disk.setVolumeBytes(Long.MAX_VALUE);
           cluster.recover();
+          assertThat(cluster.node("c").view().isCopying()).isFalse();
         });
   }
 

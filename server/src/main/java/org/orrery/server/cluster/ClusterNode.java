@@ -374,7 +374,9 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
             Long.MAX_VALUE,
             () ->
                 isClosing
-                    || (view().isServed() && view().members().votes(self.name(), incarnation())))
+                    || (view().isServed()
+                        && !view().isCopying()
+                        && view().members().votes(self.name(), incarnation())))
         && !isClosing;
   }
 
