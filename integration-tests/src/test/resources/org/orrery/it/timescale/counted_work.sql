@@ -491,3 +491,34 @@ END $$;
 SELECT width_of('SELECT id FROM shares FOR UPDATE');
 --> (width_of int4)
 --> 4
+
+-- DISTINCT of indexed columns reads one row for each value and chunk.
+CREATE TABLE pulses (at int NOT NULL, device int, kind text);
+SELECT table_name FROM create_hypertable('pulses', 'at', chunk_time_interval => 6000);
+--> (table_name name)
+--> pulses
+CREATE INDEX ON pulses (device, at DESC);
+INSERT INTO pulses SELECT g, CASE g WHEN 7 THEN 500 ELSE nullif(g % 100, 0) END, 'k' || g % 3 FROM generate_series(0, 23999) g;
+--> 24000 rows
+ALTER TABLE pulses SET (timescaledb.compress, timescaledb.compress_segmentby = '');
+SELECT count(compress_chunk(c)) FROM show_chunks('pulses', older_than => 18000) c;
+--> (count int8)
+--> 3
+DELETE FROM pulses WHERE device = 50 OR (device = 60 AND at > 100);
+--> 479 rows
+SELECT answer, rows_read < 8000 AS few FROM work_of('SELECT count(*), sum(device) FROM (SELECT DISTINCT device FROM pulses) d', 'pulses');
+--> (answer text, few bool)
+--> {"(100,5400)"} | t
+SELECT count(*), sum(device) FROM (SELECT DISTINCT device FROM pulses WHERE at > 30 AND at < 20000) d;
+--> (count int8, sum int8)
+--> 99 | 4900
+SELECT count(*), sum(device) FROM (SELECT DISTINCT device FROM pulses WHERE kind = 'k2') d;
+--> (count int8, sum int8)
+--> 98 | 4840
+
+-- So does a query that goes from each value to the next.
+SELECT answer, scans < 30 AS few FROM work_of('WITH RECURSIVE t AS (SELECT 0 AS device, 0 AS at UNION ALL SELECT n.* FROM t,
+  LATERAL (SELECT device, at FROM pulses WHERE device > t.device ORDER BY device, at DESC LIMIT 1) n)
+  SELECT count(*), sum(device), count(*) FILTER (WHERE at >= 23900) FROM t', 'pulses');
+--> (answer text, few bool)
+--> {"(100,5400,97)"} | t

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.schema.TableSchema;
@@ -54,9 +56,13 @@ public final class FirstOfKeys {
 
   /**
    * Aggregates that may all come from the first or last row of a group, such as {@code last(value,
-   * time)} and {@code max(time)}.
+   * time)} and {@code max(time)}. Without aggregates any row of a group will do.
    */
   public static PhysicalPlan.HashAggregate of(PhysicalPlan.HashAggregate plan) {
+    if (plan.calls().isEmpty()) {
+      PhysicalPlan input = anyRow(plan.input(), plan.keys());
+      return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
+    }
     List<Edge> edges = plan.calls().stream().map(FirstOfKeys::edge).distinct().toList();
     Edge edge = edges.size() == 1 ? edges.getFirst() : null;
     boolean isSummary =
@@ -72,6 +78,45 @@ public final class FirstOfKeys {
     }
     PhysicalPlan input = below(plan.input(), plan.keys(), edge.column(), edge.isLast(), false);
     return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
+  }
+
+  /**
+   * A plan of which any row is enough for each key. A hypertable then gives the newest, if one
+   * index has the key's columns and no equality finds the rows sooner.
+   *
+   * @param keys columns of the plan
+   */
+  public static PhysicalPlan anyRow(PhysicalPlan plan, Collection<Integer> keys) {
+    if (plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)
+        && outputs.stream().allMatch(Exprs::isRepeatable)) {
+      var inputs = new TreeSet<Integer>();
+      keys.forEach(key -> inputs.addAll(Exprs.inputs(outputs.get(key))));
+      return new PhysicalPlan.Project(anyRow(input, inputs), outputs);
+    }
+    if (!(plan instanceof TableScan scan) || keys.isEmpty()) {
+      return plan;
+    }
+    TableSchema table = scan.table();
+    TableSchema.Partitioning partitioning = table.partitioning();
+    int time = partitioning == null ? -1 : table.indexOf(partitioning.timeColumnId());
+    if (time < 0
+        || table.columns().get(time).kind() != PhysicalKind.LONG
+        || scan.bounds().stream().anyMatch(FirstOfKeys::isEquality)) {
+      return plan;
+    }
+    TableScan told = new FirstOfKeys(true, false, List.of()).by(scan, new TreeSet<>(keys), time);
+    FirstOf first = told == null ? null : told.indexes().firstOf();
+    return told != null && first != null && isInOneIndex(table, first.keys()) ? told : plan;
+  }
+
+  private static boolean isEquality(Bound bound) {
+    return bound.comparison() == Comparison.EQUAL || bound.comparison() == Comparison.ANY;
+  }
+
+  private static boolean isInOneIndex(TableSchema table, List<Integer> columns) {
+    List<Integer> ids = columns.stream().map(each -> table.columns().get(each).columnId()).toList();
+    return table.sortColumnIds().containsAll(ids)
+        || table.indexes().stream().anyMatch(index -> index.containsAll(ids));
   }
 
   /** Whether the first row of all by a column is in the first or last chunk, as times are. */
@@ -216,11 +261,14 @@ public final class FirstOfKeys {
   }
 
   private @Nullable PhysicalPlan told(TableScan scan, Set<Integer> keys, int column) {
-    if (scan.withRowIds() || !TypeOrder.isOfLongs(scan.columnTypes().get(column))) {
-      return null;
-    }
-    int ordered = scan.columns().get(column);
-    if (nullsFirst && !scan.table().columns().get(ordered).isNotNull()) {
+    return scan.withRowIds() || !TypeOrder.isOfLongs(scan.columnTypes().get(column))
+        ? null
+        : by(scan, keys, scan.columns().get(column));
+  }
+
+  /** The scan, told to go by a column of its table that it need not read; else null. */
+  private @Nullable TableScan by(TableScan scan, Set<Integer> keys, int ordered) {
+    if (scan.withRowIds() || (nullsFirst && !scan.table().columns().get(ordered).isNotNull())) {
       return null;
     }
     List<Expr> conditions = scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter());
@@ -232,10 +280,10 @@ public final class FirstOfKeys {
         return null;
       }
     }
-    if (keys.contains(column)) {
+    List<Integer> tableKeys = keys.stream().map(scan.columns()::get).toList();
+    if (tableKeys.contains(ordered)) {
       return null;
     }
-    List<Integer> tableKeys = keys.stream().map(scan.columns()::get).toList();
     List<Bound> bounds = new ArrayList<>(scan.bounds());
     bounds.addAll(further);
     return scan.withBounds(bounds)

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
@@ -58,6 +59,9 @@ public final class RepeatedOrder {
   /** The same for each chunk where a start merges the chunks' indexes. */
   private static final int ROWS_PER_MERGED_CHUNK = 64;
 
+  /** The same where only the first rows of keys are looked for, which later queries find kept. */
+  private static final int ROWS_PER_SKIP = 4_096;
+
   /** Starts that each scan a chunk, in the time in which one is read and sorted, roughly. */
   private static final long STARTS_A_CHUNK = 8;
 
@@ -83,6 +87,9 @@ public final class RepeatedOrder {
 
   /** The same for {@link #firsts}. */
   private long startOfFirsts = STARTS_MIN_KNOWN;
+
+  /** The same for {@link #readSkipped}. */
+  private long startOfSkipping = STARTS_MIN;
 
   private @Nullable AskedFirstRows firsts;
   private @Nullable Run current;
@@ -137,6 +144,18 @@ public final class RepeatedOrder {
         : null;
   }
 
+  /** The order of a sort's first row; null unless the starts go from value to value. */
+  public static @Nullable RepeatedOrder ofSkips(PhysicalPlan.Sort sort, Operators factory) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(sort.input());
+    if (scan == null || scan.table().partitioning() == null || scan.bounds().isEmpty()) {
+      return null;
+    }
+    var one = new Expr.Constant(1L, BuiltinTypes.INT8);
+    var order =
+        new RepeatedOrder(new PhysicalPlan.Limit(sort, null, one, List.of()), sort, scan, factory);
+    return !order.isHopeless && order.isSkipping() ? order : null;
+  }
+
   private int sortColumn(int key) {
     return Pipelines.scanColumn(sort.input(), sort.keys().get(key).column());
   }
@@ -183,6 +202,7 @@ public final class RepeatedOrder {
       return null;
     }
     readKnown();
+    readSkipped();
     if (startsMin < 0 && starts >= STARTS_MIN) {
       long rows = 0;
       List<Split> chunks = TableScanOperator.splits(alone(), factory).all();
@@ -240,12 +260,62 @@ public final class RepeatedOrder {
    */
   private void readKnown() {
     if (groups == null && starts >= startOfAsking) {
-      ScanSplits known = isFirstEnough() ? firstOfKeys() : null;
+      ScanSplits known = isFirstEnough() ? firstOfKeys(told()) : null;
       boolean isBounded = known != null && (isLookup() || isFilteredLookup());
       startOfAsking = isBounded ? 4 * starts : Long.MAX_VALUE;
       groups =
           known == null ? null : read(known, isBounded ? starts * KEYS_PER_LOOKUP : Long.MAX_VALUE);
     }
+  }
+
+  /**
+   * Reads one row for each value of the first sort column, where the starts go from value to value
+   * and each would merge the indexes of all chunks. It is bounded as in {@link #readKnown}, and
+   * waits longer where chunks are large: the first query that asks reads them whole.
+   */
+  private void readSkipped() {
+    if (groups != null || starts < startOfSkipping) {
+      return;
+    }
+    ScanSplits known = isSkipping() ? firstOfKeys(toldOfValues()) : null;
+    if (known == null) {
+      startOfSkipping = Long.MAX_VALUE;
+      return;
+    }
+    long chunks = known.all().size();
+    long rows = known.all().stream().mapToLong(Split::rowsEstimate).sum();
+    startOfSkipping = rows / (chunks * ROWS_PER_SKIP);
+    if (starts >= startOfSkipping) {
+      startOfSkipping = 4 * starts;
+      groups = read(known, starts * chunks * KEYS_PER_LOOKUP);
+    }
+  }
+
+  /** Whether a start wants the first row of the next value, as {@code min(a) WHERE a > outer}. */
+  private boolean isSkipping() {
+    return !edges.isEmpty()
+        && opensAllChunks()
+        && conditionsOnAround().stream()
+            .allMatch(each -> keysAndEdge().containsAll(Exprs.inputs(each)))
+        && (sort.input() instanceof PhysicalPlan.Project project ? project.input() : sort.input())
+            instanceof PhysicalPlan.TableScan
+        && LimitOperator.rowsNeeded(limit, factory.expressions()) == 1;
+  }
+
+  private List<Integer> keysAndEdge() {
+    var columns = new ArrayList<>(keyColumns);
+    columns.add(sortColumn(0));
+    return columns;
+  }
+
+  /** The scan {@link #alone}, told that the first row of each value is enough. */
+  private PhysicalPlan toldOfValues() {
+    if (sort.keys().size() == 1) {
+      return FirstOfKeys.anyRow(alone(), keysAndEdge());
+    }
+    SortKey key = sort.keys().get(1);
+    return FirstOfKeys.below(
+        alone(), keysAndEdge(), sortColumn(1), key.isDescending(), key.nullsFirst());
   }
 
   /**
@@ -258,7 +328,7 @@ public final class RepeatedOrder {
   public @Nullable AskedFirstRows firsts(int startCount, AskedFirstRows.Wanted wanted) {
     long asked = starts + startCount;
     if ((firsts == null || firsts.hasGivenUp()) && !isHopeless && asked >= startOfFirsts) {
-      ScanSplits known = firstOfKeys();
+      ScanSplits known = firstOfKeys(told());
       boolean isBounded = known != null && isLookup();
       startOfFirsts = isBounded ? 4 * asked : Long.MAX_VALUE;
       long rowsMax = isBounded ? asked * KEYS_PER_LOOKUP : Long.MAX_VALUE;
@@ -300,8 +370,8 @@ public final class RepeatedOrder {
         && LimitOperator.rowsNeeded(limit, factory.expressions()) == 1;
   }
 
-  private @Nullable ScanSplits firstOfKeys() {
-    ScanSplits splits = TableScanOperator.splits(told(), factory);
+  private @Nullable ScanSplits firstOfKeys(PhysicalPlan told) {
+    ScanSplits splits = TableScanOperator.splits((PhysicalPlan.TableScan) told, factory);
     ScanRequest request = splits.request();
     return request == null || request.firstOf() == null ? null : splits;
   }
