@@ -522,3 +522,16 @@ SELECT answer, scans < 30 AS few FROM work_of('WITH RECURSIVE t AS (SELECT 0 AS 
   SELECT count(*), sum(device), count(*) FILTER (WHERE at >= 23900) FROM t', 'pulses');
 --> (answer text, few bool)
 --> {"(100,5400,97)"} | t
+
+-- A join with windows of time leaves the rows between them in the scan.
+CREATE FUNCTION rows_scanned(query text) RETURNS jsonb LANGUAGE plpgsql AS $$
+DECLARE plan jsonb;
+BEGIN
+  EXECUTE 'EXPLAIN (ANALYZE, FORMAT JSON) ' || query INTO plan;
+  RETURN jsonb_path_query_first(plan, 'strict $.** ? (@."Node Type" == "Custom Scan")."Actual Rows"');
+END $$;
+CREATE VIEW around AS SELECT count(at), sum(at) FROM (VALUES ('k0', 3, 9), ('k1', 5, 12), ('k1', 9000, NULL), ('k2', 15000, 100),
+  ('k0', 23990, 30000)) e (kind, start, stop) LEFT JOIN pulses p ON p.kind = e.kind AND at BETWEEN start AND stop;
+SELECT *, rows_scanned('TABLE around') FROM around;
+--> (count int8, sum int8, rows_scanned jsonb)
+--> 8 | 72017 | 20

@@ -1,9 +1,11 @@
 package org.orrery.sql.exec.join;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Band;
 import org.orrery.sql.exec.plan.Clue;
@@ -13,12 +15,17 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.Spans;
 
 /**
  * What the right rows of a join with a {@link Band} say of the left ones: their value lies between
  * the earliest start and the latest end. A join with the hours of one day then reads that day only.
+ * Where both limits are of one column, as in windows around events, the gaps are left out too.
  */
 final class BandFilters {
+
+  /** More ranges are not sorted. They seldom leave gaps as long as a block. */
+  private static final int SPANS_MAX = 1 << 14;
 
   private final HashJoin join;
   private final JoinBuild build;
@@ -39,18 +46,79 @@ final class BandFilters {
     }
     if (clue instanceof Band band) {
       var filters = new BandFilters(build, factory);
-      filters.add(band.below(), true, target);
-      filters.add(band.above(), false, target);
+      if (!filters.addSpans(band.below(), band.above(), target)) {
+        filters.add(band.below(), true, target);
+        filters.add(band.above(), false, target);
+      }
     }
   }
 
+  /** Adds the union of the right rows' ranges; false when it is not known. */
+  private boolean addSpans(
+      Band.@Nullable Limit below, Band.@Nullable Limit above, List<KeyFilter> target) {
+    Expr.Input column = narrowed(below);
+    int rowCount = build.rows().rowCount();
+    if (column == null || !column.equals(narrowed(above)) || rowCount > SPANS_MAX) {
+      return false;
+    }
+    // A row with a NULL end has no partner.
+    var lows = new long[rowCount];
+    var highs = new long[rowCount];
+    Arrays.fill(lows, Long.MAX_VALUE);
+    Arrays.fill(highs, Long.MIN_VALUE);
+    if (!read(requireNonNull(below), (row, value) -> lows[row] = value)
+        || !read(requireNonNull(above), (row, value) -> highs[row] = value)) {
+      return false;
+    }
+    int count = 0;
+    for (int row = 0; row < rowCount; row++) {
+      if (lows[row] <= highs[row]) {
+        lows[count] = lows[row];
+        highs[count++] = highs[row];
+      }
+    }
+    return count > 0
+        && target.add(
+            KeyFilter.within(column.index(), column.type(), Spans.union(lows, highs, count)));
+  }
+
   private void add(Band.@Nullable Limit limit, boolean isLow, List<KeyFilter> target) {
-    if (limit == null
-        || !(limit.ofLeft() instanceof Expr.Input(int column, SqlType type))
-        || Exprs.hasSubquery(limit.ofRight())
-        || !isOfLargeTable(column)) {
+    Expr.Input column = narrowed(limit);
+    if (column == null) {
       return;
     }
+    long[] ends = {Long.MAX_VALUE, Long.MIN_VALUE};
+    Values widen =
+        (_, value) -> {
+          ends[0] = Math.min(ends[0], value);
+          ends[1] = Math.max(ends[1], value);
+        };
+    boolean isKnown = read(requireNonNull(limit), widen);
+    long low = isLow ? ends[0] : Long.MIN_VALUE;
+    long high = isLow ? Long.MAX_VALUE : ends[1];
+    if (isKnown && (low > Long.MIN_VALUE || high < Long.MAX_VALUE)) {
+      target.add(KeyFilter.within(column.index(), column.type(), Spans.of(low, high)));
+    }
+  }
+
+  /** The left column that a limit narrows; null when it gives no useful filter. */
+  private Expr.@Nullable Input narrowed(Band.@Nullable Limit limit) {
+    return limit != null
+            && limit.ofLeft() instanceof Expr.Input column
+            && !Exprs.hasSubquery(limit.ofRight())
+            && isOfLargeTable(column.index())
+        ? column
+        : null;
+  }
+
+  /** Takes the right rows' values that are not NULL. */
+  @FunctionalInterface
+  private interface Values {
+    void take(int row, long value);
+  }
+
+  /** Reads a limit's right values; false when one fails, which says nothing of its partners. */
+  private boolean read(Band.Limit limit, Values target) {
     JoinTable table = build.tables().getFirst();
     var rows =
         new RightRows(
@@ -59,22 +127,13 @@ final class BandFilters {
             table.keysOfRows(),
             table.keyCount(),
             factory);
-    long[] ends = {Long.MAX_VALUE, Long.MIN_VALUE};
-    RightRows.Reader widen =
-        (_, values, position) -> {
+    RightRows.Reader reader =
+        (row, values, position) -> {
           if (!values.isNull(position)) {
-            long value = ((LongVector) values).getLong(position);
-            ends[0] = Math.min(ends[0], value);
-            ends[1] = Math.max(ends[1], value);
+            target.take(row, ((LongVector) values).getLong(position));
           }
         };
-    // A value that fails says nothing of its partners.
-    boolean isKnown = rows.read(limit.ofRight(), widen).isEmpty();
-    long low = isLow ? ends[0] : Long.MIN_VALUE;
-    long high = isLow ? Long.MAX_VALUE : ends[1];
-    if (isKnown && (low > Long.MIN_VALUE || high < Long.MAX_VALUE)) {
-      target.add(KeyFilter.between(column, type, low, high));
-    }
+    return rows.read(limit.ofRight(), reader).isEmpty();
   }
 
   private boolean isOfLargeTable(int column) {

@@ -35,14 +35,14 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  * @param listed the values, if they are few; storage looks them up by an index, or leaves out
  *     chunks and blocks. Without {@code longs} they ascend. Values of {@code character} have no
  *     blanks at their ends
- * @param span all that is known where the values are not; storage leaves out chunks and blocks
+ * @param spans all that is known where the values are not; storage leaves out chunks and blocks
  */
 public record KeyFilter(
     int column,
     SqlType type,
     @Nullable LongKeys longs,
     @Nullable List<Object> listed,
-    @Nullable Span span) {
+    @Nullable Spans spans) {
 
   /** More keys are not handed to storage. */
   public static final int LISTED_MAX = 4_096;
@@ -50,17 +50,14 @@ public record KeyFilter(
   /** The limit for tids, whose rows are found without a search. */
   private static final int TIDS_LISTED_MAX = 65_536;
 
-  /** Integers or times from {@code low} to {@code high}, both included. */
-  public record Span(long low, long high) {}
-
   private KeyFilter(
       int column, SqlType type, @Nullable LongKeys longs, @Nullable List<Object> listed) {
     this(column, type, longs, listed, null);
   }
 
-  /** A filter of a {@link Span}. */
-  public static KeyFilter between(int column, SqlType type, long low, long high) {
-    return new KeyFilter(column, type, null, null, new Span(low, high));
+  /** A filter of one range or more. */
+  public static KeyFilter within(int column, SqlType type, Spans spans) {
+    return new KeyFilter(column, type, null, null, spans);
   }
 
   public static KeyFilter of(int column, SqlType type, LongKeys longs) {
@@ -113,7 +110,7 @@ public record KeyFilter(
     for (KeyFilter filter : filters) {
       int column = columns.applyAsInt(filter.column);
       if (column >= 0) {
-        moved.add(new KeyFilter(column, filter.type, filter.longs, filter.listed, filter.span));
+        moved.add(new KeyFilter(column, filter.type, filter.longs, filter.listed, filter.spans));
       }
     }
     return moved;
@@ -165,15 +162,15 @@ public record KeyFilter(
       List<KeyFilter> filters, List<Integer> columns, List<SqlType> types) {
     var ranges = new ArrayList<ColumnRange>(filters.size());
     for (KeyFilter filter : filters) {
-      if (filter.span != null
+      if (filter.spans != null
           && filter.column < columns.size()
           && isSameOrder(types.get(filter.column), filter.type)) {
-        Span span = filter.span;
+        Spans spans = filter.spans;
         ranges.add(
             new ColumnRange(
                 columns.get(filter.column),
-                span.low == Long.MIN_VALUE ? null : span.low,
-                span.high == Long.MAX_VALUE ? null : span.high));
+                spans.low() == Long.MIN_VALUE ? null : spans.low(),
+                spans.high() == Long.MAX_VALUE ? null : spans.high()));
       }
       boolean isOfRowIds = filter.column == columns.size() + 1;
       if (filter.listed != null
@@ -215,10 +212,23 @@ public record KeyFilter(
         || (ScanOrder.isKept(a) && ScanOrder.isSame(a, b));
   }
 
-  /** Selects the rows that pass. A span is left to the join. */
+  /** Whether a scan tests blocks and rows: storage knows the ends of the values, not their gaps. */
+  boolean isTested() {
+    return longs != null || (spans != null && spans.count() > 1);
+  }
+
+  /** Whether an integer or time from {@code low} to {@code high} may pass. */
+  boolean mayOverlap(long low, long high) {
+    return (longs == null || longs.mayOverlap(low, high))
+        && (spans == null || spans.overlap(low, high));
+  }
+
+  /** Selects the rows that pass. */
   public int select(Batch batch, int @Nullable [] selection, int count, int[] target) {
-    if (span != null) {
-      return Selections.whereNull(batch.column(column), false, selection, count, target);
+    if (spans != null) {
+      var values = (LongVector) batch.column(column);
+      int kept = spans.select(values.values(), selection, count, target);
+      return Selections.whereNull(values, false, target, kept, target);
     }
     if (longs == null) {
       List<Object> sorted = Objects.requireNonNull(listed);

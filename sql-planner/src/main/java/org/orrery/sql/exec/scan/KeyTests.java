@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.sql.exec.rows.LongKeys;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 
@@ -26,14 +25,12 @@ final class KeyTests {
 
   private static final class Test {
     private final KeyFilter filter;
-    private final LongKeys keys;
 
     /** The share of the rows that passed lately. */
     private double passing;
 
-    Test(KeyFilter filter, LongKeys keys) {
+    Test(KeyFilter filter) {
       this.filter = filter;
-      this.keys = keys;
     }
   }
 
@@ -41,10 +38,9 @@ final class KeyTests {
   static @Nullable KeyTests of(List<KeyFilter> filters, int columnCount) {
     KeyTests all = null;
     for (KeyFilter filter : filters) {
-      LongKeys keys = filter.longs();
-      if (keys != null && filter.column() < columnCount) {
+      if (filter.isTested() && filter.column() < columnCount) {
         all = all == null ? new KeyTests() : all;
-        all.tests.add(new Test(filter, keys));
+        all.tests.add(new Test(filter));
       }
     }
     return all;
@@ -57,7 +53,7 @@ final class KeyTests {
       if (statistics != null
           && statistics.min() instanceof Long min
           && statistics.max() instanceof Long max
-          && !test.keys.mayOverlap(min, max)) {
+          && !test.filter.mayOverlap(min, max)) {
         return true;
       }
     }

@@ -1,0 +1,90 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Ranges of integers or times that ascend and do not overlap. Their ends are included. */
+public final class Spans {
+
+  private final long[] lows;
+  private final long[] highs;
+
+  private Spans(long[] lows, long[] highs) {
+    this.lows = lows;
+    this.highs = highs;
+  }
+
+  /** One range. */
+  public static Spans of(long low, long high) {
+    return new Spans(new long[] {low}, new long[] {high});
+  }
+
+  /** The union of the first {@code count} ranges, none of which is empty. Overwrites the arrays. */
+  public static Spans union(long[] lows, long[] highs, int count) {
+    // A gap lies wherever as many ranges have ended as have begun, so the ends are sorted apart.
+    Arrays.sort(lows, 0, count);
+    Arrays.sort(highs, 0, count);
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      if (kept == 0 || lows[i] > highs[kept - 1]) {
+        lows[kept++] = lows[i];
+      }
+      highs[kept - 1] = highs[i];
+    }
+    return new Spans(Arrays.copyOf(lows, kept), Arrays.copyOf(highs, kept));
+  }
+
+  int count() {
+    return lows.length;
+  }
+
+  /** The least value, if there is a range. */
+  long low() {
+    return lows[0];
+  }
+
+  /** The greatest value, if there is a range. */
+  long high() {
+    return highs[highs.length - 1];
+  }
+
+  /** Whether a value from {@code low} to {@code high} lies in a range. */
+  boolean overlap(long low, long high) {
+    int span = firstReaching(low);
+    return span < lows.length && lows[span] <= high;
+  }
+
+  /**
+   * Selects the rows whose value lies in a range.
+   *
+   * @param target takes the rows' positions; may be {@code selection} itself
+   */
+  int select(long[] values, int @Nullable [] selection, int count, int[] target) {
+    int kept = 0;
+    // Times mostly ascend, so a value is likely to be in the range, or the gap, of the one before.
+    long from = Long.MAX_VALUE;
+    long to = Long.MIN_VALUE;
+    long begin = 0;
+    boolean isBeyond = false;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      long value = values[row];
+      if (value < from || value > to) {
+        int span = firstReaching(value);
+        isBeyond = span == lows.length;
+        from = span == 0 ? Long.MIN_VALUE : highs[span - 1] + 1;
+        to = isBeyond ? Long.MAX_VALUE : highs[span];
+        begin = isBeyond ? Long.MAX_VALUE : lows[span];
+      }
+      target[kept] = row;
+      kept += !isBeyond && value >= begin ? 1 : 0;
+    }
+    return kept;
+  }
+
+  /** The first range that does not end before a value. */
+  private int firstReaching(long value) {
+    int found = Arrays.binarySearch(highs, value);
+    return found < 0 ? -found - 1 : found;
+  }
+}
