@@ -535,3 +535,16 @@ CREATE VIEW around AS SELECT count(at), sum(at) FROM (VALUES ('k0', 3, 9), ('k1'
 SELECT *, rows_scanned('TABLE around') FROM around;
 --> (count int8, sum int8, rows_scanned jsonb)
 --> 8 | 72017 | 20
+
+-- The newest groups are made from the newest row on, however far off the end of its chunk is.
+INSERT INTO pulses SELECT g, 1, 'k0' FROM generate_series(24000, 24049) g;
+--> 50 rows
+SELECT answer, rows_read < 5000 AS few FROM work_of('SELECT time_bucket(10, at), count(*) FROM pulses GROUP BY 1 ORDER BY 1 DESC LIMIT 2', 'pulses');
+--> (answer text, few bool)
+--> {"(24040,10)","(24030,10)"} | t
+SELECT time_bucket(10, at), count(*) FROM pulses WHERE device = 99 AND at > 6000 GROUP BY 1 ORDER BY 1 LIMIT 2;
+--> (time_bucket int4, count int8)
+--> 6090 | 1
+--> 6190 | 1
+SELECT time_bucket(10, at), count(*) FROM pulses WHERE kind = 'k00' GROUP BY 1 ORDER BY 1 DESC LIMIT 2;
+--> (time_bucket int4, count int8)

@@ -9,11 +9,13 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
@@ -30,7 +32,8 @@ import org.orrery.storage.api.schema.TableSchema;
 /**
  * The newest or oldest groups of a hypertable grouped by time, such as the last five minutes.
  * Groups a short time at the end first, and a longer one until there are enough groups that nothing
- * before can belong to.
+ * before can belong to. If the first such time has no group, as the future of the newest chunk has
+ * none, it begins anew at the first row.
  */
 public final class TimedGroups implements Operator {
 
@@ -161,6 +164,15 @@ public final class TimedGroups implements Operator {
         end = range.high() instanceof Long high ? Math.min(end, high) : end;
       }
     }
+    return within(start, end, /* isAtRow= */ false);
+  }
+
+  /**
+   * The first rows of the sort, whose input lies between two times; null when all are to be read.
+   *
+   * @param isAtRow whether a row has the time at which the order begins
+   */
+  private @Nullable RowStore within(long start, long end, boolean isAtRow) {
     boolean isDescending = sort.keys().getFirst().isDescending();
     long all = end - start;
     if (all <= 0 || start == Long.MIN_VALUE) {
@@ -177,8 +189,27 @@ public final class TimedGroups implements Operator {
       if (found.rowCount() >= rowsNeeded && isBeyond(found, key(new long[] {edge})[0])) {
         return found;
       }
+      if (found.rowCount() == 0 && !isAtRow) {
+        Long time = firstTime();
+        return time == null
+            ? found
+            : within(isDescending ? start : time, isDescending ? time : end, /* isAtRow= */ true);
+      }
     }
     return null;
+  }
+
+  /** The time of the scan's first row in the sort's direction; null when it has no row. */
+  private @Nullable Long firstTime() {
+    SortKey key = sort.keys().getFirst();
+    var byTime = new SortKey(timeColumn, key.lessThan(), key.isDescending(), key.isDescending());
+    var one = new Expr.Constant(1L, BuiltinTypes.INT8);
+    var first =
+        new PhysicalPlan.Limit(new PhysicalPlan.Sort(scan, List.of(byTime)), null, one, List.of());
+    try (Operator rows = factory.create(first)) {
+      Batch row = rows.next();
+      return row == null ? null : ((LongVector) row.column(timeColumn)).getLong(row.position(0));
+    }
   }
 
   /** No less than the time that a whole group at one end of {@code [start, end]} takes. */
@@ -238,11 +269,21 @@ public final class TimedGroups implements Operator {
 
   /** The first rows of the sort over what lies between a time and the end. */
   private RowStore first(long edge, boolean isDescending) {
-    Comparison side = isDescending ? Comparison.GREATER_OR_EQUAL : Comparison.LESS_OR_EQUAL;
+    Comparison side = isDescending ? Comparison.GREATER : Comparison.LESS;
     List<Bound> bounds = new ArrayList<>(scan.bounds());
     Expr.Constant value = new Expr.Constant(edge, scan.columnTypes().get(timeColumn));
     bounds.add(new Bound(scan.columns().get(timeColumn), side, value));
-    PhysicalPlan input = with(sort.input(), scan.withBounds(bounds));
+    // A bound alone leaves out only whole blocks, and each device may have a block of that time.
+    List<Expr> pair = List.of(new Expr.Input(timeColumn, value.type()), value);
+    var conditions = new ArrayList<Expr>();
+    conditions.add(
+        new Expr.Call(
+            sort.keys().getFirst().lessThan(),
+            isDescending ? pair.reversed() : pair,
+            BuiltinTypes.BOOL));
+    conditions.addAll(scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter()));
+    Expr filter = conditions.size() == 1 ? conditions.getFirst() : new Expr.And(conditions);
+    PhysicalPlan input = with(sort.input(), scan.withBounds(bounds).withFilter(filter));
     var rows = new RowStore(sort.types());
     try (var top =
         new TopOperator(factory.create(input), sort, rowsNeeded, factory.context(), null)) {
