@@ -522,6 +522,10 @@ SELECT answer, scans < 30 AS few FROM work_of('WITH RECURSIVE t AS (SELECT 0 AS 
   SELECT count(*), sum(device), count(*) FILTER (WHERE at >= 23900) FROM t', 'pulses');
 --> (answer text, few bool)
 --> {"(100,5400,97)"} | t
+SELECT answer, scans < 30 AS few FROM work_of('WITH RECURSIVE t AS (SELECT 1000 AS device UNION ALL
+  SELECT (SELECT max(device) FROM pulses WHERE device < t.device) FROM t WHERE device IS NOT NULL) SELECT count(*), sum(device) FROM t', 'pulses');
+--> (answer text, few bool)
+--> {"(101,6400)"} | t
 
 -- A join with windows of time leaves the rows between them in the scan.
 CREATE FUNCTION rows_scanned(query text) RETURNS jsonb LANGUAGE plpgsql AS $$

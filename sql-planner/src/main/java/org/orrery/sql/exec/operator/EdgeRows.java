@@ -49,7 +49,10 @@ final class EdgeRows implements Operator {
     }
     List<Operator> orders = new ArrayList<>();
     for (PhysicalPlan.Sort sort : sorts) {
-      Operator order = factory.firstInOrder(sort, 1, () -> factory.topOfAll(sort, 1));
+      Operator order = factory.skipped(sort);
+      if (order == null) {
+        order = factory.firstInOrder(sort, 1, () -> factory.topOfAll(sort, 1));
+      }
       if (order == null && hasShortCut(sort, factory, isSummarised)) {
         order = factory.topOfAll(sort, 1);
       }

@@ -471,6 +471,15 @@ public final class OperatorFactory implements Operators {
     return rows == null ? null : overSort(limit.input(), _ -> rows);
   }
 
+  /** The same for the first row of a sort, if the runs go from value to value; else null. */
+  @Nullable Operator skipped(PhysicalPlan.Sort sort) {
+    RepeatedOrder order =
+        context.isParallelSafe()
+            ? null
+            : orders.computeIfAbsent(sort, _ -> RepeatedOrder.ofSkips(sort, this));
+    return order == null ? null : order.start();
+  }
+
   /** The hash tables that serve several runs of their joins. */
   synchronized KeptBuilds builds() {
     builds = builds == null ? new KeptBuilds(context) : builds;
