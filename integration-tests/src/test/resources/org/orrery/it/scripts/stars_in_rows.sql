@@ -49,3 +49,43 @@ CREATE TABLE half PARTITION OF halves DEFAULT;
 DO $$ BEGIN ALTER TABLE halves ADD CHECK (halves IS NOT NULL); EXCEPTION WHEN undefined_column OR feature_not_supported THEN NULL; END $$;
 INSERT INTO halves VALUES (1);
 --> 1 row
+-- A column that is written as a field of its table's row is that column, also in other tables.
+CREATE TABLE gauges (a int CONSTRAINT of_a CHECK ((gauges).a > 0), b varchar(5) CONSTRAINT of_b CHECK (b(gauges) <> '' AND (gauges.*).b <> 'x'), g numeric GENERATED ALWAYS AS ((gauges).a * 1.5 + (gauges.*).a) STORED);
+CREATE INDEX ON gauges (lower((gauges).b)) WHERE (gauges.*).a > 1;
+CREATE INDEX ON gauges (((gauges).a));
+CREATE TRIGGER unchanged BEFORE UPDATE ON gauges FOR EACH ROW WHEN ((new).a = (old.*).a) EXECUTE FUNCTION suppress_redundant_updates_trigger();
+CREATE TRIGGER computed BEFORE UPDATE ON gauges FOR EACH ROW WHEN ((new).g > 0) EXECUTE FUNCTION suppress_redundant_updates_trigger();
+--> ERROR | 42P17 | BEFORE trigger's WHEN condition cannot reference NEW generated columns
+--> position: 69
+--> detail: Column "g" is a generated column.
+CREATE TABLE gauges_too (LIKE gauges INCLUDING ALL);
+CREATE TABLE small_gauges () INHERITS (gauges);
+ALTER TABLE gauges RENAME TO meters;
+INSERT INTO meters VALUES (2, 'm') RETURNING *;
+--> (a int4, b varchar, g numeric)
+--> 2 | m | 5.0
+INSERT INTO gauges_too VALUES (2, 't') RETURNING *;
+--> (a int4, b varchar, g numeric)
+--> 2 | t | 5.0
+INSERT INTO small_gauges VALUES (2, 'x');
+--> ERROR | 23514 | new row for relation "small_gauges" violates check constraint "of_b"
+--> detail: Failing row contains (2, x, 5.0).
+--> schema: stars_in_rows
+--> table: small_gauges
+--> constraint: of_b
+SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'gauges_too'::regclass ORDER BY 1;
+--> (pg_get_constraintdef text)
+--> CHECK ((((b)::text <> ''::text) AND ((b)::text <> 'x'::text)))
+--> CHECK ((a > 0))
+SELECT pg_get_indexdef(indexrelid, 1, false), pg_get_expr(indpred, indrelid) FROM pg_index WHERE indrelid = 'gauges_too'::regclass ORDER BY 1;
+--> (pg_get_indexdef text, pg_get_expr text)
+--> a | NULL
+--> lower((b)::text) | (a > 1)
+SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgname = 'unchanged';
+--> (pg_get_triggerdef text)
+--> CREATE TRIGGER unchanged BEFORE UPDATE ON stars_in_rows.meters FOR EACH ROW WHEN ((new.a = old.a)) EXECUTE FUNCTION suppress_redundant_updates_trigger()
+CREATE FUNCTION is_sent(sent) RETURNS bool RETURN true;
+CREATE TRIGGER by_function BEFORE UPDATE ON sent FOR EACH ROW WHEN (new.is_sent) EXECUTE FUNCTION suppress_redundant_updates_trigger();
+INSERT INTO sent VALUES (3, 'c');
+--> 1 row
+UPDATE sent SET id = id WHERE id = 3;

@@ -477,12 +477,16 @@ public final class ExpressionBinder {
     if (Collections.frequency(names, field) != 1) {
       return null;
     }
+    var parts = new ArrayList<>(star.names());
+    parts.add(field);
+    var column = new Expression.ColumnRef(parts, false, star.position());
     if (analysis.storedNames != null) {
-      var column = new ArrayList<>(star.names());
-      column.add(field);
-      analysis.storedNames.noteColumn(
-          selection, new Expression.ColumnRef(column, false, star.position()));
+      analysis.storedNames.noteColumn(selection, column);
     }
+    if (clause == Clause.INDEX || clause == Clause.GENERATED) {
+      return column(column);
+    }
+    // A query may be grouped by the whole row.
     return Composites.expand(analysis, record, selection.position())
         .get(names.indexOf(field))
         .value();

@@ -326,6 +326,8 @@ public final class StoredExpressions {
    */
   private NamesInQuery ofTable(
       StoredNames names, ExplicitExpressions explicit, boolean isQualified) {
+    // What the catalog has already keeps its text, by which inherited checks are compared.
+    boolean isKept = binder.analysis.searchPath().isOfCatalog();
     return new NamesInQuery() {
       @Override
       public List<String> collation(List<String> written) {
@@ -334,13 +336,12 @@ public final class StoredExpressions {
 
       @Override
       public List<Expression> fields(List<Expression> written) {
-        // What the catalog has already keeps its text, which an index's stored keys go by.
-        return binder.analysis.searchPath().isOfCatalog() ? written : names.fields(written);
+        return isKept ? written : names.fields(written);
       }
 
       @Override
       public Expression expression(Expression written) {
-        return explicit.of(names.asMeant(written));
+        return explicit.of(names.asMeant(isKept ? written : names.asColumn(written)));
       }
 
       @Override

@@ -39,6 +39,7 @@ import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.routine.RoutineNames;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -252,7 +253,8 @@ final class TriggerDefinition {
   }
 
   /** Refuses what a valid condition reads of a row that the trigger does not have. */
-  private void checkRows(Expression expression) {
+  private void checkRows(Expression written) {
+    Expression expression = asColumn(written);
     if (expression instanceof Expression.ColumnRef reference) {
       OrreryException refusal = refusal(reference);
       if (refusal != null) {
@@ -260,6 +262,21 @@ final class TriggerDefinition {
       }
     }
     Operands.of(expression).forEach(this::checkRows);
+  }
+
+  /** {@code (new).c} reads one column, not the whole row. */
+  private Expression asColumn(Expression written) {
+    return written
+                instanceof Expression.FieldSelection(Expression.ColumnRef row, String field, _, _)
+            && row.names().size() == 1
+            && field != null
+            && isColumn(field)
+        ? new Expression.ColumnRef(List.of(row.names().getFirst(), field), false, row.position())
+        : written;
+  }
+
+  private boolean isColumn(String name) {
+    return table.columns().stream().anyMatch(each -> each.name().equals(name));
   }
 
   private @Nullable OrreryException refusal(Expression.ColumnRef reference) {
@@ -277,13 +294,15 @@ final class TriggerDefinition {
     if (timing != Timing.BEFORE) {
       return null;
     }
-    String name = reference.names().size() == 1 ? null : reference.names().getLast();
-    List<ColumnEntry> read =
-        table.columns().stream().filter(each -> name == null || each.name().equals(name)).toList();
-    if (name != null && read.isEmpty()) {
+    String last = reference.names().getLast();
+    if (NewColumns.SYSTEM_COLUMNS.contains(last) && !isColumn(last)) {
       return OrreryException.notSupported(
           "BEFORE trigger's WHEN condition cannot reference NEW system columns");
     }
+    // Any other name after NEW is that of a function of the whole row.
+    String name = reference.names().size() > 1 && isColumn(last) ? last : null;
+    List<ColumnEntry> read =
+        table.columns().stream().filter(each -> name == null || each.name().equals(name)).toList();
     return read.stream().noneMatch(ColumnEntry::isGenerated)
         ? null
         : invalid("BEFORE trigger's WHEN condition cannot reference NEW generated columns")
