@@ -432,6 +432,10 @@ SELECT answer, scans < 10 AS few FROM unnest(ARRAY[
 --> {(398)} | f
 --> {(50),(51)} | f
 --> {(300),(299)} | f
+SELECT answer, scans < 10 AS few FROM work_of('SELECT p.id, x.n FROM parents p, LATERAL (SELECT max(id) AS n FROM notes WHERE id BETWEEN p.id AND p.id + 1) x
+  ORDER BY p.id::text DESC LIMIT 2', 'notes');
+--> (answer text, few bool)
+--> {"(99,100)","(98,99)"} | t
 SELECT page_of(-1, 2);
 --> ERROR | 2201X | OFFSET must not be negative
 SELECT page_of(1, -2);

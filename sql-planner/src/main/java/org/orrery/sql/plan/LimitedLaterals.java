@@ -1,14 +1,18 @@
 package org.orrery.sql.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.NestedLoop;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.scan.Pipelines;
 
 /**
  * Hands ORDER BY and LIMIT down below LATERALs that keep each left row, if the order reads only
@@ -38,47 +42,77 @@ final class LimitedLaterals {
         PhysicalPlan input = sorted(below);
         yield input == null ? null : new PhysicalPlan.Project(input, outputs);
       }
-      case PhysicalPlan.Sort sort -> {
-        PhysicalPlan input = limited(sort.input(), sort.keys());
-        yield input == null ? null : new PhysicalPlan.Sort(input, sort.keys());
+      case PhysicalPlan.Sort(PhysicalPlan below, List<SortKey> keys) -> {
+        List<SqlType> types = below.types();
+        List<Expr> values =
+            keys.stream()
+                .<Expr>map(key -> new Expr.Input(key.column(), types.get(key.column())))
+                .toList();
+        PhysicalPlan input = limited(below, keys, values);
+        yield input == null ? null : new PhysicalPlan.Sort(input, keys);
       }
       default -> null;
     };
   }
 
-  /** A plan of which the first rows are wanted; null when it has no such LATERAL. */
-  private @Nullable PhysicalPlan limited(PhysicalPlan plan, List<SortKey> order) {
+  /**
+   * A plan of which the first rows are wanted; null when it has no such LATERAL.
+   *
+   * @param values what the keys sort by, over the plan's columns
+   */
+  private @Nullable PhysicalPlan limited(PhysicalPlan plan, List<SortKey> keys, List<Expr> values) {
     return switch (plan) {
-      case PhysicalPlan.Project(PhysicalPlan below, List<Expr> outputs) -> {
+      case PhysicalPlan.Project(PhysicalPlan below, List<Expr> outputs)
+          when areColumns(values, 0) -> {
         PhysicalPlan input =
-            limited(below, order.stream().map(key -> LimitedWindows.moved(key, outputs)).toList());
+            limited(
+                below,
+                keys,
+                values.stream().map(each -> outputs.get(Pipelines.input(each))).toList());
         yield input == null ? null : new PhysicalPlan.Project(input, outputs);
       }
-      case NestedLoop join when keepsLeft(join) && isOrderOf(join.left(), order) -> {
-        PhysicalPlan left = limited(join.left(), order);
-        if (left == null) {
-          var sorted = new PhysicalPlan.Sort(join.left(), order);
-          left = new PhysicalPlan.Limit(sorted, null, count, List.of());
-        }
+      case NestedLoop join when keepsLeft(join) && readOnly(join.left(), values) -> {
+        PhysicalPlan deeper = limited(join.left(), keys, values);
+        PhysicalPlan left = deeper == null ? first(join.left(), keys, values) : deeper;
         yield new NestedLoop(join.kind(), left, join.right(), join.correlation(), join.condition());
       }
-      case HashJoin join when join.kind() == JoinKind.LEFT && isOrderOf(join.left(), order) -> {
-        PhysicalPlan left = limited(join.left(), order);
+      case HashJoin join when join.kind() == JoinKind.LEFT && readOnly(join.left(), values) -> {
+        PhysicalPlan left = limited(join.left(), keys, values);
         yield left == null ? null : with(join, left, join.right());
       }
-      case HashJoin join when join.kind() == JoinKind.RIGHT -> {
+      case HashJoin join
+          when join.kind() == JoinKind.RIGHT && areColumns(values, join.left().types().size()) -> {
         int width = join.left().types().size();
-        PhysicalPlan right =
-            limited(join.right(), order.stream().map(key -> behind(width, key)).toList());
+        List<Expr> ofRight =
+            values.stream()
+                .<Expr>map(each -> new Expr.Input(Pipelines.input(each) - width, each.type()))
+                .toList();
+        PhysicalPlan right = limited(join.right(), keys, ofRight);
         yield right == null ? null : with(join, join.left(), right);
       }
       default -> null;
     };
   }
 
-  private static SortKey behind(int width, SortKey key) {
-    int column = Math.max(-1, key.column() - width);
-    return new SortKey(column, key.lessThan(), key.isDescending(), key.nullsFirst());
+  /** The wanted rows of a plan. Computed keys are columns only while they are sorted by. */
+  private PhysicalPlan first(PhysicalPlan plan, List<SortKey> keys, List<Expr> values) {
+    var columns = new ArrayList<Expr>();
+    plan.types().forEach(type -> columns.add(new Expr.Input(columns.size(), type)));
+    var all = new ArrayList<>(columns);
+    var order = new ArrayList<SortKey>();
+    for (SortKey key : keys) {
+      Expr value = values.get(order.size());
+      if (!all.contains(value)) {
+        all.add(value);
+      }
+      order.add(
+          new SortKey(all.indexOf(value), key.lessThan(), key.isDescending(), key.nullsFirst()));
+    }
+    boolean isComputed = all.size() > columns.size();
+    var sorted =
+        new PhysicalPlan.Sort(isComputed ? new PhysicalPlan.Project(plan, all) : plan, order);
+    var first = new PhysicalPlan.Limit(sorted, null, count, List.of());
+    return isComputed ? new PhysicalPlan.Project(first, columns) : first;
   }
 
   private static HashJoin with(HashJoin join, PhysicalPlan left, PhysicalPlan right) {
@@ -92,9 +126,19 @@ final class LimitedLaterals {
         join.ifFew());
   }
 
-  private static boolean isOrderOf(PhysicalPlan left, List<SortKey> order) {
+  /** Whether all values are plain columns, from one on. */
+  private static boolean areColumns(List<Expr> values, int first) {
+    return values.stream()
+        .allMatch(each -> each instanceof Expr.Input(int index, var _) && index >= first);
+  }
+
+  private static boolean readOnly(PhysicalPlan left, List<Expr> values) {
     int width = left.types().size();
-    return order.stream().allMatch(key -> key.column() >= 0 && key.column() < width);
+    return values.stream()
+        .allMatch(
+            each ->
+                !Exprs.hasSubquery(each)
+                    && Exprs.inputs(each).stream().allMatch(input -> input < width));
   }
 
   /** Whether a join is a LATERAL that gives each left row at least once. */

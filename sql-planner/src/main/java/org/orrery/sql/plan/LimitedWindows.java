@@ -185,7 +185,7 @@ final class LimitedWindows {
   }
 
   /** A key as a column of a projection's input; -1 when it is computed. */
-  static SortKey moved(SortKey key, List<Expr> outputs) {
+  private static SortKey moved(SortKey key, List<Expr> outputs) {
     int column =
         key.column() >= 0 && outputs.get(key.column()) instanceof Expr.Input(int index, var _)
             ? index
