@@ -31,14 +31,20 @@ final class RowGuard {
   /** Instead of a row id. */
   private static final long GONE = -1;
 
+  /** Instead of a sub-transaction: rows with the same keys have replaced all deleted rows. */
+  private static final int KEYS_KEPT = Integer.MAX_VALUE;
+
   private record InFlight(CompletableFuture<?> applied, long transactionId, long[] rowIds) {}
 
   private final Chunk chunk;
   private final RowLocks locks;
   private final KeyLocks keyLocks = new KeyLocks();
 
-  /** Transactions that have deleted rows, and whether they have always replaced them. */
-  private final Map<Long, Boolean> replaceOnly = new HashMap<>();
+  /**
+   * Transactions that have deleted rows, each with the first sub-transaction that has not replaced
+   * them, or {@link #KEYS_KEPT}.
+   */
+  private final Map<Long, Integer> deleters = new HashMap<>();
 
   private final Deque<InFlight> inFlight = new ArrayDeque<>();
 
@@ -59,7 +65,7 @@ final class RowGuard {
     // Locks of rows without an identity cannot follow them.
     boolean keepsKeys = isReplaced && chunk.schema().identity() != null;
     RowLock strength = keepsKeys ? RowLock.NO_KEY_UPDATE : RowLock.UPDATE;
-    replaceOnly.merge(snapshot.transactionId(), keepsKeys, Boolean::logicalAnd);
+    deleters.merge(snapshot.transactionId(), keepsKeys ? KEYS_KEPT : sub, Math::min);
     Map<Long, Long> proposed = proposed();
     long[] allowed = new long[rowIds.length];
     int count = 0;
@@ -282,9 +288,11 @@ final class RowGuard {
 
   /** Whether a row that a transaction is replacing may be locked: its keys stay. */
   private boolean isShared(long holder, RowLock wanted) {
-    return wanted == RowLock.KEY_SHARE
-        && chunk.schema().identity() != null
-        && replaceOnly.getOrDefault(holder, false);
+    return wanted == RowLock.KEY_SHARE && chunk.schema().identity() != null && onlyReplaces(holder);
+  }
+
+  private boolean onlyReplaces(long transactionId) {
+    return deleters.getOrDefault(transactionId, 0) == KEYS_KEPT;
   }
 
   /**
@@ -303,18 +311,17 @@ final class RowGuard {
 
   /** What a transaction holds beside the rows that it writes; null for nothing. */
   @Nullable HeldRows held(long transactionId) {
-    Boolean replacesOnly = replaceOnly.get(transactionId);
     List<HeldRows.Row> rows = locks.of(transactionId);
     List<HeldRows.Key> keys = keyLocks.of(transactionId);
-    return replacesOnly == null && rows.isEmpty() && keys.isEmpty()
+    return !deleters.containsKey(transactionId) && rows.isEmpty() && keys.isEmpty()
         ? null
-        : new HeldRows(chunk.info().chunkId(), Boolean.TRUE.equals(replacesOnly), rows, keys);
+        : new HeldRows(chunk.info().chunkId(), onlyReplaces(transactionId), rows, keys);
   }
 
   /** Holds what a transaction held before the node's restart. */
   void hold(long transactionId, HeldRows held) {
     if (held.replacesOnly()) {
-      replaceOnly.put(transactionId, true);
+      deleters.put(transactionId, KEYS_KEPT);
     }
     held.rows().forEach(row -> locks.take(row.name(), transactionId, 0, row.lock()));
     held.keys().forEach(key -> keyLocks.take(key.indexOid(), key.hash(), transactionId, 0));
@@ -322,7 +329,7 @@ final class RowGuard {
 
   /** Whether there is anything for {@link #release}. */
   boolean hasLocks() {
-    return !locks.isEmpty() || !keyLocks.isEmpty() || !replaceOnly.isEmpty();
+    return !locks.isEmpty() || !keyLocks.isEmpty() || !deleters.isEmpty();
   }
 
   /** Whether nobody holds anything in the chunk. */
@@ -346,7 +353,9 @@ final class RowGuard {
       keyLocks.release(transactionId, firstSub);
     }
     if (firstSub == 0) {
-      replaceOnly.remove(transactionId);
+      deleters.remove(transactionId);
+    } else {
+      deleters.computeIfPresent(transactionId, (_, sub) -> sub >= firstSub ? KEYS_KEPT : sub);
     }
   }
 }
