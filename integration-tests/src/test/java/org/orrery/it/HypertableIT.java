@@ -337,6 +337,26 @@ class HypertableIT extends HypertableSession {
   }
 
   @Test
+  void twoSessionsMakeTheFirstHypertablesAtOnce() throws Exception {
+    execute("DROP EXTENSION IF EXISTS timescaledb CASCADE", "ALTER TABLE plain DROP id");
+    try (Connection other = subject().connect();
+        Statement second = other.createStatement()) {
+      String blockers =
+          "SELECT unnest(pg_blocking_pids(%d))"
+              .formatted(other.unwrap(PGConnection.class).getBackendPID());
+      execute("BEGIN", "SELECT create_hypertable('readings', 'time')");
+      var made =
+          new FutureTask<>(() -> second.execute("SELECT create_hypertable('plain', 'time')"));
+      Thread.ofVirtual().start(made);
+      await().until(() -> !rows(blockers).isEmpty());
+
+      execute("COMMIT");
+
+      assertThat(made.get(1, TimeUnit.MINUTES)).isTrue();
+    }
+  }
+
+  @Test
   void droppingChunksWaitsForWhoWritesToThemAndForNoOthers() throws SQLException {
     makeHypertable();
     try (Connection other = subject().connect();

@@ -14,7 +14,6 @@ import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
-import org.orrery.sql.catalog.CatalogKeys;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ExtensionLinkEntry;
@@ -27,7 +26,6 @@ import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.TypeEntry;
-import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterStatement.AlterExtension;
 import org.orrery.sql.parser.ast.DdlStatement.CreateExtension;
@@ -76,10 +74,7 @@ final class ExtensionCommands {
           .withHint(
               "The extension must first be installed on the system where PostgreSQL is running.");
     }
-    if (session.catalog().extension(name) == null) {
-      session.reserve(new UniqueName(CatalogKeys.EXTENSION, 0, name));
-    }
-    if (session.catalog().extension(name) != null) {
+    if (new Extensions(session).isThere(name)) {
       if (!create.ifNotExists()) {
         throw OrreryException.of(
             SqlState.DUPLICATE_OBJECT, "extension \"%s\" already exists", name);

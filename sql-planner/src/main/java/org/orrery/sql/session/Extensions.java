@@ -5,11 +5,13 @@ import java.util.UUID;
 import org.orrery.base.seam.Rng;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.CatalogKeys;
 import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ExtensionViews;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.function.EvaluationContext;
 
 /** Registers built-in extensions in the session's database. */
@@ -20,9 +22,17 @@ public record Extensions(SessionAccess session) {
    * and pg_dump look for the extension where there are hypertables or jobs.
    */
   public void ensureTimescaledb() {
-    if (session.catalog().extension(ExtensionEntry.TIMESCALEDB) == null) {
+    if (!isThere(ExtensionEntry.TIMESCALEDB)) {
       install(AvailableExtension.TIMESCALEDB, SystemSchemas.PUBLIC);
     }
+  }
+
+  /** Whether an extension exists; if not, waits for who is creating it and reserves its name. */
+  public boolean isThere(String name) {
+    if (session.catalog().extension(name) == null) {
+      session.reserve(new UniqueName(CatalogKeys.EXTENSION, 0, name));
+    }
+    return session.catalog().extension(name) != null;
   }
 
   /** Registers an extension in a schema. */
