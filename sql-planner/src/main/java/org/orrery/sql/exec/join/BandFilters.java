@@ -15,7 +15,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
-import org.orrery.sql.exec.scan.Spans;
+import org.orrery.sql.exec.scan.KeySpans;
 
 /**
  * What the right rows of a join with a {@link Band} say of the left ones: their value lies between
@@ -79,7 +79,7 @@ final class BandFilters {
     }
     return count > 0
         && target.add(
-            KeyFilter.within(column.index(), column.type(), Spans.union(lows, highs, count)));
+            KeyFilter.within(column.index(), column.type(), KeySpans.union(lows, highs, count)));
   }
 
   private void add(Band.@Nullable Limit limit, boolean isLow, List<KeyFilter> target) {
@@ -97,7 +97,7 @@ final class BandFilters {
     long low = isLow ? ends[0] : Long.MIN_VALUE;
     long high = isLow ? Long.MAX_VALUE : ends[1];
     if (isKnown && (low > Long.MIN_VALUE || high < Long.MAX_VALUE)) {
-      target.add(KeyFilter.within(column.index(), column.type(), Spans.of(low, high)));
+      target.add(KeyFilter.within(column.index(), column.type(), KeySpans.of(low, high)));
     }
   }
 

@@ -42,7 +42,7 @@ public record KeyFilter(
     SqlType type,
     @Nullable LongKeys longs,
     @Nullable List<Object> listed,
-    @Nullable Spans spans) {
+    @Nullable KeySpans spans) {
 
   /** More keys are not handed to storage. */
   public static final int LISTED_MAX = 4_096;
@@ -56,7 +56,7 @@ public record KeyFilter(
   }
 
   /** A filter of one range or more. */
-  public static KeyFilter within(int column, SqlType type, Spans spans) {
+  public static KeyFilter within(int column, SqlType type, KeySpans spans) {
     return new KeyFilter(column, type, null, null, spans);
   }
 
@@ -165,7 +165,7 @@ public record KeyFilter(
       if (filter.spans != null
           && filter.column < columns.size()
           && isSameOrder(types.get(filter.column), filter.type)) {
-        Spans spans = filter.spans;
+        KeySpans spans = filter.spans;
         ranges.add(
             new ColumnRange(
                 columns.get(filter.column),

@@ -4,23 +4,23 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Ranges of integers or times that ascend and do not overlap. Their ends are included. */
-public final class Spans {
+public final class KeySpans {
 
   private final long[] lows;
   private final long[] highs;
 
-  private Spans(long[] lows, long[] highs) {
+  private KeySpans(long[] lows, long[] highs) {
     this.lows = lows;
     this.highs = highs;
   }
 
   /** One range. */
-  public static Spans of(long low, long high) {
-    return new Spans(new long[] {low}, new long[] {high});
+  public static KeySpans of(long low, long high) {
+    return new KeySpans(new long[] {low}, new long[] {high});
   }
 
   /** The union of the first {@code count} ranges, none of which is empty. Overwrites the arrays. */
-  public static Spans union(long[] lows, long[] highs, int count) {
+  public static KeySpans union(long[] lows, long[] highs, int count) {
     // A gap lies wherever as many ranges have ended as have begun, so the ends are sorted apart.
     Arrays.sort(lows, 0, count);
     Arrays.sort(highs, 0, count);
@@ -31,7 +31,7 @@ public final class Spans {
       }
       highs[kept - 1] = highs[i];
     }
-    return new Spans(Arrays.copyOf(lows, kept), Arrays.copyOf(highs, kept));
+    return new KeySpans(Arrays.copyOf(lows, kept), Arrays.copyOf(highs, kept));
   }
 
   int count() {
