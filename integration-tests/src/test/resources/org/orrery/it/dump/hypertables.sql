@@ -18,7 +18,7 @@ CALL refresh_continuous_aggregate('daily', NULL, '2024-01-04');
 SELECT add_retention_policy('metrics', INTERVAL '100 years');
 SELECT add_continuous_aggregate_policy('daily', NULL, INTERVAL '1 day', INTERVAL '1 hour');
 CREATE SCHEMA parts;
-CREATE TABLE public.gauges (id uuid DEFAULT generate_uuidv7(), time timestamptz NOT NULL, gone int, tags jsonb, value int, CHECK (time_bucket('1 day', time) > '2000-01-01'));
+CREATE TABLE public.gauges (id uuid DEFAULT generate_uuidv7(), time timestamptz NOT NULL, gone int, tags jsonb, value int, CHECK (time_bucket('1 day', time) > '2000-01-01'), CHECK (NOT gauges IS NULL));
 SELECT create_hypertable('gauges', 'time', associated_schema_name => 'parts', associated_table_prefix => 'gauge', chunk_time_interval => INTERVAL '1 day');
 ALTER TABLE gauges DROP COLUMN gone;
 CREATE INDEX ON gauges USING gin (tags jsonb_path_ops);

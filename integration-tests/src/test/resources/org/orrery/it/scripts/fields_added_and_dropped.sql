@@ -111,3 +111,8 @@ SELECT * FROM by_id, by_z, by_case;
 SELECT pg_get_viewdef('by_id'), pg_get_viewdef('by_z');
 --> (pg_get_viewdef text, pg_get_viewdef text)
 --> « SELECT all_bins.id,¶    q.z¶   FROM (all_bins() all_bins(id, shelf)¶     JOIN ( SELECT 1 AS id,¶            4 AS z) q USING (id));» | « SELECT stock.z¶   FROM ((bins bins(z_1, shelf)¶     CROSS JOIN stock)¶     JOIN ( SELECT 8 AS z) q USING (z));»
+-- No alias of a user is taken for the numbers of fields.
+CREATE VIEW aliased AS SELECT * FROM generate_series(1, 1) s(pg_fields), all_bins() q(a, "pg_fields 1");
+SELECT * FROM aliased;
+--> (pg_fields int4, a int4, pg_fields 1 int4)
+--> 1 | 1 | 2

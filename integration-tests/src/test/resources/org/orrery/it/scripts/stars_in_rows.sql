@@ -11,9 +11,6 @@ MERGE INTO received r USING sent s ON false WHEN NOT MATCHED THEN INSERT (what, 
 MERGE INTO received r USING sent s ON false WHEN NOT MATCHED THEN INSERT VALUES (s.*, 1);
 --> ERROR | 42601 | INSERT has more expressions than target columns
 --> position: 87
-MERGE INTO received r USING sent s ON false WHEN NOT MATCHED THEN INSERT (what) VALUES (s.*);
---> ERROR | 42601 | INSERT has more expressions than target columns
---> position: 89
 INSERT INTO received VALUES ((all_sent()).*);
 --> 2 rows
 SELECT ROW((all_sent()).*, 1)::text;
@@ -42,6 +39,9 @@ SELECT *, count(*) FROM received GROUP BY 1, 2 ORDER BY 1, 2;
 -- No other table can take over a check of the whole row.
 CREATE TABLE complete (a int, CHECK (complete IS NOT NULL));
 CREATE TABLE complete_too (LIKE complete INCLUDING CONSTRAINTS);
+--> ERROR | 0A000 | cannot convert whole-row table reference
+--> detail: Constraint "complete_check" contains a whole-row reference to table "complete".
+CREATE TABLE complete_child () INHERITS (complete);
 --> ERROR | 0A000 | cannot convert whole-row table reference
 --> detail: Constraint "complete_check" contains a whole-row reference to table "complete".
 CREATE TABLE halves (a int) PARTITION BY LIST (a);

@@ -11,7 +11,7 @@ import org.orrery.sql.parser.ast.TableRef;
 /**
  * The columns that functions in FROM had when a query was stored. Which fields their row types
  * gain, lose or rename later does not change the query. In the text an alias lists the columns'
- * names and then their numbers: {@code FROM ROWS FROM(f(), g()) q(a, b, d, g, "pg_fields 1 2 4,
+ * names and then their numbers: {@code FROM ROWS FROM(f(), g()) q(a, b, d, g, "pg_fields … 1 2 4,
  * 1")}. Texts of former releases have the alias as it was written.
  *
  * @param numbers for each call, the numbers of its type's fields, or else of its columns from 1
@@ -19,7 +19,10 @@ import org.orrery.sql.parser.ast.TableRef;
  */
 public record StoredFields(List<List<Integer>> numbers, List<String> names) {
 
-  private static final String PREFIX = "pg_fields";
+  /** Longer than the 63 bytes to which a statement's names are cut, so no user's alias has it. */
+  private static final String PREFIX =
+      "pg_fields ______________________________________________________";
+
   private static final Pattern FORM = Pattern.compile(PREFIX + "(?:,| [0-9]{1,4}+)*+");
 
   public StoredFields {

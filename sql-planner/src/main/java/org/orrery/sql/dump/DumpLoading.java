@@ -166,7 +166,8 @@ public final class DumpLoading {
         || session.settings().isOn(EncodedNumbers.RESTORING);
   }
 
-  static boolean hasPreamble(SessionAccess session) {
+  /** Whether the session is set as a dump of pg_dump sets it. */
+  public static boolean hasPreamble(SessionAccess session) {
     // Migrations switch the check off, too. Users edit the path out of dumps, or keep row security.
     return !session.settings().isOn("check_function_bodies")
         && (!session.settings().isOn("row_security")

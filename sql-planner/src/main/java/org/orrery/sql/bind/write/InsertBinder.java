@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.BoundQuery;
@@ -397,18 +398,53 @@ final class InsertBinder {
     }
     var binder = ExpressionBinder.plain(scope, Clause.VALUES);
     List<Expression> fields = VariableBinder.expanded(binder, values);
-    // Earlier versions took a star for the whole row, which the bodies that they stored may count
-    // on.
-    boolean isWhole =
-        analysis.isOfStoredText()
-            && insert.columns().size() == values.size()
-            && fields.size() > values.size();
-    values = isWhole ? values : fields;
+    if (!areStarsWhole(target, columns, values, fields.size(), binder)) {
+      values = fields;
+    } else if (analysis.storedNames != null) {
+      for (Expression value : values) {
+        if (value instanceof Expression.ColumnRef star && star.star()) {
+          analysis.storedNames.noteFields(star, List.of(star));
+        }
+      }
+    }
     int width = values.size();
     checkWidth(insert.columns(), columns, width, places(values));
     target.needs(columns.subList(0, width), Privilege.INSERT);
     List<RexNode> given = given(target, insert.columns(), columns, values, binder);
     return row(target, columns.subList(0, width), given);
+  }
+
+  /**
+   * Whether the stars in a MERGE's VALUES are whole rows, as earlier versions took them. They are
+   * where each star's column takes a row and PostgreSQL refuses the fields.
+   *
+   * @param width the number of values with the stars expanded
+   */
+  private static boolean areStarsWhole(
+      WriteTarget target,
+      List<Integer> columns,
+      List<Expression> values,
+      int width,
+      ExpressionBinder binder) {
+    if (values.size() > columns.size()) {
+      return false;
+    }
+    boolean areFieldsRefused = width > columns.size();
+    for (int i = 0; i < values.size(); i++) {
+      if (values.get(i) instanceof Expression.FieldSelection selection && selection.isStar()) {
+        return false;
+      }
+      if (values.get(i) instanceof Expression.ColumnRef star && star.star()) {
+        SqlType type = target.columns().get(columns.get(i)).type();
+        if (type.isRow()) {
+          List<Bound> fields = binder.bindFields(List.of(star));
+          areFieldsRefused |= fields.isEmpty() || !fields.getFirst().type().isRow();
+        } else if (type.category() != 'S') {
+          return false;
+        }
+      }
+    }
+    return areFieldsRefused;
   }
 
   private static List<Bound> places(List<Expression> expressions) {

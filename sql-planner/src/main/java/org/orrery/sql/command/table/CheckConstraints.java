@@ -97,7 +97,7 @@ final class CheckConstraints {
 
   /** Adds a constraint of another table, which LIKE names. */
   void copy(TableEntry source, CheckEntry check) {
-    refuseWholeRow(source, check, alteration.table());
+    refuseWholeRow(source, check, alteration.table().name());
     add(alteration.table(), check.validated(), true);
   }
 
@@ -126,16 +126,21 @@ final class CheckConstraints {
         throw Alteration.invalid("constraint must be added to child tables too");
       }
       for (TableEntry child : alteration.children(table)) {
-        refuseWholeRow(table, check, child);
+        refuseWholeRow(table, check, child.name());
         add(alteration.current(child), check, false);
       }
     }
   }
 
   /** A constraint names its table's whole row by the table's name, which another table lacks. */
-  private static void refuseWholeRow(TableEntry source, CheckEntry check, TableEntry target) {
-    if (!target.name().equals(source.name())
-        && ExpressionText.columnsAndRow(check.conditionSql(), source).contains(0)) {
+  static boolean isTransferable(TableEntry source, CheckEntry check, String target) {
+    return target.equals(source.name())
+        || !ExpressionText.columnsAndRow(check.conditionSql(), source).contains(0);
+  }
+
+  /** {@code 0A000} unless the table named {@code target} can take over the constraint. */
+  static void refuseWholeRow(TableEntry source, CheckEntry check, String target) {
+    if (!isTransferable(source, check, target)) {
       throw OrreryException.notSupported("cannot convert whole-row table reference")
           .withDetail(
               "Constraint \"%s\" contains a whole-row reference to table \"%s\"."

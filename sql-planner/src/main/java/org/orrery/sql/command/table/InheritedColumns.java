@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TableEntry.CheckEntry;
+import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TypeFinder;
 import org.orrery.sql.table.NewColumns;
@@ -45,10 +46,16 @@ final class InheritedColumns {
     return declared;
   }
 
-  /** Adds what a parent has. */
-  void inherit(TableEntry parent) {
+  /** Adds what a parent has to the table named {@code child}. */
+  void inherit(TableEntry parent, String child) {
     parent.columns().forEach(this::inherit);
     for (CheckEntry check : parent.inheritedChecks()) {
+      // A dump creates chunks as children. They get their hypertable's checks when the load ends.
+      if (DumpLoading.hasPreamble(session)
+          && !CheckConstraints.isTransferable(parent, check, child)) {
+        continue;
+      }
+      CheckConstraints.refuseWholeRow(parent, check, child);
       CheckEntry there = checks.putIfAbsent(check.name(), check);
       if (there != null && !there.conditionSql().equals(check.conditionSql())) {
         throw OrreryException.of(

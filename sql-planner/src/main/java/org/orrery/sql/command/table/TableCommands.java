@@ -62,7 +62,7 @@ public final class TableCommands {
     var inheritance = new InheritanceCommands(session);
     List<TableEntry> parents = inheritance.parents(create, schema);
     for (TableEntry parent : parents) {
-      inherited.inherit(parent);
+      inherited.inherit(parent, name);
       RelationStorageEntry storage = RelationStorageEntry.of(session.catalog(), parent.oid());
       for (ColumnEntry column : parent.columns()) {
         RelationStorageEntry.Column said = storage.column(column.number());
