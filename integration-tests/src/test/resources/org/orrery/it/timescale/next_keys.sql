@@ -69,3 +69,20 @@ SELECT * FROM upwards;
 SELECT * FROM downwards;
 --> (count int8, sum int8, min int4)
 --> 60 | 2150 | -9
+
+-- DISTINCT looks its condition up in the index: a search for the first rows of all keys would read every segment.
+CREATE TABLE beats (at int NOT NULL, device int);
+SELECT table_name FROM create_hypertable('beats', 'at', chunk_time_interval => 20000);
+--> (table_name name)
+--> beats
+CREATE INDEX ON beats (device, at DESC);
+INSERT INTO beats SELECT g, nullif(g % 100, 0) FROM generate_series(0, 16999) g;
+--> 17000 rows
+BEGIN;
+SELECT DISTINCT device FROM beats WHERE device IS NULL;
+--> (device int4)
+--> null
+SELECT seq_tup_read + idx_tup_fetch AS rows_read FROM pg_stat_xact_all_tables WHERE relname = 'beats';
+--> (rows_read int8)
+--> 170
+COMMIT;

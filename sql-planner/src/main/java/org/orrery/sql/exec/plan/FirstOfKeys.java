@@ -82,7 +82,7 @@ public final class FirstOfKeys {
 
   /**
    * A plan of which any row is enough for each key. A hypertable then gives the newest, if one
-   * index has the key's columns and no equality finds the rows sooner.
+   * index has the key's columns and no condition finds the rows sooner.
    *
    * @param keys columns of the plan
    */
@@ -99,14 +99,25 @@ public final class FirstOfKeys {
     TableSchema table = scan.table();
     TableSchema.Partitioning partitioning = table.partitioning();
     int time = partitioning == null ? -1 : table.indexOf(partitioning.timeColumnId());
-    if (time < 0
-        || table.columns().get(time).kind() != PhysicalKind.LONG
-        || scan.bounds().stream().anyMatch(FirstOfKeys::isEquality)) {
+    if (time < 0 || table.columns().get(time).kind() != PhysicalKind.LONG || isLookup(scan, time)) {
       return plan;
     }
     TableScan told = new FirstOfKeys(true, false, List.of()).by(scan, new TreeSet<>(keys), time);
     FirstOf first = told == null ? null : told.indexes().firstOf();
     return told != null && first != null && isInOneIndex(table, first.keys()) ? told : plan;
+  }
+
+  /**
+   * Whether an index may find the scan's rows. The first search for first rows reads whole
+   * segments, however few rows pass the conditions.
+   */
+  private static boolean isLookup(TableScan scan, int time) {
+    ScanIndexes.Asked asked = scan.indexes().asked();
+    return !asked.terms().isEmpty()
+        || !asked.nullColumns().isEmpty()
+        || !asked.oneOf().isEmpty()
+        || !scan.indexes().optional().isEmpty()
+        || scan.bounds().stream().anyMatch(bound -> bound.column() != time || isEquality(bound));
   }
 
   private static boolean isEquality(Bound bound) {
