@@ -386,6 +386,15 @@ SELECT answer, rows_read < 3000 AS few FROM unnest(ARRAY[
 --> {(12000),(11999)} | t
 --> {(1)} | t
 --> {(1001)} | t
+-- Where a frequent value finds the whole join, a page that few keys do not fill is not sought by thousands.
+CREATE TABLE letters AS SELECT g AS id, g % 10 AS box, g AS size FROM generate_series(1, 50000) g;
+--> 50000 rows
+CREATE INDEX ON letters (id);
+CREATE INDEX ON letters (box);
+SELECT answer, rows_read < 1000 AS few FROM work_of('SELECT a.id FROM letters a JOIN letters b USING (id)
+  WHERE b.box = 1 AND b.size % 10 = 2 ORDER BY a.id LIMIT 20', 'letters');
+--> (answer text, few bool)
+--> {} | t
 -- The keys of a join narrow the scan below ORDER BY and LIMIT.
 CREATE TABLE notes AS SELECT g AS id, g % 3 AS kind, 'n' || g % 4000 AS ref, g * 7919 % 12007 AS rank FROM generate_series(1, 12000) g;
 --> 12000 rows

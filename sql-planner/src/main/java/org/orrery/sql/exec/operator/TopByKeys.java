@@ -47,6 +47,12 @@ final class TopByKeys implements Operator {
   /** The input's tables must have so many rows for each row that an index gives. */
   private static final int TABLE_ROWS_A_KEY = 64;
 
+  /**
+   * Most keys of a round where an index finds the whole input by a frequent value. Looking them up
+   * costs about as much as reading the fewest rows that such a value has.
+   */
+  private static final int KEYS_BESIDE_INDEX_MAX = KeyFilter.LISTED_MAX / 8;
+
   private final PhysicalPlan.Sort sort;
   private final SortKey key;
   private final int rowsWanted;
@@ -99,12 +105,11 @@ final class TopByKeys implements Operator {
             : factory.context().isParallelSafe()
                 ? KeySources.ofWholeTables(input, column)
                 : KeySources.of(input, column);
-    FewRows few =
-        FewRows.counted(factory)
-            .ignoring(
-                computed != null
-                    ? List.of(computed.scan())
-                    : sources.stream().map(KeySources.Source::scan).toList());
+    List<PhysicalPlan> ordered =
+        computed != null
+            ? List.of(computed.scan())
+            : sources.stream().map(KeySources.Source::scan).toList();
+    FewRows few = FewRows.counted(factory).ignoring(ordered);
     if (sources.isEmpty()
         || (computed == null && !sources.stream().allMatch(each -> isOrdered(each, sort, few)))
         || few.of(input, List.of())
@@ -127,6 +132,9 @@ final class TopByKeys implements Operator {
       return null;
     }
     long keysMax = Math.min(KeyFilter.LISTED_MAX, (long) tableRows[0] / TABLE_ROWS_A_KEY);
+    if (new FewRows(few.tables()).ignoring(ordered).of(input, List.of())) {
+      keysMax = Math.min(keysMax, Math.max(KEYS_BESIDE_INDEX_MAX, 2L * rows));
+    }
     return new TopByKeys(sort, rows, factory, sources, computed, keysMax);
   }
 
