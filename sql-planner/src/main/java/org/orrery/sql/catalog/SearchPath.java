@@ -58,6 +58,17 @@ public record SearchPath(
     return name.equals(TemporaryObjects.ALIAS) ? temporary : catalog.schema(name);
   }
 
+  /**
+   * Whether a statement about a table reaches one of its descendants. It leaves out the temporary
+   * children that other sessions have made.
+   */
+  public boolean reaches(Catalog catalog, TableEntry root, TableEntry descendant) {
+    int schemaOid = descendant.schemaOid();
+    return schemaOid == root.schemaOid()
+        || (temporary != null && schemaOid == temporary.oid())
+        || !TemporaryObjects.isTemporary(catalog, schemaOid);
+  }
+
   /** The path for functions, which bare names never find among temporary objects. */
   public SearchPath withoutTemporary() {
     SchemaEntry own = temporary;

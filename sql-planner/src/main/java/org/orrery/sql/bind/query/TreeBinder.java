@@ -60,6 +60,9 @@ public final class TreeBinder {
             ? PartitionOrder.withRows(analysis.catalog, root)
             : List.<TableEntry>of()) {
       analysis.depend(table.oid(), LockMode.ACCESS_SHARE, Locked.IF_CHOSEN);
+      if (!analysis.searchPath().reaches(analysis.catalog, root, table)) {
+        continue;
+      }
       RelNode scan = relations.read(table, true);
       var expressions = new ArrayList<RexNode>();
       for (int column : columns(table, root)) {

@@ -76,9 +76,11 @@ public final class TruncateCommand {
       }
       for (TableEntry each :
           target.only() ? List.of(table) : session.lockTree(table, LockMode.ACCESS_EXCLUSIVE)) {
-        ForeignTableEntry.requireLocal(session.catalog(), each);
-        PendingWork.requireNone(session, each, "TRUNCATE");
-        oids.add(each.oid());
+        if (session.searchPath().reaches(session.catalog(), table, each)) {
+          ForeignTableEntry.requireLocal(session.catalog(), each);
+          PendingWork.requireNone(session, each, "TRUNCATE");
+          oids.add(each.oid());
+        }
       }
     }
     if (truncate.cascade()) {
