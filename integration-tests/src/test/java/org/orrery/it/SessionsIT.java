@@ -3,6 +3,7 @@ package org.orrery.it;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -417,6 +418,38 @@ class SessionsIT {
       execute(first, "COMMIT");
 
       assertThat(view.get().error()).containsEntry("state", "42883");
+    }
+  }
+
+  @Test
+  void statementsEndWhileAnotherPartitionIsTruncatedAgainAndAgain() throws Exception {
+    subject()
+        .execute(
+            "CREATE TABLE parted (id int) PARTITION BY LIST (id)",
+            """
+            DO $$BEGIN FOR i IN 0..99 LOOP
+              EXECUTE format('CREATE TABLE parted%s PARTITION OF parted FOR VALUES IN (%1$s)', i);
+            END LOOP; END$$
+            """);
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+        Connection writer = subject().connect();
+        Connection other = named("truncating")) {
+      execute(other, "SET synchronous_commit = off");
+      execute(writer, "SET statement_timeout = '20s'", "SELECT pg_advisory_lock(7)");
+      String loop =
+          """
+          DO $$BEGIN
+            WHILE NOT pg_try_advisory_xact_lock(7) LOOP TRUNCATE parted0; COMMIT; END LOOP;
+          END$$
+          """;
+      var truncated = threads.submit(() -> outcome(other, loop));
+      await().until(() -> "active".equals(row(writer, "truncating", "state").getFirst()));
+
+      execute(writer, "INSERT INTO parted VALUES (1)");
+      execute(writer, "DELETE FROM parted WHERE id = 2", "SELECT pg_advisory_unlock(7)");
+
+      assertThat(truncated.get().error()).isNull();
+      assertThat(RowSet.of(writer, "TABLE parted").rows()).containsExactly(List.of("1"));
     }
   }
 

@@ -245,13 +245,15 @@ final class Statements {
     List<SqlType> parameterTypes = List.of();
     if (statement instanceof PreparableStatement preparable && !preparable.isSelectInto()) {
       SharedPlan shared = latest.shared;
+      // Read first: partitions that are not locked yet may change at any time.
+      CatalogValue catalog = session.access().catalog();
       PlannedStatement plan =
           shared == null ? plan(preparable, sql, types, Run.NOT_YET) : shared.plan();
       // A literal such as 'now' means the time of this preparation. Nothing else remembers the
       // plan of a long text.
       boolean isKept = shared != null || plan.namesPresent() || sql.length() > PLAN_CHARACTERS_MAX;
-      if (isKept && !DumpedCatalog.isLoading(session.access().catalog())) {
-        latest.set(plan, session.access().catalog(), session.access().planBasis());
+      if (isKept && !DumpedCatalog.isLoading(catalog)) {
+        latest.set(plan, catalog, session.access().planBasis());
       }
       columns = plan.columns();
       parameterTypes = shared == null ? plan.parameterTypes() : List.of();

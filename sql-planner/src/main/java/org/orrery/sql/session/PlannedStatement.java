@@ -125,6 +125,11 @@ public record PlannedStatement(
     public Dependency(Relation relation, LockMode mode) {
       this(relation, mode, Locked.ALWAYS);
     }
+
+    /** Whether a catalog has the relation as the plan knows it. */
+    public boolean isSameIn(Catalog catalog) {
+      return Objects.equals(catalog.relation(relation.oid()), relation);
+    }
   }
 
   /** When a relation is locked. All but {@link #ALWAYS} are for tables below a named one. */
@@ -182,7 +187,7 @@ public record PlannedStatement(
       if (isSame && !(each.relation() instanceof ChunkRelation)) {
         continue;
       }
-      if (!Objects.equals(catalog.relation(each.relation().oid()), each.relation())) {
+      if (!each.isSameIn(catalog)) {
         return false;
       }
     }

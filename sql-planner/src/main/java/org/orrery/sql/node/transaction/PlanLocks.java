@@ -64,7 +64,7 @@ public final class PlanLocks {
   private final SessionAccess session;
   private final SessionTransaction transaction;
 
-  /** The groups of plans that are valid in {@link #catalog} and whose relations all have rows. */
+  /** The groups of plans that were held in {@link #catalog} and whose relations all have rows. */
   private final IdentityHashMap<PlannedStatement, Groups> groups = new IdentityHashMap<>();
 
   private @Nullable CatalogValue catalog;
@@ -79,6 +79,10 @@ public final class PlanLocks {
    * relations' entries: the rules of domains, the bounds of other partitions, bodies of functions.
    * So any commit between planning and locking makes it void. Whoever changes what rows must
    * satisfy locks their tables, so commits do not matter once the locks were held from the start.
+   *
+   * <p>A partition that this run does not lock may have changed: nothing stops its changes, so
+   * planning again might never end. A caller that keeps the plan for other parameters must keep it
+   * with the catalog from before this call.
    */
   public PlannedStatement locked(Supplier<PlannedStatement> plans, Run run) {
     Set<HeldLock> former = null;
@@ -86,12 +90,13 @@ public final class PlanLocks {
       CatalogValue known = session.catalog();
       PlannedStatement plan = plans.get();
       List<Dependency> chosen = chosen(plan, run);
-      boolean isValid = hold(plan, chosen, known);
-      if (isValid && session.catalog() == known) {
+      if (hold(plan, chosen, known) && session.catalog() == known) {
         return plan;
       }
       List<HeldLock> held = locks(plan, chosen);
-      if (isValid && former != null && former.containsAll(held)) {
+      if (former != null
+          && former.containsAll(held)
+          && needed(plan, chosen).stream().allMatch(each -> each.isSameIn(session.catalog()))) {
         return plan;
       }
       former = Set.copyOf(held);
