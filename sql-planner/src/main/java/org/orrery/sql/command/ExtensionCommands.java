@@ -74,7 +74,7 @@ final class ExtensionCommands {
           .withHint(
               "The extension must first be installed on the system where PostgreSQL is running.");
     }
-    if (new Extensions(session).isThere(name)) {
+    if (!new Extensions(session).reserveIfAbsent(name)) {
       if (!create.ifNotExists()) {
         throw OrreryException.of(
             SqlState.DUPLICATE_OBJECT, "extension \"%s\" already exists", name);

@@ -22,17 +22,17 @@ public record Extensions(SessionAccess session) {
    * and pg_dump look for the extension where there are hypertables or jobs.
    */
   public void ensureTimescaledb() {
-    if (!isThere(ExtensionEntry.TIMESCALEDB)) {
+    if (reserveIfAbsent(ExtensionEntry.TIMESCALEDB)) {
       install(AvailableExtension.TIMESCALEDB, SystemSchemas.PUBLIC);
     }
   }
 
-  /** Whether an extension exists; if not, waits for who is creating it and reserves its name. */
-  public boolean isThere(String name) {
+  /** Reserves an extension's name; false if it exists. Waits for a transaction that creates it. */
+  public boolean reserveIfAbsent(String name) {
     if (session.catalog().extension(name) == null) {
       session.reserve(new UniqueName(CatalogKeys.EXTENSION, 0, name));
     }
-    return session.catalog().extension(name) != null;
+    return session.catalog().extension(name) == null;
   }
 
   /** Registers an extension in a schema. */
