@@ -16,6 +16,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.search.Lexeme.Position;
+import org.orrery.data.text.CharacterTypes;
 
 /**
  * The type {@code tsvector}: the different words of a document, sorted. In memory and on the wire:
@@ -224,6 +225,11 @@ public final class TsVector {
     int start = start(word);
     return wordEnds[word] - start >= text.length
         && Arrays.equals(bytes, start, start + text.length, text, 0, text.length);
+  }
+
+  /** {@code 22021} unless a word is UTF-8. */
+  void checkWord(int word) {
+    CharacterTypes.checkUtf8(bytes, start(word), wordBytes(word));
   }
 
   void writeWord(int word, ByteSink sink) {

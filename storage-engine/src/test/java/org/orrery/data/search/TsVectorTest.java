@@ -86,6 +86,17 @@ class TsVectorTest {
   }
 
   @Test
+  void aSentWordThatIsNotUtf8IsRefused() {
+    byte[] sent = {0, 0, 0, 1, (byte) 0xff, 0, 0, 0};
+    var target = new BytesVector(1);
+
+    assertThatThrownBy(() -> SearchCodec.VECTOR.parseBinary(sent, 0, sent.length, -1, target, 0))
+        .isInstanceOfSatisfying(
+            OrreryException.class,
+            e -> assertThat(e.state()).isEqualTo(SqlState.CHARACTER_NOT_IN_REPERTOIRE));
+  }
+
+  @Test
   void bytesThatAreCutOffAnywhereAreRefused() {
     var sink = new ByteSink(64);
     TsVector.parse("a:1,2B bc d:7A").write(sink);
