@@ -265,3 +265,14 @@ SELECT * FROM t ORDER BY a;
 --> 10 | new10
 --> 11 | new11. second
 --> 14 | new14
+
+-- A cursor that locks a table twice stands at two of its rows, also in different partitions.
+INSERT INTO p VALUES (12, 'twelve');
+--> 1 row
+BEGIN;
+DECLARE c CURSOR FOR SELECT * FROM p x, p y WHERE x.k < y.k FOR UPDATE;
+MOVE c;
+--> 1 row
+UPDATE p SET v = 'both' WHERE CURRENT OF c;
+--> ERROR | 24000 | cursor "c" has multiple FOR UPDATE/SHARE references to table "p1"
+ROLLBACK;

@@ -195,3 +195,32 @@ SELECT name FROM pg_cursors WHERE is_holdable ORDER BY 1;
 --> committed
 --> earlier
 CLOSE ALL;
+
+-- A deferred trigger may declare a cursor WITH HOLD.
+CREATE TABLE declaring (a int);
+CREATE FUNCTION declares() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN
+  EXECUTE format('DECLARE of_trigger_%s CURSOR WITH HOLD FOR SELECT count(*) FROM declaring', NEW.a);
+  RETURN NULL;
+END$$;
+CREATE CONSTRAINT TRIGGER declares AFTER INSERT ON declaring INITIALLY DEFERRED
+  FOR EACH ROW EXECUTE FUNCTION declares();
+INSERT INTO declaring VALUES (1);
+--> 1 row
+BEGIN;
+INSERT INTO declaring VALUES (2);
+--> 1 row
+COMMIT;
+BEGIN;
+INSERT INTO declaring VALUES (3);
+--> 1 row
+PREPARE TRANSACTION 'declaring';
+--> ERROR | 0A000 | cannot PREPARE a transaction that has created a cursor WITH HOLD
+FETCH of_trigger_1;
+--> (count int8)
+--> 1
+FETCH of_trigger_2;
+--> (count int8)
+--> 2
+FETCH of_trigger_3;
+--> ERROR | 34000 | cursor "of_trigger_3" does not exist
+CLOSE ALL;

@@ -15,7 +15,7 @@ public interface CursorPositions {
    * @param table the table's name, for errors
    * @return null when it is a row of another table
    * @throws org.orrery.base.error.OrreryException {@code 34000} when there is no such cursor;
-   *     {@code 24000} when it is at no row, or does not read the table
+   *     {@code 24000} when it is at no row, or does not read the table exactly once
    */
   RowMoves.@Nullable Place current(String cursor, int tableOid, String table);
 

@@ -35,7 +35,7 @@ final class CursorPlaces implements CursorPositions {
           "cursor \"%s\" is held from a previous transaction",
           cursor);
     }
-    if (rows == null || !rows.namesRowsOf(tableOid)) {
+    if (rows == null || rows.referencesTo(tableOid) == 0) {
       throw rows != null && rows.isLocking()
           ? OrreryException.of(
               SqlState.INVALID_CURSOR_STATE,
@@ -47,6 +47,13 @@ final class CursorPlaces implements CursorPositions {
               "cursor \"%s\" is not a simply updatable scan of table \"%s\"",
               cursor,
               table);
+    }
+    if (rows.referencesTo(tableOid) > 1) {
+      throw OrreryException.of(
+          SqlState.INVALID_CURSOR_STATE,
+          "cursor \"%s\" has multiple FOR UPDATE/SHARE references to table \"%s\"",
+          cursor,
+          table);
     }
     if (!rows.isAtRow()) {
       throw OrreryException.of(

@@ -123,7 +123,7 @@ final class Portals {
   boolean nameRowsOf(int tableOid) {
     for (Bound bound : byName.values()) {
       CursorRows rows = bound.portal().rows();
-      if (rows != null && !bound.portal().isFromBefore() && rows.namesRowsOf(tableOid)) {
+      if (rows != null && !bound.portal().isFromBefore() && rows.referencesTo(tableOid) > 0) {
         return true;
       }
     }
@@ -229,14 +229,26 @@ final class Portals {
     // A loop's cursor has no statement of its own.
     Predicate<Portal> stays = each -> each.isHeld() && (isCommit || each.statement() == null);
     try {
-      for (Bound bound : bounds()) {
-        if (stays.test(bound.portal()) && !isKept(bound.portal())) {
-          keep(bound.portal());
-        }
-      }
+      boolean _ = keepAll(stays);
     } finally {
       closeUnless(stays.and(Portals::isKept));
     }
+  }
+
+  /** Keeps the rows of cursors WITH HOLD that deferred triggers have declared, if there are any. */
+  boolean keepHeld() {
+    return keepAll(Portal::isHeld);
+  }
+
+  private boolean keepAll(Predicate<Portal> stays) {
+    boolean hasKept = false;
+    for (Bound bound : bounds()) {
+      if (stays.test(bound.portal()) && !isKept(bound.portal())) {
+        keep(bound.portal());
+        hasKept = true;
+      }
+    }
+    return hasKept;
   }
 
   /** The transaction has ended as {@link #beforeEnd} was told, so the kept cursors outlive it. */

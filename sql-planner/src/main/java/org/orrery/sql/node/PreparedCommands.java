@@ -29,6 +29,9 @@ final class PreparedCommands {
           portals.beforePrepare();
           portals.endTransaction();
           session.access().beforeCommit();
+          // Deferred triggers may have opened cursors.
+          portals.beforePrepare();
+          portals.endTransaction();
         },
         own -> {
           int countMax = checked(name);

@@ -329,7 +329,9 @@ final class RunningSession implements SessionAccess {
 
   /** What must be done and hold before the transaction commits. */
   void beforeCommit() {
-    integrity.checkDeferred();
+    do {
+      integrity.checkDeferred();
+    } while (session.portals().keepHeld());
     temporaryTables.beforeCommit(
         table -> new Drops(this).dropSilently(ObjectAddress.of(table)),
         table -> new TruncateCommand(this).empty(table));

@@ -228,31 +228,19 @@ public final class CursorRows implements AutoCloseable {
     return position > 0 && position <= readCount;
   }
 
-  /** Whether it knows which rows of a table its own were made of. */
-  public boolean namesRowsOf(int tableOid) {
-    return names.stream().anyMatch(each -> each.tableOids().contains(tableOid));
+  /** How many items of FROM tell which rows of a table its own were made of. */
+  public long referencesTo(int tableOid) {
+    return names.stream().filter(each -> each.tableOids().contains(tableOid)).count();
   }
 
-  /**
-   * The row of a table that the current one was made of; null when it is of another table.
-   *
-   * @throws OrreryException {@code 24000} when the table was read more than once
-   */
+  /** The row of a table that the current one was made of; null when it is of another table. */
   public @Nullable Place place(int tableOid) {
-    Place found = null;
     for (int i = 0; i < names.size(); i++) {
       if (names.get(i).tableOids().contains(tableOid)) {
-        Place place = placeIn(i, tableOid);
-        if (place != null && found != null) {
-          throw OrreryException.of(
-              SqlState.INVALID_CURSOR_STATE,
-              "cursor \"%s\" has multiple FOR UPDATE/SHARE references to the table",
-              portal.name());
-        }
-        found = place == null ? found : place;
+        return placeIn(i, tableOid);
       }
     }
-    return found;
+    return null;
   }
 
   private @Nullable Place placeIn(int number, int tableOid) {
