@@ -565,3 +565,11 @@ SELECT time_bucket(10, at), count(*) FROM pulses WHERE device = 99 AND at > 6000
 --> 6190 | 1
 SELECT time_bucket(10, at), count(*) FROM pulses WHERE kind = 'k00' GROUP BY 1 ORDER BY 1 DESC LIMIT 2;
 --> (time_bucket int4, count int8)
+
+-- An index is followed past the head of a queue that is not due.
+CREATE TABLE queue (id int PRIMARY KEY, is_due bool);
+INSERT INTO queue SELECT g, g > 300 FROM generate_series(1, 150000) g;
+--> 150000 rows
+SELECT answer, rows_read < 2000 AS few FROM work_of('SELECT min(id), count(*) FROM (SELECT id FROM queue WHERE is_due ORDER BY id LIMIT 30) head', 'queue');
+--> (answer text, few bool)
+--> {"(301,30)"} | t
