@@ -156,3 +156,64 @@ create unique index earlies_listed on earlies ((array[k]));
 --> schema: type_attributes
 --> table: earlies
 --> constraint: earlies_listed
+
+-- Unique keys follow the nondeterministic collations of fields.
+CREATE COLLATION caseless (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+CREATE TYPE login AS (name text COLLATE caseless, n numeric);
+CREATE TYPE account AS (who login);
+CREATE TABLE logins (k login UNIQUE, ks login[] UNIQUE, a account UNIQUE, name text);
+CREATE TABLE visits (k login REFERENCES logins (k) ON DELETE CASCADE);
+INSERT INTO logins VALUES ('(a,1.0)', '{"(a,1)"}', '("(a,1)")'), (NULL, NULL, NULL), ('(,)', NULL, NULL);
+--> 3 rows
+INSERT INTO logins (k) VALUES ('(A,1)');
+--> ERROR | 23505 | duplicate key value violates unique constraint "logins_k_key"
+--> detail: Key (k)=((A,1)) already exists.
+--> schema: type_attributes
+--> table: logins
+--> constraint: logins_k_key
+INSERT INTO logins (ks) VALUES ('{"(A,1)"}');
+--> ERROR | 23505 | duplicate key value violates unique constraint "logins_ks_key"
+--> detail: Key (ks)=({"(A,1)"}) already exists.
+--> schema: type_attributes
+--> table: logins
+--> constraint: logins_ks_key
+INSERT INTO logins (a) VALUES ('("(A,1)")');
+--> ERROR | 23505 | duplicate key value violates unique constraint "logins_a_key"
+--> detail: Key (a)=(("(A,1)")) already exists.
+--> schema: type_attributes
+--> table: logins
+--> constraint: logins_a_key
+INSERT INTO logins (k) VALUES ('(,)');
+--> ERROR | 23505 | duplicate key value violates unique constraint "logins_k_key"
+--> detail: Key (k)=((,)) already exists.
+--> schema: type_attributes
+--> table: logins
+--> constraint: logins_k_key
+INSERT INTO logins (k) VALUES ('(A,1)'), ('(A,)') ON CONFLICT (k) DO UPDATE SET name = 'x';
+--> 2 rows
+INSERT INTO visits VALUES ('(A,1)');
+--> 1 row
+INSERT INTO visits VALUES ('(b,1)');
+--> ERROR | 23503 | insert or update on table "visits" violates foreign key constraint "visits_k_fkey"
+--> detail: Key (k)=((b,1)) is not present in table "logins".
+--> schema: type_attributes
+--> table: visits
+--> constraint: visits_k_fkey
+DELETE FROM logins WHERE name = 'x';
+--> 1 row
+SELECT count(*) FROM visits;
+--> (count int8)
+--> 0
+CREATE UNIQUE INDEX ON logins ((ROW(name, 1)::login)) WHERE name IS NOT NULL;
+INSERT INTO logins (name) VALUES ('b'), ('B'), ('c') ON CONFLICT DO NOTHING;
+--> 2 rows
+CREATE TYPE grows AS (n int);
+CREATE TABLE grown (k grows UNIQUE);
+--> ERROR | 42P07 | relation "grown" already exists
+INSERT INTO grown VALUES ('(1)');
+--> ERROR | 42809 | "grown" is a composite type
+--> position: 13
+ALTER TYPE grows ADD ATTRIBUTE name text COLLATE caseless;
+INSERT INTO grown VALUES ('(1,)'), ('(1,a)'), ('(1,A)') ON CONFLICT DO NOTHING;
+--> ERROR | 42809 | "grown" is a composite type
+--> position: 13

@@ -264,6 +264,8 @@ public record IndexEntry(
    *     OID; null for the collation of the column or expression
    * @param isBySortKey whether storage keeps the sort keys of the values, as a nondeterministic
    *     collation or a type with several forms of one value needs
+   * @param isByFields whether that sort key is of composite values and follows their fields'
+   *     collations; the keys of earlier builds do not
    * @param classOid the operator class if it is a user's or an extension's, else 0
    * @param classOptions {@code name=value} for the operator class
    */
@@ -277,6 +279,7 @@ public record IndexEntry(
       int storedAs,
       @Nullable String collation,
       boolean isBySortKey,
+      boolean isByFields,
       int classOid,
       List<String> classOptions) {
 
@@ -296,6 +299,7 @@ public record IndexEntry(
           nullsFirst,
           0,
           null,
+          false,
           false,
           0,
           List.of());
@@ -327,9 +331,10 @@ public record IndexEntry(
     }
 
     /** A copy for which storage keeps either the values or their sort keys. */
-    public Key bySortKey(boolean isSo) {
+    public Key bySortKey(boolean isSo, boolean byFields) {
       var copy = new KeyCopy();
       copy.isBySortKey = isSo;
+      copy.isByFields = byFields;
       return copy.build();
     }
 
@@ -388,6 +393,7 @@ public record IndexEntry(
       int storedAs = Key.this.storedAs;
       @Nullable String collation = Key.this.collation;
       boolean isBySortKey = Key.this.isBySortKey;
+      boolean isByFields = Key.this.isByFields;
       int classOid = Key.this.classOid;
       List<String> classOptions = Key.this.classOptions;
 
@@ -402,6 +408,7 @@ public record IndexEntry(
             storedAs,
             collation,
             isBySortKey,
+            isByFields,
             classOid,
             classOptions);
       }

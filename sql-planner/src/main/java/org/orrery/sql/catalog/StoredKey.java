@@ -63,7 +63,10 @@ public record StoredKey(int number, String name, SqlType type, String sql) {
       throw Invariant.broken("a stored key of index " + index.name() + " has no type");
     }
     List<String> collation = key.collationName();
-    if (key.isBySortKey() && key.type() == BuiltinTypes.JSONB) {
+    if (key.isByFields()) {
+      type = BuiltinTypes.BYTEA;
+      sql = "pg_catalog.%s(%s)".formatted(SortKeys.OF_FIELDS.name(), sql);
+    } else if (key.isBySortKey() && key.type() == BuiltinTypes.JSONB) {
       type = BuiltinTypes.TEXT;
       sql =
           "pg_catalog.convert_from(pg_catalog.%s(%s), 'UTF8')"

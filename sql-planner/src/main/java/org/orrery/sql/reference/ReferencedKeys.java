@@ -178,7 +178,10 @@ final class ReferencedKeys {
         columns[i] = converted(part, order[i], conversions[order[i]]);
         IndexEntry.Key stored = locked.index().keys().get(i);
         row[locked.referencedSchema().indexOf(stored.column())] = columns[i];
-        if (stored.isBySortKey()) {
+        if (stored.isByFields()) {
+          columns[i] =
+              storedKey(locked, stored).evaluate(new Batch(row, to - from), null, to - from);
+        } else if (stored.isBySortKey()) {
           columns[i] = sortKeys(locked.referenced(), stored, columns[i], to - from);
         }
       }
@@ -206,6 +209,20 @@ final class ReferencedKeys {
         .limit(count)
         .map(each -> compile(each.value()))
         .toList();
+  }
+
+  /** What the referenced table computes of its rows for a key; it reads only the key's column. */
+  private Evaluator storedKey(ForeignKey locked, IndexEntry.Key key) {
+    int column = locked.referencedSchema().indexOf(key.storedAs());
+    return session
+        .planner()
+        .tableExpressions(locked.referenced(), session.planning())
+        .computed()
+        .stream()
+        .filter(each -> each.column() == column)
+        .map(each -> compile(each.value()))
+        .findAny()
+        .orElseThrow();
   }
 
   private static boolean isNarrowed(SqlType from, SqlType to) {

@@ -226,10 +226,11 @@ public final class TypeChange {
 
   /**
    * The tables with a unique key that is written otherwise now. Storage compares keys by their
-   * bytes, so an old key would not conflict with an equal new one. Another session's temporary
-   * table is out of reach, and keeps its keys.
+   * bytes, so an old key would not conflict with an equal new one.
    *
    * @param rewritten the tables that have got new keys already
+   * @throws OrreryException {@code 0A000} for another session's temporary table, which is out of
+   *     reach, unless its keys do without new fields
    */
   private List<TableEntry> withFormerKeys(CatalogValue before, Set<TableEntry> rewritten) {
     CatalogValue now = session.catalog();
@@ -237,28 +238,29 @@ public final class TypeChange {
     for (IndexEntry index : now.all(IndexEntry.class)) {
       if (index.isEnforced()
           && now.relation(index.tableOid()) instanceof TableEntry table
-          && hasFormerKey(before, table, index)
-          && rewritten.stream().noneMatch(each -> each.oid() == table.oid())
-          && !isOfOtherSession(table)) {
-        tables.add(table);
+          && index.keys().stream().anyMatch(key -> isFormer(before, table, key))
+          && rewritten.stream().noneMatch(each -> each.oid() == table.oid())) {
+        if (!isOfOtherSession(table)) {
+          tables.add(table);
+        } else if (index.keys().stream()
+            .anyMatch(key -> key.column() == 0 && isFormer(before, table, key))) {
+          throw OrreryException.notSupported("cannot alter temporary tables of other sessions")
+              .withDetail(
+                  "Unique index \"%s\" has an expression of the type.".formatted(index.name()));
+        }
       }
     }
     return List.copyOf(tables);
   }
 
   /** Goes by the types alone: others may have made or refilled the index during a wait. */
-  private boolean hasFormerKey(CatalogValue before, TableEntry table, IndexEntry index) {
-    for (IndexEntry.Key key : index.keys()) {
-      SqlType type = key.column() == 0 ? key.type() : table.column(key.column()).type();
-      SqlType was = type == null ? null : before.type(type.oid());
-      SqlType is = type == null ? null : session.catalog().type(type.oid());
-      if (was != null
-          && is != null
-          && (RecordShapes.hasGainedFields(was, is) || RecordShapes.isOutdated(was, is))) {
-        return true;
-      }
-    }
-    return false;
+  private boolean isFormer(CatalogValue before, TableEntry table, IndexEntry.Key key) {
+    SqlType type = key.column() == 0 ? key.type() : table.column(key.column()).type();
+    SqlType was = type == null ? null : before.type(type.oid());
+    SqlType is = type == null ? null : session.catalog().type(type.oid());
+    return was != null
+        && is != null
+        && (RecordShapes.hasGainedFields(was, is) || RecordShapes.isOutdated(was, is));
   }
 
   private boolean isOfOtherSession(TableEntry table) {

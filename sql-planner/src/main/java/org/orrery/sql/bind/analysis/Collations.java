@@ -199,6 +199,11 @@ public final class Collations {
 
   /** A call whose collation changes what is called, or its operands; else null. */
   @Nullable RexNode call(FunctionDef function, SqlKind kind, SqlType type, List<RexNode> operands) {
+    if (function.oid() == SortKeys.OF_FIELDS.oid()) {
+      RexNode value = operands.getFirst();
+      RexNode keyed = RecordKeys.of(analysis, value, value, SqlKind.EQUALS);
+      return keyed.equals(value) ? null : analysis.call(function, type, List.of(keyed));
+    }
     DerivedCollation derived = of(operands);
     if (derived == null) {
       boolean isOrder = isBuckets(function);

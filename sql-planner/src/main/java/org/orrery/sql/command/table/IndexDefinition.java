@@ -182,6 +182,7 @@ final class IndexDefinition {
         0,
         collation(element),
         false,
+        false,
         classOid,
         options);
   }

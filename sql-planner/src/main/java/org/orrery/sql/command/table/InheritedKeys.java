@@ -260,7 +260,7 @@ final class InheritedKeys {
   /** The keys as PostgreSQL compares them: their directions do not count. */
   private static List<IndexEntry.Key> plain(IndexEntry index) {
     return index.keys().stream()
-        .map(key -> key.withStoredAs(0).bySortKey(false).ascending())
+        .map(key -> key.withStoredAs(0).bySortKey(false, false).ascending())
         .toList();
   }
 

@@ -137,11 +137,13 @@ final class StoredKeyChoice {
       IndexEntry.Key written = keys.get(i);
       boolean isForOrder =
           (mayRewrite || written.storedAs() != 0) && isForOrder(table, index, written);
+      boolean isByFields = index.isEnforced() && isByFields(table, written);
       IndexEntry.Key key =
           written.bySortKey(
               index.isEnforced()
-                  ? needsSortKey(table, written) || hasSeveralForms(table, written)
-                  : isForOrder && !isFolded(table, written));
+                  ? isByFields || needsSortKey(table, written) || hasSeveralForms(table, written)
+                  : isForOrder && !isFolded(table, written),
+              isByFields);
       keys.set(i, key);
       boolean isKept =
           key.isBySortKey()
@@ -180,6 +182,33 @@ final class StoredKeyChoice {
           "a unique index is not supported on a dimension of a nondeterministic collation");
     }
     return isNeeded;
+  }
+
+  /** Whether a key is of composite values. An expression's stays readable, if it can. */
+  private boolean isByFields(TableEntry table, IndexEntry.Key key) {
+    if (key.column() == 0) {
+      return key.type() != null && hasLooseField(key.type());
+    }
+    return fieldsOwner(table.column(key.column()).type()).variety() == SqlType.Variety.COMPOSITE
+        && !isDimension(table, key);
+  }
+
+  /** Whether a field, at any depth, is under a nondeterministic collation. */
+  private boolean hasLooseField(SqlType type) {
+    Catalog catalog = session.catalog();
+    SqlType row = fieldsOwner(type);
+    for (SqlType.Attribute field : row.attributes()) {
+      int collation = ColumnCollations.ofAttribute(catalog, row, field.name());
+      if (!ColumnCollations.of(catalog, collation).isDeterministic()
+          || hasLooseField(field.type())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static SqlType fieldsOwner(SqlType type) {
+    return type.isArray() ? Objects.requireNonNull(type.element()).base() : type;
   }
 
   private static boolean isTime(TableEntry table, IndexEntry.Key key) {

@@ -45,6 +45,20 @@ public final class SortKeys {
           FunctionDef.Volatility.IMMUTABLE,
           new Kernel(Collation.DEFAULT, BuiltinTypes.TEXT));
 
+  /**
+   * The key of a composite value or an array of them, which tells only what is equal. It stays when
+   * the type gains a field. The binder replaces fields with collations by their keys.
+   */
+  public static final FunctionDef OF_FIELDS =
+      FunctionDef.internal(
+          14_961,
+          "pg_orrery_fields_key",
+          List.of(BuiltinTypes.ANY),
+          BuiltinTypes.BYTEA,
+          true,
+          FunctionDef.Volatility.IMMUTABLE,
+          Kernels.typed((types, _) -> ofFields(types.getFirst().base())));
+
   private final Collation collation;
   private final SqlType type;
   private final @Nullable Collator collator;
@@ -54,6 +68,14 @@ public final class SortKeys {
     this.collation = collation;
     this.type = type;
     this.collator = collation.isBytewise() ? null : collation.collator();
+  }
+
+  private static ScalarKernel ofFields(SqlType type) {
+    if (!CanonicalValue.isNeeded(type)) {
+      throw CollatedFunctions.notCollatable(type);
+    }
+    return Kernels.rows(
+        (_, a, row, result) -> result.set(row, CanonicalValue.trimmed(type, a[0], row)));
   }
 
   /** Computes {@link #FUNCTION} for values of a type under a collation. */

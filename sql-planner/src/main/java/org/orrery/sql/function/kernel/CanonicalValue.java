@@ -30,7 +30,14 @@ import org.orrery.data.type.SqlType;
  */
 public final class CanonicalValue {
 
-  private CanonicalValue() {}
+  private static final CanonicalValue WHOLE = new CanonicalValue(false);
+  private static final CanonicalValue TRIMMED = new CanonicalValue(true);
+
+  private final boolean isTrimmed;
+
+  private CanonicalValue(boolean isTrimmed) {
+    this.isTrimmed = isTrimmed;
+  }
 
   /** Whether values of a type that is kept as bytes may be equal though their bytes differ. */
   public static boolean isNeeded(SqlType type) {
@@ -59,12 +66,21 @@ public final class CanonicalValue {
 
   /** The bytes of a value that is not NULL. */
   public static byte[] of(SqlType type, Vector source, int row) {
+    return WHOLE.bytes(type, source, row);
+  }
+
+  /** As {@link #of}, but without the NULLs at the ends of rows, whose types may gain fields. */
+  public static byte[] trimmed(SqlType type, Vector source, int row) {
+    return TRIMMED.bytes(type, source, row);
+  }
+
+  private byte[] bytes(SqlType type, Vector source, int row) {
     var sink = new ByteSink(64);
     write(type, source, row, sink);
     return sink.toByteArray();
   }
 
-  private static void write(SqlType type, Vector source, int row, ByteSink sink) {
+  private void write(SqlType type, Vector source, int row, ByteSink sink) {
     switch (source) {
       case LongVector longs -> sink.writeLong(longs.getLong(row));
       case DoubleVector doubles ->
@@ -75,7 +91,7 @@ public final class CanonicalValue {
     }
   }
 
-  private static void write(SqlType type, BytesVector source, int row, ByteSink sink) {
+  private void write(SqlType type, BytesVector source, int row, ByteSink sink) {
     if (type.isArray()) {
       SqlType element = type.element();
       ArrayValue array = ArrayValue.read(element == null ? type : element, source, row);
@@ -98,7 +114,11 @@ public final class CanonicalValue {
       }
       case COMPOSITE, PSEUDO -> {
         RecordValue record = RecordValue.read(source, row).named(type);
-        for (int i = 0; i < record.types().size(); i++) {
+        int count = record.types().size();
+        while (isTrimmed && count > 0 && record.values().get(count - 1).isNull(0)) {
+          count--;
+        }
+        for (int i = 0; i < count; i++) {
           writePart(record.types().get(i), record.values().get(i), 0, sink);
         }
       }
@@ -124,17 +144,17 @@ public final class CanonicalValue {
   }
 
   /** A part of a value with its length, so that no two values have their bytes in common. */
-  private static void writePart(SqlType type, Vector source, int row, ByteSink sink) {
+  private void writePart(SqlType type, Vector source, int row, ByteSink sink) {
     if (source.isNull(row)) {
       sink.writeInt(-1);
       return;
     }
-    byte[] bytes = of(type, source, row);
+    byte[] bytes = bytes(type, source, row);
     sink.writeInt(bytes.length);
     sink.writeBytes(bytes, 0, bytes.length);
   }
 
-  private static void write(RangeBound bound, ByteSink sink) {
+  private void write(RangeBound bound, ByteSink sink) {
     Object value = bound.value();
     sink.writeString(bound.isInclusive() ? "[" : "(");
     Vector one = Vector.of(bound.type().kind(), value);

@@ -52,6 +52,7 @@ public final class CatalogFunctions {
     EncodingNames.addTo(to);
     SearchQueries.addTo(to);
     to.add(new FunctionContribution.Own(SortKeys.FUNCTION));
+    to.add(new FunctionContribution.Own(SortKeys.OF_FIELDS));
     to.text(
         "pg_collation_actual_version(oid)",
         (context, a, row) -> {
