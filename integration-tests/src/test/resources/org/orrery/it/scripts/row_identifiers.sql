@@ -67,3 +67,22 @@ SELECT ctid FROM places;
 SELECT tableoid FROM places;
 --> ERROR | 42703 | column "tableoid" does not exist
 --> position: 8
+
+-- The rows of system catalogs have identifiers too, also in a sample.
+select ctid, castsource from pg_cast where castsource = 0;
+--> (ctid tid, castsource oid)
+select count(distinct ctid) = count(*) from pg_am;
+--> (?column? bool)
+--> t
+select relname from pg_class where ctid = (select ctid from pg_class where oid = 1259);
+--> (relname name)
+--> pg_class
+select b.amname from pg_am a join pg_am b on a.ctid = b.ctid where a.amname = 'heap';
+--> (amname name)
+--> heap
+select a.ctid from (select 1) x left join pg_am a on false;
+--> (ctid tid)
+--> NULL
+select count(*) from pg_am tablesample bernoulli(100) where amname = 'btree';
+--> (count int8)
+--> 1

@@ -38,6 +38,11 @@ public record SystemRelation(
     this(oid, schemaOid, name, columns, isView, rows, List.of());
   }
 
+  /** Whether it is a table of {@code pg_catalog}, whose rows have a {@code ctid}. */
+  public boolean isCatalog() {
+    return !isView && schemaOid == SystemSchemas.PG_CATALOG;
+  }
+
   /** The relation as a scan reads it: with the unlisted columns after the others. */
   public SystemRelation widened() {
     return unlisted.isEmpty()

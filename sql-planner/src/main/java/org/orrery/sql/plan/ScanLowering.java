@@ -1,5 +1,6 @@
 package org.orrery.sql.plan;
 
+import org.orrery.sql.exec.plan.NumberedRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -109,6 +110,12 @@ final class ScanLowering {
                   null,
                   List.of(chunk.info().chunkId()),
                   namesRows);
+          case SystemRelation system when namesRows -> {
+            wanted.addAll(List.of(rowName, rowName + 1));
+            types.addAll(List.of(BuiltinTypes.INT8, BuiltinTypes.INT8));
+            yield new PhysicalPlan.SystemScan(
+                system.name(), new NumberedRows(system.rows(), rowName), wanted, types);
+          }
           case SystemRelation system ->
               new PhysicalPlan.SystemScan(system.name(), system.rows(), wanted, types);
           case SequenceEntry sequence ->

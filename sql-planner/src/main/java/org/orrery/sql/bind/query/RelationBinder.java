@@ -136,9 +136,10 @@ public final class RelationBinder {
       TableRef.Relation reference) {
     TableRef.TableSample sample = reference.sample();
     analysis.accesses.needs(relation, Privilege.SELECT);
+    boolean isCatalog = relation instanceof SystemRelation system && system.isCatalog();
     if (relation instanceof TableEntry
         ? ForeignTableEntry.isOne(analysis.catalog, relation)
-        : !(relation instanceof ChunkRelation)) {
+        : !(relation instanceof ChunkRelation || isCatalog)) {
       SampleBinder.refuse(reference);
     }
     if (relation instanceof ViewEntry view) {
@@ -173,7 +174,7 @@ public final class RelationBinder {
     if (relation instanceof SystemRelation system && !system.unlisted().isEmpty()) {
       return withUnlisted(system, itemName, schema, alias);
     }
-    RelNode scan = sampled(read(relation, table != null), relation, sample, scope);
+    RelNode scan = sampled(read(relation, table != null || isCatalog), relation, sample, scope);
     return new Source(
         RowSecurity.filtered(analysis, relation, scan, Command.SELECT),
         List.of(item(relation, scan, itemName, schema, alias)));
@@ -365,11 +366,14 @@ public final class RelationBinder {
     var item =
         new Item(name, schema, relation, FromBinder.renamed(name, columns, alias), true, true);
     int width = columns.size();
-    if (relation instanceof SystemRelation) {
+    boolean hasRowIds = scan.getRowType().getFieldCount() > width;
+    if (relation instanceof SystemRelation system) {
+      RexNode row =
+          hasRowIds && system.isCatalog() ? analysis.rex.makeInputRef(scan, width + 1) : null;
       // Nobody knows when its rows have changed.
-      return item.withWriter(XminColumn.current(analysis));
+      return item.withNames(null, row).withWriter(XminColumn.current(analysis));
     }
-    if (relation instanceof ViewEntry || scan.getRowType().getFieldCount() <= width) {
+    if (relation instanceof ViewEntry || !hasRowIds) {
       return item;
     }
     boolean isInChunks = relation instanceof TableEntry table && table.hypertable() != null;
