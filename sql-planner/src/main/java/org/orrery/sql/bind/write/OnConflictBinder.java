@@ -343,13 +343,15 @@ final class OnConflictBinder {
       return new Element(-1, null, element);
     }
     RexNode value = value(names, expression);
+    if (value instanceof RexInputRef column
+        && (expression instanceof Expression.ColumnRef
+            || expression instanceof Expression.FieldSelection)) {
+      return new Element(target.columns().get(column.getIndex()).number(), value, element);
+    }
     if (!(expression instanceof Expression.ColumnRef)) {
       // The catalog writes some forms in another way, such as IN as ANY.
       String sql = StoredExpressions.ofRow(ExpressionBinder.plain(names, Clause.INDEX), expression);
       return new Element(0, stored(names, sql), element);
-    }
-    if (value instanceof RexInputRef column) {
-      return new Element(target.columns().get(column.getIndex()).number(), null, element);
     }
     throw OrreryException.notSupported(
         "whole row unique index inference specifications are not supported");
@@ -368,8 +370,8 @@ final class OnConflictBinder {
 
   private boolean isOf(IndexEntry.Key key, Element element, Scope rows) {
     String sql = key.expressionSql();
-    return key.column() == element.column
-        && (sql == null || stored(rows, sql).equals(element.value));
+    // Earlier builds kept a key such as t.a as an expression.
+    return sql == null ? key.column() == element.column : stored(rows, sql).equals(element.value);
   }
 
   private RexNode stored(Scope rows, String sql) {

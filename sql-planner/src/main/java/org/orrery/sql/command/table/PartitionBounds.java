@@ -77,7 +77,7 @@ final class PartitionBounds {
     var expressions = new ArrayList<KeyExpression>();
     var comparings = new ArrayList<PartitionKey.Comparing>();
     for (IndexElement given : by.elements()) {
-      IndexElement element = withRowsSpelled(table, IndexDefinition.withOwnCollation(given));
+      IndexElement element = withRowsSpelled(table, KeySpellings.plain(table, given));
       Expression written = element.expression();
       String name =
           written instanceof Expression.ColumnRef reference && reference.names().size() == 1

@@ -134,7 +134,8 @@ public final class StatisticsCommands {
     }
     for (IndexElement part : create.parts()) {
       Expression written = part.expression();
-      String name = IndexDefinition.columnName(part);
+      IndexElement plain = KeySpellings.plain(table, part);
+      String name = plain.collation() == null ? IndexDefinition.columnName(plain) : null;
       if (name != null || written == null) {
         columns.add(column(table, Objects.requireNonNull(name)).number());
       } else {
