@@ -115,3 +115,9 @@ DROP DOMAIN pos CASCADE;
 SELECT attname FROM pg_attribute WHERE attrelid = 't'::regclass AND attnum > 0 AND NOT attisdropped;
 --> (attname name)
 --> c
+
+-- VALUE with a subscript is shown in parentheses.
+create domain positive_first as int[] check (value[1] > 0 and value <> '{1}');
+select pg_get_constraintdef(oid) from pg_constraint where contypid = 'positive_first'::regtype;
+--> (pg_get_constraintdef text)
+--> CHECK ((((VALUE)[1] > 0) AND (VALUE <> '{1}'::integer[])))

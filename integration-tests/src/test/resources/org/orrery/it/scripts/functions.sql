@@ -256,3 +256,11 @@ select pg_get_function_arguments(oid), pg_get_function_identity_arguments(oid), 
 --> VARIADIC xs integer[] | VARIADIC xs integer[] | integer
 --> «» | «» | bigint
 --> a integer | a integer | SETOF integer
+
+-- A routine keeps its settings as they were written, and FROM CURRENT as SHOW gives them.
+set work_mem = '8MB';
+create function with_settings() returns text language sql set work_mem from current set datestyle to sql, dmy set search_path = a, "B c" as $$select current_setting('work_mem') || current_setting('datestyle')$$;
+reset work_mem;
+select proconfig, with_settings() from pg_proc where proname = 'with_settings';
+--> (proconfig _text, with_settings text)
+--> {work_mem=8MB,"DateStyle=sql, dmy","search_path=a, \"B c\""} | 8MBSQL, DMY

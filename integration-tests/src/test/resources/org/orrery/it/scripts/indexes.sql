@@ -704,3 +704,13 @@ SELECT indexrelid::regclass::text, indcollation::text FROM pg_index WHERE indrel
 --> c1 | 950 100
 --> c2 | 951 100
 --> c3 | 950
+
+-- A column of INCLUDE has fewer properties than a key.
+create table covered(a int, b int);
+create index covering on covered(a) include (b);
+select p, pg_index_column_has_property('covering', 2, p), pg_index_column_has_property('covering', 3, p) from unnest('{asc,orderable,returnable,search_nulls}'::text[]) p;
+--> (p text, pg_index_column_has_property bool, pg_index_column_has_property bool)
+--> asc | NULL | NULL
+--> orderable | f | NULL
+--> returnable | t | NULL
+--> search_nulls | NULL | NULL

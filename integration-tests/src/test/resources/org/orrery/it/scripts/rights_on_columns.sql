@@ -181,3 +181,14 @@ select has_table_privilege(' NO ', 'select');
 --> ERROR | 42P01 | relation "no" does not exist
 grant execute on routine missing(int) to public;
 --> ERROR | 42883 | function missing(integer) does not exist
+
+-- DROP OWNED leaves no empty list of privileges on a column.
+reset role;
+create role roc_leaving;
+create table left_behind(a int);
+grant select (a) on left_behind to roc_leaving;
+drop owned by roc_leaving;
+drop role roc_leaving;
+select attacl is null from pg_attribute where attrelid = 'left_behind'::regclass and attnum = 1;
+--> (?column? bool)
+--> t

@@ -101,3 +101,12 @@ alter table long_texts reset (toast.vacuum_truncate);
 select c.reloptions, t.reloptions, t.relkind from pg_class c left join pg_class t on t.oid = c.reltoastrelid where c.oid = 'long_texts'::regclass;
 --> (reloptions _text, reloptions _text, relkind char)
 --> {fillfactor=70} | {autovacuum_enabled=false,autovacuum_vacuum_threshold=5} | t
+
+-- Only a clause that changes the persistence must be the last of its sort.
+create table twice(a int);
+alter table twice set logged, set unlogged;
+select relpersistence from pg_class where relname = 'twice';
+--> (relpersistence char)
+--> u
+alter table twice set logged, set unlogged;
+--> ERROR | 0A000 | cannot change persistence setting twice

@@ -36,10 +36,10 @@ public record AclEntry(int classOid, int oid, Map<Integer, Acl> lists)
     return 0;
   }
 
-  /** With another list for a part; null for the one it began with. */
+  /** With another list for a part; null for the one it began with, which for a column is empty. */
   public AclEntry with(int part, @Nullable Acl list) {
     var next = new TreeMap<>(lists);
-    if (list == null) {
+    if (list == null || (part != 0 && list.items().isEmpty())) {
       next.remove(part);
     } else {
       next.put(part, list);

@@ -1,6 +1,5 @@
 package org.orrery.sql.plan;
 
-import org.orrery.sql.exec.plan.NumberedRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -31,6 +30,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.LongBounds;
+import org.orrery.sql.exec.plan.NumberedRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;

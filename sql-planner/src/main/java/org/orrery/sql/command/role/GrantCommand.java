@@ -362,8 +362,7 @@ final class GrantCommand {
     AclEntry changed =
         present == null ? new AclEntry(object.classOid(), object.oid(), Map.of()) : present;
     for (Map.Entry<Integer, Acl> list : lists.entrySet()) {
-      boolean isEmptyColumn = list.getKey() != 0 && list.getValue().items().isEmpty();
-      changed = changed.with(list.getKey(), isEmptyColumn ? null : list.getValue());
+      changed = changed.with(list.getKey(), list.getValue());
     }
     if (changed.equals(present)) {
       return;

@@ -90,7 +90,7 @@ public final class RoleSettingCommands {
       case ResetVariable reset -> values.remove(name(String.valueOf(reset.name())));
       case SetVariable set when set.toDefault() -> values.remove(name(set.name()));
       case SetVariable set when set.fromCurrent() ->
-          values.put(name(set.name()), session.settings().text(set.name()));
+          values.put(name(set.name()), session.settings().show(set.name()));
       case SetVariable set -> {
         String name = name(set.name());
         String value = session.settings().checked(set.name(), SettingTexts.parts(set));

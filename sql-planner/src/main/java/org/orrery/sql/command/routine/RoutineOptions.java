@@ -200,18 +200,10 @@ final class RoutineOptions {
       RoleSwitch.warn(session, name, values.getFirst());
       return values.getFirst();
     }
+    String value =
+        values.isEmpty() ? session.settings().show(name) : session.settings().text(name, values);
     // Setting it for a moment checks it.
-    Runnable undo =
-        values.isEmpty()
-            ? session.settings().setWhile(name, session.settings().text(name))
-            : session.settings().setWhile(name, values);
-    // A single value stays as it was written; lists of names get their quotes.
-    boolean isWritten =
-        values.size() == 1
-            && !name.equalsIgnoreCase("search_path")
-            && !name.equalsIgnoreCase("temp_tablespaces");
-    String value = isWritten ? values.getFirst() : session.settings().text(name);
-    undo.run();
+    session.settings().setWhile(name, value).run();
     return value;
   }
 

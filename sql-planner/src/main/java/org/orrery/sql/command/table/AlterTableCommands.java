@@ -8,6 +8,7 @@ import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
@@ -133,7 +134,11 @@ public final class AlterTableCommands {
       refuseOnly(table);
     }
     PendingWork.requireNone(session, table, "ALTER TABLE");
-    if (alter.commands().stream().filter(AlterTableCommand.SetLogged.class::isInstance).count()
+    boolean isUnlogged = RelationStorageEntry.of(session.catalog(), table.oid()).isUnlogged();
+    if (alter.commands().stream()
+            .filter(AlterTableCommand.SetLogged.class::isInstance)
+            .dropWhile(each -> ((AlterTableCommand.SetLogged) each).logged() != isUnlogged)
+            .count()
         > 1) {
       throw OrreryException.notSupported("cannot change persistence setting twice");
     }

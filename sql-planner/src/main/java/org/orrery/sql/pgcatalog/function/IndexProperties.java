@@ -105,8 +105,15 @@ final class IndexProperties {
 
   private static @Nullable Boolean ofColumn(
       IndexEntry index, String method, int number, String property) {
-    if (number < 1 || number > index.keys().size()) {
+    if (number < 1 || number > index.keys().size() + index.included().size()) {
       return null;
+    }
+    if (number > index.keys().size()) {
+      return switch (property) {
+        case "orderable", "distance_orderable" -> false;
+        case "returnable" -> true;
+        default -> null;
+      };
     }
     IndexEntry.Key key = index.keys().get(number - 1);
     boolean isOrdered = method.equals(IndexEntry.BTREE);

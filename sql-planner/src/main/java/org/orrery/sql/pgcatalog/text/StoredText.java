@@ -229,6 +229,9 @@ public final class StoredText {
     return VALUE
         .matcher(sql)
         .replaceAll(
-            match -> Matcher.quoteReplacement(match.group(1) == null ? match.group() : "VALUE"));
+            match ->
+                match.group(1) == null
+                    ? Matcher.quoteReplacement(match.group())
+                    : sql.startsWith("[", match.end()) ? "(VALUE)" : "VALUE");
   }
 }
