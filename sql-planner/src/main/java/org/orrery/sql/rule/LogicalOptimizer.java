@@ -28,6 +28,7 @@ import org.apache.calcite.tools.RelBuilderFactory;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
+import org.orrery.sql.algebra.RowFields;
 import org.orrery.sql.algebra.RulePlanner;
 
 /**
@@ -170,8 +171,8 @@ public final class LogicalOptimizer {
   /** Rewrites a plan; the row type stays the same. */
   private static RelNode rewrite(RelNode plan, PlanContext context) {
     RelNode optimized = opened(plan, context);
-    // On their way down, conditions have taken in the constant columns of views.
-    RelNode decided = ConstantConditions.decided(optimized, context);
+    // On their way down, conditions have taken in the constant columns and the rows of views.
+    RelNode decided = ConstantConditions.decided(RowFields.taken(optimized), context);
     if (!decided.equals(optimized)) {
       optimized = opened(decided, context);
     }

@@ -26,6 +26,8 @@ import org.orrery.data.form.Typmods;
 public record RecordValue(
     List<SqlType> types, List<String> names, List<Vector> values, List<Integer> origins) {
 
+  private static final int FIELD_HEADER_BYTES = 8;
+
   /** Takes apart a row of a column of records. */
   public static RecordValue read(BytesVector source, int row) {
     return read(source.data(), source.offsets()[row], source.lengths()[row], false);
@@ -42,24 +44,11 @@ public record RecordValue(
     List<Vector> values = new ArrayList<>();
     int at = offset + 4;
     for (int i = 0; i < count; i++) {
-      if (end - at < 8) {
-        throw TypeErrors.insufficientData();
-      }
-      SqlType type = BuiltinTypes.find(Ascii.readInt(bytes, at));
-      int size = Ascii.readInt(bytes, at + 4);
-      at += 8;
-      if (type == null || size > end - at || size < -1) {
-        throw TypeErrors.badBinary();
-      }
-      Vector value = Vector.allocate(type.kind(), 1);
-      if (size < 0) {
-        value.setNull(0);
-      } else {
-        readStored(type, bytes, at, size, isSent, value, 0);
-        at += size;
-      }
+      int size = sizeOfField(bytes, at, end);
+      SqlType type = typeOfField(bytes, at);
       types.add(type);
-      values.add(value);
+      values.add(valueOfField(type, bytes, at, size, isSent));
+      at += FIELD_HEADER_BYTES + Math.max(0, size);
     }
     List<String> names = new ArrayList<>();
     at = readNames(bytes, at, end, at == end ? 0 : count, names);
@@ -71,6 +60,62 @@ public record RecordValue(
       origins.add(Ascii.readInt(bytes, at));
     }
     return new RecordValue(types, names, values, origins);
+  }
+
+  /** As {@link #field} of the record in a row, without decoding its other fields. */
+  public static Vector readField(BytesVector source, int row, int index, SqlType type) {
+    byte[] bytes = source.data();
+    int at = source.offsets()[row];
+    int end = at + source.lengths()[row];
+    if (end - at < 4) {
+      throw TypeErrors.insufficientData();
+    }
+    int count = Ascii.readInt(bytes, at);
+    at += 4;
+    for (int i = 0; i < count; i++) {
+      int size = sizeOfField(bytes, at, end);
+      if (i == index) {
+        SqlType recorded = typeOfField(bytes, at);
+        return converted(recorded, type, valueOfField(recorded, bytes, at, size, false), 0);
+      }
+      at += FIELD_HEADER_BYTES + Math.max(0, size);
+    }
+    return missing(type);
+  }
+
+  /** The bytes of the value behind a field's header; -1 for NULL. */
+  private static int sizeOfField(byte[] bytes, int at, int end) {
+    if (end - at < FIELD_HEADER_BYTES) {
+      throw TypeErrors.insufficientData();
+    }
+    int size = Ascii.readInt(bytes, at + 4);
+    if (size > end - at - FIELD_HEADER_BYTES || size < -1) {
+      throw TypeErrors.badBinary();
+    }
+    return size;
+  }
+
+  private static SqlType typeOfField(byte[] bytes, int at) {
+    SqlType type = BuiltinTypes.find(Ascii.readInt(bytes, at));
+    if (type == null) {
+      throw TypeErrors.badBinary();
+    }
+    return type;
+  }
+
+  private static Vector valueOfField(SqlType type, byte[] bytes, int at, int size, boolean isSent) {
+    if (size < 0) {
+      return missing(type);
+    }
+    Vector value = Vector.allocate(type.kind(), 1);
+    readStored(type, bytes, at + FIELD_HEADER_BYTES, size, isSent, value, 0);
+    return value;
+  }
+
+  private static Vector missing(SqlType type) {
+    Vector missing = Vector.allocate(type.kind(), 1);
+    missing.setNull(0);
+    return missing;
   }
 
   /** Adds names to a list; returns where they end. */
@@ -93,12 +138,9 @@ public record RecordValue(
    * A field that the record does not have is NULL.
    */
   public Vector field(int index, SqlType type) {
-    if (index >= values.size()) {
-      Vector missing = Vector.allocate(type.kind(), 1);
-      missing.setNull(0);
-      return missing;
-    }
-    return converted(types.get(index), type, values.get(index), 0);
+    return index < values.size()
+        ? converted(types.get(index), type, values.get(index), 0)
+        : missing(type);
   }
 
   /** A value seen as another type with the same text form; in row 0 unless nothing has changed. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -284,15 +285,12 @@ public final class Analysis {
       return values.get(index);
     }
 
-    /** Whether no argument is computed more often, or less, than for a call. */
-    boolean areCheap() {
-      for (int i = 0; i < uses.length; i++) {
-        boolean isCall = values.get(i) instanceof RexCall;
-        if (isCall && uses[i] != 1) {
-          return false;
-        }
-      }
-      return true;
+    /** The arguments that are computed more often, or less, than for a call. */
+    List<RexNode> notUsedOnce() {
+      return IntStream.range(0, uses.length)
+          .filter(i -> uses[i] != 1)
+          .mapToObj(values::get)
+          .toList();
     }
   }
 

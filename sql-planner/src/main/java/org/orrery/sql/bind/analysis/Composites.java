@@ -9,11 +9,8 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.BytesVector;
-import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
-import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.Folding;
@@ -23,10 +20,8 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
-import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.collation.SortKeys;
-import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.WholeRows;
+import org.orrery.sql.function.kernel.RecordKernels;
 
 /** Fields of records whose shape is known. */
 public final class Composites {
@@ -243,16 +238,12 @@ public final class Composites {
 
   /** IS NULL of a record: it is NULL or all its fields are. IS NOT NULL: none of them is. */
   public static RexNode nullTest(Analysis analysis, RexNode record, boolean isNegated) {
-    ScalarKernel kernel =
-        Kernels.test(
-            (_, arguments, row) ->
-                arguments[0].isNull(row)
-                    ? !isNegated
-                    : RecordValue.read((BytesVector) arguments[0], row).values().stream()
-                        .allMatch(field -> field.isNull(0) != isNegated));
     FunctionDef test =
         (isNegated ? InternalFunction.RECORD_IS_NOT_NULL : InternalFunction.RECORD_IS_NULL)
-            .of(List.of(BuiltinTypes.RECORD), BuiltinTypes.BOOL, WholeRows.of(kernel));
+            .of(
+                List.of(BuiltinTypes.RECORD),
+                BuiltinTypes.BOOL,
+                new RecordKernels.NullTest(isNegated));
     return analysis.call(test, BuiltinTypes.BOOL, List.of(record));
   }
 
@@ -271,18 +262,7 @@ public final class Composites {
         type,
         true,
         FunctionDef.Volatility.IMMUTABLE,
-        (_, arguments, selection, count, result) -> {
-          for (int i = 0; i < count; i++) {
-            int row = selection == null ? i : selection[i];
-            RecordValue record = RecordValue.read((BytesVector) arguments[0], row);
-            Vector field = record.field(index, type);
-            if (field.kind() != type.kind()) {
-              throw OrreryException.of(
-                  SqlState.DATATYPE_MISMATCH, "attribute %d has wrong type", index + 1);
-            }
-            result.copyFrom(field, 0, row);
-          }
-        });
+        new RecordKernels.Field(index, type));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.orrery.sql.bind.analysis;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
@@ -9,12 +10,16 @@ import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Folding;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SearchPath;
@@ -30,6 +35,9 @@ import org.orrery.sql.routine.RoutineFunctions;
  * expression or query is then planned and run like any other.
  */
 public final class Inlining {
+
+  /** An argument that the body names several times may have so many steps, as in PostgreSQL. */
+  private static final int REPEATED_STEPS_MAX = 10;
 
   private Inlining() {}
 
@@ -67,7 +75,10 @@ public final class Inlining {
                       type,
                       -1,
                       Context.ASSIGNMENT));
-      return value != null && arguments.areCheap() && isAsDeclared(value.rex(), routine)
+      return value != null
+              && arguments.notUsedOnce().stream().allMatch(Inlining::isCheap)
+              && isAsDeclared(value.rex(), routine)
+              && (!routine.isStrict() || isStrict(value.rex(), given))
           ? value.rex()
           : null;
     } catch (OrreryException _) {
@@ -86,6 +97,7 @@ public final class Inlining {
     RoutineEntry routine = RoutineFunctions.routineOf(function);
     if (routine == null
         || !isPlain(routine)
+        || routine.isStrict()
         || !(function.implementation() instanceof FunctionDef.Implementation.SetReturning)
         || routine.volatility() == Volatility.VOLATILE
         || analysis.arguments() != null
@@ -113,6 +125,53 @@ public final class Inlining {
     }
   }
 
+  /** Whether an argument may be computed any number of times. */
+  private static boolean isCheap(RexNode argument) {
+    return Reevaluation.isRepeatable(argument) && steps(argument) <= REPEATED_STEPS_MAX;
+  }
+
+  private static int steps(RexNode value) {
+    if (!(value instanceof RexCall call)) {
+      return 0;
+    }
+    boolean isCostly =
+        switch (call.getOperator()) {
+          case PgOperator operator -> RoutineFunctions.routineOf(operator.function()) != null;
+          // A held value means another one inside a form of the body.
+          case PgForm form -> form.form() instanceof PgForm.Held;
+          default -> false;
+        };
+    int own = isCostly ? REPEATED_STEPS_MAX + 1 : Math.min(1, call.getOperands().size());
+    return own + call.getOperands().stream().mapToInt(Inlining::steps).sum();
+  }
+
+  /** Whether a body is NULL, and calls nothing with a NULL, when any argument is NULL. */
+  private static boolean isStrict(RexNode body, List<RexNode> arguments) {
+    var unread = new ArrayList<>(arguments);
+    unread.removeIf(each -> Folding.isConstant(each) && Folding.value(each) != null);
+    return isStrict(body, arguments, unread) && unread.isEmpty();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The body may have an expression like an argument.
+  private static boolean isStrict(RexNode value, List<RexNode> arguments, List<RexNode> unread) {
+    if (arguments.stream().anyMatch(each -> each == value)) {
+      unread.removeIf(each -> each == value);
+      return true;
+    }
+    if (Folding.isConstant(value) || !(value instanceof RexCall call)) {
+      return true;
+    }
+    boolean isOwnStrict =
+        switch (call.getOperator()) {
+          case PgOperator operator -> operator.function().isStrict();
+          case PgForm form ->
+              form.form() instanceof PgForm.Relabel || form.form() instanceof PgForm.TextCast;
+          default -> call.isA(SqlKind.NOT);
+        };
+    return isOwnStrict
+        && call.getOperands().stream().allMatch(each -> isStrict(each, arguments, unread));
+  }
+
   /** Whether an argument has one value for a whole call, however often it is computed. */
   private static boolean isFixed(RexNode value) {
     return switch (value) {
@@ -130,7 +189,6 @@ public final class Inlining {
   private static boolean isPlain(RoutineEntry routine) {
     return routine.language().equals(RoutineEntry.SQL)
         && !routine.isProcedure()
-        && !routine.isStrict()
         && !routine.isSecurityDefiner()
         && routine.settings().isEmpty()
         && routine.types().stream().allMatch(each -> each == each.base());

@@ -15,6 +15,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.RowFields;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.CatalogExpressions;
@@ -30,6 +31,7 @@ import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.StoredKey;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.function.CastDef.Context;
@@ -37,6 +39,7 @@ import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.pgcatalog.admin.IdentityValues;
 import org.orrery.sql.plan.RowExpressions;
+import org.orrery.sql.routine.RoutineFunctions;
 
 /**
  * Binds what the catalog keeps as text about a table: defaults, generated columns, keys of unique
@@ -196,20 +199,36 @@ public final class TableExpressionBinder {
       boolean isOfDimension =
           position - table.columns().size() < StoredKey.ofDimensions(table).size();
       if (isOfDimension || isForLookups(indexes, stored.number())) {
-        Scope scope = RelationBinder.scopeOf(analysis, table);
-        // Reading what storage has computed calls no function.
-        RexNode value =
-            analysis.accesses.quietly(
-                () ->
-                    analysis.coercion.implicit(
-                        CatalogExpressions.bind(scope, Clause.INDEX, stored.sql()), stored.type()));
-        Expr lowered =
-            RowExpressions.lower(List.of(value), analysis.rex, analysis.catalog).getFirst();
-        kept.add(new KeptExpression(position, stored.type(), lowered));
+        Expr asStored = keyOf(analysis, table, stored, Clause.INDEX);
+        kept.add(new KeptExpression(position, stored.type(), asStored));
+        // A query has the bodies of short functions in the place of their calls.
+        Expr asAsked =
+            Exprs.has(asStored, TableExpressionBinder::mayBeReplaced)
+                ? keyOf(analysis, table, stored, Clause.WHERE)
+                : asStored;
+        if (!asAsked.equals(asStored)) {
+          kept.add(new KeptExpression(position, stored.type(), asAsked));
+        }
       }
       position++;
     }
     return kept;
+  }
+
+  private static boolean mayBeReplaced(Expr node) {
+    return node instanceof Expr.Call call && RoutineFunctions.routineOf(call.function()) != null;
+  }
+
+  private static Expr keyOf(Analysis analysis, TableEntry table, StoredKey key, Clause clause) {
+    Scope scope = RelationBinder.scopeOf(analysis, table);
+    // Reading what storage has computed calls no function.
+    RexNode value =
+        analysis.accesses.quietly(
+            () ->
+                analysis.coercion.implicit(
+                    CatalogExpressions.bind(scope, clause, key.sql()), key.type()));
+    RexNode plain = value.accept(new RowFields(analysis.rex));
+    return RowExpressions.lower(List.of(plain), analysis.rex, analysis.catalog).getFirst();
   }
 
   /**
