@@ -121,3 +121,15 @@ create domain positive_first as int[] check (value[1] > 0 and value <> '{1}');
 select pg_get_constraintdef(oid) from pg_constraint where contypid = 'positive_first'::regtype;
 --> (pg_get_constraintdef text)
 --> CHECK ((((VALUE)[1] > 0) AND (VALUE <> '{1}'::integer[])))
+
+-- Two conversions to a type whose parts have a domain are the same expression.
+create domain above_zero as int check (value > 0);
+create table counted(a int);
+insert into counted values (1), (1), (2);
+--> 3 rows
+select array[a]::above_zero[]::text, count(*) from counted group by array[a]::above_zero[] order by 1;
+--> (array text, count int8)
+--> {1} | 2
+--> {2} | 1
+create unique index on counted((array[a]::above_zero[])) where a > 1;
+insert into counted values (2) on conflict ((array[a]::above_zero[])) where a > 1 do nothing;

@@ -297,3 +297,60 @@ INSERT INTO h VALUES ('2024-01-04 23:00', 'd7', 5, true);
 SELECT count(*), sum(v) FROM h;
 --> (count int8, sum float8)
 --> 102 | 5456
+
+-- A column that is named through its table is a column, and no expression.
+create table spelled(a int, b text, c int);
+create unique index spelled_a on spelled((spelled.a));
+create unique index spelled_b on spelled(((spelled).b collate "C"));
+select pg_get_indexdef(indexrelid), indkey from pg_index where indrelid = 'spelled'::regclass order by 1;
+--> (pg_get_indexdef text, indkey int2vector)
+--> CREATE UNIQUE INDEX spelled_a ON unique_expressions.spelled USING btree (a) | 1
+--> CREATE UNIQUE INDEX spelled_b ON unique_expressions.spelled USING btree (b COLLATE "C") | 2
+insert into spelled values (1, 'a'), (1, 'b') on conflict (a) do nothing;
+--> 1 row
+insert into spelled values (1, 'c') on conflict (((spelled).a)) do nothing;
+create table spelled_child(a int references spelled(a));
+create statistics spelled_both on ((spelled).c), (spelled.a) from spelled;
+select stxkeys from pg_statistic_ext where stxname = 'spelled_both';
+--> (stxkeys int2vector)
+--> 1 3
+create table spelled_parts(a int, unique (a)) partition by range (((spelled_parts).a));
+select pg_get_partkeydef('spelled_parts'::regclass);
+--> (pg_get_partkeydef text)
+--> RANGE (a)
+
+-- A conflict target may spell the condition of a partial index as it was created, or imply it.
+create table states(k int, s varchar(9), n int2);
+create unique index on states(k) where s not in ('done', 'lost');
+insert into states values (1, 'new');
+--> 1 row
+insert into states values (1, 'new') on conflict (k) where s not in ('done', 'lost') do update set n = 1 returning *;
+--> (k int4, s varchar, n int2)
+--> 1 | new | 1
+insert into states values (1, 'new') on conflict (k) where s not in ('lost', 'old', 'done') do nothing;
+insert into states values (1, 'new') on conflict (k) where s <> 'lost' and s <> 'done' do nothing;
+insert into states values (1, 'new') on conflict (k) where s in ('new', 'old') do nothing;
+insert into states values (1, 'new') on conflict (k) where s not in ('done', 'old') do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+insert into states values (1, 'new') on conflict (k) where s in ('done', 'lost') do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+insert into states values (1, 'new') on conflict (k) where s <> any (array['done', 'lost']) do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+insert into states as x values (1, 'new') on conflict (k) where x.s not in ('done', 'lost') and (x).n > 0 do nothing;
+do $$declare a text := 'done'; r states := (1, 'lost'); begin insert into states values (1, 'new') on conflict (k) where s not in (a, r.s) do nothing; end$$;
+create function add_state(a text) returns void language sql as $$insert into states values (1, 'new') on conflict (k) where s not in ('done', 'lost') and s <> a do nothing$$;
+select add_state('x');
+--> (add_state void)
+--> NULL
+create function add_new() returns void begin atomic insert into states values (1, 'new') on conflict (k) where s not in ('done', 'lost') do nothing; end;
+select add_new();
+--> (add_new void)
+--> NULL
+create view states_named as select s as state, k as id from states;
+insert into states_named values ('new', 1) on conflict (id) where state not in ('done', 'lost') do nothing;
+create table pairs_apart(k int, a int2, b int);
+create unique index on pairs_apart(k) where (a, b) is distinct from (1, null);
+insert into pairs_apart values (1), (1) on conflict (k) where (a, b) is distinct from (1, null) do nothing;
+--> 1 row
+insert into pairs_apart values (1) on conflict (k) where null do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification

@@ -101,10 +101,25 @@ public final class PgForm extends SqlFunction {
   /** ARRAY[operands]. */
   public record ArrayOf(boolean isNested) implements Form {}
 
-  /** The one operand, for which a domain's rules must hold. */
-  public record Constrained(List<TableTarget.Check> rules) implements Form {
+  /**
+   * The one operand, for which a domain's rules must hold. Two forms for one type are equal, though
+   * their rules may hold kernels that only equal themselves.
+   *
+   * @param typeOid the domain, or the type whose parts have domains
+   */
+  public record Constrained(int typeOid, List<TableTarget.Check> rules) implements Form {
     public Constrained {
       rules = List.copyOf(rules);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Constrained that && typeOid == that.typeOid;
+    }
+
+    @Override
+    public int hashCode() {
+      return typeOid;
     }
   }
 

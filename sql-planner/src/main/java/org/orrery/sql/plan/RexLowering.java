@@ -219,7 +219,8 @@ final class RexLowering {
       case PgForm.ArrayOf(boolean isNested) -> new Expr.ArrayOf(operands, isNested, type);
       case PgForm.Subscript _ ->
           new Expr.Subscript(operands.getFirst(), operands.subList(1, operands.size()), type);
-      case PgForm.Constrained(var rules) -> new Expr.Constrained(operands.getFirst(), rules, type);
+      case PgForm.Constrained(int _, var rules) ->
+          new Expr.Constrained(operands.getFirst(), rules, type);
       case PgForm.Let _ ->
           new Expr.Let(operands.subList(0, operands.size() - 1), operands.getLast());
       case PgForm.Held(int index) -> new Expr.Held(index, type);

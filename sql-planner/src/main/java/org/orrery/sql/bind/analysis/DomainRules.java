@@ -143,7 +143,8 @@ public final class DomainRules {
     return rules.isEmpty()
         ? value
         : new Bound.Value(
-            analysis.form(new PgForm.Constrained(rules), value.type(), List.of(value.rex())),
+            analysis.form(
+                new PgForm.Constrained(domain.oid(), rules), value.type(), List.of(value.rex())),
             value.type(),
             value.typmod(),
             value.position());

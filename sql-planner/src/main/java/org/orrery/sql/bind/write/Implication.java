@@ -50,8 +50,9 @@ final class Implication {
     if (given.contains(conclusion)) {
       return analysis.bool(true);
     }
-    if (conclusion.isA(SqlKind.AND)) {
-      return joined(true, parts(conclusion, SqlKind.AND), part -> follows(given, part));
+    List<RexNode> all = parts(conclusion, SqlKind.AND);
+    if (!all.equals(List.of(conclusion))) {
+      return joined(true, all, part -> follows(given, part));
     }
     List<RexNode> choices = parts(conclusion, SqlKind.OR);
     RexNode byChoice =
@@ -103,50 +104,66 @@ final class Implication {
     return condition.equals(analysis.bool(truth));
   }
 
-  /** The operands of AND or OR; {@code x IN (1, 2)} is a choice too. */
+  /** The operands of AND or OR; IN with a list is an OR too, and NOT IN an AND. */
   private List<RexNode> parts(RexNode condition, SqlKind kind) {
     if (condition instanceof RexCall call && call.isA(kind)) {
       var parts = new ArrayList<RexNode>();
       call.getOperands().forEach(operand -> parts.addAll(parts(operand, kind)));
       return parts;
     }
-    List<RexNode> equalities = kind == SqlKind.OR ? equalities(condition) : List.of();
-    return equalities.isEmpty() ? List.of(condition) : equalities;
+    boolean isNegated = condition.isA(SqlKind.NOT);
+    RexNode list = isNegated ? ((RexCall) condition).getOperands().getFirst() : condition;
+    List<RexNode> tests = comparisons(list, isNegated, kind == SqlKind.AND);
+    return tests.isEmpty() ? List.of(condition) : tests;
   }
 
-  /** The comparisons that IN and {@code = ANY (ARRAY[…])} stand for; none for other conditions. */
-  private List<RexNode> equalities(RexNode condition) {
-    if (!(condition instanceof RexCall call) || !(call.getOperator() instanceof PgForm form)) {
+  /**
+   * The comparisons that a list stands for; none for other conditions.
+   *
+   * @param isNegated whether NOT stands before the list
+   * @param isExcluding whether NOT IN and {@code <> ALL (ARRAY[…])} are wanted, and not IN and
+   *     {@code = ANY (ARRAY[…])}
+   */
+  private List<RexNode> comparisons(RexNode list, boolean isNegated, boolean isExcluding) {
+    if (!(list instanceof RexCall call)
+        || !(call.getOperator() instanceof PgForm form)
+        || call.getOperands().isEmpty()) {
       return List.of();
     }
     RexNode value = call.getOperands().getFirst();
+    String symbol = isExcluding ? "<>" : "=";
     return switch (form.form()) {
-      case PgForm.In _ ->
-          call.getOperands().stream().skip(1).map(each -> equality(value, each)).toList();
+      case PgForm.In _ when isNegated == isExcluding ->
+          call.getOperands().stream().skip(1).map(each -> call(value, symbol, each)).toList();
       case PgForm.Quantified(FunctionDef operator, boolean isAll)
-          when !isAll
+          when !isNegated
+              && isAll == isExcluding
               && call.getOperands().get(1) instanceof RexCall array
               && array.getOperator() instanceof PgForm ofArray
               && ofArray.form() instanceof PgForm.ArrayOf -> {
         List<RexNode> found =
-            array.getOperands().stream().map(each -> equality(value, each)).toList();
-        boolean isEquality =
+            array.getOperands().stream().map(each -> call(value, symbol, each)).toList();
+        boolean isSame =
             found.stream()
                 .allMatch(
                     each ->
                         each instanceof RexCall test
                             && test.getOperator() instanceof PgOperator known
                             && known.function().equals(operator));
-        yield isEquality ? found : List.of();
+        yield isSame ? found : List.of();
       }
       default -> List.of();
     };
   }
 
-  private RexNode equality(RexNode value, RexNode constant) {
+  private RexNode call(RexNode value, String symbol, RexNode constant) {
     Bound test =
         new OperatorResolver(analysis)
-            .call(OperatorName.of("="), value(value), value(constant), OrreryException.NO_POSITION);
+            .call(
+                OperatorName.of(symbol),
+                value(value),
+                value(constant),
+                OrreryException.NO_POSITION);
     return analysis.coercion.value(test).rex();
   }
 

@@ -11,8 +11,11 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.OrreryException;
@@ -277,7 +280,7 @@ final class OnConflictBinder {
     List<Element> elements =
         written.elements().stream().map(each -> element(each, names, written.position())).toList();
     Expression where = written.where();
-    RexNode given = where == null ? null : condition(names, where);
+    RexNode given = where == null ? null : premise(names, where);
     Scope rows = RelationBinder.scopeOf(analysis, target.table());
     var implication = new Implication(analysis);
     var certain = new ArrayList<IndexEntry>();
@@ -415,11 +418,31 @@ final class OnConflictBinder {
     if (sql == null || given == null) {
       return analysis.bool(sql == null);
     }
-    return new Implication(analysis)
-        .when(
-            given,
-            CatalogExpressions.ofCatalog(
-                analysis, () -> condition(rows, ExpressionSql.parse(sql))));
+    return new Implication(analysis).when(given, storedCondition(rows, sql));
+  }
+
+  /**
+   * A condition of the target, together with what it would be in the catalog, which writes some
+   * forms in another way. Parameters have no such text.
+   */
+  private RexNode premise(Scope names, Expression written) {
+    RexNode given = condition(names, written);
+    if (hasParameters(given)) {
+      return given;
+    }
+    String sql =
+        StoredExpressions.ofRow(ExpressionBinder.plain(names, Clause.INDEX_PREDICATE), written);
+    return analysis.logic(SqlStdOperatorTable.AND, List.of(given, storedCondition(names, sql)));
+  }
+
+  private static boolean hasParameters(RexNode value) {
+    return value instanceof RexDynamicParam
+        || (value instanceof RexCall call
+            && call.getOperands().stream().anyMatch(OnConflictBinder::hasParameters));
+  }
+
+  private RexNode storedCondition(Scope rows, String sql) {
+    return CatalogExpressions.ofCatalog(analysis, () -> condition(rows, ExpressionSql.parse(sql)));
   }
 
   private RexNode condition(Scope rows, Expression condition) {

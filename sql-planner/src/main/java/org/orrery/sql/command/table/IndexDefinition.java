@@ -2,7 +2,6 @@ package org.orrery.sql.command.table;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
@@ -107,19 +106,9 @@ final class IndexDefinition {
   List<IndexEntry.Key> keys() {
     var keys = new ArrayList<IndexEntry.Key>();
     for (IndexElement element : create.elements()) {
-      keys.add(key(withOwnCollation(element)));
+      keys.add(key(KeySpellings.plain(table, element)));
     }
     return keys;
-  }
-
-  /** COLLATE around the whole expression belongs to the key. */
-  static IndexElement withOwnCollation(IndexElement element) {
-    return element.expression() instanceof Expression.Collate(var operand, var parts, int at)
-        ? withOwnCollation(
-            element.with(
-                operand,
-                Objects.requireNonNullElse(element.collation(), new QualifiedName(parts, at))))
-        : element;
   }
 
   private IndexEntry.Key key(IndexElement element) {
