@@ -27,6 +27,22 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
    */
   private final Map<RelDataType, RelDataType> known = new HashMap<>();
 
+  /** What a row type is made of, which costs far less to compare than the type costs to make. */
+  private record Row(
+      StructKind kind, List<String> names, List<RelDataType> types, boolean isNullable) {
+
+    RelDataType type() {
+      var fields = new ArrayList<RelDataTypeField>();
+      for (int i = 0; i < names.size(); i++) {
+        fields.add(new RelDataTypeFieldImpl(names.get(i), i, types.get(i)));
+      }
+      return new RelRecordType(kind, fields, isNullable);
+    }
+  }
+
+  /** Each copy of a join asks for its row type again. */
+  private final Map<Row, RelDataType> rows = new HashMap<>();
+
   /** The types that {@link #of(SqlType)} gave. */
   private final IdentityHashMap<SqlType, RelDataType> plain = new IdentityHashMap<>();
 
@@ -44,11 +60,8 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
   @Override
   protected RelDataType canonize(
       StructKind kind, List<String> names, List<RelDataType> types, boolean isNullable) {
-    var fields = new ArrayList<RelDataTypeField>();
-    for (int i = 0; i < names.size(); i++) {
-      fields.add(new RelDataTypeFieldImpl(names.get(i), i, types.get(i)));
-    }
-    return canonize(new RelRecordType(kind, fields, isNullable));
+    return rows.computeIfAbsent(
+        new Row(kind, List.copyOf(names), List.copyOf(types), isNullable), Row::type);
   }
 
   /** A nullable type without modifier. */
