@@ -70,3 +70,43 @@ INSERT INTO span VALUES ('2', '2:30'), ('3', '3:30') RETURNING *;
 UPDATE span SET days = '4' WHERE minutes = '0:01:30' RETURNING *;
 --> (days interval, minutes interval)
 --> 4 days | 00:01:30
+-- Numbers beside an OID, and integers with a type.
+CREATE TABLE known (id oid, share float8);
+INSERT INTO known VALUES (1, 1::numeric), (-1, 2::float8), (3000000000, 3::oid::int8) RETURNING *;
+--> (id oid, share float8)
+--> 1 | 1
+--> 4294967295 | 2
+--> 3000000000 | 3
+SELECT share FROM known WHERE id = 1;
+--> (share float8)
+--> 1
+SELECT share FROM known WHERE id = -1;
+--> (share float8)
+--> 2
+SELECT share FROM known WHERE id = 3000000000;
+--> (share float8)
+--> 3
+SELECT share FROM known WHERE id = 5000000000;
+--> ERROR | 22003 | OID out of range
+SELECT share FROM known WHERE id = 1.0;
+--> ERROR | 42883 | operator does not exist: oid = numeric
+--> position: 34
+--> hint: No operator matches the given name and argument types. You might need to add explicit type casts.
+SELECT share FROM known WHERE id = 1::oid;
+--> (share float8)
+--> 1
+SELECT share FROM known WHERE id = 2::oid;
+--> (share float8)
+SELECT share FROM known WHERE id = -1::oid;
+--> ERROR | 42883 | operator does not exist: - oid
+--> position: 36
+--> hint: No operator matches the given name and argument type. You might need to add an explicit type cast.
+SELECT share FROM known WHERE id = '-1'::oid;
+--> (share float8)
+--> 2
+SELECT id FROM known WHERE share = 2::numeric;
+--> (id oid)
+--> 4294967295
+SELECT id FROM known WHERE share = 2::date;
+--> ERROR | 42846 | cannot cast type integer to date
+--> position: 37

@@ -27,9 +27,9 @@ import org.orrery.sql.parser.ast.WithClause.CommonTableExpression;
  * A statement with parameters in the place of its literals, so that statements that differ in
  * nothing else share a plan. Only literals are taken out that are compared with a column, or
  * assigned to one: there a parameter gets the column's type, and nothing else of the statement
- * depends on the value. Strings with a type before or behind them count too, and so does arithmetic
- * of such strings and integers in a row that is inserted, also inside a call that makes a time or a
- * range. So do the integer arguments of a function that a query without tables calls.
+ * depends on the value. Strings and integers with a type count too, and so does arithmetic of such
+ * literals and integers in a row that is inserted, also inside a call that makes a time or a range.
+ * So do the integer arguments of a function that a query without tables calls.
  */
 final class SharedStatement {
 
@@ -43,12 +43,22 @@ final class SharedStatement {
           BuiltinTypes.INT2,
           BuiltinTypes.INT4,
           BuiltinTypes.INT8,
+          BuiltinTypes.OID,
           BuiltinTypes.FLOAT8,
           BuiltinTypes.NUMERIC);
 
-  /** Types whose strings mean the same in a cast and as a parameter of the type. */
+  /** Types whose literals mean the same in a cast and as a parameter of the type. */
   private static final Set<String> CAST_TYPES =
-      Set.of("timestamptz", "timestamp", "date", "interval", "uuid", "jsonb", "float8", "numeric");
+      Set.of(
+          "timestamptz",
+          "timestamp",
+          "date",
+          "interval",
+          "uuid",
+          "jsonb",
+          "float8",
+          "numeric",
+          "oid");
 
   /** Functions that make a value of a row that is inserted; planning reads no argument of them. */
   private static final Set<String> CONSTRUCTORS =
@@ -449,7 +459,8 @@ final class SharedStatement {
 
   private Expression value(Expression expression) {
     if (expression instanceof Expression.TypeCast cast
-        && cast.operand() instanceof Expression.StringLiteral
+        && (cast.operand() instanceof Expression.StringLiteral
+            || cast.operand() instanceof Expression.IntegerLiteral)
         && isPlain(cast.type())) {
       return new Expression.TypeCast(value(cast.operand()), cast.type(), cast.position());
     }
