@@ -1,12 +1,16 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.StorageSettingsEntry;
@@ -14,6 +18,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TableEntry.CheckEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.catalog.TypeEntry;
+import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
@@ -64,7 +69,8 @@ final class ConstraintRows {
             .set("coninhcount", parent == 0 ? 0 : 1)
             .set("conislocal", parent == 0)
             .set("connoinherit", catalog.inheritance(index.oid()) == null)
-            .set("conkey", index.columns());
+            .set("conkey", index.columns())
+            .set("conexclop", exclusions(catalog, index));
       }
     }
     ForeignKeyRows.constraints(catalog, rows);
@@ -167,6 +173,37 @@ final class ConstraintRows {
         .map(i -> IndexColumns.operatorClass(catalog, index, i))
         .boxed()
         .toList();
+  }
+
+  /** The operators of an EXCLUDE constraint; null for a key. */
+  private static @Nullable List<Integer> exclusions(Catalog catalog, IndexEntry index) {
+    RowExclusion exclusion = index.exclusion();
+    if (exclusion == null || !index.isOfExclude()) {
+      return null;
+    }
+    var found = new ArrayList<Integer>();
+    for (String symbol : exclusion.operators()) {
+      SqlType type = IndexColumns.type(catalog, index, found.size());
+      found.add(operator(catalog, symbol, type, type));
+    }
+    return found;
+  }
+
+  /** The operator for exactly these types, or else one that takes them, as for all arrays. */
+  static int operator(Catalog catalog, String symbol, SqlType left, SqlType right) {
+    int taking = 0;
+    for (OperatorDef operator : catalog.functions().operators(symbol)) {
+      SqlType first = operator.left();
+      if (left.base().equals(first) && right.base().equals(operator.right())) {
+        return operator.oid();
+      }
+      if (first != null
+          && OperatorClasses.takes(first.oid(), left.base())
+          && OperatorClasses.takes(operator.right().oid(), right.base())) {
+        taking = operator.oid();
+      }
+    }
+    return taking;
   }
 
   /** Bit 0 for DESC, bit 1 for NULLS FIRST. */

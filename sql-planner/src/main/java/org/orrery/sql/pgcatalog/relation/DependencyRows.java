@@ -47,6 +47,7 @@ final class DependencyRows {
         .dependencies()
         .all()
         .filter(edge -> !edge.isShared() && edge.kind() != Dependency.Kind.COMPANION)
+        .filter(edge -> isListed(catalog, edge.dependent()))
         .forEach(edge -> row(rows, edge).set("refobjsubid", edge.referenced().part()));
     // The graph lacks this edge, so that hypertables outlive the schema. pg_dump orders by it.
     ExtensionEntry timescaledb = catalog.extension(ExtensionEntry.TIMESCALEDB);
@@ -66,6 +67,19 @@ final class DependencyRows {
               ObjectAddress.of(each.key()),
               Dependency.Kind.INTERNAL));
     }
+  }
+
+  /**
+   * Whether another catalog has a row for an object. A hypertable's dimensions have none, and the
+   * tables of jobs have none before TimescaleDB's extension is created.
+   */
+  private static boolean isListed(Catalog catalog, ObjectAddress object) {
+    if (object.classOid() == SystemClasses.PG_PARTITIONED_TABLE) {
+      return false;
+    }
+    return catalog.extension(ExtensionEntry.TIMESCALEDB) != null
+        || !(catalog.dependencies().holder(object) instanceof Relation holder
+            && SystemSchemas.isTimescaledb(holder.schemaOid()));
   }
 
   /** The edges to roles, of this database's objects and of the databases. */

@@ -2,13 +2,11 @@ package org.orrery.sql.pgcatalog.relation;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.TableEntry;
-import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.pgcatalog.RowWriter;
 
 /** Foreign keys in {@code pg_constraint}. */
@@ -74,22 +72,10 @@ final class ForeignKeyRows {
       Catalog catalog, List<SqlType> left, List<SqlType> right, List<SqlType> keys) {
     var found = new ArrayList<Integer>();
     for (int i = 0; i < keys.size(); i++) {
-      int exact = equality(catalog, left.get(i), right.get(i));
-      found.add(exact != 0 ? exact : equality(catalog, keys.get(i), keys.get(i)));
+      int exact = ConstraintRows.operator(catalog, "=", left.get(i), right.get(i));
+      found.add(
+          exact != 0 ? exact : ConstraintRows.operator(catalog, "=", keys.get(i), keys.get(i)));
     }
     return found;
-  }
-
-  private static int equality(Catalog catalog, SqlType left, SqlType right) {
-    for (OperatorDef operator : catalog.functions().operators("=")) {
-      if (plain(left).equals(operator.left()) && plain(right).equals(operator.right())) {
-        return operator.oid();
-      }
-    }
-    return 0;
-  }
-
-  private static SqlType plain(SqlType type) {
-    return type == BuiltinTypes.VARCHAR ? BuiltinTypes.TEXT : type;
   }
 }

@@ -73,15 +73,16 @@ final class TypeRows {
     }
   }
 
-  /** OIDs of the types of users' columns, and of their element types. */
+  /** OIDs of the types of users' columns, and of their elements or arrays. */
   private static Set<Integer> typesOfColumns(Catalog catalog) {
     var oids = new HashSet<Integer>();
     for (Relation relation : catalog.relations()) {
       for (ColumnEntry column :
           relation instanceof SystemRelation ? List.<ColumnEntry>of() : relation.columns()) {
-        SqlType element = column.type().element();
-        oids.add(column.type().oid());
-        oids.add(element == null ? column.type().oid() : element.oid());
+        SqlType type = column.type();
+        SqlType related = type.isArray() ? type.element() : type.array();
+        oids.add(type.oid());
+        oids.add(related == null ? type.oid() : related.oid());
       }
     }
     return oids;
