@@ -276,3 +276,23 @@ MOVE c;
 UPDATE p SET v = 'both' WHERE CURRENT OF c;
 --> ERROR | 24000 | cursor "c" has multiple FOR UPDATE/SHARE references to table "p1"
 ROLLBACK;
+
+-- The rows that a view or subquery locks itself.
+CREATE VIEW locking AS SELECT v FROM p ORDER BY k DESC FOR UPDATE;
+BEGIN;
+DECLARE c CURSOR FOR SELECT * FROM locking;
+MOVE c;
+--> 1 row
+UPDATE p SET v = 'last' WHERE CURRENT OF c RETURNING *;
+--> (k int4, v text)
+--> 12 | last
+DECLARE d CURSOR FOR SELECT * FROM u, LATERAL (SELECT k FROM p WHERE k > u.a ORDER BY k LIMIT 1) s FOR UPDATE;
+MOVE d;
+--> 1 row
+UPDATE p SET v = 'next' WHERE CURRENT OF d RETURNING *;
+--> (k int4, v text)
+--> 12 | next
+DELETE FROM u WHERE CURRENT OF d RETURNING *;
+--> (a int4, c int4)
+--> 1 | 10
+ROLLBACK;

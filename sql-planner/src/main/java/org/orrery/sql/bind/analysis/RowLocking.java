@@ -35,6 +35,9 @@ public final class RowLocking {
 
   private static final String OID_COLUMN = "$oid";
 
+  /** With a place in {@link #inner}, the first column of an item of {@link #name}. */
+  private static final String INNER_COLUMN = "$inner";
+
   /** How the rows of a table of FROM are locked. */
   private record Locked(List<Integer> tableOids, boolean isTree, RowLock lock, RowWait policy) {}
 
@@ -42,10 +45,24 @@ public final class RowLocking {
   private final List<LockingClause> clauses;
   private final List<Locked> tables = new ArrayList<>();
   private final Set<String> names = new HashSet<>();
+  private final List<RowIdColumns> inner = new ArrayList<>();
+  private final boolean isOfCursor;
 
-  public RowLocking(Analysis analysis, List<LockingClause> clauses) {
+  /** The locks of a SELECT; for a cursor's query also those that queries in its FROM take. */
+  public RowLocking(Analysis analysis, List<LockingClause> clauses, boolean isOfCursor) {
     this.analysis = analysis;
     this.clauses = clauses;
+    this.isOfCursor = isOfCursor;
+  }
+
+  /** Whether the names of rows are wanted that a query in FROM locks itself. */
+  public boolean isOfCursor() {
+    return isOfCursor;
+  }
+
+  /** Whether the SELECT has a clause. */
+  public boolean hasClauses() {
+    return !clauses.isEmpty();
   }
 
   /** {@code FOR UPDATE} or the like, as the first clause has it. */
@@ -121,6 +138,41 @@ public final class RowLocking {
     return items;
   }
 
+  /** Items with the names of the rows that a query in FROM locks itself. */
+  public List<Item> name(RelNode rel, List<RowIdColumns> locked) {
+    var items = new ArrayList<Item>();
+    for (RowIdColumns at : locked) {
+      if (analysis.catalog.relation(at.tableOids().getFirst()) instanceof TableEntry table) {
+        String name = INNER_COLUMN + inner.size();
+        items.add(rowIds(analysis, table, rel, at.column(), at.isTree(), name));
+        inner.add(at);
+      }
+    }
+    return items;
+  }
+
+  /** Adds the items of {@link #name} to the columns of the query. */
+  public List<RowIdColumns> addInnerRowIds(List<Item> items, List<Target> targets) {
+    var added = new ArrayList<RowIdColumns>();
+    for (int i = 0; i < inner.size(); i++) {
+      for (Item item : items) {
+        if (isHidden(item, INNER_COLUMN + i)) {
+          added.add(inner.get(i).at(targets.size()));
+          addColumns(item, targets);
+        }
+      }
+    }
+    return added;
+  }
+
+  /** Adds the columns of an item with the names of rows to those of a query. */
+  public static void addColumns(Item item, List<Target> targets) {
+    for (Column column : item.columns()) {
+      var value = new Bound.Value(column.rex(), column.type(), -1, OrreryException.NO_POSITION);
+      targets.add(Target.of(column.name(), value));
+    }
+  }
+
   /**
    * Whether the clause covers a table that stands for several, whose rows lie in {@code tables}.
    */
@@ -169,9 +221,13 @@ public final class RowLocking {
 
   /** Whether an item holds the names of locked rows. */
   public static boolean isRowIds(Item item) {
+    return isHidden(item, Rels.CHUNK_COLUMN);
+  }
+
+  private static boolean isHidden(Item item, String firstColumn) {
     return !item.isNameVisible()
         && !item.columns().isEmpty()
-        && item.columns().getFirst().name().equals(Rels.CHUNK_COLUMN);
+        && item.columns().getFirst().name().equals(firstColumn);
   }
 
   /** The item of FROM that holds the names of a scanned table's rows. */
@@ -182,9 +238,14 @@ public final class RowLocking {
   /** An item of FROM that holds the {@link RowIdColumns} which begin at a column. */
   public static Item rowIds(
       Analysis analysis, TableEntry table, RelNode rows, int first, boolean isTree) {
+    return rowIds(analysis, table, rows, first, isTree, Rels.CHUNK_COLUMN);
+  }
+
+  private static Item rowIds(
+      Analysis analysis, TableEntry table, RelNode rows, int first, boolean isTree, String name) {
     IntFunction<RexNode> at = i -> analysis.rex.makeInputRef(rows, first + i);
     var columns = new ArrayList<Column>();
-    columns.add(new Column(Rels.CHUNK_COLUMN, at.apply(0), BuiltinTypes.INT8, -1, 0, 0));
+    columns.add(new Column(name, at.apply(0), BuiltinTypes.INT8, -1, 0, 0));
     columns.add(new Column(Rels.ROW_COLUMN, at.apply(1), BuiltinTypes.INT8, -1, 0, 0));
     if (isTree) {
       columns.add(new Column(OID_COLUMN, at.apply(2), BuiltinTypes.OID, -1, 0, 0));
@@ -218,10 +279,7 @@ public final class RowLocking {
               new RowIdColumns(locked.tableOids(), targets.size(), locked.isTree()),
               locked.lock(),
               locked.policy()));
-      for (Column column : found.get(i).columns()) {
-        var value = new Bound.Value(column.rex(), column.type(), -1, OrreryException.NO_POSITION);
-        targets.add(Target.of(column.name(), value));
-      }
+      addColumns(found.get(i), targets);
     }
     return locks;
   }

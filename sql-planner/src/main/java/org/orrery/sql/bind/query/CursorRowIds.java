@@ -1,12 +1,10 @@
 package org.orrery.sql.bind.query;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
-import org.orrery.base.error.OrreryException;
 import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.bind.analysis.Analysis;
-import org.orrery.sql.bind.analysis.Bound;
-import org.orrery.sql.bind.analysis.Namespace.Column;
 import org.orrery.sql.bind.analysis.Namespace.Item;
 import org.orrery.sql.bind.analysis.RowLocking;
 import org.orrery.sql.bind.analysis.Target;
@@ -30,6 +28,7 @@ final class CursorRowIds {
    * @param items what FROM has
    * @param from the rows of FROM
    * @param locks the tables that are locked, whose names are there
+   * @param locking knows the tables that queries in FROM lock themselves
    * @param targets the query's columns
    */
   static List<RowIdColumns> of(
@@ -37,9 +36,11 @@ final class CursorRowIds {
       List<Item> items,
       RelNode from,
       List<LockRowsRel.Table> locks,
+      RowLocking locking,
       List<Target> targets) {
-    if (!locks.isEmpty()) {
-      return locks.stream().map(LockRowsRel.Table::names).toList();
+    List<RowIdColumns> inner = locking.addInnerRowIds(items, targets);
+    if (!locks.isEmpty() || !inner.isEmpty()) {
+      return Stream.concat(locks.stream().map(LockRowsRel.Table::names), inner.stream()).toList();
     }
     if (items.size() != 1 || items.getFirst().rowName() == null) {
       return List.of();
@@ -58,11 +59,8 @@ final class CursorRowIds {
     List<TableEntry> tables = isTree ? TableTree.withRows(analysis.catalog, table) : List.of(table);
     var names =
         new RowIdColumns(tables.stream().map(TableEntry::oid).toList(), targets.size(), isTree);
-    for (Column column :
-        RowLocking.rowIds(analysis, table, from, table.columns().size(), isTree).columns()) {
-      var value = new Bound.Value(column.rex(), column.type(), -1, OrreryException.NO_POSITION);
-      targets.add(Target.of(column.name(), value));
-    }
+    RowLocking.addColumns(
+        RowLocking.rowIds(analysis, table, from, table.columns().size(), isTree), targets);
     return List.of(names);
   }
 }

@@ -156,18 +156,29 @@ public final class FromBinder {
       @Nullable String name,
       Function<BoundQuery, Item> named) {
     LockingClause clause = locking == null ? null : locking.of(name);
-    if (locking == null || clause == null || !(query.body() instanceof QueryBody.Select)) {
+    if (locking == null
+        || (clause == null && (query.locking().isEmpty() || !locking.isOfCursor()))
+        || !(query.body() instanceof QueryBody.Select)) {
       BoundQuery bound = new QueryBinder(analysis).bind(query, outer).finish();
       return new Source(bound.rel(), List.of(named.apply(bound)));
     }
-    QueryDraft draft = new QueryBinder(analysis).bind(query.with(clause), outer);
     // What LIMIT leaves depends on the rows that can be locked.
     boolean isLockedInside =
         !query.locking().isEmpty() || query.limit() != null || query.offset() != null;
+    QueryBody cursorQuery = analysis.cursorQuery;
+    if (isLockedInside && locking.isOfCursor()) {
+      analysis.cursorQuery = query.body();
+    }
+    QueryDraft draft =
+        new QueryBinder(analysis).bind(clause == null ? query : query.with(clause), outer);
+    analysis.cursorQuery = cursorQuery;
     List<LockRowsRel.Table> locks = isLockedInside ? List.of() : draft.passLocks();
     BoundQuery bound = draft.finish();
     var items = new ArrayList<Item>(List.of(named.apply(bound)));
-    items.addAll(locking.take(bound.rel(), locks));
+    items.addAll(
+        isLockedInside
+            ? locking.name(bound.rel(), draft.rowIdColumns())
+            : locking.take(bound.rel(), locks));
     return new Source(bound.rel(), items);
   }
 

@@ -418,7 +418,7 @@ public final class RelationBinder {
       analysis.accesses.needs(view, Privilege.UPDATE);
     }
     Source source =
-        locking == null
+        locking == null || (!locking.hasClauses() && ViewText.parse(view.sql()).locking().isEmpty())
             ? unlocked(view, name, schema, alias)
             : ofCatalog(
                 view,

@@ -92,8 +92,8 @@ final class SelectBinder {
       throw OrreryException.of(SqlState.SYNTAX_ERROR, "SELECT ... INTO is not allowed here")
           .at(into.table().position());
     }
-    var locking = new RowLocking(analysis, lockingClauses);
-    if (!lockingClauses.isEmpty()) {
+    var locking = new RowLocking(analysis, lockingClauses, select.equals(analysis.cursorQuery));
+    if (locking.hasClauses() || locking.isOfCursor()) {
       scope.setLocking(locking);
     }
     Source from = new FromBinder(scope).bind(select.from());
@@ -127,8 +127,8 @@ final class SelectBinder {
       locks = locking.addRowIds(scope.items(), targets);
     }
     List<RowIdColumns> rowIds =
-        select.equals(analysis.cursorQuery) && grouping == null && isOfSingleRows()
-            ? CursorRowIds.of(analysis, scope.items(), from.rel(), locks, targets)
+        locking.isOfCursor() && grouping == null && isOfSingleRows()
+            ? CursorRowIds.of(analysis, scope.items(), from.rel(), locks, locking, targets)
             : List.of();
     correlations.addAll(scope.takeCorrelations());
     checkRecursion();
