@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,9 @@ class KeepersIT {
   private static final List<String> FOUR = List.of("a", "b", "c", "d");
   private static final int CHUNKS = 12;
   private static final String SUM = "SELECT count(*) || ' ' || sum(length(note) + n) FROM notes";
+
+  /** A keeper's line in EXPLAIN when it has not read its chunks whole. */
+  private static final Pattern FEW_ROWS_SENT = Pattern.compile("Rows: \\d{1,3} [^\\]]*Bytes Sent");
 
   private final OrreryCluster cluster = new OrreryCluster("384m");
   private List<String> sum = List.of();
@@ -97,6 +101,7 @@ class KeepersIT {
             """
             CREATE TABLE notes (n int PRIMARY KEY, note text, kind int);
             CREATE INDEX ON notes (note);
+            CREATE INDEX ON notes (kind, n DESC);
             SELECT create_hypertable('notes', by_range('n', 3000));
             ALTER TABLE notes SET (timescaledb.compress);
             INSERT INTO notes SELECT n, md5(n::text), n / 500 %% 9 FROM generate_series(0, 3000 * %d - 1) n
@@ -112,12 +117,14 @@ class KeepersIT {
     for (String query :
         List.of(
             "SELECT DISTINCT ON (kind) note FROM notes ORDER BY kind, n DESC",
+            "SELECT DISTINCT kind FROM notes WHERE n > 4321 ORDER BY kind",
             "SELECT first(note, n) FROM notes WHERE n > 4321 GROUP BY kind ORDER BY kind")) {
       List<String> alone = ask(leader, -1, query);
       assertThat(ask(leader, 0, query)).hasSize(9).isEqualTo(alone);
       eventually(
           "a keeper answers " + query,
-          () -> ask(leader, 0, "EXPLAIN ANALYZE " + query).toString().contains("Bytes Sent"));
+          () ->
+              FEW_ROWS_SENT.matcher(ask(leader, 0, "EXPLAIN ANALYZE " + query).toString()).find());
     }
   }
 

@@ -1,5 +1,6 @@
 package org.orrery.it.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +43,7 @@ public final class OrreryCluster implements AutoCloseable {
   public static final List<String> NAMES = List.of("a", "b", "c");
 
   private static final Pattern HTTP_PORT = Pattern.compile("http.listening port=(\\d+)");
+  private static final String FAILED_FRAGMENT = "cluster.fragment_failed";
   private static final Duration WAIT_MAX = Duration.ofMinutes(3);
 
   /** Below the ports that the system hands out, which one may take while a node is away. */
@@ -53,6 +56,7 @@ public final class OrreryCluster implements AutoCloseable {
   private final Path home;
   private final Map<String, Integer> ports = new ConcurrentHashMap<>();
   private final Map<String, OrreryServer> nodes = new ConcurrentSkipListMap<>();
+  private final List<String> faults = new CopyOnWriteArrayList<>();
 
   /** A cluster of which no node runs yet. */
   public OrreryCluster(String heap) {
@@ -145,6 +149,11 @@ public final class OrreryCluster implements AutoCloseable {
   public void forget(String name) {
     OrreryServer gone = nodes.remove(name);
     if (gone != null) {
+      String log = log(gone);
+      int fault = log.indexOf(FAILED_FRAGMENT);
+      if (fault >= 0) {
+        faults.add(name + ": " + log.substring(fault, Math.min(log.length(), fault + 2_000)));
+      }
       gone.close();
     }
   }
@@ -274,8 +283,12 @@ public final class OrreryCluster implements AutoCloseable {
 
   /** What a node has logged. */
   public String log(String name) {
+    return log(node(name));
+  }
+
+  private static String log(OrreryServer node) {
     try {
-      return Files.readString(node(name).log());
+      return Files.readString(node.log());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -286,9 +299,11 @@ public final class OrreryCluster implements AutoCloseable {
     Commands.deleteTree(home);
   }
 
+  /** Ends all nodes, and fails if one has met a fault in its share of a scan. */
   @Override
   public void close() {
     names().forEach(this::forget);
     end();
+    assertThat(faults).as("faults that the leader's own reading has hidden").isEmpty();
   }
 }

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.operator;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -38,12 +39,16 @@ import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.api.Snapshot;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs fragments of the leader's plans over this node's files; see {@link RemoteParts}. Safe for
  * all threads.
  */
 public final class FragmentRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(FragmentRunner.class);
+
   /** The pieces say what is visible. */
   private static final Snapshot ALL = new Snapshot(Long.MAX_VALUE, 0);
 
@@ -75,9 +80,34 @@ public final class FragmentRunner {
    * Answers a request: the bytes of a {@link Fragment}, a {@link FragmentRun}, the rows of its work
    * tables, its pieces.
    *
-   * @throws OrreryException when the leader has to read the pieces, for whatever reason
+   * @throws OrreryException when the leader has to read the pieces, for whatever reason; {@code
+   *     XX000} after a fault of ours, which is logged here because no client learns of it
    */
   public byte[] run(ByteBuffer request, PieceReader files, BooleanSupplier isAbandoned) {
+    try {
+      return execute(request, files, isAbandoned);
+    } catch (RuntimeException | StackOverflowError e) {
+      throw reason(e);
+    }
+  }
+
+  private static OrreryException reason(Throwable failure) {
+    return switch (failure) {
+      case CompletionException e when e.getCause() != null -> reason(e.getCause());
+      case NotPortable e ->
+          OrreryException.notSupported("%s", String.valueOf(e.getMessage())).causedBy(e);
+      case StackOverflowError e -> OrreryException.tooDeep().causedBy(e);
+      case OrreryException e
+          when e.state() != SqlState.INTERNAL_ERROR && e.state() != SqlState.PROTOCOL_VIOLATION ->
+          e;
+      default -> {
+        LOG.error("cluster.fragment_failed", failure);
+        yield Invariant.broken("internal error, see that node's log").causedBy(failure);
+      }
+    };
+  }
+
+  private byte[] execute(ByteBuffer request, PieceReader files, BooleanSupplier isAbandoned) {
     var head = new PortableReader(request, builtins);
     Fragment fragment = fragments.read(head.read(byte[].class));
     FragmentRun run = head.read(FragmentRun.class);
@@ -100,9 +130,6 @@ public final class FragmentRunner {
       try (Operator top = top(fragment.plan(), factory)) {
         return answer((PartReader<?>) top, fragment.plan(), run.bytesMax(), context, counters);
       }
-    } catch (NotPortable e) {
-      throw OrreryException.of(SqlState.FEATURE_NOT_SUPPORTED, "%s", String.valueOf(e.getMessage()))
-          .causedBy(e);
     }
   }
 
