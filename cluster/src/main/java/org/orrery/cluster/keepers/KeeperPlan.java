@@ -111,6 +111,19 @@ final class KeeperPlan {
     }
   }
 
+  /** Takes a {@link #pin} back, unless the chunk has got other keepers since. */
+  void unpin(long chunkId, List<String> pinned, @Nullable KeeperSet former) {
+    lock.lock();
+    try {
+      if (former != null && keepersOf(chunkId).equals(pinned)) {
+        balance.move(tables.tableOf(chunkId), pinned, former.keepers());
+        assign(chunkId, former.keepers(), former.isPinned());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Whether the last review knew these nodes and the present rules. Costs by the tables. */
   boolean isReviewed(List<NodeRoom> present) {
     lock.lock();

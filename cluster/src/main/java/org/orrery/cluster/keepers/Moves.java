@@ -125,7 +125,9 @@ final class Moves {
                 "node \"%s\" does not get its copy of segment file %s",
                 culprit,
                 missed.getFileName())
-            .withHint("The node's log says why. A node that is down must come back or be removed.");
+            .withHint(
+                "See its state in orrery.cluster, and its log. A node that is down or full must"
+                    + " recover or be removed.");
       }
       open = lacking;
       fetchedBytes.merge(culprit, fetched, Math::max);

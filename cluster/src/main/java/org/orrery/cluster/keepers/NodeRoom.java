@@ -16,7 +16,7 @@ record NodeRoom(String name, double weight, Standing standing) {
     BUSY,
     /** Has little room. */
     SHORT,
-    /** Does not answer, or was taken out of use. */
+    /** Does not answer, waits for space, or was taken out of use. */
     SILENT,
     /** Has not caught up; keeps the chunks that it is a keeper of. */
     LEARNING,

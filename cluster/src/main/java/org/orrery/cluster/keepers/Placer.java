@@ -199,7 +199,9 @@ public final class Placer implements Runnable {
     if (node.role() == NodeStatus.Role.LEARNER) {
       return Standing.LEARNING;
     }
-    if (isSilent || options.isUnavailable().test(node.name())) {
+    if (isSilent
+        || node.state() == NodeStatus.State.FULL
+        || options.isUnavailable().test(node.name())) {
       return Standing.SILENT;
     }
     if (NodeRoom.isShort(node.freeBytes(), node.volumeBytes())) {
@@ -210,16 +212,24 @@ public final class Placer implements Runnable {
 
   /** As {@link ChunkPlacement#keepOn}. */
   void keepOn(long chunkId, List<String> keepers, Runnable checkCancel) {
+    KeeperSet former;
     lock.lock();
     try {
       update();
       requireFit(plan.ruleOf(chunkId), keepers);
+      former = plan.place(chunkId);
       plan.pin(chunkId, keepers);
-      update();
     } finally {
       lock.unlock();
     }
-    moves(checkCancel).await(pathsOf(id -> id == chunkId), Set.of());
+    try {
+      update();
+      moves(checkCancel).await(pathsOf(id -> id == chunkId), Set.of());
+    } catch (OrreryException e) {
+      // The next tick writes this. After the term's end nobody does, and the move goes on.
+      plan.unpin(chunkId, keepers, former);
+      throw e;
+    }
   }
 
   @GuardedBy("lock")
@@ -238,7 +248,11 @@ public final class Placer implements Runnable {
       }
       if (room.standing().compareTo(Standing.SHORT) > 0) {
         throw OrreryException.of(
-            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "node \"%s\" takes no chunks now", keeper);
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                "node \"%s\" takes no chunks now",
+                keeper)
+            .withHint(
+                "It is down, full, unavailable, or being added or removed. See orrery.cluster.");
       }
     }
     boolean isAllowed =

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
@@ -401,6 +402,35 @@ class KeeperDeskTest {
 
     assertThat(clock.nanos()).isBetween(60 * SECOND_NANOS, 62 * SECOND_NANOS);
     assertThatThrownBy(removal::join).hasMessageContaining("does not get its copy");
+  }
+
+  @Test
+  void aCancelledMoveGivesTheChunkItsKeepersBack() throws IOException {
+    Placer placer = new Leadership().placer;
+    at("x").work();
+    Runnable cancel =
+        () -> {
+          throw OrreryException.of(SqlState.QUERY_CANCELED, "cancelled");
+        };
+
+    assertThatThrownBy(() -> placer.keepOn(1, List.of("x", "a", "b"), cancel))
+        .hasMessageContaining("cancelled");
+
+    placer.update();
+    var written = new PlacementFile(at("a").disk, Keeping.PLACEMENT);
+    written.refresh();
+    KeeperSet keepers = Objects.requireNonNull(written.of(1));
+    assertThat(keepers.keepers()).containsExactly("a", "b", "y");
+    assertThat(keepers.isPinned()).isFalse();
+  }
+
+  @Test
+  void noChunkIsMovedToAFullNode() {
+    var term = new Leadership();
+    term.report("x", Role.FOLLOWER, State.FULL, 0);
+
+    assertThatThrownBy(() -> term.placer.keepOn(1, List.of("x", "a", "b"), Assertions::fail))
+        .hasMessageContaining("node \"x\" takes no chunks now");
   }
 
   /** A term of node a, whose one hypertable gets chunks when a test asks for their keepers. */

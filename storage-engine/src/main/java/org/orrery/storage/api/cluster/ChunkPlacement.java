@@ -20,7 +20,8 @@ public interface ChunkPlacement {
 
   /**
    * Gives a hypertable's chunk other keepers, and returns when they have its segments. Balancing
-   * leaves the chunk alone from then on. Not transactional.
+   * leaves the chunk alone from then on. Not transactional, but a call that fails or is cancelled
+   * gives the chunk its former keepers back, unless the leader is lost.
    *
    * @param keepers the reader first
    * @throws org.orrery.base.error.OrreryException {@code 42704} for an unknown node, {@code 22023}
