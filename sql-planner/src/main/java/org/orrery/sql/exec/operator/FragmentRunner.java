@@ -96,7 +96,7 @@ public final class FragmentRunner {
       case CompletionException e when e.getCause() != null -> reason(e.getCause());
       case NotPortable e ->
           OrreryException.notSupported("%s", String.valueOf(e.getMessage())).causedBy(e);
-      case StackOverflowError e -> OrreryException.tooDeep().causedBy(e);
+      case StackOverflowError e -> OrreryException.notSupported("the plan is too deep").causedBy(e);
       case OrreryException e
           when e.state() != SqlState.INTERNAL_ERROR && e.state() != SqlState.PROTOCOL_VIOLATION ->
           e;
