@@ -57,3 +57,32 @@ SELECT * FROM differences();
 
 DROP FUNCTION differences;
 DROP TABLE readings, devices;
+
+-- Blocks whose names all have better rows are passed over; one key that has none keeps its block.
+CREATE TABLE rounds (at int NOT NULL, device int, name text, n int);
+SELECT table_name FROM create_hypertable('rounds', 'at', chunk_time_interval => 10000);
+--> (table_name name)
+--> rounds
+INSERT INTO rounds SELECT 10000 * c + g, device, 'd' || device, g FROM generate_series(0, 3) c, generate_series(0, 7999) g,
+  LATERAL (SELECT CASE WHEN g = 4000 THEN (ARRAY[20, NULL, 30, -1])[c + 1] ELSE g % 20 + (c = 2 AND g % 20 = 19)::int * 12 END AS device) d;
+--> 32000 rows
+ALTER TABLE rounds SET (timescaledb.compress, timescaledb.compress_segmentby = '', timescaledb.compress_orderby = 'at');
+SELECT count(compress_chunk(c)) FROM show_chunks('rounds') c;
+--> (count int8)
+--> 4
+DELETE FROM rounds WHERE device = 5 AND at > 33000;
+--> 250 rows
+SELECT count(*), sum(at) FROM (SELECT DISTINCT ON (device) at FROM rounds ORDER BY device, at DESC) r
+  UNION ALL SELECT count(*), sum(at) FROM (SELECT DISTINCT ON (name) at FROM rounds ORDER BY name, at DESC) r
+  UNION ALL SELECT count(*), sum(at) FROM (SELECT max(at + 0) AS at FROM rounds GROUP BY device) r;
+--> (count int8, sum int8)
+--> 25 | 858789
+--> 25 | 858789
+--> 25 | 858789
+SELECT count(*), sum(at) FROM (SELECT DISTINCT ON (device) at FROM rounds ORDER BY device, at) r
+  UNION ALL SELECT count(*), sum(at) FROM (SELECT DISTINCT ON (name) at FROM rounds ORDER BY name, at) r
+  UNION ALL SELECT count(*), sum(at) FROM (SELECT min(at + 0) AS at FROM rounds GROUP BY device) r;
+--> (count int8, sum int8)
+--> 25 | 96209
+--> 25 | 96209
+--> 25 | 96209

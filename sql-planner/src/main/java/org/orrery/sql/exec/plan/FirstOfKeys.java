@@ -60,7 +60,7 @@ public final class FirstOfKeys {
    */
   public static PhysicalPlan.HashAggregate of(PhysicalPlan.HashAggregate plan) {
     if (plan.calls().isEmpty()) {
-      PhysicalPlan input = anyRow(plan.input(), plan.keys());
+      PhysicalPlan input = anyRow(plan.input(), plan.keys(), true);
       return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
     }
     List<Edge> edges = plan.calls().stream().map(FirstOfKeys::edge).distinct().toList();
@@ -85,13 +85,14 @@ public final class FirstOfKeys {
    * index has the key's columns and no condition finds the rows sooner.
    *
    * @param keys columns of the plan
+   * @param mayWait see {@link FirstOf#mayWait}
    */
-  public static PhysicalPlan anyRow(PhysicalPlan plan, Collection<Integer> keys) {
+  public static PhysicalPlan anyRow(PhysicalPlan plan, Collection<Integer> keys, boolean mayWait) {
     if (plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)
         && outputs.stream().allMatch(Exprs::isRepeatable)) {
       var inputs = new TreeSet<Integer>();
       keys.forEach(key -> inputs.addAll(Exprs.inputs(outputs.get(key))));
-      return new PhysicalPlan.Project(anyRow(input, inputs), outputs);
+      return new PhysicalPlan.Project(anyRow(input, inputs, mayWait), outputs);
     }
     if (!(plan instanceof TableScan scan) || keys.isEmpty()) {
       return plan;
@@ -104,7 +105,10 @@ public final class FirstOfKeys {
     }
     TableScan told = new FirstOfKeys(true, false, List.of()).by(scan, new TreeSet<>(keys), time);
     FirstOf first = told == null ? null : told.indexes().firstOf();
-    return told != null && first != null && isInOneIndex(table, first.keys()) ? told : plan;
+    if (told == null || first == null || !isInOneIndex(table, first.keys())) {
+      return plan;
+    }
+    return told.withIndexes(told.indexes().with(new FirstOf(first.keys(), time, true, mayWait)));
   }
 
   /**

@@ -2,8 +2,11 @@ package org.orrery.storage.chunk.container;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Dictionary;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
@@ -14,7 +17,7 @@ import org.orrery.storage.mvcc.DeletedRows;
 /**
  * Looks through a segment for the first rows of each key. Segments ascend, so it begins at the end
  * for the newest rows. A block is not decoded when its statistics show one key that has a better
- * row already. One use, one thread.
+ * row already. Of a block with a dictionary only the entries are looked up. One use, one thread.
  */
 public final class FirstRowsSearch {
 
@@ -22,6 +25,8 @@ public final class FirstRowsSearch {
   private static final int SHARE_MIN = 8;
 
   private static final int ROWS_MAX = 1 << 16;
+
+  private static final int[] ALL_CODES = IntStream.range(0, Batch.ROWS_MAX).toArray();
 
   private final SealedRows segment;
   private final SealedRows.Reader reader;
@@ -32,6 +37,7 @@ public final class FirstRowsSearch {
   private final KeyNumbers numbers;
   private final List<Vector> values;
   private final LongVector times = new LongVector(Batch.ROWS_MAX);
+  private final BytesVector entries = new BytesVector(Batch.ROWS_MAX);
 
   /** A search for what {@link ScanRequest#firstOf} asks, in a segment that has the columns. */
   public FirstRowsSearch(SealedRows segment, SealedRows.Reader reader, ScanRequest request) {
@@ -55,8 +61,12 @@ public final class FirstRowsSearch {
     int blockCount = Math.ceilDiv(segment.rowCount(), Batch.ROWS_MAX);
     for (int i = 0; i < blockCount; i++) {
       int block = isDescending ? blockCount - 1 - i : i;
-      if (!isBeaten(block)) {
-        add(block, deleted);
+      Long time = bestTime(block);
+      if (time == null || !isOneKeyBeaten(block, time)) {
+        readKeys(block);
+        if (time == null || !isDictionaryBeaten(time)) {
+          add(block, deleted);
+        }
       }
       if (best.isFull()) {
         return FirstRows.NONE;
@@ -66,7 +76,14 @@ public final class FirstRowsSearch {
     return new FirstRows(deleted == null ? Long.MIN_VALUE : timestamp, best.rows());
   }
 
-  private boolean isBeaten(int block) {
+  private @Nullable Long bestTime(int block) {
+    BlockStatistics order = segment.statistics(orderColumnId, block);
+    return order != null && (isDescending ? order.max() : order.min()) instanceof Long time
+        ? time
+        : null;
+  }
+
+  private boolean isOneKeyBeaten(int block, long time) {
     for (int i = 0; i < keys.size(); i++) {
       BlockStatistics key = segment.statistics(keys.get(i).columnId(), block);
       if (key == null
@@ -78,16 +95,36 @@ public final class FirstRowsSearch {
       values.get(i).clear();
       values.get(i).set(0, key.min());
     }
-    BlockStatistics order = segment.statistics(orderColumnId, block);
-    return order != null
-        && (isDescending ? order.max() : order.min()) instanceof Long time
-        && best.beats(numbers.of(values, 0, 1)[0], false, time);
+    return best.beats(numbers.of(values, 0, 1)[0], false, time);
   }
 
-  private void add(int block, @Nullable DeletedRows deleted) {
+  private void readKeys(int block) {
     for (int i = 0; i < keys.size(); i++) {
       reader.read(keys.get(i).columnId(), block, values.get(i));
     }
+  }
+
+  /** Whether the keys that were read are a dictionary's values, which all have better rows. */
+  private boolean isDictionaryBeaten(long time) {
+    Dictionary dictionary =
+        values.size() == 1 && values.getFirst() instanceof BytesVector key && !key.mayHaveNulls()
+            ? key.dictionary()
+            : null;
+    if (dictionary == null || dictionary.size() > Batch.ROWS_MAX / 2) {
+      return false;
+    }
+    entries.setCodes(dictionary, ALL_CODES, dictionary.size());
+    int[] ofEntries = numbers.of(List.of(entries), 0, dictionary.size());
+    for (int entry = 0; entry < dictionary.size(); entry++) {
+      if (!best.beats(ofEntries[entry], false, time)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Adds the rows of the block whose keys were read. */
+  private void add(int block, @Nullable DeletedRows deleted) {
     reader.read(orderColumnId, block, times);
     int first = block * Batch.ROWS_MAX;
     int count = Math.min(Batch.ROWS_MAX, segment.rowCount() - first);
