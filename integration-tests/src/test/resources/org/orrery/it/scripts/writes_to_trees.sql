@@ -318,3 +318,15 @@ select * from storing order by id;
 --> (id int4, v int4, g int4)
 --> 1 | 1 | 2
 --> 2 | 2 | 4
+
+-- A partition's own deferrable key refuses ON CONFLICT only for its rows.
+create table lax (k int primary key, u int) partition by list (k);
+create table lax1 partition of lax (unique (u) deferrable) for values in (1);
+create table lax2 partition of lax for values in (2);
+insert into lax values (2, 0), (2, 1) on conflict do nothing;
+--> 1 row
+insert into lax values (1, null) on conflict do nothing;
+--> ERROR | 55000 | ON CONFLICT does not support deferrable unique constraints/exclusion constraints as arbiters
+--> schema: writes_to_trees
+--> table: lax1
+--> constraint: lax1_u_key

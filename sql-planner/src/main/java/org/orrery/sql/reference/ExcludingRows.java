@@ -294,6 +294,8 @@ final class ExcludingRows {
   /** Whether a stored row is in the way of one that is not written yet. */
   boolean isExcluded(IndexEntry index, RowStore row) {
     Constraint constraint = constraint(index);
+    // A partition's own constraint is refused only when a row comes to it.
+    RowExclusion.requireImmediate(session.catalog(), constraint.table, index);
     List<Integer> columns = columns(constraint.table, index);
     lock(constraint, columns, row);
     String values =

@@ -17,7 +17,6 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
@@ -218,20 +217,7 @@ final class OnConflictBinder {
 
   /** Refuses to look for conflicts by a constraint whose check may wait. */
   private void requireEnforced(IndexEntry index) {
-    requireEnforced(analysis, target.table(), index);
-  }
-
-  static void requireEnforced(Analysis analysis, TableEntry table, IndexEntry index) {
-    RowExclusion exclusion = index.exclusion();
-    if (exclusion != null && exclusion.isDeferrable()) {
-      throw OrreryException.of(
-              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-              "ON CONFLICT does not support deferrable unique constraints/exclusion constraints as"
-                  + " arbiters")
-          .about(
-              ErrorSubject.constraint(
-                  analysis.catalog.storageSchema(table).schemaName(), table.name(), index.name()));
-    }
+    RowExclusion.requireImmediate(analysis.catalog, target.table(), index);
   }
 
   /** A statement that asks whether a key exists reads the key's columns. */

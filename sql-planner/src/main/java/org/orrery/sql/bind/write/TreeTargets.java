@@ -213,8 +213,6 @@ public final class TreeTargets {
   /** Whether an index of a partition decides ON CONFLICT. */
   private boolean decides(int indexOid) {
     if (deciding == null) {
-      OnConflictBinder.requireEnforced(
-          analysis, root, requireNonNull(analysis.catalog.index(indexOid)));
       return true;
     }
     InheritanceEntry part = analysis.catalog.inheritance(indexOid);
