@@ -577,3 +577,50 @@ INSERT INTO queue SELECT g, g > 300 FROM generate_series(1, 150000) g;
 SELECT answer, rows_read < 2000 AS few FROM work_of('SELECT min(id), count(*) FROM (SELECT id FROM queue WHERE is_due ORDER BY id LIMIT 30) head', 'queue');
 --> (answer text, few bool)
 --> {"(301,30)"} | t
+
+-- A page of the rows that a join keeps to a frequent value is read in the order of an index.
+CREATE TABLE shops (id int PRIMARY KEY, name text UNIQUE, region bigint);
+INSERT INTO shops VALUES (1, 'a', 1), (2, 'b', 2), (3, 'c', NULL);
+--> 3 rows
+CREATE TABLE sales (id int PRIMARY KEY, region int, at int);
+CREATE INDEX ON sales (region, at);
+CREATE INDEX ON sales (at);
+INSERT INTO sales SELECT g, nullif(g % 4, 0), g * 2 FROM generate_series(1, 12000) g;
+--> 12000 rows
+SELECT answer, rows_read < 500 AS few FROM work_of($$SELECT s.id FROM sales s JOIN shops USING (region) WHERE name = 'b'
+  ORDER BY at DESC LIMIT 3$$, 'sales');
+--> (answer text, few bool)
+--> {(11998),(11994),(11990)} | t
+SELECT id FROM sales WHERE region IN (SELECT region FROM shops WHERE name IN ('a', 'b', 'c')) ORDER BY at LIMIT 3;
+--> (id int4)
+--> 1
+--> 2
+--> 5
+SELECT s.id FROM sales s JOIN shops USING (region) WHERE name = 'c' ORDER BY at LIMIT 3;
+--> (id int4)
+
+-- A page's rows narrow the other side of a join by a range.
+CREATE TABLE offers (id int PRIMARY KEY, start int, stop int);
+CREATE INDEX ON offers (start);
+INSERT INTO offers SELECT g, g * 3, g * 3 + 4 FROM generate_series(1, 8000) g;
+--> 8000 rows
+SELECT answer, rows_read < 2000 AS few FROM work_of('SELECT s.id, o.id FROM sales s LEFT JOIN offers o ON start BETWEEN at AND at + 1
+  ORDER BY s.id, 2 LIMIT 3', 'offers');
+--> (answer text, few bool)
+--> {"(1,1)","(2,)","(3,2)"} | t
+SELECT s.id, o.id FROM sales s JOIN offers o ON at BETWEEN start AND stop ORDER BY s.id DESC, 2 LIMIT 3;
+--> (id int4, id int4)
+--> 12000 | 7999
+--> 12000 | 8000
+--> 11999 | 7998
+
+-- Partitions outside the ranges of a join are not read.
+CREATE TABLE calls_of_day (at int, kind int) PARTITION BY RANGE (at);
+CREATE TABLE early_calls PARTITION OF calls_of_day FOR VALUES FROM (0) TO (3000);
+CREATE TABLE late_calls PARTITION OF calls_of_day FOR VALUES FROM (3000) TO (6000);
+CREATE TABLE other_calls PARTITION OF calls_of_day DEFAULT;
+INSERT INTO calls_of_day SELECT g, g % 2 FROM generate_series(0, 6999) g;
+--> 7000 rows
+SELECT answer, scans FROM work_of('SELECT count(*) FROM generate_series(3000, 6900, 100) g JOIN calls_of_day ON at BETWEEN g AND g + 9', 'early_calls');
+--> (answer text, scans int8)
+--> {(400)} | 0

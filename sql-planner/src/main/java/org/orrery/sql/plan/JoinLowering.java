@@ -19,6 +19,7 @@ import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin.Keys;
@@ -48,6 +49,9 @@ final class JoinLowering {
 
   /** With so many left rows for each row of a LATERAL, its keys are worth finding them by. */
   private static final double LEFT_ROWS_A_LATERAL_ROW = 4;
+
+  /** So many partners are read in the time in which an index's order gives the first few. */
+  private static final double FREQUENT_ROWS_MIN = 1_000;
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -274,6 +278,9 @@ final class JoinLowering {
             loops.orRowByRow(
                 join, () -> expressions.over(sides).lowerAll(condition.conjuncts(), pair::column));
       }
+      if (plan instanceof PhysicalPlan.HashJoin join && isByFrequentKey(join)) {
+        plan = join.with(new FewOuterRows.Frequent());
+      }
     } else {
       var all = new PhysicalPlan.NestedLoop(kind, leftPlan, rightPlan, -1, residual);
       plan = isClueBest(all) ? all : loops.of(all, condition.isUnguarded());
@@ -283,6 +290,30 @@ final class JoinLowering {
       }
     }
     return new Lowered(plan, kind.givesPairs() ? columns : left.columns());
+  }
+
+  /** Whether each of a few right rows has many partners in a plain table. */
+  private boolean isByFrequentKey(PhysicalPlan.HashJoin join) {
+    List<Integer> keys = join.alternatives().getFirst().left();
+    if ((join.kind() != JoinKind.INNER && join.kind() != JoinKind.SEMI)
+        || join.ifFew() != null
+        || join.nullsMatch()
+        || join.alternatives().size() != 1
+        || keys.size() != 1
+        || context.estimates().rows(join.right()) > FewOuterRows.Frequent.ROWS_MAX) {
+      return false;
+    }
+    var key = new Expr.Input(keys.getFirst(), join.left().types().get(keys.getFirst()));
+    ColumnSource source = ColumnSource.of(join.left(), key);
+    if (source == null
+        || !(source.plan() instanceof PhysicalPlan.TableScan scan)
+        || scan.table().partitioning() != null) {
+      return false;
+    }
+    return context.estimates().rows(scan) >= LookupLoops.JOINED_ROWS_MIN
+        && context.rowsOf(scan.table().tableOid())
+                * context.estimates().valueShare(join.left(), key)
+            >= FREQUENT_ROWS_MIN;
   }
 
   /**

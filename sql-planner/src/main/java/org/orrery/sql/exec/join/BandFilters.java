@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.sql.exec.eval.Operators;
@@ -13,6 +14,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.KeySpans;
@@ -20,44 +22,99 @@ import org.orrery.sql.exec.scan.KeySpans;
 /**
  * What the right rows of a join with a {@link Band} say of the left ones: their value lies between
  * the earliest start and the latest end. A join with the hours of one day then reads that day only.
- * Where both limits are of one column, as in windows around events, the gaps are left out too.
+ * Where both limits are of one column, as in windows around events, the gaps are left out too. A
+ * few left rows say as much of the right ones.
  */
 final class BandFilters {
 
   /** More ranges are not sorted. They seldom leave gaps as long as a block. */
   private static final int SPANS_MAX = 1 << 14;
 
-  private final HashJoin join;
-  private final JoinBuild build;
+  /** The side whose rows are left out. */
+  private final PhysicalPlan narrowed;
+
+  /** Where its columns begin in a pair. */
+  private final int firstColumn;
+
   private final Operators factory;
 
-  private BandFilters(JoinBuild build, Operators factory) {
-    this.join = build.join();
-    this.build = build;
+  private BandFilters(PhysicalPlan narrowed, int firstColumn, Operators factory) {
+    this.narrowed = narrowed;
+    this.firstColumn = firstColumn;
     this.factory = factory;
   }
 
   /** Adds the filters of a build with one table, whose left rows need a partner. */
-  static void add(JoinBuild build, Operators factory, List<KeyFilter> target) {
+  static void addOfRight(JoinBuild build, Operators factory, List<KeyFilter> target) {
     HashJoin join = build.join();
+    Band band = band(join);
+    if (band != null) {
+      JoinTable table = build.tables().getFirst();
+      int width = join.left().types().size();
+      new BandFilters(join.left(), 0, factory)
+          .add(
+              band,
+              () ->
+                  new RightRows(build.rows(), width, table.keysOfRows(), table.keyCount(), factory),
+              target);
+    }
+  }
+
+  /** Adds the filters that all left rows give, for right rows that need a partner. */
+  static void addOfLeft(HashJoin join, RowStore left, Operators factory, List<KeyFilter> target) {
+    Band band = band(join);
+    if (band != null) {
+      ofRightSide(join, factory)
+          .add(
+              band.mirrored(),
+              () -> new RightRows(left, 0, new int[left.rowCount()], 1, factory),
+              target);
+    }
+  }
+
+  /** Whether left rows would give a filter of the right ones. */
+  static boolean mayNarrowRight(HashJoin join, Operators factory) {
+    Band band = band(join);
+    if (band == null) {
+      return false;
+    }
+    Band mirrored = band.mirrored();
+    BandFilters filters = ofRightSide(join, factory);
+    return filters.narrowed(mirrored.below()) != null || filters.narrowed(mirrored.above()) != null;
+  }
+
+  private static BandFilters ofRightSide(HashJoin join, Operators factory) {
+    return new BandFilters(join.right(), join.left().types().size(), factory);
+  }
+
+  private static @Nullable Band band(HashJoin join) {
     Clue clue = Clue.of(join.residual(), join.left().types().size());
     if (clue instanceof Clue.AllOf(List<Clue> all)) {
       clue = all.getFirst();
     }
-    if (clue instanceof Band band) {
-      var filters = new BandFilters(build, factory);
-      if (!filters.addSpans(band.below(), band.above(), target)) {
-        filters.add(band.below(), true, target);
-        filters.add(band.above(), false, target);
-      }
+    return clue instanceof Band band ? band : null;
+  }
+
+  /** Adds the filters of a band whose left side is the narrowed one. */
+  private void add(Band band, Supplier<RightRows> known, List<KeyFilter> target) {
+    if (narrowed(band.below()) == null && narrowed(band.above()) == null) {
+      return;
+    }
+    RightRows rows = known.get();
+    if (!addSpans(band.below(), band.above(), rows, target)) {
+      add(band.below(), true, rows, target);
+      add(band.above(), false, rows, target);
     }
   }
 
   /** Adds the union of the right rows' ranges; false when it is not known. */
   private boolean addSpans(
-      Band.@Nullable Limit below, Band.@Nullable Limit above, List<KeyFilter> target) {
+      Band.@Nullable Limit below,
+      Band.@Nullable Limit above,
+      RightRows rows,
+      List<KeyFilter> target) {
     Expr.Input column = narrowed(below);
-    int rowCount = build.rows().rowCount();
+    int rowCount = rows.rows().rowCount();
     if (column == null || !column.equals(narrowed(above)) || rowCount > SPANS_MAX) {
       return false;
     }
@@ -66,8 +123,8 @@ final class BandFilters {
     var highs = new long[rowCount];
     Arrays.fill(lows, Long.MAX_VALUE);
     Arrays.fill(highs, Long.MIN_VALUE);
-    if (!read(requireNonNull(below), (row, value) -> lows[row] = value)
-        || !read(requireNonNull(above), (row, value) -> highs[row] = value)) {
+    if (!read(requireNonNull(below), rows, (row, value) -> lows[row] = value)
+        || !read(requireNonNull(above), rows, (row, value) -> highs[row] = value)) {
       return false;
     }
     int count = 0;
@@ -82,7 +139,8 @@ final class BandFilters {
             KeyFilter.within(column.index(), column.type(), KeySpans.union(lows, highs, count)));
   }
 
-  private void add(Band.@Nullable Limit limit, boolean isLow, List<KeyFilter> target) {
+  private void add(
+      Band.@Nullable Limit limit, boolean isLow, RightRows rows, List<KeyFilter> target) {
     Expr.Input column = narrowed(limit);
     if (column == null) {
       return;
@@ -93,7 +151,7 @@ final class BandFilters {
           ends[0] = Math.min(ends[0], value);
           ends[1] = Math.max(ends[1], value);
         };
-    boolean isKnown = read(requireNonNull(limit), widen);
+    boolean isKnown = read(requireNonNull(limit), rows, widen);
     long low = isLow ? ends[0] : Long.MIN_VALUE;
     long high = isLow ? Long.MAX_VALUE : ends[1];
     if (isKnown && (low > Long.MIN_VALUE || high < Long.MAX_VALUE)) {
@@ -106,8 +164,8 @@ final class BandFilters {
     return limit != null
             && limit.ofLeft() instanceof Expr.Input column
             && !Exprs.hasSubquery(limit.ofRight())
-            && isOfLargeTable(column.index())
-        ? column
+            && isOfLargeTable(column.index() - firstColumn)
+        ? new Expr.Input(column.index() - firstColumn, column.type())
         : null;
   }
 
@@ -118,15 +176,7 @@ final class BandFilters {
   }
 
   /** Reads a limit's right values; false when one fails, which says nothing of its partners. */
-  private boolean read(Band.Limit limit, Values target) {
-    JoinTable table = build.tables().getFirst();
-    var rows =
-        new RightRows(
-            build.rows(),
-            join.left().types().size(),
-            table.keysOfRows(),
-            table.keyCount(),
-            factory);
+  private static boolean read(Band.Limit limit, RightRows rows, Values target) {
     RightRows.Reader reader =
         (row, values, position) -> {
           if (!values.isNull(position)) {
@@ -138,7 +188,7 @@ final class BandFilters {
 
   private boolean isOfLargeTable(int column) {
     var few = new FewRows(factory.context().access());
-    return KeySources.ofWholeTables(join.left(), column).stream()
+    return KeySources.ofWholeTables(narrowed, column).stream()
         .map(KeySources.Source::scan)
         .anyMatch(scan -> !(scan instanceof PhysicalPlan.SystemScan) && !few.isSmall(scan));
   }

@@ -22,9 +22,9 @@ import org.orrery.storage.api.schema.TableSchema;
  * Guesses at run time whether a plan gives few rows, because indexes find them: by the plan's own
  * equalities, or by the keys of {@link KeyFilter}s, which the planner did not know of.
  *
- * @param isRare whether the own equalities of a scan count
+ * @param isRare whether the own equalities of a scan count, or the right keys of a join
  */
-public record FewRows(TableAccess tables, Predicate<PhysicalPlan.TableScan> isRare) {
+public record FewRows(TableAccess tables, Predicate<PhysicalPlan> isRare) {
   /** A table with fewer rows is read as fast as it is asked by an index. */
   static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
 
@@ -35,12 +35,14 @@ public record FewRows(TableAccess tables, Predicate<PhysicalPlan.TableScan> isRa
 
   /** Asks storage whether a value is rare, which costs a look-up: {@code state = 'done'} is not. */
   public static FewRows counted(Operators factory) {
-    return new FewRows(factory.context().access(), scan -> !factory.findsMany(scan));
+    return new FewRows(
+        factory.context().access(),
+        plan -> !(plan instanceof PhysicalPlan.TableScan scan && factory.findsMany(scan)));
   }
 
-  /** The same guesses, but the own equalities of some scans do not count. */
-  public FewRows ignoring(List<PhysicalPlan> scans) {
-    return new FewRows(tables, scan -> !scans.contains(scan) && isRare.test(scan));
+  /** The same guesses, but the own equalities of some scans or joins do not count. */
+  public FewRows ignoring(List<PhysicalPlan> plans) {
+    return new FewRows(tables, plan -> !plans.contains(plan) && isRare.test(plan));
   }
 
   public boolean of(PhysicalPlan plan, List<KeyFilter> filters) {
@@ -90,7 +92,8 @@ public record FewRows(TableAccess tables, Predicate<PhysicalPlan.TableScan> isRa
           (of(join.left(), filters.left())
                   && (join.kind() == JoinKind.SEMI || finds(join.right(), keys.right())))
               || (of(join.right(), filters.right())
-                  && (join.kind() == JoinKind.RIGHT_SEMI || finds(join.left(), keys.left())));
+                  && (join.kind() == JoinKind.RIGHT_SEMI
+                      || (finds(join.left(), keys.left()) && isRare.test(join))));
     };
   }
 

@@ -61,7 +61,7 @@ public record JoinFilters(List<KeyFilter> left, List<KeyFilter> right) {
     if (build.join().residual() != null
         && isNarrowing(build.join())
         && factory.context().hasTables()) {
-      BandFilters.add(build, factory, all);
+      BandFilters.addOfRight(build, factory, all);
     }
     return all;
   }

@@ -19,7 +19,7 @@ import org.orrery.sql.exec.scan.TableScanOperator;
 
 /**
  * The left rows of a hash join, read before the right ones when they are likely to be few. If they
- * are, their keys narrow the right input, which the planner took for the smaller one.
+ * are, their keys and ranges narrow the right input, which the planner took for the smaller one.
  */
 public final class LeftRowsFirst implements Operator {
   /** So many rows go into a hash table while one is looked up, roughly. */
@@ -29,6 +29,7 @@ public final class LeftRowsFirst implements Operator {
   private static final int COUNTED_CHUNKS_MAX = 2;
 
   private final HashJoin join;
+  private final Operators factory;
   private final Operator input;
   private final RowStore rows;
   private final RowStore.Reader reader;
@@ -37,6 +38,7 @@ public final class LeftRowsFirst implements Operator {
 
   public LeftRowsFirst(HashJoin join, Operators factory, Operator input) {
     this.join = join;
+    this.factory = factory;
     this.input = input;
     this.rows = new RowStore(join.left().types());
     this.reader = rows.reader();
@@ -59,9 +61,28 @@ public final class LeftRowsFirst implements Operator {
     if (join.right() instanceof PhysicalPlan.WorkTable) {
       return false;
     }
-    var few = new FewRows(factory.context().access());
     return isPossible(join)
-        && (few.of(join.left(), filters.left()) || isShortRange(join, few, factory))
+        && (isWorthByKeys(join, filters, factory) || isWorthByRanges(join, filters, factory));
+  }
+
+  /**
+   * A subquery's runs share the right rows instead, which a range open at one end hardly narrows.
+   */
+  private static boolean isWorthByRanges(HashJoin join, JoinFilters filters, Operators factory) {
+    if (join.residual() == null
+        || !factory.context().isParallelSafe()
+        || !factory.context().hasTables()) {
+      return false;
+    }
+    FewRows few = FewRows.counted(factory);
+    return BandFilters.mayNarrowRight(join, factory)
+        && few.of(join.left(), filters.left())
+        && !few.of(join.right(), filters.right());
+  }
+
+  private static boolean isWorthByKeys(HashJoin join, JoinFilters filters, Operators factory) {
+    var few = new FewRows(factory.context().access());
+    return (few.of(join.left(), filters.left()) || isShortRange(join, few, factory))
         && !FewRows.counted(factory).of(join.right(), filters.right())
         && join.alternatives().getFirst().right().stream()
             .anyMatch(
@@ -113,6 +134,9 @@ public final class LeftRowsFirst implements Operator {
       if (KeyFilter.canList(type)) {
         filters.add(KeyFilter.ofValues(keys.right().get(key), type, values(column)));
       }
+    }
+    if (factory.context().hasTables()) {
+      BandFilters.addOfLeft(join, rows, factory, filters);
     }
     return filters;
   }

@@ -13,6 +13,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySpans;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBounds;
 
@@ -102,28 +103,36 @@ final class AppendOperator implements Operator {
     }
   }
 
-  /** Whether a partition has none of the few keys of a join. */
+  /** Whether a partition has none of the few keys of a join, or lies outside its ranges. */
   private boolean hasNoPartner(PartitionChoice choice, int input) {
     PhysicalPlan plan = append.inputs().get(input);
     PhysicalPlan.TableScan scan = filters.isEmpty() ? null : Pipelines.scan(plan);
     for (KeyFilter filter : filters) {
-      List<Object> values = filter.listed();
       int column = Pipelines.scanColumn(plan, filter.column());
       if (scan == null
           || column < 0
-          || values == null
-          || values.size() > TESTED_KEYS_MAX
           || !ScanOrder.isSame(scan.columnTypes().get(column), filter.type())) {
         continue;
       }
       for (KeyRange range : choice.keys().get(input)) {
-        if (range.column() == scan.columns().get(column)
-            && range.excludesAll(Comparison.EQUAL, values)) {
+        if (range.column() == scan.columns().get(column) && excludes(range, filter)) {
           return true;
         }
       }
     }
     return false;
+  }
+
+  private static boolean excludes(KeyRange range, KeyFilter filter) {
+    KeySpans spans = filter.spans();
+    if (spans != null) {
+      return range.excludes(Comparison.GREATER_OR_EQUAL, spans.low())
+          || range.excludes(Comparison.LESS_OR_EQUAL, spans.high());
+    }
+    List<Object> values = filter.listed();
+    return values != null
+        && values.size() <= TESTED_KEYS_MAX
+        && range.excludesAll(Comparison.EQUAL, values);
   }
 
   private List<@Nullable List<Object>> values(PartitionChoice choice) {

@@ -59,6 +59,12 @@ final class TopByKeys implements Operator {
   private final OperatorFactory factory;
   private final List<KeySources.Source> sources;
 
+  /** What may narrow the one source before it is read; else null. */
+  private @Nullable JoinedKeys joined;
+
+  /** What is read in the place of that source; else null. */
+  private @Nullable PhysicalPlan narrowed;
+
   /** The first key if an index has it as an expression; else null. */
   private final @Nullable IndexedKey computed;
 
@@ -110,9 +116,17 @@ final class TopByKeys implements Operator {
             ? List.of(computed.scan())
             : sources.stream().map(KeySources.Source::scan).toList();
     FewRows few = FewRows.counted(factory).ignoring(ordered);
+    // Each run of a subquery would read the keys anew.
+    JoinedKeys joined =
+        computed == null
+                && sources.size() == 1
+                && factory.context().isParallelSafe()
+                && ordered.getFirst() instanceof PhysicalPlan.TableScan scan
+            ? JoinedKeys.of(input, scan)
+            : null;
     if (sources.isEmpty()
         || (computed == null && !sources.stream().allMatch(each -> isOrdered(each, sort, few)))
-        || few.of(input, List.of())
+        || (joined == null ? few : few.ignoring(List.of(joined.join()))).of(input, List.of())
         || !Plans.isRepeatable(input)) {
       return null;
     }
@@ -135,7 +149,9 @@ final class TopByKeys implements Operator {
     if (new FewRows(few.tables()).ignoring(ordered).of(input, List.of())) {
       keysMax = Math.min(keysMax, Math.max(KEYS_BESIDE_INDEX_MAX, 2L * rows));
     }
-    return new TopByKeys(sort, rows, factory, sources, computed, keysMax);
+    var top = new TopByKeys(sort, rows, factory, sources, computed, keysMax);
+    top.joined = joined;
+    return top;
   }
 
   /** Whether a plan does more than read the rows of tables. */
@@ -188,6 +204,7 @@ final class TopByKeys implements Operator {
   /** The wanted rows; null when a few values do not give them. */
   @Nullable RowStore byKeys() {
     long count = Math.max(FIRST_ROWS_MIN, rowsWanted + rowsWanted / 2L + 1);
+    narrowed = joined == null || count > keysMax ? null : joined.narrowed(factory);
     int rounds = 0;
     boolean hasMetTies = false;
     while (rounds < ROUNDS_MAX && count <= keysMax) {
@@ -344,7 +361,8 @@ final class TopByKeys implements Operator {
   }
 
   /** The first rows of a sorted source; null when no index has its order. */
-  private @Nullable RowStore firstRows(PhysicalPlan.Sort ofScan, int count) {
+  private @Nullable RowStore firstRows(PhysicalPlan.Sort ofSource, int count) {
+    var ofScan = narrowed == null ? ofSource : new PhysicalPlan.Sort(narrowed, ofSource.keys());
     var isSpent = new boolean[1];
     Supplier<Operator> giveUp =
         () -> {

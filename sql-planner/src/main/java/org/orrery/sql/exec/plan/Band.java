@@ -63,6 +63,17 @@ public record Band(@Nullable Limit below, @Nullable Limit above) implements Clue
             lows.isEmpty() ? null : lows.getFirst(), highs.isEmpty() ? null : highs.getFirst());
   }
 
+  /** The same limits with the names of the sides exchanged; columns keep their places. */
+  public Band mirrored() {
+    return new Band(
+        above == null
+            ? null
+            : new Limit(/* ofLeft= */ above.ofRight(), /* ofRight= */ above.ofLeft()),
+        below == null
+            ? null
+            : new Limit(/* ofLeft= */ below.ofRight(), /* ofRight= */ below.ofLeft()));
+  }
+
   /** One limit alone leaves half of all pairs. */
   @Override
   public boolean isSharp() {

@@ -23,4 +23,13 @@ public sealed interface FewOuterRows {
    */
   record Paired(PhysicalPlan.NestedLoop loop, long rowsMax, long pairsMax)
       implements FewOuterRows {}
+
+  /**
+   * For an inner or semi join by one key, of which each value has many left rows. Few right rows do
+   * not make its result small, but their keys may lead to its first rows in an order.
+   */
+  record Frequent() implements FewOuterRows {
+    /** The most right rows that are read for their keys alone. */
+    public static final int ROWS_MAX = 64;
+  }
 }

@@ -39,12 +39,12 @@ public final class KeySpans {
   }
 
   /** The least value, if there is a range. */
-  long low() {
+  public long low() {
     return lows[0];
   }
 
   /** The greatest value, if there is a range. */
-  long high() {
+  public long high() {
     return highs[highs.length - 1];
   }
 
