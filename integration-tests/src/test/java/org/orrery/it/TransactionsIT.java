@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,23 @@ class TransactionsIT {
           .singleElement(STRING)
           .contains("" + (100 + writer));
     }
+  }
+
+  /** PostgreSQL needs no rewrite for the key, and accepts the change. */
+  @Test
+  void aTypeGainsNoFieldUnderAnExpressionKeyOfAnothersTemporaryTable() throws SQLException {
+    var steps =
+        List.of(
+            new Scenario.Step("setup", "CREATE TYPE pair AS (a int)"),
+            new Scenario.Step("a", "CREATE TEMP TABLE t (k int)"),
+            new Scenario.Step("a", "CREATE UNIQUE INDEX ON t ((ROW(k)::pair))"),
+            new Scenario.Step("b", "ALTER TYPE pair ADD ATTRIBUTE b int"),
+            new Scenario.Step("a", "DROP TABLE t"));
+
+    Map<String, List<String>> results =
+        ScenarioRunner.play(new Scenario("", steps), () -> requireNonNull(subject).connect());
+
+    assertThat(results.get("b")).singleElement(STRING).contains("0A000");
   }
 
   private void check(Scenario scenario) throws SQLException {
