@@ -59,3 +59,5 @@ begin
 end $$;
 select * from dangling();
 --> (dangling text)
+select relname from pg_class c where relhasrules and not exists (select from pg_rewrite where ev_class = c.oid);
+--> (relname name)

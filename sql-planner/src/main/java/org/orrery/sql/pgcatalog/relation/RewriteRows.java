@@ -34,7 +34,9 @@ final class RewriteRows {
   private static void all(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
       String sql = ViewText.stored(catalog, relation.oid());
-      if (sql != null && rows.wants("ev_class", relation.oid())) {
+      // A view of the system has no query, but tools know a view by its rule.
+      boolean hasRule = sql != null || ClassRows.kind(catalog, relation) == 'v';
+      if (hasRule && rows.wants("ev_class", relation.oid())) {
         rows.row()
             .set("oid", relation.oid())
             .set("rulename", RuleEntry.OF_VIEW)
@@ -43,7 +45,7 @@ final class RewriteRows {
             .set("ev_enabled", 'O')
             .set("is_instead", true)
             .set("ev_qual", NO_NODE)
-            .set("ev_action", targets(catalog, sql));
+            .set("ev_action", sql == null ? tree(List.of()) : targets(catalog, sql));
       }
     }
     for (RuleEntry rule : catalog.all(RuleEntry.class)) {
