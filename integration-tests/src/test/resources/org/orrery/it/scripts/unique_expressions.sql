@@ -354,3 +354,14 @@ insert into pairs_apart values (1), (1) on conflict (k) where (a, b) is distinct
 --> 1 row
 insert into pairs_apart values (1) on conflict (k) where null do nothing;
 --> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+
+-- NOT counts for the tests inside it, and a constant array for its elements.
+create table negated(k int, gone date, n int);
+create unique index on negated(k) where not (gone is null or n <= 2) and n <> all ('{5,6}');
+insert into negated values (1, '2020-01-01', 3), (1, '2020-01-01', 3) on conflict (k) where gone is not null and n > 2 and n not in (5, 6) do nothing;
+--> 1 row
+insert into negated values (1, '2020-01-01', 3) on conflict (k) where not (gone < '2020-01-01') and n = any ('{3,4}') do nothing;
+insert into negated values (1, '2020-01-01', 3) on conflict (k) where gone is not null and n = any ('{3,5}') do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+insert into negated values (1, '2020-01-01', 3) on conflict (k) where not (gone is null and n <= 2) and n not in (5, 6) do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification

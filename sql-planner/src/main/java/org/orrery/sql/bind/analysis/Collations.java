@@ -320,7 +320,8 @@ public final class Collations {
     return analysis.form(new PgForm.ArrayCast(key), BuiltinTypes.BYTEA_ARRAY, List.of(array));
   }
 
-  private SqlKind kindOf(FunctionDef function) {
+  /** Which comparison a function is, as an operator; OTHER_FUNCTION for none. */
+  public SqlKind kindOf(FunctionDef function) {
     for (String symbol : List.of("=", "<>", "<", "<=", ">", ">=")) {
       for (OperatorDef operator : analysis.functions.operators(symbol)) {
         if (operator.function().oid() == function.oid()) {

@@ -1,5 +1,8 @@
 package org.orrery.sql.bind.write;
 
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.ArrayValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -43,16 +46,15 @@ final class Implication {
    * parameters, or a constant if they do not matter.
    */
   RexNode when(RexNode premise, RexNode conclusion) {
-    return follows(parts(premise, SqlKind.AND), conclusion);
+    return follows(parts(normal(premise, false), SqlKind.AND), normal(conclusion, false));
   }
 
   private RexNode follows(List<RexNode> given, RexNode conclusion) {
     if (given.contains(conclusion)) {
       return analysis.bool(true);
     }
-    List<RexNode> all = parts(conclusion, SqlKind.AND);
-    if (!all.equals(List.of(conclusion))) {
-      return joined(true, all, part -> follows(given, part));
+    if (conclusion.isA(SqlKind.AND)) {
+      return joined(true, parts(conclusion, SqlKind.AND), part -> follows(given, part));
     }
     List<RexNode> choices = parts(conclusion, SqlKind.OR);
     RexNode byChoice =
@@ -92,11 +94,7 @@ final class Implication {
         open.add(condition);
       }
     }
-    return switch (open.size()) {
-      case 0 -> analysis.bool(isAll);
-      case 1 -> open.getFirst();
-      default -> analysis.logic(isAll ? SqlStdOperatorTable.AND : SqlStdOperatorTable.OR, open);
-    };
+    return chain(open, isAll);
   }
 
   /** Whether a condition is the constant true, or the constant false. */
@@ -104,66 +102,90 @@ final class Implication {
     return condition.equals(analysis.bool(truth));
   }
 
-  /** The operands of AND or OR; IN with a list is an OR too, and NOT IN an AND. */
-  private List<RexNode> parts(RexNode condition, SqlKind kind) {
-    if (condition instanceof RexCall call && call.isA(kind)) {
-      var parts = new ArrayList<RexNode>();
-      call.getOperands().forEach(operand -> parts.addAll(parts(operand, kind)));
-      return parts;
-    }
-    boolean isNegated = condition.isA(SqlKind.NOT);
-    RexNode list = isNegated ? ((RexCall) condition).getOperands().getFirst() : condition;
-    List<RexNode> tests = comparisons(list, isNegated, kind == SqlKind.AND);
-    return tests.isEmpty() ? List.of(condition) : tests;
+  /** The operands of AND or OR. */
+  private static List<RexNode> parts(RexNode condition, SqlKind kind) {
+    return condition instanceof RexCall call && call.isA(kind)
+        ? call.getOperands()
+        : List.of(condition);
   }
 
-  /**
-   * The comparisons that a list stands for; none for other conditions.
-   *
-   * @param isNegated whether NOT stands before the list
-   * @param isExcluding whether NOT IN and {@code <> ALL (ARRAY[…])} are wanted, and not IN and
-   *     {@code = ANY (ARRAY[…])}
-   */
-  private List<RexNode> comparisons(RexNode list, boolean isNegated, boolean isExcluding) {
-    if (!(list instanceof RexCall call)
-        || !(call.getOperator() instanceof PgForm form)
-        || call.getOperands().isEmpty()) {
-      return List.of();
-    }
-    RexNode value = call.getOperands().getFirst();
-    String symbol = isExcluding ? "<>" : "=";
-    return switch (form.form()) {
-      case PgForm.In _ when isNegated == isExcluding ->
-          call.getOperands().stream().skip(1).map(each -> call(value, symbol, each)).toList();
-      case PgForm.Quantified(FunctionDef operator, boolean isAll)
-          when !isNegated
-              && isAll == isExcluding
-              && call.getOperands().get(1) instanceof RexCall array
-              && array.getOperator() instanceof PgForm ofArray
-              && ofArray.form() instanceof PgForm.ArrayOf -> {
-        List<RexNode> found =
-            array.getOperands().stream().map(each -> call(value, symbol, each)).toList();
-        boolean isSame =
-            found.stream()
-                .allMatch(
-                    each ->
-                        each instanceof RexCall test
-                            && test.getOperator() instanceof PgOperator known
-                            && known.function().equals(operator));
-        yield isSame ? found : List.of();
+  /** A condition or its negation, with lists as AND and OR, and NOT only before single tests. */
+  private RexNode normal(RexNode condition, boolean isNegated) {
+    if (condition instanceof RexCall call) {
+      List<RexNode> operands = call.getOperands();
+      if (call.isA(SqlKind.NOT)) {
+        return normal(operands.getFirst(), !isNegated);
       }
-      default -> List.of();
+      if (call.isA(SqlKind.AND) || call.isA(SqlKind.OR)) {
+        return normal(operands, call.isA(SqlKind.AND), isNegated);
+      }
+      if (isNegated && (call.isA(SqlKind.IS_NULL) || call.isA(SqlKind.IS_NOT_NULL))) {
+        return analysis.rex.makeCall(
+            call.isA(SqlKind.IS_NULL)
+                ? SqlStdOperatorTable.IS_NOT_NULL
+                : SqlStdOperatorTable.IS_NULL,
+            operands);
+      }
+      RexNode list = call.getOperator() instanceof PgForm form ? list(form, operands) : null;
+      if (list != null) {
+        return normal(list, isNegated);
+      }
+    }
+    return isNegated ? analysis.logic(SqlStdOperatorTable.NOT, List.of(condition)) : condition;
+  }
+
+  private RexNode normal(List<RexNode> parts, boolean isAll, boolean isNegated) {
+    return chain(parts.stream().map(each -> normal(each, isNegated)).toList(), isAll != isNegated);
+  }
+
+  private RexNode chain(List<RexNode> parts, boolean isAll) {
+    return switch (parts.size()) {
+      case 0 -> analysis.bool(isAll);
+      case 1 -> parts.getFirst();
+      default -> analysis.logic(isAll ? SqlStdOperatorTable.AND : SqlStdOperatorTable.OR, parts);
     };
   }
 
-  private RexNode call(RexNode value, String symbol, RexNode constant) {
+  /** The comparisons that IN, ANY or ALL of known elements stands for; null for other forms. */
+  private @Nullable RexNode list(PgForm form, List<RexNode> operands) {
+    if (form.form() instanceof PgForm.In) {
+      RexNode value = operands.getFirst();
+      return chain(operands.stream().skip(1).map(each -> call(value, "=", each)).toList(), false);
+    }
+    if (form.form() instanceof PgForm.Quantified(FunctionDef operator, boolean isAll)) {
+      SqlKind kind = analysis.collations.kindOf(operator);
+      List<RexNode> tests =
+          elements(operands.getLast()).stream()
+              .map(each -> List.of(operands.getFirst(), each))
+              .map(pair -> analysis.call(operator, kind, BuiltinTypes.BOOL, pair))
+              .toList();
+      return tests.isEmpty() ? null : chain(tests, isAll);
+    }
+    return null;
+  }
+
+  /** The elements of a constant or of {@code ARRAY[…]}; none for other arrays. */
+  private List<RexNode> elements(RexNode array) {
+    if (array instanceof RexCall call
+        && call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.ArrayOf(boolean isNested)
+        && !isNested) {
+      return call.getOperands();
+    }
+    RexNode folded = analysis.fold(array);
+    SqlType element = PgRelType.typeOf(array.getType()).element();
+    if (element == null || !Folding.isConstant(folded) || Folding.value(folded) == null) {
+      return List.of();
+    }
+    return ArrayValue.elementsOf(element, Folding.value(folded)).stream()
+        .map(each -> analysis.constant(element, each))
+        .toList();
+  }
+
+  private RexNode call(RexNode left, String symbol, RexNode right) {
     Bound test =
         new OperatorResolver(analysis)
-            .call(
-                OperatorName.of(symbol),
-                value(value),
-                value(constant),
-                OrreryException.NO_POSITION);
+            .call(OperatorName.of(symbol), value(left), value(right), OrreryException.NO_POSITION);
     return analysis.coercion.value(test).rex();
   }
 
@@ -189,7 +211,8 @@ final class Implication {
     }
     boolean isStrict =
         condition instanceof RexCall call
-            && ((call.getOperator() instanceof PgOperator operator
+            && (call.isA(SqlKind.NOT)
+                || (call.getOperator() instanceof PgOperator operator
                     && operator.function().isStrict())
                 || (call.getOperator() instanceof PgForm form
                     && form.form() instanceof PgForm.Relabel));
@@ -203,7 +226,7 @@ final class Implication {
     if (flag instanceof RexInputRef) {
       return new Comparison(flag, SqlKind.EQUALS, analysis.bool(!isNegated));
     }
-    if (!(condition instanceof RexCall call)
+    if (!(flag instanceof RexCall call)
         || !(call.getOperator() instanceof PgOperator operator)
         || !SqlKind.COMPARISON.contains(operator.getKind())
         || call.getOperands().size() != 2) {
@@ -211,10 +234,11 @@ final class Implication {
     }
     RexNode left = analysis.fold(call.getOperands().get(0));
     RexNode right = analysis.fold(call.getOperands().get(1));
+    SqlKind kind = isNegated ? operator.getKind().negateNullSafe() : operator.getKind();
     if (isFixed(right)) {
-      return new Comparison(left, operator.getKind(), right);
+      return new Comparison(left, kind, right);
     }
-    return isFixed(left) ? new Comparison(right, operator.getKind().reverse(), left) : null;
+    return isFixed(left) ? new Comparison(right, kind.reverse(), left) : null;
   }
 
   /**
@@ -265,11 +289,7 @@ final class Implication {
   }
 
   private RexNode compared(RexNode left, String operator, RexNode right) {
-    int nowhere = OrreryException.NO_POSITION;
-    RexNode test =
-        new OperatorResolver(analysis)
-            .call(OperatorName.of(operator), value(left), value(right), nowhere)
-            .rex();
+    RexNode test = call(left, operator, right);
     return Folding.isConstant(left) && Folding.isConstant(right)
         ? analysis.bool(Folding.value(analysis.fold(test)) instanceof Long truth && truth != 0)
         : test;
