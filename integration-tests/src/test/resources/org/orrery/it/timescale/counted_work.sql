@@ -624,3 +624,13 @@ INSERT INTO calls_of_day SELECT g, g % 2 FROM generate_series(0, 6999) g;
 SELECT answer, scans FROM work_of('SELECT count(*) FROM generate_series(3000, 6900, 100) g JOIN calls_of_day ON at BETWEEN g AND g + 9', 'early_calls');
 --> (answer text, scans int8)
 --> {(400)} | 0
+
+-- A join by two columns of an index looks up the pairs that it has, not all pairs of their values.
+CREATE TABLE seats (id int PRIMARY KEY, hall int, code char(5));
+CREATE INDEX ON seats (hall, code);
+INSERT INTO seats SELECT g, g % 100, 's' || g / 100 FROM generate_series(0, 9999) g;
+--> 10000 rows
+SELECT answer, rows_read < 200 AS few FROM work_of($$SELECT count(*), sum(id) FROM seats JOIN (SELECT nullif(g, 3) AS hall,
+  ('s' || g)::char(4) AS code FROM generate_series(1, 60) g) wanted USING (hall, code)$$, 'seats');
+--> (answer text, few bool)
+--> {"(59,184527)"} | t

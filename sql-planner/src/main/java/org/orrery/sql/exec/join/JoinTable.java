@@ -199,9 +199,11 @@ public final class JoinTable {
               ? longs
               : PackedKeys.ofColumn(rows, column, areFew);
       if (values != null) {
-        filters.add(KeyFilter.of(columns.left().get(key), type, values));
+        filters.add(KeyFilter.of(columns.left().get(key), type, values).from(rows, column));
       } else if (areFew && others != null && KeyFilter.canList(type)) {
-        filters.add(KeyFilter.ofValues(columns.left().get(key), type, values(others, key)));
+        filters.add(
+            KeyFilter.ofValues(columns.left().get(key), type, values(others, key))
+                .from(rows, column));
       }
     }
     return filters;

@@ -132,7 +132,8 @@ public final class LeftRowsFirst implements Operator {
       int column = keys.left().get(key);
       SqlType type = rows.types().get(column);
       if (KeyFilter.canList(type)) {
-        filters.add(KeyFilter.ofValues(keys.right().get(key), type, values(column)));
+        filters.add(
+            KeyFilter.ofValues(keys.right().get(key), type, values(column)).from(rows, column));
       }
     }
     if (factory.context().hasTables()) {

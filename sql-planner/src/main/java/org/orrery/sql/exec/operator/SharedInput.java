@@ -28,6 +28,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.KeyTuples;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.SystemScanOperator;
@@ -198,7 +199,8 @@ final class SharedInput implements AutoCloseable {
         if (!kept.isEmpty()) {
           ranges = Stream.concat(ranges.stream(), kept.stream()).toList();
         }
-        ScanSplits splits = factory.splits(scan, ranges, bound);
+        ScanSplits splits =
+            factory.splits(KeyTuples.asked(scan, filters, factory.context()), ranges, bound);
         yield new Chain(
             () -> new TableScanOperator(scan, factory, splits, filters),
             Pipelines.parallelScan(scan) == null ? null : splits);

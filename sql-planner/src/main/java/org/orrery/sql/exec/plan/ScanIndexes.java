@@ -117,6 +117,12 @@ public record ScanIndexes(
     return new ScanIndexes(ofBounds, byFirstColumn, more, optional, kept, widths, firstOf);
   }
 
+  /** These indexes, asked for the branches of an OR. */
+  public ScanIndexes inOneOf(List<Branch> oneOf) {
+    var more = new Asked(asked.terms, asked.nullColumns, asked.excluded, oneOf, asked.tids);
+    return new ScanIndexes(ofBounds, byFirstColumn, more, optional, kept, widths, firstOf);
+  }
+
   /** These indexes for a scan of which the first rows of each key are enough. */
   ScanIndexes with(FirstOf first) {
     return new ScanIndexes(ofBounds, byFirstColumn, asked, optional, kept, widths, first);

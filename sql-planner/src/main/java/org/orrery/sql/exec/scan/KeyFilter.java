@@ -21,6 +21,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.exec.rows.LongKeys;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -36,13 +37,15 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  *     chunks and blocks. Without {@code longs} they ascend. Values of {@code character} have no
  *     blanks at their ends
  * @param spans all that is known where the values are not; storage leaves out chunks and blocks
+ * @param tuples where the listed values stand beside those of other filters; null when they do not
  */
 public record KeyFilter(
     int column,
     SqlType type,
     @Nullable LongKeys longs,
     @Nullable List<Object> listed,
-    @Nullable KeySpans spans) {
+    @Nullable KeySpans spans,
+    @Nullable KeyTuples tuples) {
 
   /** More keys are not handed to storage. */
   public static final int LISTED_MAX = 4_096;
@@ -52,12 +55,12 @@ public record KeyFilter(
 
   private KeyFilter(
       int column, SqlType type, @Nullable LongKeys longs, @Nullable List<Object> listed) {
-    this(column, type, longs, listed, null);
+    this(column, type, longs, listed, null, null);
   }
 
   /** A filter of one range or more. */
   public static KeyFilter within(int column, SqlType type, KeySpans spans) {
-    return new KeyFilter(column, type, null, null, spans);
+    return new KeyFilter(column, type, null, null, spans, null);
   }
 
   public static KeyFilter of(int column, SqlType type, LongKeys longs) {
@@ -90,13 +93,20 @@ public record KeyFilter(
     return new KeyFilter(column, type, null, sorted == null ? List.of() : sorted.anyOf());
   }
 
+  /** This filter as one of several whose values stand in the same rows. */
+  public KeyFilter from(RowStore rows, int ofRows) {
+    return listed == null || rows.rowCount() > LISTED_MAX
+        ? this
+        : new KeyFilter(column, type, longs, listed, spans, new KeyTuples(rows, ofRows));
+  }
+
   /** A value of {@code character} as it is listed. */
   public static Object trimmed(Object value) {
     var text = (byte[]) value;
     return Arrays.copyOf(text, CharacterTypes.trimmedLength(text, 0, text.length));
   }
 
-  private static Object padded(Object value, int width) {
+  static Object padded(Object value, int width) {
     var text = (byte[]) value;
     int blanks = Math.max(0, width - CharacterTypes.characters(text, 0, text.length));
     byte[] padded = Arrays.copyOf(text, text.length + blanks);
@@ -110,7 +120,9 @@ public record KeyFilter(
     for (KeyFilter filter : filters) {
       int column = columns.applyAsInt(filter.column);
       if (column >= 0) {
-        moved.add(new KeyFilter(column, filter.type, filter.longs, filter.listed, filter.spans));
+        moved.add(
+            new KeyFilter(
+                column, filter.type, filter.longs, filter.listed, filter.spans, filter.tuples));
       }
     }
     return moved;

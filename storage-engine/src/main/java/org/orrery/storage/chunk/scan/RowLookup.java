@@ -68,6 +68,9 @@ public final class RowLookup {
   /** So many candidates are read in the time of one search for a combination of listed values. */
   private static final int ROWS_A_COMBINATION = 64;
 
+  /** With fewer candidates for each branch of an OR, the branches are not looked up. */
+  private static final int ROWS_A_BRANCH = 16;
+
   private final ScanRequest request;
 
   /** The best index first. The next is asked where one names many rows. */
@@ -137,14 +140,14 @@ public final class RowLookup {
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
       found = WantedRows.both(found, in(rows, reader, keys.get(i), keys.get(i).isOfValues()));
     }
+    if (areBranchesWorth(found)) {
+      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true)));
+    }
     if (isPlain && (found == null || !found.areFew())) {
       found = byValues(found, rows.rowCount(), each -> in(rows, reader, each, each.isOfValues()));
     }
     if (unindexed != null && (found == null || !found.areFew())) {
       found = WantedRows.both(found, byKey(rows, reader, unindexed));
-    }
-    if (!oneOf.isEmpty() && (found == null || !found.areFew())) {
-      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true)));
     }
     for (TermLookup each : rows.rowCount() < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
@@ -155,6 +158,11 @@ public final class RowLookup {
       found = WantedRows.both(found, index == null ? null : in(rows, index, each));
     }
     return found;
+  }
+
+  private boolean areBranchesWorth(@Nullable WantedRows found) {
+    return !oneOf.isEmpty()
+        && (found == null || (!found.areFew() && found.count() > oneOf.size() * ROWS_A_BRANCH));
   }
 
   private @Nullable WantedRows byKey(SealedRows rows, SealedRows.Reader reader, KeyRanges key) {
@@ -294,11 +302,11 @@ public final class RowLookup {
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
       found = WantedRows.both(found, in(rows, rowCount, keys.get(i), seen));
     }
+    if (areBranchesWorth(found)) {
+      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, rowCount, each, seen)));
+    }
     if (isPlain && (found == null || !found.areFew())) {
       found = byValues(found, rowCount, each -> in(rows, rowCount, each, seen));
-    }
-    if (!oneOf.isEmpty() && (found == null || !found.areFew())) {
-      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, rowCount, each, seen)));
     }
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {

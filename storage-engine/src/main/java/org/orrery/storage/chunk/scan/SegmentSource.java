@@ -28,6 +28,9 @@ import org.orrery.storage.segment.SortColumn;
 /** Rows of a segment; skips blocks by their statistics. */
 class SegmentSource extends BlockSource {
 
+  /** Testing a block's statistics for more branches of an OR costs as much as reading it. */
+  private static final int PRUNING_BRANCHES_MAX = 256;
+
   private final SealedRows rows;
   private final @Nullable RowVersions versions;
   private final long firstRowId;
@@ -80,8 +83,11 @@ class SegmentSource extends BlockSource {
     this.readTimestamp = readTimestamp;
     this.reader = reader;
     this.wanted = wanted(rows, request.schema(), request.ranges(), List.of());
-    for (ScanRequest.Branch branch : request.lookups().oneOf()) {
-      oneOf.add(wanted(rows, request.schema(), branch.ranges(), branch.nullColumns()));
+    List<ScanRequest.Branch> branches = request.lookups().oneOf();
+    if (found == null && branches.size() <= PRUNING_BRANCHES_MAX) {
+      for (ScanRequest.Branch branch : branches) {
+        oneOf.add(wanted(rows, request.schema(), branch.ranges(), branch.nullColumns()));
+      }
     }
   }
 
