@@ -97,7 +97,13 @@ CREATE FUNCTION is_id(int, int) RETURNS bool LANGUAGE sql IMMUTABLE STRICT AS 'S
 CREATE INDEX ON word (folded(text));
 CREATE INDEX ON word (next_of(id));
 CREATE INDEX ON word (shown(word));
+CREATE FUNCTION cased(text, how text) RETURNS text LANGUAGE sql IMMUTABLE
+  AS $$SELECT CASE WHEN how = 'up' THEN upper($1) WHEN how = 'down' THEN lower($1) || '.' END$$;
+CREATE INDEX ON word (cased(text, 'down'));
 ANALYZE word;
+SELECT * FROM is_looked_up($$SELECT id FROM word WHERE cased(text, 'down') = 'w7.'$$);
+--> (answer text, few bool)
+--> {7} | t
 SELECT * FROM is_looked_up($$SELECT id FROM word WHERE folded(text) = 'w7'$$);
 --> (answer text, few bool)
 --> {7} | t

@@ -125,9 +125,15 @@ public final class Inlining {
     }
   }
 
-  /** Whether an argument may be computed any number of times. */
+  /**
+   * Whether an argument may be computed any number of times. A constant that the body names again
+   * and again is mostly a switch: a query would decide it, and no longer match an index on the
+   * call.
+   */
   private static boolean isCheap(RexNode argument) {
-    return Reevaluation.isRepeatable(argument) && steps(argument) <= REPEATED_STEPS_MAX;
+    return !(argument instanceof RexCall && Folding.isConstant(argument))
+        && Reevaluation.isRepeatable(argument)
+        && steps(argument) <= REPEATED_STEPS_MAX;
   }
 
   private static int steps(RexNode value) {
