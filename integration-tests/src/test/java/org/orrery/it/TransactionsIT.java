@@ -121,6 +121,26 @@ class TransactionsIT {
     assertThat(results.get("b")).singleElement(STRING).contains("0A000");
   }
 
+  /** The old rows' keys would differ from those of equal new rows. */
+  @Test
+  void aTypeGainsNoLooseCollationUnderAKeyOfAnothersTemporaryTable() throws SQLException {
+    var steps =
+        List.of(
+            new Scenario.Step(
+                "setup",
+                "CREATE TYPE mood AS ENUM ('calm'); CREATE TYPE felt AS (m mood);"
+                    + " CREATE COLLATION loose (provider = icu, locale = 'und-u-ks-level2',"
+                    + " deterministic = false)"),
+            new Scenario.Step("a", "CREATE TEMP TABLE t (k felt UNIQUE)"),
+            new Scenario.Step("b", "ALTER TYPE felt ADD ATTRIBUTE name text COLLATE loose"),
+            new Scenario.Step("a", "DROP TABLE t"));
+
+    Map<String, List<String>> results =
+        ScenarioRunner.play(new Scenario("", steps), () -> requireNonNull(subject).connect());
+
+    assertThat(results.get("b")).singleElement(STRING).contains("0A000");
+  }
+
   private void check(Scenario scenario) throws SQLException {
     CompletableFuture<Map<String, List<String>>> expected =
         Meanwhile.ask(

@@ -208,12 +208,9 @@ CREATE UNIQUE INDEX ON logins ((ROW(name, 1)::login)) WHERE name IS NOT NULL;
 INSERT INTO logins (name) VALUES ('b'), ('B'), ('c') ON CONFLICT DO NOTHING;
 --> 2 rows
 CREATE TYPE grows AS (n int);
-CREATE TABLE grown (k grows UNIQUE);
---> ERROR | 42P07 | relation "grown" already exists
-INSERT INTO grown VALUES ('(1)');
---> ERROR | 42809 | "grown" is a composite type
---> position: 13
+CREATE TABLE growths (k grows UNIQUE);
+INSERT INTO growths VALUES ('(1)');
+--> 1 row
 ALTER TYPE grows ADD ATTRIBUTE name text COLLATE caseless;
-INSERT INTO grown VALUES ('(1,)'), ('(1,a)'), ('(1,A)') ON CONFLICT DO NOTHING;
---> ERROR | 42809 | "grown" is a composite type
---> position: 13
+INSERT INTO growths VALUES ('(1,)'), ('(1,a)'), ('(1,A)') ON CONFLICT DO NOTHING;
+--> 1 row

@@ -54,6 +54,16 @@ public final class ColumnCollations {
     return oid == 0 ? Collation.DEFAULT : entry(catalog, oid).collation();
   }
 
+  /** Whether a field of a type, at any depth, is under a nondeterministic collation. */
+  public static boolean hasLooseField(Catalog catalog, SqlType type) {
+    SqlType row = type.isArray() ? Objects.requireNonNull(type.element()).base() : type;
+    return row.attributes().stream()
+        .anyMatch(
+            field ->
+                !of(catalog, ofAttribute(catalog, row, field.name())).isDeterministic()
+                    || hasLooseField(catalog, field.type()));
+  }
+
   /** The collation of an attribute of a composite type, or of a relation's row type. */
   public static int ofAttribute(Catalog catalog, SqlType composite, String name) {
     Relation relation =

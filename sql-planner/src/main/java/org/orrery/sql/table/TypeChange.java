@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogKeys;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.Dependency;
@@ -243,10 +244,9 @@ public final class TypeChange {
         if (!isOfOtherSession(table)) {
           tables.add(table);
         } else if (index.keys().stream()
-            .anyMatch(key -> key.column() == 0 && isFormer(before, table, key))) {
+            .anyMatch(key -> isFormer(before, table, key) && !outlasts(before, table, key))) {
           throw OrreryException.notSupported("cannot alter temporary tables of other sessions")
-              .withDetail(
-                  "Unique index \"%s\" has an expression of the type.".formatted(index.name()));
+              .withDetail("Unique index \"%s\" would need new keys.".formatted(index.name()));
         }
       }
     }
@@ -261,6 +261,21 @@ public final class TypeChange {
     return was != null
         && is != null
         && (RecordShapes.hasGainedFields(was, is) || RecordShapes.isOutdated(was, is));
+  }
+
+  /**
+   * Whether a key is the same for old and new rows although its type has gained fields. The first
+   * nondeterministic collation makes it the key of an anonymous record, whose enums are texts.
+   */
+  private boolean outlasts(CatalogValue before, TableEntry table, IndexEntry.Key key) {
+    if (key.column() == 0) {
+      return false;
+    }
+    SqlType is = table.column(key.column()).type();
+    SqlType was = before.type(is.oid());
+    return was != null
+        && ColumnCollations.hasLooseField(before, was)
+            == ColumnCollations.hasLooseField(session.catalog(), is);
   }
 
   private boolean isOfOtherSession(TableEntry table) {

@@ -187,28 +187,11 @@ final class StoredKeyChoice {
   /** Whether a key is of composite values. An expression's stays readable, if it can. */
   private boolean isByFields(TableEntry table, IndexEntry.Key key) {
     if (key.column() == 0) {
-      return key.type() != null && hasLooseField(key.type());
+      return key.type() != null && ColumnCollations.hasLooseField(session.catalog(), key.type());
     }
-    return fieldsOwner(table.column(key.column()).type()).variety() == SqlType.Variety.COMPOSITE
-        && !isDimension(table, key);
-  }
-
-  /** Whether a field, at any depth, is under a nondeterministic collation. */
-  private boolean hasLooseField(SqlType type) {
-    Catalog catalog = session.catalog();
-    SqlType row = fieldsOwner(type);
-    for (SqlType.Attribute field : row.attributes()) {
-      int collation = ColumnCollations.ofAttribute(catalog, row, field.name());
-      if (!ColumnCollations.of(catalog, collation).isDeterministic()
-          || hasLooseField(field.type())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static SqlType fieldsOwner(SqlType type) {
-    return type.isArray() ? Objects.requireNonNull(type.element()).base() : type;
+    SqlType type = table.column(key.column()).type();
+    SqlType row = type.isArray() ? Objects.requireNonNull(type.element()).base() : type;
+    return row.variety() == SqlType.Variety.COMPOSITE && !isDimension(table, key);
   }
 
   private static boolean isTime(TableEntry table, IndexEntry.Key key) {
