@@ -519,10 +519,6 @@ SELECT count(compress_chunk(c)) FROM show_chunks('pulses', older_than => 18000) 
 --> 3
 DELETE FROM pulses WHERE device = 50 OR (device = 60 AND at > 100);
 --> 479 rows
--- The first four scans share the search for these rows.
-SELECT answer, count(*) FROM generate_series(1, 4) g, work_of('SELECT count(*), sum(device) FROM (SELECT DISTINCT device FROM pulses) d' || repeat(' ', g), 'pulses') GROUP BY 1;
---> (answer text, count int8)
---> {"(100,5400)"} | 4
 SELECT answer, rows_read < 8000 AS few FROM work_of('SELECT count(*), sum(device) FROM (SELECT DISTINCT device FROM pulses) d', 'pulses');
 --> (answer text, few bool)
 --> {"(100,5400)"} | t

@@ -150,17 +150,10 @@ public record ScanRequest(
    * @param keys positions in {@link TableSchema#columns()}
    * @param column position of a column of kind LONG
    * @param isDescending whether the greatest is wanted
-   * @param mayWait whether all rows cost the reader less than a search for these, so that only
-   *     later scans gain by it
    */
-  public record FirstOf(List<Integer> keys, int column, boolean isDescending, boolean mayWait) {
+  public record FirstOf(List<Integer> keys, int column, boolean isDescending) {
     public FirstOf {
       keys = List.copyOf(keys);
-    }
-
-    /** Rows that are worth a search at once. */
-    public FirstOf(List<Integer> keys, int column, boolean isDescending) {
-      this(keys, column, isDescending, false);
     }
   }
 

@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.ChunkInfo;
@@ -61,26 +60,6 @@ class FirstRowsScanTest {
           .hasSize(TAGS)
           .contains(new Row(CHUNK_TIME + 23, "tag0", 0.0));
     }
-  }
-
-  @Test
-  void scansThatMayWaitShareTheSearch() {
-    for (ShardDouble shard : shards) {
-      long start = shard.chunk.info().rangeStart();
-      append(
-          shard, LongStream.range(0, 100).mapToObj(at -> new Row(start + at, "a", 0.0)).toList());
-      shard.seal(0);
-    }
-    var wanted = new ScanRequest.FirstOf(List.of(1), 0, true, true);
-    List<Integer> counts = new ArrayList<>();
-
-    for (int scan = 0; scan < 4; scan++) {
-      counts.add(firstRows(shards.reversed(), new Snapshot(csn, 0), wanted).size());
-    }
-
-    assertThat(counts.getFirst()).isGreaterThan(100);
-    assertThat(counts.get(2)).isLessThan(100 * CHUNKS);
-    assertThat(counts.getLast()).isEqualTo(1);
   }
 
   @Test
@@ -189,14 +168,7 @@ class FirstRowsScanTest {
 
   private static List<Row> firstRows(
       List<ShardDouble> order, Snapshot snapshot, boolean isDescending, ColumnRange... ranges) {
-    return firstRows(order, snapshot, new ScanRequest.FirstOf(List.of(1), 0, isDescending), ranges);
-  }
-
-  private static List<Row> firstRows(
-      List<ShardDouble> order,
-      Snapshot snapshot,
-      ScanRequest.FirstOf wanted,
-      ColumnRange... ranges) {
+    var wanted = new ScanRequest.FirstOf(List.of(1), 0, isDescending);
     var scan = new FirstRowsScan(Tables.request(snapshot, ranges).with(wanted));
     List<Row> rows = new ArrayList<>();
     for (ShardDouble shard : order) {

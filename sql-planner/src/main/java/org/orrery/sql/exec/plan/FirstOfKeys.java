@@ -60,7 +60,7 @@ public final class FirstOfKeys {
    */
   public static PhysicalPlan.HashAggregate of(PhysicalPlan.HashAggregate plan) {
     if (plan.calls().isEmpty()) {
-      PhysicalPlan input = anyRow(plan.input(), plan.keys(), true);
+      PhysicalPlan input = anyRow(plan.input(), plan.keys());
       return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
     }
     List<Edge> edges = plan.calls().stream().map(FirstOfKeys::edge).distinct().toList();
@@ -85,14 +85,13 @@ public final class FirstOfKeys {
    * index has the key's columns and no condition finds the rows sooner.
    *
    * @param keys columns of the plan
-   * @param mayWait see {@link FirstOf#mayWait}
    */
-  public static PhysicalPlan anyRow(PhysicalPlan plan, Collection<Integer> keys, boolean mayWait) {
+  public static PhysicalPlan anyRow(PhysicalPlan plan, Collection<Integer> keys) {
     if (plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)
         && outputs.stream().allMatch(Exprs::isRepeatable)) {
       var inputs = new TreeSet<Integer>();
       keys.forEach(key -> inputs.addAll(Exprs.inputs(outputs.get(key))));
-      return new PhysicalPlan.Project(anyRow(input, inputs, mayWait), outputs);
+      return new PhysicalPlan.Project(anyRow(input, inputs), outputs);
     }
     if (!(plan instanceof TableScan scan) || keys.isEmpty()) {
       return plan;
@@ -105,10 +104,7 @@ public final class FirstOfKeys {
     }
     TableScan told = new FirstOfKeys(true, false, List.of()).by(scan, new TreeSet<>(keys), time);
     FirstOf first = told == null ? null : told.indexes().firstOf();
-    if (told == null || first == null || !isInOneIndex(table, first.keys())) {
-      return plan;
-    }
-    return told.withIndexes(told.indexes().with(new FirstOf(first.keys(), time, true, mayWait)));
+    return told != null && first != null && isInOneIndex(table, first.keys()) ? told : plan;
   }
 
   /**

@@ -311,7 +311,7 @@ public final class RepeatedOrder {
   /** The scan {@link #alone}, told that the first row of each value is enough. */
   private PhysicalPlan toldOfValues() {
     if (sort.keys().size() == 1) {
-      return FirstOfKeys.anyRow(alone(), keysAndEdge(), false);
+      return FirstOfKeys.anyRow(alone(), keysAndEdge());
     }
     SortKey key = sort.keys().get(1);
     return FirstOfKeys.below(

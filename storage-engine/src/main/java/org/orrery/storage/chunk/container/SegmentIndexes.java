@@ -46,14 +46,10 @@ public final class SegmentIndexes {
 
   public static final String SUFFIX = ".oidx";
 
-  /** Over so many scans the searches for first rows that may wait are spread. */
-  private static final int WAITING_SCANS_MAX = 4;
-
   private final SegmentFiles files;
   private final SegmentFile segment;
   private final Map<List<Integer>, Optional<SegmentIndex>> known = new ConcurrentHashMap<>();
   private final Map<ScanRequest.FirstOf, FirstRows> firstRows = new ConcurrentHashMap<>();
-  private final Map<ScanRequest.FirstOf, Integer> waitingScans = new ConcurrentHashMap<>();
   private final FirstRowsWithin.Kept firstRowsWithin = new FirstRowsWithin.Kept();
   private final DeletedStretches stretches = new DeletedStretches();
 
@@ -125,19 +121,6 @@ public final class SegmentIndexes {
   /** The first rows of keys that scans have looked for, by request. */
   public Map<ScanRequest.FirstOf, FirstRows> firstRows() {
     return firstRows;
-  }
-
-  /**
-   * Counts a scan that lacks first rows which may wait, and tells whether it is to search for them.
-   * Segments take turns by their names, so that no single scan pays for a whole table.
-   */
-  public boolean isTurnToSearch(ScanRequest.FirstOf byId) {
-    int turn = ((segment.fileName().hashCode() * 0x9E3779B9) >>> Short.SIZE) % WAITING_SCANS_MAX;
-    if (waitingScans.merge(byId, 1, Integer::sum) <= turn) {
-      return false;
-    }
-    waitingScans.remove(byId);
-    return true;
   }
 
   /** Bytes of heap that the first rows of keys hold, roughly. */

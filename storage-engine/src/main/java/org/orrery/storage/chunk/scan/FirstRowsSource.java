@@ -110,9 +110,6 @@ final class FirstRowsSource extends BlockSource {
     FirstRows known = kept.get(byId);
     boolean isValid = known != null && known.isFor(segment, timestamp, ownDeletes);
     if (known == null || (!isValid && ownDeletes.isEmpty() && !known.isNewerThan(timestamp))) {
-      if (wanted.mayWait() && !segment.rows().indexes().isTurnToSearch(byId)) {
-        return null;
-      }
       known =
           new FirstRowsSearch(segment.rows(), reader, request)
               .find(timestamp, segment.deletes().visible(timestamp));
