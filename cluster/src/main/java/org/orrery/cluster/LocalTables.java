@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.cluster.log.Proposals;
@@ -37,6 +38,7 @@ import org.orrery.storage.api.schema.Slice;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.FirstRowsScan;
+import org.orrery.storage.chunk.LastingIds;
 import org.orrery.storage.chunk.container.Quarantine;
 import org.orrery.storage.chunk.scan.HeldSegments;
 import org.orrery.storage.kernel.PartitionHash;
@@ -440,6 +442,12 @@ final class LocalTables implements TableAccess {
   public Function<Split, ScanCursor> firstRows(ScanRequest request) {
     var scan = new FirstRowsScan(request);
     return split -> scan.open(chunk(split));
+  }
+
+  @Override
+  public LongUnaryOperator lastingIds(long chunkId) {
+    Chunk chunk = written(chunkId);
+    return chunk == null ? LongUnaryOperator.identity() : new LastingIds(chunk);
   }
 
   @Override

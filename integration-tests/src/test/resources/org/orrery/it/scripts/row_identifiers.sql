@@ -86,3 +86,29 @@ select a.ctid from (select 1) x left join pg_am a on false;
 select count(*) from pg_am tablesample bernoulli(100) where amname = 'btree';
 --> (count int8)
 --> 1
+
+-- A ctid names its row until the transaction ends, even if the row is sealed meanwhile.
+CREATE TABLE tasks (id int PRIMARY KEY, is_done bool DEFAULT false);
+INSERT INTO tasks SELECT generate_series(1, 50);
+--> 50 rows
+BEGIN;
+CREATE TABLE taken AS SELECT ctid AS place, id FROM tasks WHERE id <= 20;
+--> 20 rows
+CHECKPOINT;
+SELECT count(*) FROM tasks JOIN taken USING (id) WHERE tasks.ctid = place;
+--> (count int8)
+--> 20
+SELECT id, ctid = (SELECT place FROM taken WHERE id = 3) FROM tasks WHERE id = 3 GROUP BY id;
+--> (id int4, ?column? bool)
+--> 3 | t
+UPDATE tasks SET is_done = true WHERE ctid = (SELECT place FROM taken WHERE id = 1) RETURNING id;
+--> (id int4)
+--> 1
+DELETE FROM tasks WHERE ctid IN (SELECT place FROM taken WHERE id BETWEEN 2 AND 4);
+--> 3 rows
+DELETE FROM tasks WHERE ctid NOT IN (SELECT place FROM taken) AND NOT is_done;
+--> 30 rows
+COMMIT;
+SELECT count(*), sum(id) FROM tasks;
+--> (count int8, sum int8)
+--> 17 | 201

@@ -23,6 +23,7 @@ import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.dump.DumpedCatalog;
+import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.log.SessionLog;
 import org.orrery.sql.node.portal.Execution;
@@ -632,6 +633,10 @@ public final class SqlSession implements BackendSession {
 
   Portals portals() {
     return portals;
+  }
+
+  TupleId.Names tids() {
+    return transaction.tids();
   }
 
   CursorPlaces cursorPlaces() {

@@ -18,6 +18,7 @@ import org.orrery.sql.exec.LatePartitions;
 import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.fragment.ScanSpread;
+import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RandomNumbers;
@@ -90,6 +91,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(ScanSpread.class, new SessionSpread(session.node(), session.settings())),
             Map.entry(DatabaseCounters.class, session.counters()),
             Map.entry(TransactionCounters.class, access.counters()),
+            Map.entry(TupleId.Names.class, session.tids()),
             Map.entry(CursorPositions.class, session.cursorPlaces()));
     return new StatementContext(session, parts, format, transactionMicros, statementMicros);
   }

@@ -45,7 +45,7 @@ public record ScanRequest(
    * @param terms the conditions that an index by terms may answer
    * @param nullColumns positions in {@link TableSchema#columns()} of columns that are NULL
    * @param oneOf the row satisfies one of these; none when that is not known
-   * @param rowIds the row has one of these ids, which ascend; null when it may have any
+   * @param rowIds the row has or had one of these ids, which ascend; null when it may have any
    */
   public record Lookups(
       List<TermCondition> terms,

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.lock.LockSpace;
 import org.orrery.storage.api.lock.LockWaits;
@@ -51,6 +52,14 @@ public interface TableAccess extends ChunkLookup {
    */
   default Function<Split, ScanCursor> firstRows(ScanRequest request) {
     return split -> open(request, split);
+  }
+
+  /**
+   * Turns ids of {@link ScanCursor#rowIds()} into the ids that the chunk's rows have now, even
+   * after they have moved. It serves any thread, while the caller's transaction is open.
+   */
+  default LongUnaryOperator lastingIds(long chunkId) {
+    return LongUnaryOperator.identity();
   }
 
   /**

@@ -118,6 +118,31 @@ class CompactionTest {
   }
 
   @Test
+  void lastingIdsOutliveSealingAndMerging() {
+    for (int i = 0; i < 3; i++) {
+      addSegment(i * 1000, 1000);
+    }
+    delete(10, csn++);
+    var hot = Tables.batch(some(3000, 1000));
+    shard.apply((chunk, index) -> chunk.applyAppend(index, csn, hot));
+    List<Named> before = Tables.scan(shard.chunk, NOW);
+    var lasting = new LastingIds(shard.chunk);
+
+    shard.seal(csn);
+    assertThat(shard.compact(LIMITS, csn)).isTrue();
+
+    List<Named> after = Tables.scan(shard.chunk, NOW);
+    assertThat(after).doesNotContainAnyElementsOf(before.subList(0, 10));
+    assertThat(
+            after.stream()
+                .map(each -> lasting.applyAsLong(each.rowId()) + " " + each.row())
+                .sorted())
+        .isEqualTo(before.stream().map(each -> each.rowId() + " " + each.row()).sorted().toList());
+    long moved = after.getFirst().rowId();
+    assertThat(new LastingIds(shard.chunk).applyAsLong(moved)).isEqualTo(moved);
+  }
+
+  @Test
   void blocksOfLongRowsStaySmall() {
     var random = new SplittableRandom(3);
     for (int i = 0; i < 10; i++) {

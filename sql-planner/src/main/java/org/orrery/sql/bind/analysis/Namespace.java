@@ -123,6 +123,13 @@ public final class Namespace {
       return facts.rowName;
     }
 
+    /** The id of each row's chunk, which comes right before the row's own id. */
+    public @Nullable RexNode chunkId() {
+      return facts.rowName instanceof RexInputRef row
+          ? new RexInputRef(row.getIndex() - 1, row.getType())
+          : facts.rowName;
+    }
+
     public @Nullable RexNode writer() {
       return facts.writer;
     }

@@ -1,6 +1,7 @@
 package org.orrery.sql.bind.analysis;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -47,13 +48,15 @@ final class SystemColumnBinder {
       case "tableoid" -> tableOid(relation, position);
       case "ctid" -> {
         RexNode rowName = item.rowName();
-        if (rowName == null) {
+        RexNode chunkId = item.chunkId();
+        if (rowName == null || chunkId == null) {
           throw unsupported(name, position);
         }
-        var column = systemColumn(name, rowName, BuiltinTypes.INT8, -1);
-        RexNode id =
-            analysis.call(
-                TupleId.FUNCTION, BuiltinTypes.TID, List.of(value(column, position).rex()));
+        List<RexNode> ids =
+            Stream.of(rowName, chunkId)
+                .map(each -> value(systemColumn(name, each, BuiltinTypes.INT8, -1), position).rex())
+                .toList();
+        RexNode id = analysis.call(TupleId.FUNCTION, BuiltinTypes.TID, ids);
         yield new Bound.Value(id, BuiltinTypes.TID, -1, position);
       }
       case "xmin" -> {

@@ -247,7 +247,8 @@ final class GroupRewriter extends RexShuttle {
     private static boolean isOf(Namespace.Item item, RexNode column) {
       return item.allColumns().stream().anyMatch(each -> each.rex().equals(column))
           || (column instanceof RexInputRef input
-              && Stream.of(item.presence(), item.rowName(), item.chunk(), item.writer())
+              && Stream.of(
+                      item.presence(), item.rowName(), item.chunkId(), item.chunk(), item.writer())
                   .anyMatch(
                       each ->
                           each != null && RelOptUtil.InputFinder.bits(each).get(input.getIndex())));

@@ -1,28 +1,75 @@
 package org.orrery.sql.exec.plan;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.TupleIds;
 
 /** {@code ctid}: storage's name of a row as a {@code tid}. */
 public final class TupleId {
 
-  /** Takes the row's id; it has no row in {@code pg_proc}. */
+  /** Takes the ids of the row and of its chunk; it has no row in {@code pg_proc}. */
   public static final FunctionDef FUNCTION =
       FunctionDef.internal(
           Integer.MIN_VALUE + 2,
           "ctid",
-          List.of(BuiltinTypes.INT8),
+          List.of(BuiltinTypes.INT8, BuiltinTypes.INT8),
           BuiltinTypes.TID,
           true,
           FunctionDef.Volatility.IMMUTABLE,
-          Kernels.toLong(
-              (_, arguments, row) -> TupleIds.of(((LongVector) arguments[0]).getLong(row))));
+          TupleId::evaluate);
+
+  /**
+   * How a transaction names the rows of each chunk: as they were when it first read a {@code ctid}
+   * there. Programs expect a {@code ctid} to last until they commit. Any thread.
+   */
+  public static final class Names {
+
+    private final Map<Long, LongUnaryOperator> byChunk = new ConcurrentHashMap<>();
+
+    /** The transaction has ended. */
+    public void clear() {
+      byChunk.clear();
+    }
+  }
 
   private TupleId() {}
+
+  private static void evaluate(
+      EvaluationContext context,
+      Vector[] arguments,
+      int @Nullable [] selection,
+      int count,
+      Vector result) {
+    var rowIds = (LongVector) arguments[0];
+    var chunkIds = (LongVector) arguments[1];
+    long[] tids = ((LongVector) result).values();
+    LongUnaryOperator lasting = null;
+    long chunkId = 0;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      if (lasting == null || chunkIds.getLong(row) != chunkId) {
+        chunkId = chunkIds.getLong(row);
+        lasting = lastingIds(context, chunkId);
+      }
+      tids[row] = TupleIds.of(lasting.applyAsLong(rowIds.getLong(row)));
+    }
+  }
+
+  private static LongUnaryOperator lastingIds(EvaluationContext context, long chunkId) {
+    return context
+        .session(Names.class)
+        .byChunk
+        .computeIfAbsent(chunkId, context.session(TableAccess.class)::lastingIds);
+  }
 
   /** The input column with the row ids whose {@code ctid} an expression is; else -1. */
   public static int rowIdColumn(Expr expression) {

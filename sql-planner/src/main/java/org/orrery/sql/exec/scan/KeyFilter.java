@@ -139,7 +139,7 @@ public record KeyFilter(
         ColumnRange sorted = ScanBounds.anyOf(column, TupleId.rowIds(tids));
         below.add(
             new KeyFilter(
-                column, BuiltinTypes.INT8, null, sorted == null ? List.of() : sorted.anyOf()));
+                column, BuiltinTypes.TID, null, sorted == null ? List.of() : sorted.anyOf()));
       }
     }
     return below;
@@ -244,6 +244,8 @@ public record KeyFilter(
     }
     if (longs == null) {
       List<Object> sorted = Objects.requireNonNull(listed);
+      // Rows may have moved since they had the ids of tids, and only storage knows where.
+      boolean passesAll = type == BuiltinTypes.TID;
       int kept = 0;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
@@ -251,7 +253,9 @@ public record KeyFilter(
         value = value != null && type == BuiltinTypes.BPCHAR ? trimmed(value) : value;
         target[kept] = row;
         kept +=
-            value != null && Collections.binarySearch(sorted, value, PlainOrder::compare) >= 0
+            passesAll
+                    || (value != null
+                        && Collections.binarySearch(sorted, value, PlainOrder::compare) >= 0)
                 ? 1
                 : 0;
       }

@@ -15,6 +15,7 @@ import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SharedCatalog;
 import org.orrery.sql.catalog.TemporaryObjects;
+import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.notify.SessionChannels;
 import org.orrery.sql.reference.DeferredChecks;
 import org.orrery.sql.session.RerunPoint;
@@ -86,6 +87,7 @@ public final class SessionTransaction {
   private final List<Savepoint> savepoints = new ArrayList<>();
   private final DeferredChecks deferred = new DeferredChecks();
   private final ChangedRanges changedRanges = new ChangedRanges();
+  private final TupleId.Names tids = new TupleId.Names();
   private final List<Runnable> afterCommit = new ArrayList<>();
 
   /** The point before any change of the catalog, deferred check or notification. */
@@ -133,6 +135,10 @@ public final class SessionTransaction {
 
   public TransactionCounters counters() {
     return ownCounters;
+  }
+
+  public TupleId.Names tids() {
+    return tids;
   }
 
   public DefinitionRaces races() {
@@ -522,6 +528,7 @@ public final class SessionTransaction {
       channels.rollback();
       deferred.clear();
       changedRanges.clear();
+      tids.clear();
       ownCatalog = null;
       ownBase = null;
       isReadOnly = false;

@@ -55,6 +55,9 @@ public final class ChunkScan {
       ScanRequest request,
       @Nullable RowLookup lookup,
       List<BetterRows> rivals) {
+    if (lookup != null) {
+      lookup.follow(version);
+    }
     return open(version, request, lookup, null, rivals);
   }
 

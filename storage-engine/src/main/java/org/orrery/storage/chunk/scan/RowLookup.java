@@ -14,6 +14,7 @@ import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
+import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotIndex;
 import org.orrery.storage.chunk.container.HotIndexes;
 import org.orrery.storage.chunk.container.HotView;
@@ -83,7 +84,7 @@ public final class RowLookup {
   private final @Nullable KeyRanges unindexed;
 
   private final List<TermLookup> terms;
-  private final @Nullable List<Object> rowIds;
+  private @Nullable List<Object> rowIds;
   private final boolean isPlain;
   private boolean hasMissed;
   private boolean hasMissedKey;
@@ -116,6 +117,20 @@ public final class RowLookup {
             && request.lookups().rowIds() == null
         ? null
         : new RowLookup(keys, oneOf, unindexed, terms, request);
+  }
+
+  /** Looks for rows that the scan names by former ids where a version of their chunk has them. */
+  void follow(ChunkVersion version) {
+    List<Object> asked = request.lookups().rowIds();
+    if (asked != null && version.translations().length > 0) {
+      rowIds =
+          asked.stream()
+              .mapToLong(id -> version.translate((Long) id))
+              .sorted()
+              .distinct()
+              .<Object>mapToObj(Long::valueOf)
+              .toList();
+    }
   }
 
   /** The rows that the scan names by their ids, among some that are numbered from an id on. */
