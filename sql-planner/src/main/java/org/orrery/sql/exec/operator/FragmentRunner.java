@@ -3,6 +3,7 @@ package org.orrery.sql.exec.operator;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -97,6 +98,8 @@ public final class FragmentRunner {
       case NotPortable e ->
           OrreryException.notSupported("%s", String.valueOf(e.getMessage())).causedBy(e);
       case StackOverflowError e -> OrreryException.notSupported("the plan is too deep").causedBy(e);
+      case RejectedExecutionException e ->
+          OrreryException.of(SqlState.ADMIN_SHUTDOWN, "the node is shutting down").causedBy(e);
       case OrreryException e
           when e.state() != SqlState.INTERNAL_ERROR && e.state() != SqlState.PROTOCOL_VIOLATION ->
           e;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
@@ -13,6 +14,7 @@ import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.exec.FakeSession;
+import org.orrery.sql.exec.FakeTables;
 import org.orrery.sql.exec.Lab;
 import org.orrery.sql.exec.fragment.Fragment;
 import org.orrery.sql.exec.fragment.FragmentRun;
@@ -60,5 +62,27 @@ class FragmentRunnerTest {
     assertFault(
         bytesOf(
             bytesOf(withoutItsRows), new FragmentRun(List.of(), List.of(), 0, 0, 1 << 20, false)));
+  }
+
+  @Test
+  void threadsThatHaveStoppedAreNoFault() {
+    List<SqlType> types = List.of(Lab.BOOL);
+    var scan = Lab.scan(FakeTables.schema(1, "t", List.of("a"), types), types, null);
+    byte[] request =
+        bytesOf(
+            bytesOf(new Fragment(scan, List.of(), FormatSettings.DEFAULT)),
+            new FragmentRun(List.of(), List.of(), 0, 0, 1 << 20, false),
+            List.of());
+    var runner = new FragmentRunner(BUILTINS, Lab.pool(1 << 20), new FakeSession(), new SimClock());
+
+    assertThatThrownBy(
+            () ->
+                runner.run(
+                    ByteBuffer.wrap(request),
+                    _ -> {
+                      throw new RejectedExecutionException();
+                    },
+                    () -> true))
+        .hasMessageContaining("the node is shutting down");
   }
 }
