@@ -365,3 +365,7 @@ insert into negated values (1, '2020-01-01', 3) on conflict (k) where gone is no
 --> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
 insert into negated values (1, '2020-01-01', 3) on conflict (k) where not (gone is null and n <= 2) and n not in (5, 6) do nothing;
 --> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+
+-- A column that is no boolean proves nothing.
+insert into negated values (1) on conflict (k) where n do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification

@@ -50,13 +50,14 @@ final class Implication {
   }
 
   private RexNode follows(List<RexNode> given, RexNode conclusion) {
-    if (given.contains(conclusion)) {
+    List<RexNode> choices = parts(conclusion, SqlKind.OR);
+    // Finding a choice among the given parts costs far less than comparing constants with each.
+    if (given.contains(conclusion) || given.stream().anyMatch(choices::contains)) {
       return analysis.bool(true);
     }
     if (conclusion.isA(SqlKind.AND)) {
       return joined(true, parts(conclusion, SqlKind.AND), part -> follows(given, part));
     }
-    List<RexNode> choices = parts(conclusion, SqlKind.OR);
     RexNode byChoice =
         joined(false, choices.size() > 1 ? choices : List.of(), part -> follows(given, part));
     if (is(byChoice, true)) {
@@ -223,7 +224,7 @@ final class Implication {
   private @Nullable Comparison comparison(RexNode condition) {
     boolean isNegated = condition.isA(SqlKind.NOT);
     RexNode flag = isNegated ? ((RexCall) condition).getOperands().getFirst() : condition;
-    if (flag instanceof RexInputRef) {
+    if (flag instanceof RexInputRef && PgRelType.typeOf(flag.getType()) == BuiltinTypes.BOOL) {
       return new Comparison(flag, SqlKind.EQUALS, analysis.bool(!isNegated));
     }
     if (!(flag instanceof RexCall call)
