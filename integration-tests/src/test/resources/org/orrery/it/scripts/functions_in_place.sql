@@ -125,3 +125,32 @@ SELECT * FROM is_looked_up($$SELECT text FROM word WHERE is_id(id, 7)$$);
 SELECT * FROM is_looked_up($$SELECT (w).text FROM (SELECT w FROM word w) x WHERE (w).id = 7$$);
 --> (answer text, few bool)
 --> {W7} | t
+
+-- A NULL keeps a STRICT function from failing on its other arguments.
+CREATE FUNCTION share(int, int) RETURNS int LANGUAGE sql IMMUTABLE STRICT AS 'SELECT 10 / $1 + $2';
+SELECT share(0, NULL), share(id - 1, NULL) FROM note ORDER BY id;
+--> (share int4, share int4)
+--> NULL | NULL
+--> NULL | NULL
+--> NULL | NULL
+PREPARE shared(int, int) AS SELECT share($1, $2);
+EXECUTE shared(0, NULL);
+--> (share int4)
+--> NULL
+
+-- The arguments and the result have the collation of the call, not of the body.
+CREATE TABLE term (en text COLLATE "en-x-icu", plain text COLLATE "C");
+INSERT INTO term VALUES ('a', 'a'), ('B', 'B');
+--> 2 rows
+CREATE FUNCTION english(t term) RETURNS text LANGUAGE sql IMMUTABLE STRICT AS 'SELECT t.en';
+CREATE FUNCTION bytewise(text) RETURNS text LANGUAGE sql IMMUTABLE STRICT AS 'SELECT $1 COLLATE "C"';
+CREATE FUNCTION precedes(text, text) RETURNS bool LANGUAGE sql IMMUTABLE STRICT AS 'SELECT $1 < $2';
+CREATE FUNCTION joined(text, text) RETURNS text LANGUAGE sql IMMUTABLE STRICT AS 'SELECT upper($1) || $2';
+SELECT collation for (english(term)), collation for (bytewise(en)), bytewise(en) < 'B' AS is_before FROM term ORDER BY plain;
+--> (pg_collation_for text, pg_collation_for text, is_before bool)
+--> "default" | "en-x-icu" | f
+--> "default" | "en-x-icu" | t
+SELECT bytewise('a' COLLATE "en-x-icu") < 'B' AS is_before, precedes(en, plain), joined('é', plain), joined('é', en) FROM term ORDER BY plain;
+--> (is_before bool, precedes bool, joined text, joined text)
+--> t | f | éB | ÉB
+--> t | f | éa | Éa

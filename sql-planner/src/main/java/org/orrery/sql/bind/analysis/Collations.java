@@ -122,6 +122,20 @@ public final class Collations {
     return new Bound.Value(copy, value.type(), value.typmod(), value.position());
   }
 
+  /** A value with a collation in the place of its own, if its type has collations. */
+  RexNode under(RexNode value, @Nullable DerivedCollation collation) {
+    DerivedCollation own = of(value);
+    boolean isSame =
+        DerivedCollation.oid(own) == DerivedCollation.oid(collation)
+            && (own != null && own.isExplicit()) == (collation != null && collation.isExplicit());
+    if (isSame || !isCollatable(value)) {
+      return value;
+    }
+    RexNode copy = copy(value);
+    known.put(copy, collation);
+    return copy;
+  }
+
   /** An equal expression of another identity, so that rules still recognise it. */
   private RexNode copy(RexNode value) {
     return switch (value) {

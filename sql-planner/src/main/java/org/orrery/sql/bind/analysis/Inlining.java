@@ -1,6 +1,7 @@
 package org.orrery.sql.bind.analysis;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
@@ -48,6 +50,7 @@ public final class Inlining {
     boolean isCandidate =
         routine != null
             && isPlain(routine)
+            && !(routine.isStrict() && given.stream().anyMatch(Inlining::isNull))
             && type != BuiltinTypes.RECORD
             && type != BuiltinTypes.VOID
             && clause.allowsSubqueries();
@@ -62,8 +65,16 @@ public final class Inlining {
 
   private static @Nullable RexNode inline(
       Analysis analysis, RoutineEntry routine, Expression body, SqlType type, List<RexNode> given) {
-    Analysis.Arguments arguments = arguments(routine, given);
     try {
+      // The arguments and the result have the call's collation, whatever the body says.
+      DerivedCollation ofCall = analysis.collations.of(given);
+      if (ofCall != null && ofCall.rival() != null) {
+        return null;
+      }
+      DerivedCollation inside = ofCall == null ? null : ofCall.asColumn(ofCall.position());
+      List<RexNode> values =
+          given.stream().map(each -> analysis.collations.under(each, inside)).toList();
+      Analysis.Arguments arguments = arguments(routine, values);
       Bound.Value value =
           analysis.with(
               arguments,
@@ -78,8 +89,8 @@ public final class Inlining {
       return value != null
               && arguments.notUsedOnce().stream().allMatch(Inlining::isCheap)
               && isAsDeclared(value.rex(), routine)
-              && (!routine.isStrict() || isStrict(value.rex(), given))
-          ? value.rex()
+              && (!routine.isStrict() || isStrict(value.rex(), values))
+          ? analysis.collations.under(value.rex(), ofCall)
           : null;
     } catch (OrreryException _) {
       // The call says what is wrong, and where, unless the statement is to end.
@@ -151,21 +162,25 @@ public final class Inlining {
     return own + call.getOperands().stream().mapToInt(Inlining::steps).sum();
   }
 
-  /** Whether a body is NULL, and calls nothing with a NULL, when any argument is NULL. */
+  /**
+   * Whether a body is NULL, without failing or calling anything with a NULL, if any argument is.
+   */
   private static boolean isStrict(RexNode body, List<RexNode> arguments) {
-    var unread = new ArrayList<>(arguments);
-    unread.removeIf(each -> Folding.isConstant(each) && Folding.value(each) != null);
-    return isStrict(body, arguments, unread) && unread.isEmpty();
+    var nullable = new ArrayList<>(arguments);
+    nullable.removeIf(Folding::isConstant);
+    BitSet read = strictlyRead(body, nullable);
+    return read != null && read.cardinality() == nullable.size();
   }
 
+  /** The places of the arguments that a part of a body reads; null unless it is strict. */
   @SuppressWarnings("ReferenceEquality") // The body may have an expression like an argument.
-  private static boolean isStrict(RexNode value, List<RexNode> arguments, List<RexNode> unread) {
-    if (arguments.stream().anyMatch(each -> each == value)) {
-      unread.removeIf(each -> each == value);
-      return true;
+  private static @Nullable BitSet strictlyRead(RexNode value, List<RexNode> arguments) {
+    var read = new BitSet();
+    for (int i = 0; i < arguments.size(); i++) {
+      read.set(i, arguments.get(i) == value);
     }
-    if (Folding.isConstant(value) || !(value instanceof RexCall call)) {
-      return true;
+    if (!read.isEmpty() || Folding.isConstant(value) || !(value instanceof RexCall call)) {
+      return read;
     }
     boolean isOwnStrict =
         switch (call.getOperator()) {
@@ -174,8 +189,20 @@ public final class Inlining {
               form.form() instanceof PgForm.Relabel || form.form() instanceof PgForm.TextCast;
           default -> call.isA(SqlKind.NOT);
         };
-    return isOwnStrict
-        && call.getOperands().stream().allMatch(each -> isStrict(each, arguments, unread));
+    for (RexNode operand : call.getOperands()) {
+      BitSet ofOperand = isOwnStrict ? strictlyRead(operand, arguments) : null;
+      if (ofOperand == null) {
+        return null;
+      }
+      read.or(ofOperand);
+    }
+    // A part that lacks an argument is computed although that one is NULL.
+    boolean isUnguarded = !read.isEmpty() && read.cardinality() < arguments.size();
+    return isOwnStrict && (!isUnguarded || Failures.isTotal(call)) ? read : null;
+  }
+
+  private static boolean isNull(RexNode argument) {
+    return Folding.isConstant(argument) && Folding.value(argument) == null;
   }
 
   /** Whether an argument has one value for a whole call, however often it is computed. */
