@@ -445,9 +445,9 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
-  public LongUnaryOperator lastingIds(long chunkId) {
+  public LongUnaryOperator lastingIds(long chunkId, long timestamp) {
     Chunk chunk = written(chunkId);
-    return chunk == null ? LongUnaryOperator.identity() : new LastingIds(chunk);
+    return chunk == null ? LongUnaryOperator.identity() : new LastingIds(chunk, timestamp);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -90,6 +91,27 @@ class SessionsIT {
       execute(worker, "BEGIN ISOLATION LEVEL REPEATABLE READ");
       assertThatThrownBy(() -> execute(worker, "SET TRANSACTION SNAPSHOT '" + name + "'"))
           .hasMessageContaining("invalid snapshot identifier: \"" + name + "\"");
+    }
+  }
+
+  @Test
+  void readersOfOneSnapshotSplitATableByRangesOfCtid() throws SQLException {
+    subject().execute("CREATE TABLE split AS SELECT generate_series(1, 600) AS id");
+    try (Connection leader = subject().connect();
+        Connection worker = subject().connect()) {
+      execute(leader, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
+      String name = RowSet.of(leader, "SELECT pg_export_snapshot()").rows().getFirst().getFirst();
+      String first = "SELECT id FROM split WHERE ctid BETWEEN '(0,0)' AND '(1,0)'";
+      var rows = new ArrayList<>(RowSet.of(leader, first).rows());
+      subject().execute("CHECKPOINT");
+
+      execute(
+          worker,
+          "BEGIN ISOLATION LEVEL REPEATABLE READ",
+          "SET TRANSACTION SNAPSHOT '" + name + "'");
+      rows.addAll(RowSet.of(worker, "SELECT id FROM split WHERE ctid > '(1,0)'").rows());
+
+      assertThat(rows).hasSize(600).doesNotHaveDuplicates();
     }
   }
 

@@ -55,10 +55,12 @@ public interface TableAccess extends ChunkLookup {
   }
 
   /**
-   * Turns ids of {@link ScanCursor#rowIds()} into the ids that the chunk's rows have now, even
-   * after they have moved. It serves any thread, while the caller's transaction is open.
+   * Turns ids of {@link ScanCursor#rowIds()} into the ids that the chunk's rows had at one moment,
+   * even after they have moved. It serves any thread, while the caller's transaction is open.
+   *
+   * @param timestamp of a snapshot that this transaction holds; {@code Long.MAX_VALUE} for now
    */
-  default LongUnaryOperator lastingIds(long chunkId) {
+  default LongUnaryOperator lastingIds(long chunkId, long timestamp) {
     return LongUnaryOperator.identity();
   }
 

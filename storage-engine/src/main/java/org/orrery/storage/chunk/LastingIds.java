@@ -11,9 +11,9 @@ import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.Translation;
 
 /**
- * Gives each row of a chunk the id that it had when this was made, or its first id if it is
- * younger. That holds while the maker's snapshot is open, because the chunk keeps its translations
- * for so long. Any thread.
+ * Gives each row of a chunk the id that it had at one moment, or its first id if it is younger.
+ * That holds while the maker's snapshot is open, because the chunk keeps its translations for so
+ * long. Any thread.
  */
 public final class LastingIds implements LongUnaryOperator {
 
@@ -30,14 +30,16 @@ public final class LastingIds implements LongUnaryOperator {
   /** Segments that were there before, whose rows keep their ids. */
   private final Set<Integer> earlier;
 
-  private volatile Known known;
+  private volatile Known known = new Known(new Translation[0], List.of());
 
-  public LastingIds(Chunk chunk) {
-    Translation[] translations = chunk.version().translations();
+  /** See {@link org.orrery.storage.api.TableAccess#lastingIds}. */
+  public LastingIds(Chunk chunk, long timestamp) {
     this.chunk = chunk;
     this.earlier =
-        Arrays.stream(translations).map(Translation::container).collect(Collectors.toSet());
-    this.known = new Known(translations, List.of());
+        Arrays.stream(chunk.version().translations())
+            .filter(each -> each.retiredAfter() < timestamp)
+            .map(Translation::container)
+            .collect(Collectors.toSet());
   }
 
   @Override

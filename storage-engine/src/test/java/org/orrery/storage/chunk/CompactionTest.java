@@ -126,7 +126,7 @@ class CompactionTest {
     var hot = Tables.batch(some(3000, 1000));
     shard.apply((chunk, index) -> chunk.applyAppend(index, csn, hot));
     List<Named> before = Tables.scan(shard.chunk, NOW);
-    var lasting = new LastingIds(shard.chunk);
+    var lasting = new LastingIds(shard.chunk, Long.MAX_VALUE);
 
     shard.seal(csn);
     assertThat(shard.compact(LIMITS, csn)).isTrue();
@@ -139,7 +139,7 @@ class CompactionTest {
                 .sorted())
         .isEqualTo(before.stream().map(each -> each.rowId() + " " + each.row()).sorted().toList());
     long moved = after.getFirst().rowId();
-    assertThat(new LastingIds(shard.chunk).applyAsLong(moved)).isEqualTo(moved);
+    assertThat(new LastingIds(shard.chunk, Long.MAX_VALUE).applyAsLong(moved)).isEqualTo(moved);
   }
 
   @Test

@@ -35,9 +35,21 @@ public final class TupleId {
 
     private final Map<Long, LongUnaryOperator> byChunk = new ConcurrentHashMap<>();
 
+    private volatile long timestamp = Long.MAX_VALUE;
+
+    /** Names rows as of a shared snapshot, so that its readers can split a table by ranges. */
+    public void share(long snapshotTimestamp) {
+      timestamp = snapshotTimestamp;
+    }
+
     /** The transaction has ended. */
     public void clear() {
       byChunk.clear();
+      timestamp = Long.MAX_VALUE;
+    }
+
+    private LongUnaryOperator of(long chunkId, TableAccess tables) {
+      return byChunk.computeIfAbsent(chunkId, id -> tables.lastingIds(id, timestamp));
     }
   }
 
@@ -58,17 +70,10 @@ public final class TupleId {
       int row = selection == null ? i : selection[i];
       if (lasting == null || chunkIds.getLong(row) != chunkId) {
         chunkId = chunkIds.getLong(row);
-        lasting = lastingIds(context, chunkId);
+        lasting = context.session(Names.class).of(chunkId, context.session(TableAccess.class));
       }
       tids[row] = TupleIds.of(lasting.applyAsLong(rowIds.getLong(row)));
     }
-  }
-
-  private static LongUnaryOperator lastingIds(EvaluationContext context, long chunkId) {
-    return context
-        .session(Names.class)
-        .byChunk
-        .computeIfAbsent(chunkId, context.session(TableAccess.class)::lastingIds);
   }
 
   /** The input column with the row ids whose {@code ctid} an expression is; else -1. */

@@ -327,7 +327,9 @@ public final class SessionTransaction {
           SqlState.ACTIVE_SQL_TRANSACTION, "cannot export a snapshot from a subtransaction");
     }
     hasExported = true;
-    return SnapshotName.of(storage().share());
+    long timestamp = storage().share();
+    tids.share(timestamp);
+    return SnapshotName.of(timestamp);
   }
 
   /** SET TRANSACTION SNAPSHOT. */
@@ -347,6 +349,7 @@ public final class SessionTransaction {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE, "invalid snapshot identifier: \"%s\"", name);
     }
+    tids.share(timestamp);
     hasRun = true;
   }
 
