@@ -277,3 +277,17 @@ SELECT a, count(*) FROM twice WHERE a > 2 GROUP BY GROUPING SETS (a, (), ());
 --> (a int4, count int8)
 --> NULL | 0
 --> NULL | 0
+
+-- The primary key of a system catalog determines its other columns.
+select c.relname, count(*) from pg_class c join pg_attribute a on a.attrelid = c.oid and a.attnum > 0 where c.oid = 'pg_am'::regclass group by c.oid;
+--> (relname name, count int8)
+--> pg_am | 4
+select attname from pg_attribute where attrelid = 'pg_am'::regclass and attnum = 2 group by attrelid, attnum;
+--> (attname name)
+--> amname
+select attname from pg_attribute group by attrelid;
+--> ERROR | 42803 | column "pg_attribute.attname" must appear in the GROUP BY clause or be used in an aggregate function
+--> position: 8
+select oid from pg_am group by amname;
+--> ERROR | 42803 | column "pg_am.oid" must appear in the GROUP BY clause or be used in an aggregate function
+--> position: 8

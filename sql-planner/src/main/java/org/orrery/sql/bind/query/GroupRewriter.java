@@ -24,6 +24,8 @@ import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Namespace;
 import org.orrery.sql.bind.analysis.Placeholder;
 import org.orrery.sql.bind.expression.OuterAggregate;
+import org.orrery.sql.catalog.SystemIndexes;
+import org.orrery.sql.catalog.SystemRelation;
 
 /**
  * Moves expressions from the rows that are grouped to the groups. In the checking mode it only
@@ -258,7 +260,11 @@ final class GroupRewriter extends RexShuttle {
       if (item.relation() == null) {
         return false;
       }
-      for (var index : analysis.catalog.indexes(item.relation().oid())) {
+      int oid = item.relation().oid();
+      for (var index :
+          item.relation() instanceof SystemRelation
+              ? SystemIndexes.listed(analysis.catalog, oid)
+              : analysis.catalog.indexes(oid)) {
         if (index.isPrimary()
             && index.keys().stream()
                 .allMatch(
