@@ -107,14 +107,18 @@ final class Balance {
    * Replaces the keepers of a counted chunk that are gone, dead or not allowed, and gives the chunk
    * as many as it should have. The others keep their positions.
    *
-   * @param isPinned whether the chunk keeps copies beyond the rule's
+   * @param pinnedCopies see {@link KeeperSet}; a pinned chunk gives up its last keepers first
    */
-  List<String> mend(long table, Rule rule, List<String> keepers, boolean isPinned) {
-    int copies = isPinned ? Math.max(rule.copies(), keepers.size()) : rule.copies();
+  List<String> mend(long table, Rule rule, List<String> keepers, int pinnedCopies) {
+    int copies = Math.max(rule.copies(), pinnedCopies);
     if (keepers.size() == copies && keepers.stream().allMatch(each -> isFit(each, rule))) {
       return keepers;
     }
-    List<String> chosen = names(choose(table, rule, copies, keepers));
+    List<String> fit = keepers.stream().filter(each -> isFit(each, rule)).toList();
+    List<String> chosen =
+        pinnedCopies != KeeperSet.UNPINNED && fit.size() > copies
+            ? fit.subList(0, copies)
+            : names(choose(table, rule, copies, keepers));
     if (chosen.isEmpty()) {
       return keepers;
     }

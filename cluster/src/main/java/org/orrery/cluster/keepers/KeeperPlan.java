@@ -1,5 +1,7 @@
 package org.orrery.cluster.keepers;
 
+import static org.orrery.cluster.keepers.KeeperSet.UNPINNED;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.storage.api.cluster.ChunkPlacement;
 import org.orrery.storage.api.cluster.ChunkPlacement.Rule;
 
 /**
@@ -26,7 +29,7 @@ final class KeeperPlan {
   private static final int TURNS_MAX = 4;
 
   /** A chunk during a review. */
-  private record Reviewed(long chunkId, long table, Rule rule, boolean isPinned) {}
+  private record Reviewed(long chunkId, long table, Rule rule, int pinnedCopies) {}
 
   private final PlacementFile file;
   private final PlacedTables tables;
@@ -84,7 +87,7 @@ final class KeeperPlan {
     try {
       if (of(chunkId) == null) {
         rules.putIfAbsent(table, rule);
-        assign(chunkId, balance.place(table, rule), false);
+        assign(chunkId, balance.place(table, rule), UNPINNED);
       }
       return of(chunkId);
     } finally {
@@ -93,19 +96,25 @@ final class KeeperPlan {
   }
 
   @GuardedBy("lock")
-  private void assign(long chunkId, List<String> keepers, boolean isPinned) {
+  private void assign(long chunkId, List<String> keepers, int pinnedCopies) {
     KeeperSet known = of(chunkId);
-    if (!keepers.equals(keepersOf(chunkId)) || (known != null && known.isPinned() != isPinned)) {
-      unwritten.put(chunkId, new KeeperSet(version, keepers, isPinned));
+    if (!keepers.equals(keepersOf(chunkId))
+        || (known != null && known.pinnedCopies() != pinnedCopies)) {
+      unwritten.put(chunkId, new KeeperSet(version, keepers, pinnedCopies));
     }
   }
 
-  /** Gives a chunk keepers that balancing leaves alone. */
+  /**
+   * Gives a chunk keepers that balancing leaves alone. Their number still follows the table's rule,
+   * unless they are more than the rule asks for now.
+   */
   void pin(long chunkId, List<String> keepers) {
+    Rule rule = ruleOf(chunkId);
+    boolean hasExtra = rule == null || keepers.size() > rule.copies();
     lock.lock();
     try {
       balance.move(tables.tableOf(chunkId), keepersOf(chunkId), keepers);
-      assign(chunkId, keepers, true);
+      assign(chunkId, keepers, hasExtra ? keepers.size() : ChunkPlacement.COPIES_MIN);
     } finally {
       lock.unlock();
     }
@@ -117,7 +126,7 @@ final class KeeperPlan {
     try {
       if (former != null && keepersOf(chunkId).equals(pinned)) {
         balance.move(tables.tableOf(chunkId), pinned, former.keepers());
-        assign(chunkId, former.keepers(), former.isPinned());
+        assign(chunkId, former.keepers(), former.pinnedCopies());
       }
     } finally {
       lock.unlock();
@@ -161,8 +170,8 @@ final class KeeperPlan {
       for (Reviewed each : placed) {
         KeeperSet known = Objects.requireNonNull(of(each.chunkId()));
         List<String> mended =
-            balance.mend(each.table(), each.rule(), known.keepers(), each.isPinned());
-        assign(each.chunkId(), mended, known.isPinned());
+            balance.mend(each.table(), each.rule(), known.keepers(), each.pinnedCopies());
+        assign(each.chunkId(), mended, known.pinnedCopies());
       }
       for (long chunkId : chunkIds) {
         var _ = place(chunkId);
@@ -181,12 +190,12 @@ final class KeeperPlan {
       KeeperSet known = of(chunkId);
       long table = known == null ? -1 : tables.tableOf(chunkId);
       if (known != null && table < 0 && !stored.contains(chunkId)) {
-        assign(chunkId, List.of(), false);
+        assign(chunkId, List.of(), UNPINNED);
       } else if (known != null) {
         // A chunk that was dropped, or has left its hypertable, stays where it is.
         Rule rule = table < 0 ? null : rules.computeIfAbsent(table, tables::ruleOf);
-        boolean isPinned = known.isPinned() || rule == null;
-        placed.add(new Reviewed(chunkId, table, rule == null ? Rule.DEFAULT : rule, isPinned));
+        int pinned = rule == null ? known.keepers().size() : known.pinnedCopies();
+        placed.add(new Reviewed(chunkId, table, rule == null ? Rule.DEFAULT : rule, pinned));
         balance.count(table, known.keepers());
       }
     }
@@ -200,9 +209,11 @@ final class KeeperPlan {
     for (Reviewed each : placed) {
       List<String> keepers = keepersOf(each.chunkId());
       List<String> moved =
-          each.isPinned() ? keepers : balance.even(each.table(), each.rule(), keepers);
+          each.pinnedCopies() != UNPINNED
+              ? keepers
+              : balance.even(each.table(), each.rule(), keepers);
       if (!moved.equals(keepers)) {
-        assign(each.chunkId(), moved, false);
+        assign(each.chunkId(), moved, UNPINNED);
         hasMoved = true;
       }
     }

@@ -10,24 +10,35 @@ import org.orrery.data.Wire;
  *
  * @param version grows with every change of the placement; positive
  * @param keepers the reader first; none for a chunk that is gone
- * @param isPinned whether a user chose the keepers, so that balancing leaves them alone
+ * @param pinnedCopies {@link #UNPINNED}, unless a user chose the keepers: then the chunk has at
+ *     least so many, whatever its table asks for
  */
-record KeeperSet(long version, List<String> keepers, boolean isPinned) {
+record KeeperSet(long version, List<String> keepers, int pinnedCopies) {
+
+  static final int UNPINNED = 0;
+
+  /** Earlier versions store a flag, and take any number for one. Their pins keep all copies. */
+  private static final int PINNED_FLAG = 1;
 
   KeeperSet {
     keepers = List.copyOf(keepers);
   }
 
+  /** Whether a user chose the keepers, so that balancing leaves them alone. */
+  boolean isPinned() {
+    return pinnedCopies != UNPINNED;
+  }
+
   void write(ByteSink sink) {
     sink.writeLong(version);
     Wire.writeList(keepers, Wire::writeText, sink);
-    Wire.writeFlag(isPinned, sink);
+    sink.writeByte(pinnedCopies);
   }
 
   static KeeperSet read(ByteBuffer source) {
-    return new KeeperSet(
-        source.getLong(),
-        Wire.readList(source, from -> Wire.readText(from).intern()),
-        Wire.readFlag(source));
+    long version = source.getLong();
+    List<String> keepers = Wire.readList(source, from -> Wire.readText(from).intern());
+    int pinned = source.get();
+    return new KeeperSet(version, keepers, pinned == PINNED_FLAG ? keepers.size() : pinned);
   }
 }

@@ -157,7 +157,7 @@ final class Moves {
       if (assignment != null) {
         List<String> asked = new ArrayList<>(assignment.keepers());
         asked.removeAll(excused);
-        step.put(path, new KeeperSet(assignment.version(), asked, false));
+        step.put(path, new KeeperSet(assignment.version(), asked, KeeperSet.UNPINNED));
         bytes += scrutiny == Scrutiny.THOROUGH ? bytesOf(path) : 0;
       }
       if (KeeperMessages.isFull(step.size(), bytes)) {

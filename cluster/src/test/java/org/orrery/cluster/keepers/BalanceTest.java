@@ -176,6 +176,31 @@ class BalanceTest implements PlacedTables {
   }
 
   @Test
+  void aPinnedChunkFollowsItsTablesFactorDownToItsFirstKeepers() {
+    rule = new Rule(4, Set.of(), Set.of());
+    set("abcde", 1, Standing.OPEN);
+    LongStream.range(0, chunks).forEach(id -> plan.pin(id, List.of("c", "a", "e", "d")));
+
+    rule = Rule.DEFAULT;
+    set("", 1, Standing.OPEN);
+
+    assertThat(all()).containsOnly(List.of("c", "a", "e"));
+  }
+
+  @Test
+  void aPinnedChunkKeepsTheCopiesThatItGotBeyondTheFactor() {
+    set("abcde", 1, Standing.OPEN);
+    LongStream.range(0, chunks).forEach(id -> plan.pin(id, List.of("c", "a", "e", "d")));
+
+    rule = new Rule(5, Set.of(), Set.of());
+    set("", 1, Standing.OPEN);
+    rule = Rule.DEFAULT;
+    set("", 1, Standing.OPEN);
+
+    assertThat(all()).containsOnly(List.of("c", "a", "e", "d"));
+  }
+
+  @Test
   void movesComeToAnEndWhateverTheNodes() {
     var random = new SplittableRandom(Long.getLong("orrery.seed", 1));
     chunksOfATable = 7;

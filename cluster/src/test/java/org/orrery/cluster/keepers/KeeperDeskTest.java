@@ -84,7 +84,10 @@ class KeeperDeskTest {
     void place(long version, String... keepers) {
       try {
         new PlacementFile(disk, Keeping.PLACEMENT)
-            .write(disk, Map.of(1L, new KeeperSet(version, List.of(keepers), false)), rng);
+            .write(
+                disk,
+                Map.of(1L, new KeeperSet(version, List.of(keepers), KeeperSet.UNPINNED)),
+                rng);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

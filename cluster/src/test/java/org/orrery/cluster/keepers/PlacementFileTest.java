@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
 import org.orrery.cluster.replica.SimReplicas;
+import org.orrery.data.Wire;
 
 /** The placement as a follower reads it, against a map. */
 class PlacementFileTest {
@@ -25,7 +26,8 @@ class PlacementFileTest {
   private final PlacementFile leader = new PlacementFile(disk, PATH);
 
   private static KeeperSet set(long version) {
-    return new KeeperSet(version, List.of("a", "b", "n" + version % 7), version % 2 == 0);
+    return new KeeperSet(
+        version, List.of("a", "b", "n" + version % 7), version % 2 == 0 ? 3 : KeeperSet.UNPINNED);
   }
 
   private static Map<Long, KeeperSet> read(PlacementFile file) throws IOException {
@@ -40,7 +42,8 @@ class PlacementFileTest {
     for (long version = 1; version <= 3_000; version++) {
       long chunkId = rng.nextInt(20);
       boolean isGone = rng.nextInt(4) == 0;
-      KeeperSet next = isGone ? new KeeperSet(version, List.of(), false) : set(version);
+      KeeperSet next =
+          isGone ? new KeeperSet(version, List.of(), KeeperSet.UNPINNED) : set(version);
       leader.write(disk, Map.of(chunkId, next), rng);
       model.compute(chunkId, (_, _) -> isGone ? null : next);
       if (rng.nextInt(10) == 0) {
@@ -83,5 +86,18 @@ class PlacementFileTest {
 
     assertThat(bytes).isLessThan(810_000);
     assertThat(disk.content(PATH).length - bytes).isBetween(1, 64);
+  }
+
+  @Test
+  void aPinThatIsStoredAsAFlagKeepsAllItsCopies() {
+    byte[] stored =
+        Wire.encode(
+            sink -> {
+              sink.writeLong(7);
+              Wire.writeList(List.of("a", "b", "c", "d"), Wire::writeText, sink);
+              Wire.writeFlag(true, sink);
+            });
+
+    assertThat(Wire.decode(stored, "keepers", KeeperSet::read).pinnedCopies()).isEqualTo(4);
   }
 }
