@@ -11,5 +11,9 @@ SELECT sum(1 / (id - 150001)) FROM readings;
 SELECT tableoid::regclass, count(ctid) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT id FROM readings WHERE 1 / (id - 150001) > 5;
 
+-- A user's mistake with the code XX000 is no fault of the node that meets it.
+SELECT max(length(setweight(name::tsvector, (CASE id WHEN 150001 THEN 'x' ELSE 'A' END)::"char"))) FROM readings;
+SELECT max(length(setweight(name::tsvector, (CASE id WHEN 299990 THEN 'x' ELSE 'A' END)::"char"))) FROM readings;
+
 -- Summaries of neighbouring rows cannot be made in parts.
 SELECT lttb(time, id % 1000, 10), delta(counter_agg(time, id % 1000)) FROM readings WHERE id % 50 = 1 AND id < 300000;

@@ -28,7 +28,7 @@ final class ErrorReports {
       case OrreryException e when e.state() == SqlState.IO_ERROR && DiskErrors.isTakenOver(e) ->
           DiskErrors.takenOver().causedBy(e);
       case OrreryException e -> {
-        if (e.state() == SqlState.INTERNAL_ERROR) {
+        if (e.isFault()) {
           LOG.error("session.internal_error pid={}", processId, e);
         }
         yield e;

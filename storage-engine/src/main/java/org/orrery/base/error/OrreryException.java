@@ -31,6 +31,7 @@ public final class OrreryException extends RuntimeException implements Cloneable
   private int position = NO_POSITION;
   private @Nullable InnerPlace inner;
   private @Nullable Throwable cause;
+  private boolean isOfUser;
 
   /**
    * A place in a statement that a routine runs.
@@ -64,6 +65,14 @@ public final class OrreryException extends RuntimeException implements Cloneable
   @FormatMethod
   public static OrreryException notSupported(@FormatString String format, Object... args) {
     return of(SqlState.FEATURE_NOT_SUPPORTED, format, args);
+  }
+
+  /** {@code XX000} for a user's mistake that PostgreSQL has no other code for; not a fault. */
+  @FormatMethod
+  public static OrreryException uncoded(@FormatString String format, Object... args) {
+    OrreryException error = of(SqlState.INTERNAL_ERROR, format, args);
+    error.isOfUser = true;
+    return error;
   }
 
   /** {@code 54001} for input that is nested too deeply. */
@@ -171,6 +180,11 @@ public final class OrreryException extends RuntimeException implements Cloneable
   /** The SQLSTATE; of a code that is the user's own, the condition it was raised as. */
   public SqlState state() {
     return state;
+  }
+
+  /** Whether this is {@code XX000} by a fault of ours, which belongs in the log. */
+  public boolean isFault() {
+    return state == SqlState.INTERNAL_ERROR && !isOfUser;
   }
 
   /** The five characters that the client gets. */

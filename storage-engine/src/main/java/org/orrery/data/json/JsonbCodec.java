@@ -1,7 +1,6 @@
 package org.orrery.data.json;
 
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -48,8 +47,7 @@ public final class JsonbCodec implements TypeCodec {
       throw TypeErrors.insufficientData();
     }
     if (bytes[offset] != VERSION) {
-      throw OrreryException.of(
-          SqlState.INTERNAL_ERROR, "unsupported jsonb version number %d", bytes[offset]);
+      throw OrreryException.uncoded("unsupported jsonb version number %d", bytes[offset]);
     }
     CharacterTypes.checkUtf8(bytes, offset + 1, length - 1);
     store(bytes, offset + 1, length - 1, target, row);

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
@@ -146,7 +145,6 @@ final class OrderLabels {
     if (function.evaluate(new Batch(columns, 1), null, 1).get(0) instanceof Long result) {
       return result;
     }
-    throw OrreryException.of(
-        SqlState.INTERNAL_ERROR, "a function of an operator class returned NULL");
+    throw OrreryException.uncoded("a function of an operator class returned NULL");
   }
 }

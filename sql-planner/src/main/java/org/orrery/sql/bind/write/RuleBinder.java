@@ -441,10 +441,8 @@ public final class RuleBinder {
     List<Step> counting = counting(steps, event(query));
     if (counting.isEmpty() && analysis.context.reader().equals(RowReader.SERVER)) {
       // The action of a foreign key must not leave referencing rows behind.
-      throw OrreryException.of(
-              SqlState.INTERNAL_ERROR,
-              "referential integrity query on \"%s\" gave unexpected result",
-              target(query).name())
+      throw OrreryException.uncoded(
+              "referential integrity query on \"%s\" gave unexpected result", target(query).name())
           .withHint("This is most likely due to a rule having rewritten the query.");
     }
     if (steps.size() == 1 && counting.size() == 1 && outcome.returned() == null) {

@@ -100,9 +100,7 @@ public final class FragmentRunner {
       case StackOverflowError e -> OrreryException.notSupported("the plan is too deep").causedBy(e);
       case RejectedExecutionException e ->
           OrreryException.of(SqlState.ADMIN_SHUTDOWN, "the node is shutting down").causedBy(e);
-      case OrreryException e
-          when e.state() != SqlState.INTERNAL_ERROR && e.state() != SqlState.PROTOCOL_VIOLATION ->
-          e;
+      case OrreryException e when !e.isFault() && e.state() != SqlState.PROTOCOL_VIOLATION -> e;
       default -> {
         LOG.error("cluster.fragment_failed", failure);
         yield Invariant.broken("internal error, see that node's log").causedBy(failure);

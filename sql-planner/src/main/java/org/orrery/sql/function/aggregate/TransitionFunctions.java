@@ -141,7 +141,7 @@ final class TransitionFunctions {
   private static IntervalVector sumAndCount(Vector states, int row) {
     var state = ArrayValue.read(BuiltinTypes.INTERVAL, (BytesVector) states, row);
     if (!isState(state, 2)) {
-      throw OrreryException.of(SqlState.INTERNAL_ERROR, "expected 2-element interval array");
+      throw OrreryException.uncoded("expected 2-element interval array");
     }
     return (IntervalVector) state.elements();
   }
@@ -199,7 +199,7 @@ final class TransitionFunctions {
   private static long[] countAndSum(Vector states, int row) {
     var state = ArrayValue.read(BuiltinTypes.INT8, (BytesVector) states, row);
     if (!isState(state, 2)) {
-      throw OrreryException.of(SqlState.INTERNAL_ERROR, "expected 2-element int8 array");
+      throw OrreryException.uncoded("expected 2-element int8 array");
     }
     return ((LongVector) state.elements()).values();
   }
@@ -305,8 +305,7 @@ final class TransitionFunctions {
   private static double[] moments(Vector states, int row, String function, int size) {
     var state = ArrayValue.read(BuiltinTypes.FLOAT8, (BytesVector) states, row);
     if (!isState(state, size)) {
-      throw OrreryException.of(
-          SqlState.INTERNAL_ERROR, "%s: expected %d-element float8 array", function, size);
+      throw OrreryException.uncoded("%s: expected %d-element float8 array", function, size);
     }
     return Arrays.copyOf(((DoubleVector) state.elements()).values(), size);
   }

@@ -6,7 +6,6 @@ import static org.orrery.sql.function.kernel.Kernels.textAt;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.type.ArrayValue;
@@ -63,8 +62,7 @@ final class ParserFunctions {
     if (parser instanceof Long oid) {
       if (oid != StandardSearch.PARSER_OID
           && !context.session(SearchObjects.class).hasParser(oid.intValue())) {
-        throw OrreryException.of(
-            SqlState.INTERNAL_ERROR, "cache lookup failed for text search parser %d", oid);
+        throw OrreryException.uncoded("cache lookup failed for text search parser %d", oid);
       }
     } else {
       context.session(SearchObjects.class).requireParser(Kernels.text(parser));

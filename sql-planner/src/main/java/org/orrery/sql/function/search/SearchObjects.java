@@ -52,8 +52,7 @@ public interface SearchObjects {
 
   private static <T> T required(@Nullable T found, String noun, long oid) {
     if (found == null) {
-      throw OrreryException.of(
-          SqlState.INTERNAL_ERROR, "cache lookup failed for text search %s %d", noun, oid);
+      throw OrreryException.uncoded("cache lookup failed for text search %s %d", noun, oid);
     }
     return found;
   }

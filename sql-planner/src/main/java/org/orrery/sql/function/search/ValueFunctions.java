@@ -164,7 +164,7 @@ final class ValueFunctions {
   private static int weight(long letter) {
     int weight = Position.weightOf((char) letter);
     if (weight < 0) {
-      throw OrreryException.of(SqlState.INTERNAL_ERROR, "unrecognized weight: %d", letter);
+      throw OrreryException.uncoded("unrecognized weight: %d", letter);
     }
     return weight;
   }

@@ -122,8 +122,7 @@ public final class FileFunctions {
     }
     long start = offset < 0 ? status.bytes() + offset : offset;
     if (start < 0) {
-      throw OrreryException.of(
-          SqlState.INTERNAL_ERROR, "could not seek in file \"%s\": Invalid argument", path);
+      throw OrreryException.uncoded("could not seek in file \"%s\": Invalid argument", path);
     }
     var bytes = new ByteSink(256);
     try (InputStream file = files.read(path)) {

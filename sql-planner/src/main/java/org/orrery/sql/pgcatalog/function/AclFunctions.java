@@ -68,8 +68,7 @@ final class AclFunctions {
   private static List<byte[]> byDefault(char code, int owner) {
     Grantable kind = Grantable.ofCode(code);
     if (kind == null) {
-      throw OrreryException.of(
-          SqlState.INTERNAL_ERROR, "unrecognized object type abbreviation: %s", code);
+      throw OrreryException.uncoded("unrecognized object type abbreviation: %s", code);
     }
     return Acl.byDefault(kind, owner).items().stream().map(AclItem::bytes).toList();
   }

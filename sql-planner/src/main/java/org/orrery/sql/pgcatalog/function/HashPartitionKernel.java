@@ -3,7 +3,6 @@ package org.orrery.sql.pgcatalog.function;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
@@ -104,10 +103,8 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
     Catalog catalog = SessionInfo.of(context).catalog();
     Relation relation = catalog.relation(oid);
     if (relation == null) {
-      throw OrreryException.of(
-          SqlState.INTERNAL_ERROR,
-          "could not open relation with OID %s",
-          Integer.toUnsignedString(oid));
+      throw OrreryException.uncoded(
+          "could not open relation with OID %s", Integer.toUnsignedString(oid));
     }
     PartitionKey key = catalog.partitionKey(oid);
     if (key == null
@@ -151,8 +148,7 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
         if (hash.get(0) instanceof Long number) {
           return number;
         }
-        throw OrreryException.of(
-            SqlState.INTERNAL_ERROR, "function %d returned NULL", function.oid());
+        throw OrreryException.uncoded("function %d returned NULL", function.oid());
       };
     }
     PartitionHash plain =

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.SystemSchemas;
 
@@ -90,10 +89,8 @@ record ObjectClass(
         .findFirst()
         .orElseThrow(
             () ->
-                OrreryException.of(
-                    SqlState.INTERNAL_ERROR,
-                    "unrecognized object class: %s",
-                    Integer.toUnsignedString(classOid)));
+                OrreryException.uncoded(
+                    "unrecognized object class: %s", Integer.toUnsignedString(classOid)));
   }
 
   /** The catalog's OID. */

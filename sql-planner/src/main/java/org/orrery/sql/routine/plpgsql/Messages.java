@@ -151,10 +151,14 @@ final class Messages {
   private static OrreryException error(Said said, String code, String message) {
     SqlState known = STATES.get(code);
     // A routine may raise the code of a lost server, and its session goes on.
-    OrreryException error =
-        known == null || known.endsSession()
-            ? OrreryException.of(SqlState.RAISE_EXCEPTION, "%s", message).withCode(code)
-            : OrreryException.of(known, "%s", message);
+    OrreryException error;
+    if (known == null || known.endsSession()) {
+      error = OrreryException.of(SqlState.RAISE_EXCEPTION, "%s", message).withCode(code);
+    } else if (known == SqlState.INTERNAL_ERROR) {
+      error = OrreryException.uncoded("%s", message);
+    } else {
+      error = OrreryException.of(known, "%s", message);
+    }
     if (said.detail != null) {
       error = error.withDetail(said.detail);
     }

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.SettingValue;
 import org.orrery.sql.session.SessionAccess;
 
@@ -40,8 +39,7 @@ record Options(Conflict conflict, boolean printsStrictParameters) {
       } else if (reader.accept("print_strict_params")) {
         String value = reader.name();
         if (!value.equals("on") && !value.equals("off")) {
-          throw OrreryException.of(
-              SqlState.INTERNAL_ERROR, "unrecognized print_strict_params option %s", value);
+          throw OrreryException.uncoded("unrecognized print_strict_params option %s", value);
         }
         prints = value.equals("on");
       } else {

@@ -1,7 +1,6 @@
 package org.orrery.data.json.path;
 
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -41,8 +40,7 @@ public final class JsonPathCodec implements TypeCodec {
       throw TypeErrors.insufficientData();
     }
     if (bytes[offset] != VERSION) {
-      throw OrreryException.of(
-          SqlState.INTERNAL_ERROR, "unsupported jsonpath version number: %d", bytes[offset]);
+      throw OrreryException.uncoded("unsupported jsonpath version number: %d", bytes[offset]);
     }
     CharacterTypes.checkUtf8(bytes, offset + 1, length - 1);
     parseText(bytes, offset + 1, length - 1, typmod, FormatSettings.DEFAULT, target, row);
