@@ -291,3 +291,52 @@ select attname from pg_attribute group by attrelid;
 select oid from pg_am group by amname;
 --> ERROR | 42803 | column "pg_am.oid" must appear in the GROUP BY clause or be used in an aggregate function
 --> position: 8
+
+-- The call of a short SQL function is another key than its body.
+create table spelled (id int, a int, b int, v text);
+insert into spelled values (1, 1, 2, 'x'), (2, 2, 1, 'y');
+--> 2 rows
+create function same(int) returns int language sql immutable as 'select $1';
+create function added(int, int) returns int language sql immutable as 'select $1 + $2';
+select same(id), id, sum(added(a, b)) from spelled group by grouping sets ((same(id)), (id)) order by 1, 2;
+--> (same int4, id int4, sum int8)
+--> 1 | NULL | 3
+--> 2 | NULL | 3
+--> NULL | 2 | 3
+--> NULL | 1 | 3
+select same(id), id, grouping(same(id), id) from spelled group by rollup (1, 2) having same(id) < 2 order by 1, 2;
+--> (same int4, id int4, grouping int4)
+--> 1 | 1 | 0
+--> 1 | NULL | 1
+select added(a, b), a + b from spelled group by grouping sets ((a + b), (a, b)) order by 1, 2;
+--> (added int4, ?column? int4)
+--> 3 | 3
+--> NULL | NULL
+--> NULL | NULL
+select added(a, b), (select id), rank() over (order by same(id)) from spelled group by cube (added(a, b), same(id)), id order by 1, 2, 3;
+--> (added int4, id int4, rank int8)
+--> 3 | 1 | 1
+--> 3 | 2 | 3
+--> 3 | NULL | 5
+--> 3 | NULL | 5
+--> NULL | 1 | 1
+--> NULL | 2 | 3
+--> NULL | NULL | 5
+--> NULL | NULL | 5
+-- A key may be written in other ways.
+select a in (1, 3), v not in ('x', 'z') from spelled group by a = any (array[1, 3]), v <> all (array['x', 'z']) order by 1;
+--> (?column? bool, ?column? bool)
+--> f | t
+--> t | f
+select a = any (array[1, 3]), grouping(a = any (array[1, 3])) from spelled group by rollup (a in (1, 3)) order by 1;
+--> (?column? bool, grouping int4)
+--> f | 0
+--> t | 0
+--> NULL | 1
+select a in (1, 3) from spelled group by a = any (array[1, 2]);
+--> ERROR | 42803 | column "spelled.a" must appear in the GROUP BY clause or be used in an aggregate function
+--> position: 8
+select (spelled.*).a, b from spelled group by a, (spelled.*).b order by 1;
+--> (a int4, b int4)
+--> 1 | 2
+--> 2 | 1

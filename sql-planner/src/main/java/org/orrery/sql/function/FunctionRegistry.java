@@ -28,6 +28,18 @@ public interface FunctionRegistry {
   /** The symbol of the operator that a function stands behind; null when there is none. */
   @Nullable String symbol(FunctionDef function);
 
+  /** The function that is true where a built-in operator's function is false; null for none. */
+  default @Nullable FunctionDef negator(FunctionDef function) {
+    String symbol = symbol(function);
+    for (OperatorDef each : symbol == null ? List.<OperatorDef>of() : operators(symbol)) {
+      OperatorDef negator = each.function().equals(function) ? operator(each.negator()) : null;
+      if (negator != null) {
+        return negator.function();
+      }
+    }
+    return null;
+  }
+
   /** An operator by OID. */
   @Nullable OperatorDef operator(int oid);
 

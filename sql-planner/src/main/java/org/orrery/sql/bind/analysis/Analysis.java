@@ -96,6 +96,15 @@ public final class Analysis {
   /** For the test of each field that IS NULL of a row has become: the test of the whole row. */
   public final IdentityHashMap<RexNode, RexCall> rowTests = new IdentityHashMap<>(1);
 
+  /**
+   * Whether the SELECT that is being bound has grouping sets. There the call of a short SQL
+   * function is another key than its body, so the body takes its place only after keys are matched.
+   */
+  public boolean isInGroupingSets;
+
+  /** For the calls that grouping sets have kept: their bodies. */
+  public final IdentityHashMap<RexNode, RexNode> keptCalls = new IdentityHashMap<>(1);
+
   /** For columns of a written view that have subqueries: what these call the table's row. */
   public final IdentityHashMap<RexNode, Set<CorrelationId>> rowVariables = new IdentityHashMap<>();
 

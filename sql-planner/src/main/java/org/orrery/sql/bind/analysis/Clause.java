@@ -48,6 +48,14 @@ public enum Clause {
     return label;
   }
 
+  /** Whether its expressions name grouping keys or are matched with them. */
+  boolean seesKeys() {
+    return switch (this) {
+      case SELECT, GROUP_BY, HAVING, ORDER_BY, DISTINCT_ON, WINDOW -> true;
+      default -> false;
+    };
+  }
+
   public boolean allowsSubqueries() {
     return switch (this) {
       case CHECK,

@@ -58,9 +58,14 @@ public final class Inlining {
       return null;
     }
     Expression body = RoutineFunctions.onlyExpression(routine);
-    return body == null || !analysis.mayInline()
-        ? null
-        : inline(analysis, routine, body, type, given);
+    RexNode inlined =
+        body == null || !analysis.mayInline() ? null : inline(analysis, routine, body, type, given);
+    if (inlined == null || !analysis.isInGroupingSets || !clause.seesKeys()) {
+      return inlined;
+    }
+    RexNode call = analysis.call(function, type, given);
+    analysis.keptCalls.put(call, inlined);
+    return call;
   }
 
   private static @Nullable RexNode inline(

@@ -55,6 +55,9 @@ final class GroupBinder {
   private final Map<Integer, RexNode> computed = new HashMap<>();
   private @Nullable RelNode aggregate;
 
+  /** The keys as {@link GroupKeyForms} writes them; null while only equal expressions match. */
+  private @Nullable List<RexNode> spelledKeys;
+
   /**
    * A binder.
    *
@@ -77,6 +80,24 @@ final class GroupBinder {
     return keys;
   }
 
+  /** From now on, a key also matches the other ways of writing it. */
+  void acceptOtherSpellings() {
+    spelledKeys = keys.stream().map(key -> GroupKeyForms.of(analysis, key)).toList();
+  }
+
+  /** The key that an expression is; -1 for none. */
+  int find(RexNode expression) {
+    int key = keys.indexOf(expression);
+    return key >= 0 || spelledKeys == null
+        ? key
+        : spelledKeys.indexOf(GroupKeyForms.of(analysis, expression));
+  }
+
+  /** The body of a call that is no key, if keys may be matched inside it; else null. */
+  @Nullable RexNode bodyOf(RexCall call) {
+    return spelledKeys == null ? null : analysis.keptCalls.get(call);
+  }
+
   /** Says what computes a key whose expression only marks it. */
   void compute(int key, RexNode expression) {
     computed.put(key, expression);
@@ -90,7 +111,7 @@ final class GroupBinder {
 
   /** Whether every grouping set has a key. */
   boolean isInAllSets(RexNode key) {
-    int index = keys.indexOf(key);
+    int index = find(key);
     return sets.stream().allMatch(set -> set.contains(index));
   }
 
@@ -122,6 +143,7 @@ final class GroupBinder {
     List<RelNode> rounds = new ArrayList<>();
     for (List<ImmutableBitSet> round : rounds()) {
       List<RexNode> read = forSet(round.getFirst()).visitList(expressions);
+      read = analysis.keptCalls.isEmpty() ? read : withBodies(read);
       RelNode project = Relations.project(input, read, names(columns.size()), correlations);
       rounds.add(
           round.size() == 1 && !round.getFirst().equals(all)
@@ -162,6 +184,16 @@ final class GroupBinder {
       }
     }
     return Relations.project(groups, columns, names(columns.size()));
+  }
+
+  private List<RexNode> withBodies(List<RexNode> expressions) {
+    return new RexShuttle() {
+      @Override
+      public RexNode visitCall(RexCall call) {
+        RexNode body = analysis.keptCalls.get(call);
+        return body == null ? super.visitCall(call) : body.accept(this);
+      }
+    }.visitList(expressions);
   }
 
   private static boolean isGrouping(AggregateCall call) {
@@ -337,8 +369,8 @@ final class GroupBinder {
 
   /** The key that an argument of GROUPING names; -1 for none. */
   private int keyOf(RexNode argument) {
-    int key = keys.indexOf(argument);
-    return key >= 0 ? key : keys.indexOf(GroupingBinder.apart(analysis, argument));
+    int key = find(argument);
+    return key >= 0 ? key : find(GroupingBinder.apart(analysis, argument));
   }
 
   /** Checks the arguments of GROUPING calls. */

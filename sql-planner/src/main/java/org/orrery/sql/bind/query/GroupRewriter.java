@@ -62,7 +62,7 @@ final class GroupRewriter extends RexShuttle {
   }
 
   private @Nullable RexNode key(RexNode expression) {
-    int key = groups.keys().indexOf(expression);
+    int key = groups.find(expression);
     if (key < 0) {
       return null;
     }
@@ -106,7 +106,8 @@ final class GroupRewriter extends RexShuttle {
     if (ofRow != null && key(ofRow.getOperands().getFirst()) != null) {
       return determined == null ? super.visitCall(ofRow) : call;
     }
-    return super.visitCall(call);
+    RexNode body = groups.bodyOf(call);
+    return body == null ? super.visitCall(call) : body.accept(this);
   }
 
   /** A whole row that its primary key determines stays whole where a set leaves a column out. */
@@ -205,7 +206,7 @@ final class GroupRewriter extends RexShuttle {
 
   private RexNode outer(RexFieldAccess access, RexCorrelVariable variable) {
     RexNode column = analysis.rex.makeInputRef(access.getType(), access.getField().getIndex());
-    int key = groups.keys().indexOf(column);
+    int key = groups.find(column);
     if (key >= 0) {
       if (determined != null) {
         return access;

@@ -10,6 +10,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.algebra.PgRelType;
@@ -46,8 +47,7 @@ final class GroupingBinder {
 
   Grouping bind(QueryBody.GroupBy groupBy) {
     int written = targets.size();
-    hasSets =
-        !groupBy.elements().stream().allMatch(GroupingElement.GroupingExpression.class::isInstance);
+    hasSets = hasSets(groupBy);
     List<List<Integer>> sets = List.of(List.of());
     for (GroupingElement element : groupBy.elements()) {
       sets = product(sets, sets(element));
@@ -67,6 +67,13 @@ final class GroupingBinder {
       targets.removeLast();
     }
     return new Grouping(keys, sets);
+  }
+
+  /** Whether a clause has GROUPING SETS, ROLLUP, CUBE or {@code ()}. */
+  static boolean hasSets(QueryBody.@Nullable GroupBy groupBy) {
+    return groupBy != null
+        && !groupBy.elements().stream()
+            .allMatch(GroupingElement.GroupingExpression.class::isInstance);
   }
 
   private static List<List<Integer>> distinct(List<List<Integer>> sets) {

@@ -87,6 +87,16 @@ final class SelectBinder {
   private record Sorted(int column, SortDirections.Direction direction) {}
 
   QueryDraft bind() {
+    boolean wasInGroupingSets = analysis.isInGroupingSets;
+    analysis.isInGroupingSets = GroupingBinder.hasSets(select.groupBy());
+    try {
+      return bindClauses();
+    } finally {
+      analysis.isInGroupingSets = wasInGroupingSets;
+    }
+  }
+
+  private QueryDraft bindClauses() {
     var into = select.into();
     if (into != null) {
       throw OrreryException.of(SqlState.SYNTAX_ERROR, "SELECT ... INTO is not allowed here")
@@ -366,13 +376,12 @@ final class SelectBinder {
       var groups =
           new GroupBinder(
               analysis, aggregates, keys, grouping == null ? List.of(List.of()) : grouping.sets());
-      groups.checkGroupings();
-      var primaryKeys = new GroupRewriter.PrimaryKeys(analysis, scope.items());
-      var checker = new GroupRewriter(analysis, groups, correlations, primaryKeys);
-      checkDirectArguments(checker);
-      forEachValue(value -> value.rex().accept(checker));
-      if (having != null) {
-        having.accept(checker);
+      try {
+        check(groups);
+      } catch (OrreryException _) {
+        // The second check reports the error, unless a key is only written in another way.
+        groups.acceptOtherSpellings();
+        check(groups);
       }
       GapFillBinder gapFill = GapFillBinder.find(scope, conditions, groups);
       RelNode rel = groups.build(input, correlations);
@@ -389,6 +398,18 @@ final class SelectBinder {
         return rel;
       }
       return gapFill.fill(rel, targets, windows.inputs(), hostCorrelations);
+    }
+
+    /** Checks that the groups give all that is read of them. */
+    private void check(GroupBinder groups) {
+      groups.checkGroupings();
+      var primaryKeys = new GroupRewriter.PrimaryKeys(analysis, scope.items());
+      var checker = new GroupRewriter(analysis, groups, correlations, primaryKeys);
+      checkDirectArguments(checker);
+      forEachValue(value -> value.rex().accept(checker));
+      if (having != null) {
+        having.accept(checker);
+      }
     }
   }
 
