@@ -666,3 +666,18 @@ insert into tickets values (3, 'new', false, 7) on conflict (k) where state = 'n
 select * from tickets;
 --> (k int4, state varchar, gone bool, n int8)
 --> 3 | new | f | 1
+
+-- A negated test confirms the index of its opposite.
+create table opposites (a int, b int, c int, live bool, s text);
+create unique index on opposites (a) where live;
+create unique index on opposites (b) where s not like 'z%';
+create unique index on opposites (c) where not s ~ 'z' and live <> true;
+insert into opposites values (1, 1, 1, true, 'x') on conflict (a) where live <> false do nothing;
+--> 1 row
+insert into opposites values (1, 1, 1, true, 'x') on conflict (a) where live <> true do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+insert into opposites values (2, 1, 1, true, 'x') on conflict (b) where not (s like 'z%') do nothing;
+insert into opposites values (2, 1, 1, true, 'x') on conflict (b) where not (s not like 'z%') do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+insert into opposites values (2, 2, 1, false, 'x') on conflict (c) where s !~ 'z' and not live do nothing;
+--> 1 row

@@ -127,6 +127,15 @@ final class Implication {
                 : SqlStdOperatorTable.IS_NULL,
             operands);
       }
+      FunctionDef negator =
+          isNegated
+                  && call.getOperator() instanceof PgOperator test
+                  && !call.isA(SqlKind.COMPARISON)
+              ? analysis.functions.negator(test.function())
+              : null;
+      if (negator != null) {
+        return analysis.call(negator, BuiltinTypes.BOOL, operands);
+      }
       RexNode list = call.getOperator() instanceof PgForm form ? list(form, operands) : null;
       if (list != null) {
         return normal(list, isNegated);
@@ -237,9 +246,19 @@ final class Implication {
     RexNode right = analysis.fold(call.getOperands().get(1));
     SqlKind kind = isNegated ? operator.getKind().negateNullSafe() : operator.getKind();
     if (isFixed(right)) {
-      return new Comparison(left, kind, right);
+      return comparison(left, kind, right);
     }
-    return isFixed(left) ? new Comparison(right, kind.reverse(), left) : null;
+    return isFixed(left) ? comparison(right, kind.reverse(), left) : null;
+  }
+
+  /** A boolean that differs from one truth value equals the other. */
+  private Comparison comparison(RexNode value, SqlKind kind, RexNode constant) {
+    return kind == SqlKind.NOT_EQUALS && PgRelType.typeOf(constant.getType()) == BuiltinTypes.BOOL
+        ? new Comparison(
+            value,
+            SqlKind.EQUALS,
+            analysis.fold(analysis.logic(SqlStdOperatorTable.NOT, List.of(constant))))
+        : new Comparison(value, kind, constant);
   }
 
   /**
