@@ -3,7 +3,9 @@ package org.orrery.pgwire.codec;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.EightDigits;
@@ -14,17 +16,21 @@ import org.orrery.data.form.TypeCodec;
 import org.orrery.data.number.FloatCodec;
 import org.orrery.data.number.FloatText;
 import org.orrery.data.text.TextCodec;
+import org.orrery.data.time.IsoTimestamps;
+import org.orrery.data.time.TimestampCodec;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.pgwire.spi.ResultColumn;
 
 /**
  * Writes one column's short DataRow fields straight from a vector's arrays, as the type's codec
- * would: numbers and strings in text format, and a time that the row before has too. One thread.
+ * would: numbers, strings and timestamps in text format, and a time that the row before has too.
+ * One thread.
  */
 final class QuickField {
 
   /** The room that {@link #write} needs. */
-  static final int BYTES_MAX = Integer.BYTES + FloatText.PLAIN_BYTES_MAX;
+  static final int BYTES_MAX =
+      Integer.BYTES + Math.max(FloatText.PLAIN_BYTES_MAX, IsoTimestamps.BYTES_MAX);
 
   /** The answer for a value that the codec has to write. */
   static final int NOT_QUICK = FloatText.NOT_PLAIN;
@@ -50,6 +56,7 @@ final class QuickField {
     WHOLES,
     DOUBLES,
     STRINGS,
+    TIMESTAMPS,
     /** Times repeat in sorted results, and copying their text is quicker than making it. */
     OTHER_LONGS,
     OTHER
@@ -59,7 +66,12 @@ final class QuickField {
   private final boolean isFloat;
   private final boolean isDouble;
   private final boolean isString;
+  private final boolean isZoned;
 
+  /** Null unless the column has timestamps in text format. */
+  private final @Nullable IsoTimestamps timestamps;
+
+  private @Nullable ZoneOffsets zone;
   private Form form = Form.OTHER;
   private long @Nullable [] nulls;
   private long[] longs = NO_LONGS;
@@ -68,7 +80,7 @@ final class QuickField {
   private double[] doubles = {};
   private byte[] data = {};
 
-  /** The last field of {@link Form#OTHER_LONGS} that the codec wrote; no bytes for none. */
+  /** The last field of a time that was written; no bytes for none. */
   private long lastValue;
 
   private int lastStart;
@@ -86,6 +98,8 @@ final class QuickField {
     this.isFloat = isText && codec instanceof FloatCodec;
     this.isDouble = isFloat && column.type() == BuiltinTypes.FLOAT8;
     this.isString = isText && isUtf8 && codec instanceof TextCodec;
+    this.isZoned = codec instanceof TimestampCodec times && times.isZoned();
+    this.timestamps = isText && codec instanceof TimestampCodec ? new IsoTimestamps() : null;
   }
 
   private static long[] smallFields() {
@@ -104,7 +118,9 @@ final class QuickField {
     form = Form.OTHER;
     lastBytes = 0;
     if (column instanceof LongVector vector) {
-      form = isInteger ? Form.INTEGERS : Form.OTHER_LONGS;
+      boolean isIso = timestamps != null && settings.dateStyle() == FormatSettings.DateStyle.ISO;
+      form = isInteger ? Form.INTEGERS : isIso ? Form.TIMESTAMPS : Form.OTHER_LONGS;
+      zone = isZoned ? settings.timeZone() : null;
       longs = vector.values();
     } else if (isFloat
         && column instanceof DoubleVector vector
@@ -142,8 +158,19 @@ final class QuickField {
       return small(ints[row], target, at);
     }
     return known == Form.DOUBLES
-        ? counted(at, FloatText.writePlain(doubles[row], target, at + Integer.BYTES), target)
+        ? real(doubles[row], target, at)
         : writeOther(known, row, target, at);
+  }
+
+  private static int real(double value, byte[] target, int at) {
+    int whole = (int) value;
+    // The bits tell -0 from 0.
+    if (Double.doubleToRawLongBits(whole) == Double.doubleToRawLongBits(value)
+        && whole >= 0
+        && whole < SMALL_COUNT) {
+      return put(SMALL_FIELDS[whole], target, at);
+    }
+    return counted(at, FloatText.writePlain(value, target, at + Integer.BYTES), target);
   }
 
   /** Apart from {@link #write}, which must stay short enough to be inlined. */
@@ -152,23 +179,47 @@ final class QuickField {
       return integer(longs[row], target, at);
     }
     if (known == Form.STRINGS && ints[row] <= BYTES_MAX - Integer.BYTES) {
-      System.arraycopy(data, offsets[row], target, at + Integer.BYTES, ints[row]);
+      copy(data, offsets[row], target, at + Integer.BYTES, ints[row]);
       return counted(at, at + Integer.BYTES + ints[row], target);
     }
     if (lastBytes > 0 && longs[row] == lastValue) {
       System.arraycopy(target, lastStart, target, at, lastBytes);
       return at + lastBytes;
     }
-    return NOT_QUICK;
+    return known == Form.TIMESTAMPS ? timestamp(row, target, at) : NOT_QUICK;
+  }
+
+  /** May spoil the bytes behind the copy: two longs cost less than a call of arraycopy. */
+  private static void copy(byte[] source, int from, byte[] target, int at, int length) {
+    if (length <= 2 * Long.BYTES && from <= source.length - 2 * Long.BYTES) {
+      EIGHT_BYTES.set(target, at, (long) EIGHT_BYTES.get(source, from));
+      EIGHT_BYTES.set(target, at + Long.BYTES, (long) EIGHT_BYTES.get(source, from + Long.BYTES));
+    } else {
+      System.arraycopy(source, from, target, at, length);
+    }
+  }
+
+  private int timestamp(int row, byte[] target, int at) {
+    int end =
+        Objects.requireNonNull(timestamps).write(longs[row], zone, target, at + Integer.BYTES);
+    if (end == IsoTimestamps.UNUSUAL) {
+      return NOT_QUICK;
+    }
+    remember(row, at, end);
+    return counted(at, end, target);
   }
 
   /** The codec has written a row's field to this place. */
   void written(int row, int start, int end) {
     if (form == Form.OTHER_LONGS && end - start <= BYTES_MAX) {
-      lastValue = longs[row];
-      lastStart = start;
-      lastBytes = end - start;
+      remember(row, start, end);
     }
+  }
+
+  private void remember(int row, int start, int end) {
+    lastValue = longs[row];
+    lastStart = start;
+    lastBytes = end - start;
   }
 
   /** As {@link #write}, for a whole number. */

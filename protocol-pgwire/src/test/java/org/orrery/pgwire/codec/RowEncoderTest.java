@@ -18,6 +18,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.form.FormatSettings.DateStyle;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.pgwire.WireTypes;
 import org.orrery.pgwire.spi.ResultColumn;
@@ -138,6 +139,57 @@ class RowEncoderTest {
         Stream.of(BuiltinTypes.INT8, BuiltinTypes.TEXT, BuiltinTypes.FLOAT8, BuiltinTypes.TIMESTAMP)
             .map(type -> ResultColumn.of("x", type))
             .toList();
+
+    assertWrittenAsByCodecs(columns, vectors, FormatSettings.DEFAULT);
+  }
+
+  @Test
+  void timestampsHaveTheTextThatTheirCodecWrites() {
+    var random = new SplittableRandom(1);
+    var times = new LongVector(ROWS);
+    long year = 31_556_952_000_000L;
+    long[] starts = {0, -1969 * year, -77 * year, 54 * year, 8030 * year};
+    var columns =
+        List.of(
+            ResultColumn.of("x", BuiltinTypes.TIMESTAMP),
+            ResultColumn.of("x", BuiltinTypes.TIMESTAMPTZ));
+    for (String zone :
+        List.of("UTC", "Europe/Berlin", "America/St_Johns", "Asia/Manila", "X-150")) {
+      for (long start : starts) {
+        long time = start - year / 2;
+        for (int row = 0; row < ROWS; row++) {
+          time += random.nextLong(year / 300) - year / 2000;
+          times.setLong(row, time - time % Math.powExact(10L, random.nextInt(9)));
+        }
+        times.setLong(1, Long.MAX_VALUE);
+        times.setLong(2, Long.MIN_VALUE);
+        times.setLong(4, times.getLong(3));
+
+        for (DateStyle style : List.of(DateStyle.ISO, DateStyle.SQL)) {
+          assertWrittenAsByCodecs(columns, new Vector[] {times, times}, settings(zone, style));
+        }
+      }
+    }
+  }
+
+  private static FormatSettings settings(String zone, DateStyle style) {
+    FormatSettings usual = FormatSettings.DEFAULT;
+    return new FormatSettings(
+        usual.zone(zone),
+        usual.zoneAbbreviations(),
+        style,
+        usual.dateOrder(),
+        usual.intervalStyle(),
+        1,
+        true,
+        true,
+        0,
+        usual.names());
+  }
+
+  private void assertWrittenAsByCodecs(
+      List<ResultColumn> columns, Vector[] vectors, FormatSettings settings) {
+    sink.truncate(0);
     for (int row = 0; row < ROWS; row++) {
       sink.writeByte('D');
       int start = sink.skipInt();
@@ -145,7 +197,7 @@ class RowEncoderTest {
       for (int i = 0; i < vectors.length; i++) {
         int lengthAt = sink.skipInt();
         if (!vectors[i].isNull(row)) {
-          columns.get(i).type().codec().formatText(vectors[i], row, FormatSettings.DEFAULT, sink);
+          columns.get(i).type().codec().formatText(vectors[i], row, settings, sink);
         }
         sink.putInt(lengthAt, vectors[i].isNull(row) ? -1 : sink.length() - lengthAt - 4);
       }
@@ -153,8 +205,7 @@ class RowEncoderTest {
     }
     var growing = new ByteSink(1);
 
-    new RowEncoder(growing, columns)
-        .encode(new Batch(vectors, ROWS), 0, FormatSettings.DEFAULT, 1 << 20);
+    new RowEncoder(growing, columns).encode(new Batch(vectors, ROWS), 0, settings, 1 << 20);
 
     assertThat(growing.toByteArray()).isEqualTo(sink.toByteArray());
   }

@@ -21,6 +21,11 @@ public final class TimestampCodec implements TypeCodec {
     this.typeName = isZoned ? "timestamp with time zone" : "timestamp";
   }
 
+  /** Whether values are shown in the session's zone. */
+  public boolean isZoned() {
+    return isZoned;
+  }
+
   @Override
   public void parseText(
       byte[] text,
