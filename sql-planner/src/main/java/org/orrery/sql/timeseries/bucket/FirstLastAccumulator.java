@@ -24,6 +24,9 @@ public final class FirstLastAccumulator implements PortableAccumulator {
   private final GroupValues times;
   private boolean[] isSet = new boolean[0];
 
+  /** Which of a batch's selected rows were the best of their groups when they came. */
+  private int[] taken = new int[0];
+
   private FirstLastAccumulator(boolean isLast, SqlType value, SqlType time) {
     this.sign = isLast ? -1 : 1;
     this.isTimeLong = TypeOrder.isOfLongs(time);
@@ -52,7 +55,7 @@ public final class FirstLastAccumulator implements PortableAccumulator {
     Vector value = arguments[0];
     Vector time = arguments[1];
     if (isTimeLong && !time.mayHaveNulls()) {
-      addByLongs(value, ((LongVector) time).values(), time, selection, count, groups);
+      addByLongs(value, ((LongVector) time).values(), selection, count, groups);
       return;
     }
     for (int i = 0; i < count; i++) {
@@ -61,13 +64,12 @@ public final class FirstLastAccumulator implements PortableAccumulator {
   }
 
   private void addByLongs(
-      Vector value,
-      long[] input,
-      Vector time,
-      int @Nullable [] selection,
-      int count,
-      int[] groups) {
+      Vector value, long[] input, int @Nullable [] selection, int count, int[] groups) {
     long[] best = times.longs();
+    if (taken.length < count) {
+      taken = new int[Math.max(count, 2 * taken.length)];
+    }
+    int takenCount = 0;
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
       int group = groups[i];
@@ -75,8 +77,11 @@ public final class FirstLastAccumulator implements PortableAccumulator {
       if (isWorse && isSet[group] && !times.isNull(group)) {
         continue;
       }
-      take(value, time, row, group);
+      isSet[group] = true;
+      times.setLong(group, input[row]);
+      taken[takenCount++] = i;
     }
+    values.setAll(value, selection, groups, taken, takenCount);
   }
 
   @Override
@@ -145,10 +150,9 @@ public final class FirstLastAccumulator implements PortableAccumulator {
 
   @Override
   public void results(int firstGroup, int count, Vector target) {
+    values.getAll(firstGroup, count, target);
     for (int row = 0; row < count; row++) {
-      if (isSet[firstGroup + row]) {
-        values.get(firstGroup + row, target, row);
-      } else {
+      if (!isSet[firstGroup + row]) {
         target.setNull(row);
       }
     }

@@ -63,6 +63,34 @@ final class GroupValues {
     }
   }
 
+  void setLong(int group, long value) {
+    isNull[group] = false;
+    longs[group] = value;
+  }
+
+  /**
+   * Gives the groups of some rows these rows' values; of a group's rows the last one counts.
+   *
+   * @param taken {@code count} places in {@code selection} and {@code groups}
+   */
+  void setAll(Vector source, int @Nullable [] selection, int[] groups, int[] taken, int count) {
+    if (count > 0 && source instanceof DoubleVector vector && !source.mayHaveNulls()) {
+      double[] from = vector.values();
+      for (int i = 0; i < count; i++) {
+        int place = taken[i];
+        isNull[groups[place]] = false;
+        doubles[groups[place]] = from[selection == null ? place : selection[place]];
+      }
+      return;
+    }
+    for (int i = 0; i < count; i++) {
+      int place = taken[i];
+      if (i + 1 == count || groups[taken[i + 1]] != groups[place]) {
+        set(groups[place], source, selection == null ? place : selection[place]);
+      }
+    }
+  }
+
   void set(int group, GroupValues source, int sourceGroup) {
     isNull[group] = source.isNull[sourceGroup];
     switch (kind) {
@@ -90,6 +118,25 @@ final class GroupValues {
       case LONG -> ((LongVector) target).values()[row] = longs[group];
       case DOUBLE -> ((DoubleVector) target).values()[row] = doubles[group];
       case BYTES, NUMERIC, INTERVAL -> target.set(row, objects[group]);
+    }
+  }
+
+  /** Writes the values of {@code count} groups to a vector's first rows. */
+  void getAll(int firstGroup, int count, Vector target) {
+    switch (kind) {
+      case LONG -> System.arraycopy(longs, firstGroup, ((LongVector) target).values(), 0, count);
+      case DOUBLE ->
+          System.arraycopy(doubles, firstGroup, ((DoubleVector) target).values(), 0, count);
+      case BYTES, NUMERIC, INTERVAL -> {
+        for (int row = 0; row < count; row++) {
+          target.set(row, isNull[firstGroup + row] ? null : objects[firstGroup + row]);
+        }
+      }
+    }
+    for (int row = 0; row < count; row++) {
+      if (isNull[firstGroup + row]) {
+        target.setNull(row);
+      }
     }
   }
 
