@@ -214,3 +214,26 @@ INSERT INTO growths VALUES ('(1)');
 ALTER TYPE grows ADD ATTRIBUTE name text COLLATE caseless;
 INSERT INTO growths VALUES ('(1,)'), ('(1,a)'), ('(1,A)') ON CONFLICT DO NOTHING;
 --> 1 row
+
+-- A user's range is equal by its bounds, also in an anonymous record and beside a collated field.
+CREATE TYPE span AS RANGE (subtype = numeric, multirange_type_name = spans);
+CREATE TYPE named_span AS (name text COLLATE caseless, one span, many spans, listed span[]);
+CREATE TABLE named_spans (k named_span UNIQUE);
+INSERT INTO named_spans VALUES (ROW('a', '[1.0,2)', '{[1.0,2)}', '{"[1.0,2)"}')),
+  (ROW('A', '[1.00,2)', '{[1.00,2)}', '{"[1.00,2)"}')), (ROW('a', '[1.5,2)', NULL, NULL)) ON CONFLICT DO NOTHING;
+--> 2 rows
+SELECT count(DISTINCT ROW(s, 1)), count(DISTINCT ROW('a', s, NULL, NULL)::named_span)
+  FROM (VALUES (span(1.0, 2)), (span(1.00, 2))) AS v (s);
+--> (count int8, count int8)
+--> 1 | 1
+
+-- A duplicate key shows the value of its expression, whatever is stored for it.
+CREATE TABLE shown (gone int, name text COLLATE caseless, n numeric, doc jsonb);
+ALTER TABLE shown DROP COLUMN gone;
+CREATE UNIQUE INDEX ON shown (n, (ROW(name, n)::login), (name || 'x'), (doc -> 'a'));
+INSERT INTO shown VALUES ('a', 1, '{"a": 1.0}'), ('A', 1, '{"a": 1.00}');
+--> ERROR | 23505 | duplicate key value violates unique constraint "shown_n_row_expr_expr1_idx"
+--> detail: Key (n, (ROW(name, n)::login), (name || 'x'::text), (doc -> 'a'::text))=(1, (A,1), Ax, 1.00) already exists.
+--> schema: type_attributes
+--> table: shown
+--> constraint: shown_n_row_expr_expr1_idx

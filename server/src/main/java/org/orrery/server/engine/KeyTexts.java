@@ -1,6 +1,7 @@
 package org.orrery.server.engine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,30 +52,42 @@ final class KeyTexts implements KeyFormatter {
                 .collect(Collectors.joining(", ", "(", ")"))
             : IndexText.columns(value, index);
     Map<Integer, SqlType> types = types(table, value.indexes(table.oid()));
-    var values = new ArrayList<Value>();
+    var values = new ArrayList<DuplicateKey.Text>();
     for (int columnId : shown(key, index)) {
+      int part = values.size();
       SqlType type = types.get(columnId);
       Vector column = rows.column(schema.indexOf(columnId));
       if (type == null || type.kind() != column.kind()) {
         return null;
       }
-      values.add(new Value(type, column.get(position)));
+      SqlType written = index == null ? null : index.keys().get(part).type();
+      if (index == null || written == null || (written == type && !index.hasRowKeys())) {
+        Object kept = column.get(position);
+        values.add((settings, _) -> text(type, kept, settings));
+      } else {
+        Batch row = copied(rows, position, table.columns().size());
+        values.add((settings, computed) -> text(written, computed.value(part, row), settings));
+      }
     }
-    return settings ->
+    return (settings, computed) ->
         values.stream()
-            .map(each -> each.text(settings))
+            .map(each -> each.in(settings, computed))
             .collect(Collectors.joining(", ", names + "=(", ")"));
   }
 
-  private record Value(SqlType type, @Nullable Object value) {
-    String text(FormatSettings settings) {
-      if (value == null) {
-        return "null";
-      }
-      var text = new ByteSink(32);
-      type.codec().formatText(Vector.of(type.kind(), value), 0, settings, text);
-      return text.toString();
+  private static Batch copied(Batch rows, int position, int width) {
+    var columns = new Vector[width];
+    Arrays.setAll(columns, i -> Vector.of(rows.column(i).kind(), rows.column(i).get(position)));
+    return new Batch(columns, 1);
+  }
+
+  private static String text(SqlType type, @Nullable Object value, FormatSettings settings) {
+    if (value == null) {
+      return "null";
     }
+    var text = new ByteSink(32);
+    type.codec().formatText(Vector.of(type.kind(), value), 0, settings, text);
+    return text.toString();
   }
 
   /** Columns as they were written; of expressions what storage keeps. */

@@ -266,6 +266,8 @@ public record IndexEntry(
    *     collation or a type with several forms of one value needs
    * @param isByFields whether that sort key is of composite values and follows their fields'
    *     collations; the keys of earlier builds do not
+   * @param isByBounds whether it has the bounds of users' ranges in these fields; the keys of
+   *     earlier builds have their texts
    * @param classOid the operator class if it is a user's or an extension's, else 0
    * @param classOptions {@code name=value} for the operator class
    */
@@ -280,6 +282,7 @@ public record IndexEntry(
       @Nullable String collation,
       boolean isBySortKey,
       boolean isByFields,
+      boolean isByBounds,
       int classOid,
       List<String> classOptions) {
 
@@ -299,6 +302,7 @@ public record IndexEntry(
           nullsFirst,
           0,
           null,
+          false,
           false,
           false,
           0,
@@ -335,6 +339,7 @@ public record IndexEntry(
       var copy = new KeyCopy();
       copy.isBySortKey = isSo;
       copy.isByFields = byFields;
+      copy.isByBounds = byFields;
       return copy.build();
     }
 
@@ -394,6 +399,7 @@ public record IndexEntry(
       @Nullable String collation = Key.this.collation;
       boolean isBySortKey = Key.this.isBySortKey;
       boolean isByFields = Key.this.isByFields;
+      boolean isByBounds = Key.this.isByBounds;
       int classOid = Key.this.classOid;
       List<String> classOptions = Key.this.classOptions;
 
@@ -409,6 +415,7 @@ public record IndexEntry(
             collation,
             isBySortKey,
             isByFields,
+            isByBounds,
             classOid,
             classOptions);
       }

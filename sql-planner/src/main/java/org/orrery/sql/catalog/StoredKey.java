@@ -5,6 +5,7 @@ import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.parser.deparse.Deparser;
 
@@ -65,7 +66,8 @@ public record StoredKey(int number, String name, SqlType type, String sql) {
     List<String> collation = key.collationName();
     if (key.isByFields()) {
       type = BuiltinTypes.BYTEA;
-      sql = "pg_catalog.%s(%s)".formatted(SortKeys.OF_FIELDS.name(), sql);
+      FunctionDef function = key.isByBounds() ? SortKeys.OF_FIELDS : SortKeys.OF_FIELD_TEXTS;
+      sql = "pg_catalog.%s(%s)".formatted(function.name(), sql);
     } else if (key.isBySortKey() && key.type() == BuiltinTypes.JSONB) {
       type = BuiltinTypes.TEXT;
       sql =

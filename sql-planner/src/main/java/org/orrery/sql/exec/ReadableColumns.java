@@ -2,6 +2,7 @@ package org.orrery.sql.exec;
 
 import java.util.Collection;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.storage.api.DuplicateKey;
@@ -29,8 +30,8 @@ public record ReadableColumns(boolean isTable, Set<Integer> columns, boolean isF
     /** Whether the keys of an index may be shown. */
     boolean isKeyReadable(int indexOid);
 
-    /** A key as storage writes it, with its expressions as the session sees them. */
-    String shownKey(int indexOid, String key);
+    /** A duplicate key with its expressions as the session sees them; null if it is unknown. */
+    @Nullable String shownKey(DuplicateKey duplicate, ExecutionContext context);
   }
 
   /**
@@ -43,15 +44,13 @@ public record ReadableColumns(boolean isTable, Set<Integer> columns, boolean isF
   }
 
   /** Adds to an error of storage about a duplicate key the key, where it may be shown. */
-  public static OrreryException withKey(OrreryException error, EvaluationContext context) {
+  public static OrreryException withKey(OrreryException error, ExecutionContext context) {
     if (!(error.getCause() instanceof DuplicateKey duplicate) || error.detail() != null) {
       return error;
     }
-    String key = duplicate.key(context.format());
     Source source = context.session(Source.class);
-    return key == null || !source.isKeyReadable(duplicate.indexOid())
-        ? error
-        : error.withDetail(
-            "Key " + source.shownKey(duplicate.indexOid(), key) + " already exists.");
+    String key =
+        source.isKeyReadable(duplicate.indexOid()) ? source.shownKey(duplicate, context) : null;
+    return key == null ? error : error.withDetail("Key " + key + " already exists.");
   }
 }

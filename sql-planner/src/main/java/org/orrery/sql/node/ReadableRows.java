@@ -1,13 +1,21 @@
 package org.orrery.sql.node;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.ReadableColumns;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.operator.OperatorFactory;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.policy.RowPolicies;
@@ -16,6 +24,7 @@ import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.storage.api.DuplicateKey;
 
 /** What the role of a session may read now. */
 record ReadableRows(SessionAccess session) implements ReadableColumns.Source {
@@ -48,12 +57,21 @@ record ReadableRows(SessionAccess session) implements ReadableColumns.Source {
   }
 
   @Override
-  public String shownKey(int indexOid, String key) {
-    IndexEntry index = session.catalog().index(indexOid);
-    String columns = index == null ? "" : IndexText.columns(session.catalog(), index);
-    return key.startsWith(columns)
+  public @Nullable String shownKey(DuplicateKey duplicate, ExecutionContext context) {
+    IndexEntry index = Objects.requireNonNull(session.catalog().index(duplicate.indexOid()));
+    String key = duplicate.key(context.format(), (part, row) -> value(index, part, row, context));
+    String columns = IndexText.columns(session.catalog(), index);
+    return key != null && key.startsWith(columns)
         ? StoredText.shown(session.catalog(), session.searchPath(), columns)
             + key.substring(columns.length())
         : key;
+  }
+
+  /** In the context of the statement: its transaction has failed, and gives no other. */
+  private @Nullable Object value(IndexEntry index, int part, Batch row, ExecutionContext context) {
+    TableEntry table = TableTree.table(session.catalog(), index.tableOid());
+    Expr value = session.planner().indexKey(table, index.keys().get(part), session.planning());
+    Evaluator evaluator = new OperatorFactory(context).expressions().compile(value);
+    return evaluator.evaluate(row, null, 1).get(0);
   }
 }

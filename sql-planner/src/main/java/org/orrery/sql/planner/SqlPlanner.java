@@ -27,6 +27,7 @@ import org.orrery.sql.bind.write.ViewTarget;
 import org.orrery.sql.bind.write.WriteTarget;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
@@ -192,6 +193,11 @@ public final class SqlPlanner implements StatementPlanner {
   public Expr when(Relation table, String sql, PlanningContext context) {
     return RowConditions.when(
         table, sql, Binder.withoutParameters(context.ofCatalog(table.schemaOid())));
+  }
+
+  @Override
+  public Expr indexKey(TableEntry table, IndexEntry.Key key, PlanningContext context) {
+    return TableExpressionBinder.indexKey(Binder.withoutParameters(context), table, key);
   }
 
   @Override

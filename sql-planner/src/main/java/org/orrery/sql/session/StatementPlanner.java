@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
@@ -89,6 +90,9 @@ public interface StatementPlanner {
 
   /** WHEN of a trigger of the catalog, over the former row followed by the new one. */
   Expr when(Relation table, String sql, PlanningContext context);
+
+  /** The expression of an index's key, over a row of the table's columns. */
+  Expr indexKey(TableEntry table, IndexEntry.Key key, PlanningContext context);
 
   /** WHERE of COPY FROM, over a row of the relation. */
   Expr copyCondition(Relation table, Expression where, PlanningContext context);

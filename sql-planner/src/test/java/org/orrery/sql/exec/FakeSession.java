@@ -17,6 +17,7 @@ import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.sql.statistics.TransactionCounters;
+import org.orrery.storage.api.DuplicateKey;
 
 /** A session at 2024-01-01 00:00 UTC that can be cancelled, with a scheduler of some threads. */
 public final class FakeSession implements EvaluationContext, Scheduler {
@@ -94,8 +95,8 @@ public final class FakeSession implements EvaluationContext, Scheduler {
     }
 
     @Override
-    public String shownKey(int indexOid, String key) {
-      return key;
+    public @Nullable String shownKey(DuplicateKey duplicate, ExecutionContext context) {
+      return duplicate.key(context.format(), (_, _) -> null);
     }
   }
 

@@ -15,6 +15,7 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
@@ -195,6 +196,11 @@ final class FakePlanner implements StatementPlanner {
   @Override
   public Expr when(Relation table, String sql, PlanningContext context) {
     throw new UnsupportedOperationException("triggers");
+  }
+
+  @Override
+  public Expr indexKey(TableEntry table, IndexEntry.Key key, PlanningContext context) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.orrery.storage.api;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.data.form.FormatSettings;
 
 /**
@@ -13,7 +14,19 @@ public final class DuplicateKey extends RuntimeException {
   @FunctionalInterface
   public interface Text {
     /** {@code (a, b)=(1, x)}. */
-    String in(FormatSettings settings);
+    String in(FormatSettings settings, Expressions expressions);
+  }
+
+  /** Computes a key's expressions, of whose values storage may keep only what makes them equal. */
+  @FunctionalInterface
+  public interface Expressions {
+    /**
+     * The value of a part of the key.
+     *
+     * @param part its place in the index, from 0
+     * @param row one row of the table's columns
+     */
+    @Nullable Object value(int part, Batch row);
   }
 
   private final int indexOid;
@@ -37,7 +50,7 @@ public final class DuplicateKey extends RuntimeException {
   }
 
   /** The key's columns and values, for roles that may read them. */
-  public @Nullable String key(FormatSettings settings) {
-    return key == null ? null : key.in(settings);
+  public @Nullable String key(FormatSettings settings, Expressions expressions) {
+    return key == null ? null : key.in(settings, expressions);
   }
 }

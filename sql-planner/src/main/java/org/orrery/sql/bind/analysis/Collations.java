@@ -213,9 +213,10 @@ public final class Collations {
 
   /** A call whose collation changes what is called, or its operands; else null. */
   @Nullable RexNode call(FunctionDef function, SqlKind kind, SqlType type, List<RexNode> operands) {
-    if (function.oid() == SortKeys.OF_FIELDS.oid()) {
+    boolean isByBounds = function.oid() == SortKeys.OF_FIELDS.oid();
+    if (isByBounds || function.oid() == SortKeys.OF_FIELD_TEXTS.oid()) {
       RexNode value = operands.getFirst();
-      RexNode keyed = RecordKeys.of(analysis, value, value, SqlKind.EQUALS);
+      RexNode keyed = RecordKeys.stored(analysis, value, isByBounds);
       return keyed.equals(value) ? null : analysis.call(function, type, List.of(keyed));
     }
     DerivedCollation derived = of(operands);

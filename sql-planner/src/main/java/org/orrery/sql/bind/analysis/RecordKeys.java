@@ -14,6 +14,8 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
+import org.orrery.sql.function.collation.SortKeys;
+import org.orrery.sql.function.kernel.CanonicalValue;
 
 /**
  * Records have no collation, but their fields have: such a record compares as one of sort keys. So
@@ -21,7 +23,17 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
  */
 public final class RecordKeys {
 
-  private RecordKeys() {}
+  private final Analysis analysis;
+  private final SqlKind comparison;
+
+  /** Whether users' ranges are equal by their bounds, and not by their texts. */
+  private final boolean isByBounds;
+
+  private RecordKeys(Analysis analysis, SqlKind comparison, boolean isByBounds) {
+    this.analysis = analysis;
+    this.comparison = comparison;
+    this.isByBounds = isByBounds;
+  }
 
   /**
    * What stands for a record, or an array of records, in a comparison; the value itself if its
@@ -30,7 +42,12 @@ public final class RecordKeys {
    * @param written the expression that gave the value
    */
   static RexNode of(Analysis analysis, RexNode value, RexNode written, SqlKind comparison) {
-    return of(analysis, value, written, comparison, false);
+    return new RecordKeys(analysis, comparison, true).of(value, written, false);
+  }
+
+  /** What stands for a value in a unique key; see {@link SortKeys#OF_FIELD_TEXTS}. */
+  static RexNode stored(Analysis analysis, RexNode value, boolean isByBounds) {
+    return new RecordKeys(analysis, SqlKind.EQUALS, isByBounds).of(value, value, false);
   }
 
   /** Whether values of a type are records or arrays of records. */
@@ -58,6 +75,7 @@ public final class RecordKeys {
                 each.collationOid() != 0
                     || placesOf(each.type()) != null
                     || isUsersRange(elementOf(each.type()))
+                    || hasSeveralTexts(elementOf(each.type()))
                     || elementOf(each.type()).variety() == SqlType.Variety.COMPOSITE
                     || needKeys(each.fields()));
   }
@@ -67,27 +85,25 @@ public final class RecordKeys {
    *
    * @param isField whether the value lies in an anonymous record, which forgets its type
    */
-  private static RexNode of(
-      Analysis analysis, RexNode value, RexNode written, SqlKind comparison, boolean isField) {
+  private RexNode of(RexNode value, RexNode written, boolean isField) {
     SqlType type = PgRelType.typeOf(value.getType());
     if (!holdsRows(type)) {
       return value;
     } else if (type.isRow()) {
-      return ofRow(analysis, value, written, comparison, isField);
+      return ofRow(value, written, isField);
     }
     RexNode element = analysis.rex.makeInputRef(analysis.relType(elementOf(type)), 0);
     RexNode like =
         type == BuiltinTypes.RECORD_ARRAY
             ? ofShape(analysis, Composites.shape(written, analysis.collations))
             : element;
-    RexNode key = ofRow(analysis, element, like, comparison, isField);
+    RexNode key = ofRow(element, like, isField);
     return key.equals(element)
         ? value
         : analysis.form(new PgForm.ArrayCast(key), BuiltinTypes.RECORD_ARRAY, List.of(value));
   }
 
-  private static RexNode ofRow(
-      Analysis analysis, RexNode value, RexNode written, SqlKind comparison, boolean isField) {
+  private RexNode ofRow(RexNode value, RexNode written, boolean isField) {
     List<RexNode> fields = comparedFields(analysis, written);
     boolean isAnonymous = isField || PgRelType.typeOf(value.getType()) == BuiltinTypes.RECORD;
     boolean isOrdered = comparison != SqlKind.EQUALS && comparison != SqlKind.NOT_EQUALS;
@@ -99,21 +115,35 @@ public final class RecordKeys {
       RexNode field = analysis.call(Composites.selector(keys.size(), type), type, List.of(value));
       RexNode key =
           holdsRows(type)
-              ? of(analysis, field, each, comparison, isAnonymous)
+              ? of(field, each, isAnonymous)
               : analysis.collations.compared(field, analysis.collations.of(each), comparison);
       hasKeys |= !key.equals(field);
       RexNode ordered = isOrdered ? inOrder(analysis, field, type) : null;
-      hasTexts |= ordered != null;
-      keys.add(ordered == null ? key : ordered);
+      RexNode forText = ordered == null && !isOrdered ? byBounds(field, type) : ordered;
+      hasTexts |= forText != null;
+      keys.add(forText == null ? key : forText);
     }
     if (hasKeys && !isAnonymous) {
       // The record of keys is anonymous, so the enums in its inner records need keys too.
-      return ofRow(analysis, value, written, comparison, true);
+      return ofRow(value, written, true);
     }
     return hasKeys || (hasTexts && isAnonymous)
         ? unlessNull(
             analysis, value, analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, keys))
         : value;
+  }
+
+  /** What is equal like a field of users' ranges whose bounds have several texts; else null. */
+  private @Nullable RexNode byBounds(RexNode field, SqlType type) {
+    return isByBounds && hasSeveralTexts(elementOf(type))
+        ? analysis.call(SortKeys.FUNCTION, BuiltinTypes.BYTEA, List.of(field))
+        : null;
+  }
+
+  private static boolean hasSeveralTexts(SqlType type) {
+    return (type.variety() == SqlType.Variety.RANGE || type.variety() == SqlType.Variety.MULTIRANGE)
+        && type.isDefined()
+        && CanonicalValue.isNeeded(type);
   }
 
   /** What is ordered like a field that an anonymous record holds as a text; else null. */

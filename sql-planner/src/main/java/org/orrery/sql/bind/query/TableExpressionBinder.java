@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -217,6 +218,13 @@ public final class TableExpressionBinder {
 
   private static boolean mayBeReplaced(Expr node) {
     return node instanceof Expr.Call call && RoutineFunctions.routineOf(call.function()) != null;
+  }
+
+  /** The expression of an index's key, whatever storage keeps of it. */
+  public static Expr indexKey(Analysis analysis, TableEntry table, IndexEntry.Key key) {
+    String sql = Objects.requireNonNull(key.expressionSql());
+    var plain = new StoredKey(key.storedAs(), sql, Objects.requireNonNull(key.type()), sql);
+    return keyOf(analysis, table, plain, Clause.INDEX);
   }
 
   private static Expr keyOf(Analysis analysis, TableEntry table, StoredKey key, Clause clause) {

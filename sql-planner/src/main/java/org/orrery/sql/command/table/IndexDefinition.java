@@ -172,6 +172,7 @@ final class IndexDefinition {
         collation(element),
         false,
         false,
+        false,
         classOid,
         options);
   }

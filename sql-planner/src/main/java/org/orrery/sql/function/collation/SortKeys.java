@@ -49,15 +49,13 @@ public final class SortKeys {
    * The key of a composite value or an array of them, which tells only what is equal. It stays when
    * the type gains a field. The binder replaces fields with collations by their keys.
    */
-  public static final FunctionDef OF_FIELDS =
-      FunctionDef.internal(
-          14_961,
-          "pg_orrery_fields_key",
-          List.of(BuiltinTypes.ANY),
-          BuiltinTypes.BYTEA,
-          true,
-          FunctionDef.Volatility.IMMUTABLE,
-          Kernels.typed((types, _) -> ofFields(types.getFirst().base())));
+  public static final FunctionDef OF_FIELDS = ofFields(14_962, "pg_orrery_composite_key");
+
+  /**
+   * {@link #OF_FIELDS} as the keys of earlier builds have it: beside a field with a collation, a
+   * user's range counts by its text.
+   */
+  public static final FunctionDef OF_FIELD_TEXTS = ofFields(14_961, "pg_orrery_fields_key");
 
   private final Collation collation;
   private final SqlType type;
@@ -68,6 +66,17 @@ public final class SortKeys {
     this.collation = collation;
     this.type = type;
     this.collator = collation.isBytewise() ? null : collation.collator();
+  }
+
+  private static FunctionDef ofFields(int oid, String name) {
+    return FunctionDef.internal(
+        oid,
+        name,
+        List.of(BuiltinTypes.ANY),
+        BuiltinTypes.BYTEA,
+        true,
+        FunctionDef.Volatility.IMMUTABLE,
+        Kernels.typed((types, _) -> ofFields(types.getFirst().base())));
   }
 
   private static ScalarKernel ofFields(SqlType type) {

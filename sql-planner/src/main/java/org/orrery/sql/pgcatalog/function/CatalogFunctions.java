@@ -53,6 +53,7 @@ public final class CatalogFunctions {
     SearchQueries.addTo(to);
     to.add(new FunctionContribution.Own(SortKeys.FUNCTION));
     to.add(new FunctionContribution.Own(SortKeys.OF_FIELDS));
+    to.add(new FunctionContribution.Own(SortKeys.OF_FIELD_TEXTS));
     to.text(
         "pg_collation_actual_version(oid)",
         (context, a, row) -> {
