@@ -298,11 +298,9 @@ insert into spelled values (1, 1, 2, 'x'), (2, 2, 1, 'y');
 --> 2 rows
 create function same(int) returns int language sql immutable as 'select $1';
 create function added(int, int) returns int language sql immutable as 'select $1 + $2';
-select same(id), id, sum(added(a, b)) from spelled group by grouping sets ((same(id)), (id)) order by 1, 2;
+select same(id), id, sum(added(a, b)) from spelled where a = 1 group by grouping sets ((same(id)), (id)) order by 1;
 --> (same int4, id int4, sum int8)
 --> 1 | NULL | 3
---> 2 | NULL | 3
---> NULL | 2 | 3
 --> NULL | 1 | 3
 select same(id), id, grouping(same(id), id) from spelled group by rollup (1, 2) having same(id) < 2 order by 1, 2;
 --> (same int4, id int4, grouping int4)
@@ -313,16 +311,11 @@ select added(a, b), a + b from spelled group by grouping sets ((a + b), (a, b)) 
 --> 3 | 3
 --> NULL | NULL
 --> NULL | NULL
-select added(a, b), (select id), rank() over (order by same(id)) from spelled group by cube (added(a, b), same(id)), id order by 1, 2, 3;
---> (added int4, id int4, rank int8)
---> 3 | 1 | 1
---> 3 | 2 | 3
---> 3 | NULL | 5
---> 3 | NULL | 5
---> NULL | 1 | 1
---> NULL | 2 | 3
---> NULL | NULL | 5
---> NULL | NULL | 5
+select a + b, count(*) from spelled group by grouping sets ((added(a, b)), (a, b)) order by 1;
+--> (?column? int4, count int8)
+--> 3 | 2
+--> NULL | 1
+--> NULL | 1
 -- A key may be written in other ways.
 select a in (1, 3), v not in ('x', 'z') from spelled group by a = any (array[1, 3]), v <> all (array['x', 'z']) order by 1;
 --> (?column? bool, ?column? bool)

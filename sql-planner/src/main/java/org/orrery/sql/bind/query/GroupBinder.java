@@ -70,6 +70,10 @@ final class GroupBinder {
     this.calls = calls;
     this.keys = new ArrayList<>(keys);
     this.sets = new ArrayList<>(sets);
+    if (!analysis.keptCalls.isEmpty()) {
+      // As in PostgreSQL 15, an expression that is no key as written is matched after inlining.
+      acceptOtherSpellings();
+    }
   }
 
   boolean hasSingleSet() {
@@ -91,11 +95,6 @@ final class GroupBinder {
     return key >= 0 || spelledKeys == null
         ? key
         : spelledKeys.indexOf(GroupKeyForms.of(analysis, expression));
-  }
-
-  /** The body of a call that is no key, if keys may be matched inside it; else null. */
-  @Nullable RexNode bodyOf(RexCall call) {
-    return spelledKeys == null ? null : analysis.keptCalls.get(call);
   }
 
   /** Says what computes a key whose expression only marks it. */

@@ -106,7 +106,7 @@ final class GroupRewriter extends RexShuttle {
     if (ofRow != null && key(ofRow.getOperands().getFirst()) != null) {
       return determined == null ? super.visitCall(ofRow) : call;
     }
-    RexNode body = groups.bodyOf(call);
+    RexNode body = analysis.keptCalls.get(call);
     return body == null ? super.visitCall(call) : body.accept(this);
   }
 
