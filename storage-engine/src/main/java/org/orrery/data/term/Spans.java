@@ -1,6 +1,7 @@
 package org.orrery.data.term;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -65,19 +66,34 @@ public final class Spans {
   }
 
   static void ranges(byte[] data, int offset, int length, boolean areNumerics, TermList target) {
-    ByteBuffer in = ByteBuffer.wrap(data, offset, length);
-    var each = new TermList(TermKind.RANGE);
+    TermList each = each(data, offset, length, areNumerics);
     long first = Long.MAX_VALUE;
     long last = Long.MIN_VALUE;
-    for (int left = in.getInt(); left > 0; left--) {
-      int size = in.getInt();
-      each.clear();
-      range(data, in.position(), size, areNumerics, each);
-      first = Math.min(first, each.firsts()[0]);
-      last = Math.max(last, each.lasts()[0]);
-      in.position(in.position() + size);
+    for (int i = 0; i < each.count(); i++) {
+      first = Math.min(first, each.firsts()[i]);
+      last = Math.max(last, each.lasts()[i]);
     }
     target.add(first, last);
+  }
+
+  /** The bounds of each range of a multirange. */
+  private static TermList each(byte[] data, int offset, int length, boolean areNumerics) {
+    ByteBuffer in = ByteBuffer.wrap(data, offset, length);
+    var each = new TermList(TermKind.RANGE);
+    for (int left = in.getInt(); left > 0; left--) {
+      int size = in.getInt();
+      range(data, in.position(), size, areNumerics, each);
+      in.position(in.position() + size);
+    }
+    return each;
+  }
+
+  private static TermQuery overlappingAny(TermList ranges) {
+    var queries = new ArrayList<TermQuery>();
+    for (int i = 0; i < ranges.count(); i++) {
+      queries.add(between("&&", ranges.firsts()[i], ranges.lasts()[i]));
+    }
+    return new TermQuery.Some(1, queries);
   }
 
   /** A number in the order of numerics. */
@@ -174,6 +190,9 @@ public final class Spans {
     if (type.variety() == SqlType.Variety.RANGE) {
       range(value, 0, value.length, isNumeric, span);
     } else if (type.variety() == SqlType.Variety.MULTIRANGE) {
+      if (operator.equals("&&")) {
+        return overlappingAny(each(value, 0, value.length, isNumeric));
+      }
       ranges(value, 0, value.length, isNumeric, span);
     } else if (type == BuiltinTypes.INET || type == BuiltinTypes.CIDR) {
       network(value, 0, value.length, span);

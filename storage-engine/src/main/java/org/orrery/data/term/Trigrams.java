@@ -1,6 +1,8 @@
 package org.orrery.data.term;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,12 @@ final class Trigrams {
   private static final char DOT_ABOVE = '\u0307';
 
   private static final char CAPITAL_WITH_DOT = '\u0130';
+
+  /** Groups of a regular expression that lie deeper say nothing. */
+  private static final int GROUP_DEPTH = 8;
+
+  /** Escapes of one letter, such as those for digits and for the ends of words. */
+  private static final String SHORT_ESCAPES = "dDsSwWmMyYAZ";
 
   private Trigrams() {}
 
@@ -63,6 +71,7 @@ final class Trigrams {
   private static final class Pattern {
     private final TermList terms = new TermList(TermKind.TRIGRAMS);
     private final StringBuilder part = new StringBuilder();
+    private final List<@Nullable TermQuery> groups = new ArrayList<>();
     private boolean isStart;
 
     Pattern() {
@@ -75,6 +84,12 @@ final class Trigrams {
       } else {
         part.append(c);
       }
+    }
+
+    /** A group comes, which asks for this. */
+    void add(@Nullable TermQuery group) {
+      endPart(false);
+      groups.add(group);
     }
 
     /** Begins the text. */
@@ -98,7 +113,9 @@ final class Trigrams {
 
     @Nullable TermQuery query() {
       terms.end();
-      return TermQuery.all(terms);
+      var all = new ArrayList<@Nullable TermQuery>(TermQuery.queries(terms));
+      all.addAll(groups);
+      return TermQuery.all(all);
     }
   }
 
@@ -120,25 +137,37 @@ final class Trigrams {
     return pattern.query();
   }
 
-  /**
-   * Texts that may match a regular expression: what stands in it plainly, outside of parentheses,
-   * is in them.
-   */
+  /** Texts that may match a regular expression: what stands in it plainly is in them. */
   static @Nullable TermQuery matching(String text) {
+    // Options, comments and control characters change what the characters beside them mean.
+    boolean isUnusual =
+        text.startsWith("***")
+            || (text.startsWith("(?") && !text.startsWith("(?:"))
+            || text.contains("(?#")
+            || text.contains("\\c");
+    return isUnusual ? null : matching(text, 0);
+  }
+
+  private static @Nullable TermQuery matching(String text, int depth) {
+    var branches = new ArrayList<@Nullable TermQuery>();
     var pattern = new Pattern();
-    if (text.startsWith("***") || text.startsWith("(?")) {
-      return null;
-    }
     int at = 0;
     while (at < text.length()) {
       char c = text.charAt(at);
       switch (c) {
         case '|' -> {
-          return null;
-        }
-        case '(', '[' -> {
           pattern.endPart(false);
-          at = c == '(' ? endOfGroup(text, at) : endOfClass(text, at);
+          branches.add(pattern.query());
+          pattern = new Pattern();
+        }
+        case '(' -> {
+          int end = endOfGroup(text, at);
+          pattern.add(depth < GROUP_DEPTH ? ofGroup(text, at, end, depth) : null);
+          at = end;
+        }
+        case '[' -> {
+          pattern.endPart(false);
+          at = endOfClass(text, at);
         }
         case '*', '?', '{' -> {
           pattern.dropLast();
@@ -153,7 +182,10 @@ final class Trigrams {
           } else {
             // Some escapes go on with digits and letters.
             pattern.endPart(false);
-            while (at + 1 < text.length() && Character.isLetterOrDigit(text.charAt(at + 1))) {
+            boolean isShort = at < text.length() && SHORT_ESCAPES.indexOf(text.charAt(at)) >= 0;
+            while (!isShort
+                && at + 1 < text.length()
+                && Character.isLetterOrDigit(text.charAt(at + 1))) {
               at++;
             }
           }
@@ -163,7 +195,17 @@ final class Trigrams {
       at++;
     }
     pattern.endPart(false);
-    return pattern.query();
+    branches.add(pattern.query());
+    return branches.size() == 1 ? branches.getFirst() : TermQuery.any(branches);
+  }
+
+  /** What a group asks for; null when it may be missing, or only looks ahead or behind. */
+  private static @Nullable TermQuery ofGroup(String text, int open, int close, int depth) {
+    boolean isOptional = close + 1 < text.length() && "*?{".indexOf(text.charAt(close + 1)) >= 0;
+    int start = open + (text.startsWith("(?:", open) ? "(?:".length() : 1);
+    return close >= text.length() || isOptional || text.charAt(start) == '?'
+        ? null
+        : matching(text.substring(start, close), depth + 1);
   }
 
   private static int endOf(String text, char close, int from) {

@@ -63,8 +63,13 @@ class TrigramsTest {
                     piece + "x?",
                     piece + "(xyz)*",
                     piece + "+",
-                    piece + "x{0,2}")
-                .get(random.nextInt(8)));
+                    piece + "x{0,2}",
+                    "(?:" + piece + "(xyz|uvw)?)+",
+                    "(xyz|(" + piece + ")|[(|]uvw)",
+                    piece + "(?!xyz)(xyz|)",
+                    piece + "x(?#none)?",
+                    piece + "\\d*(xyz){0}")
+                .get(random.nextInt(13)));
       }
 
       assertThat(finds(text.toString(), "=", text.toString())).as("%s", text).isTrue();
@@ -78,6 +83,8 @@ class TrigramsTest {
   @Test
   void otherTextsAreLeftOut() {
     assertThat(finds("abc", "~~", "%xyz%")).isFalse();
-    assertThat(finds("abc", "~", "xyz")).isFalse();
+    for (String regex : List.of("xyz", "xyz|uvw", "abc(xyz|uvw)+", "^(?:.*xyz.*)$", "\\yxyz\\y")) {
+      assertThat(finds("abc", "~", regex)).as(regex).isFalse();
+    }
   }
 }
