@@ -211,3 +211,12 @@ INSERT INTO copies VALUES (1, '2024-01-01', '2024-01-02'), (1, '2024-01-01', NUL
 --> schema: excluding_rows
 --> table: copies
 --> constraint: copies_who_tstzrange_excl
+-- Many rows at once under a constraint on an expression.
+INSERT INTO copies SELECT g % 3, timestamptz '2025-01-01Z' + g * interval '1 hour', timestamptz '2025-01-01Z' + (g + 3) * interval '1 hour' FROM generate_series(1, 1500) g;
+--> 1500 rows
+INSERT INTO copies VALUES (1, '2030-01-01', '2030-01-02'), (2, '2025-01-02 02:10Z', '2025-01-02 02:20Z');
+--> ERROR | 23P01 | conflicting key value violates exclusion constraint "copies_who_tstzrange_excl"
+--> detail: Key (who, tstzrange(since, until))=(2, ["2025-01-02 02:10:00+00","2025-01-02 02:20:00+00")) conflicts with existing key (who, tstzrange(since, until))=(2, ["2025-01-02 02:00:00+00","2025-01-02 05:00:00+00")).
+--> schema: excluding_rows
+--> table: copies
+--> constraint: copies_who_tstzrange_excl

@@ -140,9 +140,13 @@ final class ExcludingRows {
       return ColumnCollations.of(catalog, index.keys().get(key).collationOid(catalog, table));
     }
 
-    /** Whether rows are in each other's way that are equal in all keys. */
-    boolean isOfEquality() {
-      return exclusion.operators().stream().allMatch(RowExclusion.EQUALITY::equals);
+    /**
+     * Whether a join finds pairs faster than a look-up for each row: all keys must be equal, or no
+     * index has the values of one, so that each look-up would compute them anew.
+     */
+    boolean isForJoin() {
+      return exclusion.operators().stream().allMatch(RowExclusion.EQUALITY::equals)
+          || index.storedColumns().contains(0);
     }
 
     /** The position among {@code columns} of a key that is a column and must be equal, or -1. */
@@ -427,7 +431,7 @@ final class ExcludingRows {
             + " FROM "
             + rows
             + " AS a, "
-            + (constraint.isOfEquality() ? rows + " AS b" : looked(constraint, rows))
+            + (constraint.isForJoin() ? rows + " AS b" : looked(constraint, rows))
             + " WHERE "
             + (condition.isEmpty() ? "" : condition + " AND ")
             + list(keys, " AND ", constraint::comparison)
