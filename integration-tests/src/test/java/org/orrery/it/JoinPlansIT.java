@@ -20,6 +20,33 @@ class JoinPlansIT extends HypertableSession {
   }
 
   @Test
+  void aLimitJoinsFewRowsOfTheSmallerSide() throws SQLException {
+    execute(
+        "CREATE TABLE lines AS SELECT i AS id, i * interval '1 minute' AS took"
+            + " FROM generate_series(1, 20000) i",
+        "CREATE INDEX ON lines (id)",
+        "CREATE INDEX ON lines (took)");
+    String explain = "EXPLAIN (ANALYZE, COSTS OFF) SELECT 1 FROM events e JOIN lines l ON ";
+    assertThat(rows(explain + "l.id BETWEEN e.id AND e.id + 2 LIMIT 5").toString())
+        .contains("lines_id_idx");
+    String pairs = "SELECT e.id, l.id FROM events e JOIN lines l ON l.id BETWEEN e.id AND e.id + 2";
+    assertThat(rows(pairs + " LIMIT 5 OFFSET 60"))
+        .isEqualTo(rows(pairs + " LIMIT 900").subList(60, 65));
+    assertThat(rows(explain + "l.took = e.id * interval '1 hour' WHERE e.id = 7").toString())
+        .containsPattern("on lines[^,]* rows=1 ");
+  }
+
+  @Test
+  void explainNamesAPartialIndex() throws SQLException {
+    execute(
+        "CREATE TABLE jobs AS SELECT * FROM events",
+        "CREATE INDEX open_jobs ON jobs (id) WHERE kind = 1");
+    assertThat(rows("EXPLAIN SELECT * FROM jobs WHERE kind = 1 AND id = 7").toString())
+        .contains("Index Scan using open_jobs");
+    assertThat(rows("EXPLAIN SELECT * FROM jobs WHERE id > 7").toString()).contains("Seq Scan");
+  }
+
+  @Test
   void aLargeJoinByTheElementsOfArraysIsAHashJoin() throws SQLException {
     assertThat(
             rows("EXPLAIN SELECT * FROM events a JOIN events b ON b.id = ANY (a.near)").toString())

@@ -60,3 +60,21 @@ SELECT count(*), sum(id) FROM (SELECT u.id, p.name FROM uses u JOIN parts p ON p
 --> (count int8, sum numeric)
 --> 18 | 85001
 ROLLBACK;
+-- Rounds of the smaller side: it has a condition of its own, or the join goes by a range.
+CREATE TABLE marks AS SELECT g AS id, g % 6000 AS part FROM generate_series(1, 40000) g;
+--> 40000 rows
+CREATE INDEX ON marks (part);
+CREATE INDEX ON parts (kind);
+ANALYZE marks;
+SELECT count(DISTINCT id), bool_and(part % 7 = 3) FROM (SELECT m.* FROM marks m JOIN parts p ON p.id = m.part WHERE p.kind = 3 LIMIT 150) x;
+--> (count int8, bool_and bool)
+--> 150 | t
+SELECT count(*), sum(id) FROM (SELECT m.id FROM marks m JOIN parts p ON p.id = m.part WHERE p.kind = 3 LIMIT 9000) x;
+--> (count int8, sum int8)
+--> 5714 | 114287716
+SELECT count(DISTINCT (id, low)), bool_and(part - low IN (0, 1)) FROM (SELECT m.*, p.id AS low FROM parts p JOIN marks m ON m.part BETWEEN p.id AND p.id + 1 LIMIT 400) x;
+--> (count int8, bool_and bool)
+--> 400 | t
+SELECT count(*), sum(id) FROM (SELECT m.id FROM parts p JOIN marks m ON m.part BETWEEN p.id * 9 AND p.id * 9 + 1 LIMIT 20000) x;
+--> (count int8, sum int8)
+--> 8880 | 177618648

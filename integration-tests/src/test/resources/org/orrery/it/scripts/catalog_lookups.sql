@@ -39,3 +39,38 @@ ALTER TABLE p ALTER COLUMN x SET DEFAULT id;
 ALTER TABLE p ALTER COLUMN x SET DEFAULT now();
 --> ERROR | 42804 | column "x" is of type integer but default expression is of type timestamp with time zone
 --> hint: You will need to rewrite or cast the expression.
+-- Any condition on a name narrows the rows that are made, and columns that are not read are left out.
+CREATE VIEW shown AS SELECT id FROM p;
+CREATE TYPE looked_for AS ENUM ('a');
+SELECT table_name, column_name, column_default FROM information_schema.columns WHERE table_schema = current_schema() AND upper(table_name) IN ('P', 'SHOWN') AND column_name NOT LIKE 'x%' ORDER BY 1, 2;
+--> (table_name name, column_name name, column_default varchar)
+--> p | id | NULL
+--> p | n | 3
+--> shown | id | NULL
+SELECT table_name FROM information_schema.tables WHERE table_schema = current_schema() AND 1 / (length(table_name) - 1) = 0;
+--> ERROR | 22012 | division by zero
+SELECT viewname, definition IS NULL FROM pg_views WHERE viewname ~ '^sho' AND schemaname = current_schema();
+--> (viewname name, ?column? bool)
+--> shown | f
+SELECT typname FROM pg_type WHERE typname IN ('_looked_for', '_shown') AND typnamespace = current_schema()::regnamespace ORDER BY 1;
+--> (typname name)
+--> _looked_for
+--> _shown
+SELECT typname FROM pg_type WHERE oid = 'looked_for[]'::regtype;
+--> (typname name)
+--> _looked_for
+SELECT relname FROM pg_class WHERE relname LIKE 'p\_%' AND relnamespace = current_schema()::regnamespace;
+--> (relname name)
+--> p_pkey
+SELECT conrelid::regclass::text, contype FROM pg_constraint WHERE conname = 'c_id_fkey' AND connamespace = current_schema()::regnamespace ORDER BY 1;
+--> (conrelid text, contype char)
+--> c | f
+SELECT constraint_name, column_name FROM information_schema.constraint_column_usage WHERE table_name = 'p' AND table_schema = current_schema() ORDER BY 1, 2;
+--> (constraint_name name, column_name name)
+--> c_id_fkey | id
+--> c_id_fkey1 | id
+--> c_p_fkey | id
+--> p_pkey | id
+SELECT objid::regclass::text, deptype FROM pg_depend WHERE refobjid = (SELECT oid FROM pg_constraint WHERE conrelid = 'p'::regclass AND contype = 'p');
+--> (objid text, deptype char)
+--> p_pkey | i

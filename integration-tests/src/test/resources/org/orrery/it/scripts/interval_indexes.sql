@@ -26,3 +26,21 @@ TABLE answers;
 --> (equal _int4, listed _int4, above _int4, around _int4, longest _int4, shortest int4, most interval)
 --> {0,240,241} | {8,9,12,13} | {4996,4997,5000} | {1,718,722} | {1436,1437,1432,1433,1428} | 4998 | 1250 days
 COMMIT;
+SELECT c.id FROM calls c JOIN (VALUES (interval '2 months'), ('60 days'), ('72 hours'), (NULL)) v (took) USING (took) ORDER BY 1;
+--> (id int4)
+--> 0
+--> 0
+--> 12
+--> 13
+--> 240
+--> 240
+--> 241
+--> 241
+SELECT c.id, d.id FROM calls c LEFT JOIN calls d ON d.took = c.took * 2 WHERE c.id IN (3, 4, 120) ORDER BY 1, 2;
+--> (id int4, id int4)
+--> 3 | NULL
+--> 4 | 8
+--> 4 | 9
+--> 120 | 0
+--> 120 | 240
+--> 120 | 241

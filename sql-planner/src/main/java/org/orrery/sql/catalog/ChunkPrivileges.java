@@ -63,7 +63,8 @@ public final class ChunkPrivileges {
 
   /** The entries of a hypertable's chunks that have their own. */
   public static List<AclEntry> ofChunks(Catalog catalog, int tableOid) {
-    if (catalog.relation(tableOid) instanceof TableEntry table && table.hypertable() == null) {
+    Relation relation = catalog.relation(tableOid);
+    if (relation != null && !(relation instanceof TableEntry table && table.hypertable() != null)) {
       return List.of();
     }
     var found = new ArrayList<AclEntry>();

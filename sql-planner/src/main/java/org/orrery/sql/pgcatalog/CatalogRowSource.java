@@ -61,11 +61,11 @@ public final class CatalogRowSource implements RowSource {
 
   @Override
   public void produce(EvaluationContext context, Consumer<Batch> output) {
-    produce(context, List.of(), output);
+    produce(context, Wanted.ALL, output);
   }
 
   @Override
-  public void produce(EvaluationContext context, List<ColumnRange> wanted, Consumer<Batch> output) {
+  public void produce(EvaluationContext context, Wanted wanted, Consumer<Batch> output) {
     SessionInfo session = SessionInfo.of(context);
     Catalog catalog = session.catalog();
     Kept last = kept;
@@ -74,13 +74,16 @@ public final class CatalogRowSource implements RowSource {
     }
     KeptCatalogRows rows = last.rows();
     if (rows == null) {
-      List<Object> question = question(wanted);
+      List<Object> question = question(wanted.ranges());
       RowStore answer = last.answers().get(question);
       if (answer != null) {
         give(answer, output);
         return;
       }
-      var writer = new RowWriter(shape, last.weight() < PARTIAL_ANSWERS_MAX ? wanted : List.of());
+      // The answer is kept under its ranges, so nothing else may narrow it.
+      Wanted made =
+          last.weight() < PARTIAL_ANSWERS_MAX ? Wanted.within(wanted.ranges()) : Wanted.ALL;
+      var writer = new RowWriter(shape, made);
       filler.fill(session.databaseName(), catalog, writer);
       answer = writer.finish();
       if (writer.isPartial()) {
@@ -91,7 +94,7 @@ public final class CatalogRowSource implements RowSource {
       rows = new KeptCatalogRows(answer);
       kept = new Kept(last.of(), Map.of(), 0, rows);
     }
-    rows.give(wanted, output);
+    rows.give(wanted.ranges(), output);
   }
 
   /** Ranges in a form that is equal for equal values. */

@@ -37,15 +37,15 @@ public final class ChunkRowSource implements RowSource {
 
   @Override
   public void produce(EvaluationContext context, Consumer<Batch> output) {
-    produce(context, List.of(), output);
+    produce(context, Wanted.ALL, output);
   }
 
   @Override
-  public void produce(EvaluationContext context, List<ColumnRange> wanted, Consumer<Batch> output) {
+  public void produce(EvaluationContext context, Wanted wanted, Consumer<Batch> output) {
     ofCatalog.produce(context, wanted, output);
     SessionInfo session = SessionInfo.of(context);
     Catalog catalog = session.catalog();
-    List<ChunkRelation> chunks = chunks(context, wanted);
+    List<ChunkRelation> chunks = chunks(context, wanted.ranges());
     for (int from = 0; from < chunks.size(); from += PART) {
       context.checkCancelled();
       List<ChunkRelation> part = chunks.subList(from, Math.min(from + PART, chunks.size()));

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.BytesVector;
@@ -24,6 +25,7 @@ import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.plan.KeyRange;
+import org.orrery.sql.exec.plan.RowSource.Wanted;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -43,31 +45,45 @@ public final class RowWriter {
   private final RowStore store;
   private final Vector[] current;
   private final boolean[] isSet;
-  private final List<ColumnRange> wanted;
+  private final boolean[] isRead;
+  private final Wanted wanted;
   private boolean hasRow;
   private boolean isPartial;
 
   RowWriter(RelationShape shape) {
-    this(shape, List.of());
+    this(shape, Wanted.ALL);
   }
 
-  /** A writer of which only rows in all of the ranges are asked. */
-  RowWriter(RelationShape shape, List<ColumnRange> ranges) {
+  /** A writer of which only some rows and columns are asked. */
+  RowWriter(RelationShape shape, Wanted wanted) {
     this.shape = shape;
-    this.wanted = ranges;
+    this.wanted = wanted;
     this.store = new RowStore(shape.types());
     int width = shape.columns().size();
     this.current = new Vector[width];
     this.isSet = new boolean[width];
+    this.isRead = new boolean[width];
     for (int i = 0; i < width; i++) {
       current[i] = Vector.allocate(type(i).kind(), 1);
+      current[i].setNull(0);
+      isRead[i] = wanted.isRead().test(i);
     }
   }
 
   /** Whether rows with this text in a column are asked for; others need not be written. */
   public boolean wants(String column, String text) {
     ColumnRange range = range(column);
-    return range == null || wants(range, text.getBytes(StandardCharsets.UTF_8));
+    if (range != null && !wants(range, text.getBytes(StandardCharsets.UTF_8))) {
+      return false;
+    }
+    Predicate<String> test =
+        wanted.tests().isEmpty() ? null : wanted.tests().get(shape.positions().get(column));
+    return test == null || test.test(text);
+  }
+
+  /** Whether the values of a column are asked for; else they need not be computed. */
+  public boolean reads(String column) {
+    return isRead[shape.position(column)];
   }
 
   /** Whether rows with this OID in a column are asked for; others need not be written. */
@@ -143,7 +159,7 @@ public final class RowWriter {
   }
 
   private @Nullable ColumnRange range(String column) {
-    for (ColumnRange range : wanted) {
+    for (ColumnRange range : wanted.ranges()) {
       if (shape.columns().get(range.column()).name().equals(column)) {
         return range;
       }
@@ -171,8 +187,10 @@ public final class RowWriter {
     endRow();
     hasRow = true;
     for (int i = 0; i < current.length; i++) {
-      current[i].clear();
-      isSet[i] = false;
+      if (isRead[i]) {
+        current[i].clear();
+      }
+      isSet[i] = !isRead[i];
     }
     return this;
   }
@@ -186,8 +204,10 @@ public final class RowWriter {
    */
   public RowWriter set(String column, @Nullable Object value) {
     int position = shape.position(column);
-    put(type(position), value, current[position], 0);
-    isSet[position] = true;
+    if (isRead[position]) {
+      put(type(position), value, current[position], 0);
+      isSet[position] = true;
+    }
     return this;
   }
 

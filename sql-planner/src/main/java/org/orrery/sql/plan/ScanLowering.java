@@ -40,6 +40,7 @@ import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.exec.plan.TupleId;
+import org.orrery.sql.exec.scan.TextTests;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.plan.bounds.Alternatives;
 import org.orrery.sql.plan.bounds.BranchBounds;
@@ -186,12 +187,16 @@ final class ScanLowering {
   PhysicalPlan filter(PhysicalPlan input, Expr condition) {
     if (input instanceof PhysicalPlan.SystemScan scan && isForScan(condition)) {
       List<Bound> bounds = new ArrayList<>(scan.bounds());
+      List<Expr> tests = new ArrayList<>(scan.tests());
       for (Expr conjunct : Exprs.conjuncts(condition)) {
         new ConditionBounds(context, scan.columns(), ScanIndexes.NONE).addBounds(conjunct, bounds);
+        if (TextTests.suits(conjunct, scan.types())) {
+          tests.add(conjunct);
+        }
       }
       return new PhysicalPlan.Filter(
           new PhysicalPlan.SystemScan(
-              scan.name(), scan.source(), scan.columns(), scan.types(), bounds),
+              scan.name(), scan.source(), scan.columns(), scan.types(), bounds, tests),
           condition);
     }
     if (!(input instanceof PhysicalPlan.TableScan scan)) {
@@ -245,6 +250,7 @@ final class ScanLowering {
             scan.chunks(),
             scan.withRowIds(),
             new ScanIndexes(
+                0,
                 0,
                 Map.of(),
                 new ScanIndexes.Asked(

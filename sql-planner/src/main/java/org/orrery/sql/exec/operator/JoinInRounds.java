@@ -113,7 +113,7 @@ final class JoinInRounds implements Operator {
     return indexedRows(join, factory) > KeyFilter.LISTED_MAX && isPure(join);
   }
 
-  private static boolean isPure(PhysicalPlan plan) {
+  static boolean isPure(PhysicalPlan plan) {
     return Plans.isRepeatable(plan) && !Plans.hasEffects(plan);
   }
 

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
@@ -62,6 +63,9 @@ final class SharedInput implements AutoCloseable {
   private final @Nullable TopBound bound;
   private final Chain top;
 
+  /** The rows that take the place of the right input of the join at the top. */
+  private final @Nullable Operator givenRight;
+
   /** The rows at the bottom of the chain, if they were read before the join's right input. */
   private @Nullable LeftRowsFirst early;
 
@@ -90,6 +94,16 @@ final class SharedInput implements AutoCloseable {
       OperatorFactory factory,
       List<KeyFilter> filters,
       @Nullable TopBound bound) {
+    this(plan, factory, filters, bound, null);
+  }
+
+  private SharedInput(
+      PhysicalPlan plan,
+      OperatorFactory factory,
+      List<KeyFilter> filters,
+      @Nullable TopBound bound,
+      @Nullable Operator givenRight) {
+    this.givenRight = givenRight;
     this.plan = plan;
     this.bound = bound;
     this.factory = factory;
@@ -102,6 +116,12 @@ final class SharedInput implements AutoCloseable {
         close();
       }
     }
+  }
+
+  /** Prepares the join of a table with these rows in the place of its right input. */
+  static SharedInput withRight(HashJoin join, Operator rows, OperatorFactory factory) {
+    Invariant.check(join.left() instanceof PhysicalPlan.TableScan, "more than one join");
+    return new SharedInput(join, factory, List.of(), null, rows);
   }
 
   /** One operator for all rows, which prepares the plan when the first row is asked for. */
@@ -284,9 +304,9 @@ final class SharedInput implements AutoCloseable {
 
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
     JoinFilters handed = JoinFilters.of(join, filters);
-    JoinBuild kept = factory.builds().of(join);
+    JoinBuild kept = givenRight == null ? factory.builds().of(join) : null;
     LeftRowsFirst first =
-        kept == null && LeftRowsFirst.isWorth(join, handed, factory)
+        kept == null && givenRight == null && LeftRowsFirst.isWorth(join, handed, factory)
             ? new LeftRowsFirst(join, factory, alone(join.left(), factory, handed.left()))
             : null;
     early = first == null ? early : first;
@@ -363,8 +383,11 @@ final class SharedInput implements AutoCloseable {
             join,
             factory,
             0,
-            reader -> ParallelParts.read(join.right(), factory, filters, true, reader));
-    if (!filters.isEmpty() || !factory.builds().keep(join, build)) {
+            reader ->
+                givenRight != null
+                    ? List.of(reader.apply(givenRight))
+                    : ParallelParts.read(join.right(), factory, filters, true, reader));
+    if (givenRight != null || !filters.isEmpty() || !factory.builds().keep(join, build)) {
       owned.add(build);
     }
     return build;

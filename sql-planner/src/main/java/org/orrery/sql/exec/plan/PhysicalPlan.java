@@ -154,15 +154,18 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
    * Reads a system relation.
    *
    * @param bounds what every wanted row satisfies; others may come nevertheless
+   * @param tests likewise, conditions of which each reads one text column and no outer row
    */
   record SystemScan(
       String name,
       RowSource source,
       List<Integer> columns,
       List<SqlType> types,
-      List<TableScan.Bound> bounds)
+      List<TableScan.Bound> bounds,
+      List<Expr> tests)
       implements Node {
     public SystemScan {
+      tests = List.copyOf(tests);
       columns = List.copyOf(columns);
       types = List.copyOf(types);
       bounds = List.copyOf(bounds);
@@ -170,7 +173,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
 
     /** All its rows. */
     public SystemScan(String name, RowSource source, List<Integer> columns, List<SqlType> types) {
-      this(name, source, columns, types, List.of());
+      this(name, source, columns, types, List.of(), List.of());
     }
   }
 

@@ -1,7 +1,10 @@
 package org.orrery.sql.exec.plan;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.orrery.data.Batch;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -13,13 +16,27 @@ public interface RowSource {
   /** Gives all rows, in batches the consumer does not keep. */
   void produce(EvaluationContext context, Consumer<Batch> output);
 
-  /**
-   * Gives at least the rows that are in all of the ranges.
-   *
-   * @param wanted ranges by the relation's columns
-   */
-  default void produce(
-      EvaluationContext context, List<ColumnRange> wanted, Consumer<Batch> output) {
+  /** Gives at least the wanted rows. Their columns that are not read may be NULL. */
+  default void produce(EvaluationContext context, Wanted wanted, Consumer<Batch> output) {
     produce(context, output);
+  }
+
+  /**
+   * What a scan needs of a relation, by the relation's columns. Used by one thread.
+   *
+   * @param ranges each wanted row is in all of these
+   * @param tests its texts pass these
+   * @param isRead whether the values of a column matter
+   */
+  record Wanted(
+      List<ColumnRange> ranges, Map<Integer, Predicate<String>> tests, IntPredicate isRead) {
+
+    /** All columns of all rows. */
+    public static final Wanted ALL = within(List.of());
+
+    /** All columns of the rows in some ranges. */
+    public static Wanted within(List<ColumnRange> ranges) {
+      return new Wanted(ranges, Map.of(), _ -> true);
+    }
   }
 }

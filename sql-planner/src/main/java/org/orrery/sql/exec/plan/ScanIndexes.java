@@ -12,6 +12,8 @@ import org.orrery.storage.api.ScanRequest.FirstOf;
  * row of another.
  *
  * @param ofBounds OID of the one that the scan's own bounds are looked up in; 0 for none
+ * @param ofPartial else of a partial one. The bounds may say no more than its condition, so they
+ *     promise no few rows
  * @param byFirstColumn OIDs of those over all rows, by the position of their first column in the
  *     schema
  * @param asked what they are asked beside the bounds
@@ -23,6 +25,7 @@ import org.orrery.storage.api.ScanRequest.FirstOf;
  */
 public record ScanIndexes(
     int ofBounds,
+    int ofPartial,
     Map<Integer, Integer> byFirstColumn,
     Asked asked,
     List<OptionalBounds> optional,
@@ -43,7 +46,7 @@ public record ScanIndexes(
   /** Indexes that are asked nothing yet. */
   public static ScanIndexes of(List<KeptExpression> kept, Map<Integer, Integer> widths) {
     var nothing = new Asked(List.of(), List.of(), List.of(), List.of(), null);
-    return new ScanIndexes(0, Map.of(), nothing, List.of(), kept, widths, null);
+    return new ScanIndexes(0, 0, Map.of(), nothing, List.of(), kept, widths, null);
   }
 
   /**
@@ -105,8 +108,8 @@ public record ScanIndexes(
   }
 
   /** The same conditions, looked up in other indexes. */
-  public ScanIndexes by(int index, Map<Integer, Integer> firstColumns) {
-    return new ScanIndexes(index, firstColumns, asked, optional, kept, widths, firstOf);
+  public ScanIndexes by(int index, int partial, Map<Integer, Integer> firstColumns) {
+    return new ScanIndexes(index, partial, firstColumns, asked, optional, kept, widths, firstOf);
   }
 
   /** These indexes, asked for terms too. */
@@ -114,18 +117,21 @@ public record ScanIndexes(
     var terms = new ArrayList<>(asked.terms);
     terms.add(further);
     var more = new Asked(terms, asked.nullColumns, asked.excluded, asked.oneOf, asked.tids);
-    return new ScanIndexes(ofBounds, byFirstColumn, more, optional, kept, widths, firstOf);
+    return new ScanIndexes(
+        ofBounds, ofPartial, byFirstColumn, more, optional, kept, widths, firstOf);
   }
 
   /** These indexes, asked for the branches of an OR. */
   public ScanIndexes inOneOf(List<Branch> oneOf) {
     var more = new Asked(asked.terms, asked.nullColumns, asked.excluded, oneOf, asked.tids);
-    return new ScanIndexes(ofBounds, byFirstColumn, more, optional, kept, widths, firstOf);
+    return new ScanIndexes(
+        ofBounds, ofPartial, byFirstColumn, more, optional, kept, widths, firstOf);
   }
 
   /** These indexes for a scan of which the first rows of each key are enough. */
   ScanIndexes with(FirstOf first) {
-    return new ScanIndexes(ofBounds, byFirstColumn, asked, optional, kept, widths, first);
+    return new ScanIndexes(
+        ofBounds, ofPartial, byFirstColumn, asked, optional, kept, widths, first);
   }
 
   /** OID of the index when rows must be in further ranges too; 0 for none. */
@@ -134,6 +140,6 @@ public record ScanIndexes(
     for (int i = 0; i < further.size() && index == 0; i++) {
       index = byFirstColumn.getOrDefault(further.get(i).column(), 0);
     }
-    return index;
+    return index == 0 ? ofPartial : index;
   }
 }

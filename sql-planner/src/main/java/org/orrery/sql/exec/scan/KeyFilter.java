@@ -75,7 +75,7 @@ public record KeyFilter(
 
   /** Whether a filter can list values of a type. */
   public static boolean canList(SqlType type) {
-    return ScanOrder.isKept(type) || type == BuiltinTypes.BPCHAR;
+    return ScanOrder.isRanged(type) || type == BuiltinTypes.BPCHAR;
   }
 
   /** A filter of a few values, which may repeat, of a type that it {@link #canList}. */
@@ -221,7 +221,7 @@ public record KeyFilter(
   /** Whether values of two types are equal, and in order, as storage has them. */
   private static boolean isSameOrder(SqlType a, SqlType b) {
     return (a.kind() == PhysicalKind.LONG && b.kind() == PhysicalKind.LONG)
-        || (ScanOrder.isKept(a) && ScanOrder.isSame(a, b));
+        || (ScanOrder.isRanged(a) && ScanOrder.isSame(a, b));
   }
 
   /** Whether a scan tests blocks and rows: storage knows the ends of the values, not their gaps. */

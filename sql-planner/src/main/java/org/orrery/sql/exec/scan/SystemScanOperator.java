@@ -7,6 +7,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.RowSource.Wanted;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -17,7 +18,7 @@ public final class SystemScanOperator implements Operator {
   private final ExecutionContext context;
 
   /** Null when no row can match. */
-  private final @Nullable List<ColumnRange> wanted;
+  private final @Nullable Wanted wanted;
 
   private RowStore.@Nullable Reader reader;
 
@@ -31,7 +32,11 @@ public final class SystemScanOperator implements Operator {
     for (ColumnRange range : further) {
       ranges = ranges == null ? null : ScanBounds.with(ranges, range);
     }
-    this.wanted = ranges;
+    this.wanted =
+        ranges == null
+            ? null
+            : new Wanted(
+                ranges, TextTests.of(scan, factory.expressions()), scan.columns()::contains);
   }
 
   @Override

@@ -41,26 +41,33 @@ final class ColumnViews {
       boolean isSystem = relation instanceof SystemRelation;
       boolean isWhole = permissions.seesAllColumns(relation);
       for (ColumnEntry column : relation.columns()) {
-        if (!isWhole && permissions.ofColumn(relation.oid(), column.number()) == 0) {
+        if (!rows.wants("column_name", column.name())
+            || (!isWhole && permissions.ofColumn(relation.oid(), column.number()) == 0)) {
           continue;
         }
         SequenceEntry identity = catalog.identity(relation.oid(), column.number());
         InformationSchema.table(rows.row(), database, catalog, relation)
             .set("column_name", column.name())
             .set("ordinal_position", column.number())
-            .set("column_default", column.isGenerated() ? null : defaultOf(context, column))
+            .set(
+                "column_default",
+                column.isGenerated() || !rows.reads("column_default")
+                    ? null
+                    : defaultOf(context, column))
             .set("is_nullable", InformationSchema.yesOrNo(isNullable(catalog, column)))
             .set("dtd_identifier", Integer.toString(column.number()))
             .set("is_self_referencing", "NO")
             .set("is_identity", InformationSchema.yesOrNo(identity != null))
             .set("identity_cycle", "NO")
             .set("is_generated", column.isGenerated() ? "ALWAYS" : "NEVER")
-            .set("generation_expression", column.isGenerated() ? defaultOf(context, column) : null)
-            .set(
-                "is_updatable",
-                InformationSchema.yesOrNo(
-                    UpdatableViews.isUpdatable(
-                        catalog, relation, number -> number == column.number(), false)));
+            .set("generation_expression", column.isGenerated() ? defaultOf(context, column) : null);
+        if (rows.reads("is_updatable")) {
+          rows.set(
+              "is_updatable",
+              InformationSchema.yesOrNo(
+                  UpdatableViews.isUpdatable(
+                      catalog, relation, number -> number == column.number(), false)));
+        }
         if (identity != null) {
           identity(rows, identity);
         }

@@ -112,19 +112,20 @@ final class ConstraintViews {
   }
 
   /** The constraints of tables that the role may change. */
-  private List<Constraint> ofChanged(Collection<Relation> relations) {
-    return of(relations).stream().filter(each -> permissions.changes(each.table())).toList();
+  private List<Constraint> ofChanged(Collection<Relation> relations, RowWriter rows) {
+    return of(relations, rows).stream().filter(each -> permissions.changes(each.table())).toList();
   }
 
   private boolean owns(TableEntry table) {
     return permissions.owns(SecuredObject.of(catalog, table));
   }
 
-  private List<Constraint> all() {
-    return of(catalog.relations());
+  private List<Constraint> all(RowWriter rows) {
+    return of(catalog.relations(), rows);
   }
 
-  private List<Constraint> of(Collection<Relation> relations) {
+  /** The constraints of some tables that have the names which are asked for. */
+  private List<Constraint> of(Collection<Relation> relations, RowWriter rows) {
     var found = new ArrayList<Constraint>();
     for (Relation relation : relations) {
       if (!(relation instanceof TableEntry table)
@@ -132,6 +133,10 @@ final class ConstraintViews {
         continue;
       }
       for (TableEntry.CheckEntry check : table.checks()) {
+        if (!rows.wants("constraint_name", check.name())
+            || !rows.wants("table_name", table.name())) {
+          continue;
+        }
         String sql = check.conditionSql();
         found.add(
             new Constraint(
@@ -168,6 +173,7 @@ final class ConstraintViews {
             new Constraint(table, key.name(), Kind.FOREIGN_KEY, key.columns(), "", key, null));
       }
     }
+    found.removeIf(each -> !rows.wants("constraint_name", each.name()));
     return found;
   }
 
@@ -178,7 +184,7 @@ final class ConstraintViews {
   }
 
   private void constraints(RowWriter rows) {
-    for (Constraint constraint : ofChanged(InformationSchema.asked(catalog, rows).toList())) {
+    for (Constraint constraint : ofChanged(InformationSchema.asked(catalog, rows).toList(), rows)) {
       named(rows.row(), constraint)
           .set("constraint_type", constraint.kind().text)
           .set("is_deferrable", InformationSchema.yesOrNo(constraint.isDeferrable()))
@@ -199,7 +205,7 @@ final class ConstraintViews {
   }
 
   private void checks(RowWriter rows) {
-    for (Constraint constraint : all()) {
+    for (Constraint constraint : all(rows)) {
       if (!constraint.kind().isKey() && owns(constraint.table())) {
         named(rows.row(), constraint).set("check_clause", constraint.clause());
       }
@@ -228,7 +234,7 @@ final class ConstraintViews {
   }
 
   private void keyColumns(RowWriter rows) {
-    for (Constraint constraint : of(InformationSchema.asked(catalog, rows).toList())) {
+    for (Constraint constraint : of(InformationSchema.asked(catalog, rows).toList(), rows)) {
       for (int i = 0; constraint.kind().isKey() && i < constraint.columns().size(); i++) {
         if (!permissions.sees(constraint.table(), constraint.columns().get(i))) {
           continue;
@@ -254,7 +260,7 @@ final class ConstraintViews {
   }
 
   private void references(RowWriter rows) {
-    for (Constraint constraint : ofChanged(catalog.relations())) {
+    for (Constraint constraint : ofChanged(catalog.relations(), rows)) {
       ForeignKeyEntry key = constraint.foreign();
       if (key == null) {
         continue;
@@ -278,10 +284,10 @@ final class ConstraintViews {
 
   /** A foreign key is there with the columns that it references. */
   private void columns(RowWriter rows) {
-    for (Constraint constraint : all()) {
+    for (Constraint constraint : all(rows)) {
       ForeignKeyEntry key = constraint.foreign();
       TableEntry table = usedTable(constraint);
-      if (!owns(table)) {
+      if (!rows.wants("table_name", table.name()) || !owns(table)) {
         continue;
       }
       for (int number : key == null ? constraint.columns() : key.referencedColumns()) {
@@ -293,7 +299,7 @@ final class ConstraintViews {
   }
 
   private void tables(RowWriter rows) {
-    for (Constraint constraint : all()) {
+    for (Constraint constraint : all(rows)) {
       TableEntry table = usedTable(constraint);
       if (constraint.kind().isKey() && owns(table)) {
         named(rows.row(), constraint);

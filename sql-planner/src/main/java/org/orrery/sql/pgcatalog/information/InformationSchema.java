@@ -167,7 +167,7 @@ public final class InformationSchema {
       table(rows.row(), session.databaseName(), catalog, relation)
           .set(
               "view_definition",
-              permissions.owns(SecuredObject.of(catalog, relation))
+              rows.reads("view_definition") && permissions.owns(SecuredObject.of(catalog, relation))
                   ? ViewText.definition(context, relation.oid())
                   : null)
           .set("check_option", checkOption(relation))

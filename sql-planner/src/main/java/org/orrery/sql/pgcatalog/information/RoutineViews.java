@@ -27,13 +27,24 @@ final class RoutineViews {
     to.session("information_schema.parameters", RoutineViews::parameters);
   }
 
-  /** The functions that the current role owns or may call. */
-  private static List<FunctionDef> seen(SessionInfo session) {
+  /** The functions that are asked for, and that the current role owns or may call. */
+  private static List<FunctionDef> seen(SessionInfo session, RowWriter rows) {
     Catalog catalog = session.catalog();
     Permissions permissions = session.permissions();
     return AvailableExtension.existing(catalog).stream()
+        .filter(function -> isWanted(rows, catalog, function))
         .filter(function -> permissions.sees(SecuredObject.of(catalog, function)))
         .toList();
+  }
+
+  private static boolean isWanted(RowWriter rows, Catalog catalog, FunctionDef function) {
+    if (!rows.wants("routine_name", function.name())) {
+      return false;
+    }
+    String schema = AvailableExtension.schemaOf(catalog, function);
+    return rows.wants("routine_schema", schema)
+        && rows.wants("specific_schema", schema)
+        && rows.wants("specific_name", SqlNames.withOid(function.name(), function.oid()));
   }
 
   private static RowWriter specific(RowWriter row, SessionInfo session, FunctionDef function) {
@@ -46,7 +57,7 @@ final class RoutineViews {
     SessionInfo session = SessionInfo.of(context);
     String database = session.databaseName();
     Catalog catalog = session.catalog();
-    for (FunctionDef function : seen(session)) {
+    for (FunctionDef function : seen(session, rows)) {
       RoutineEntry routine = catalog.routine(function.oid());
       SqlType type = function.returnType();
       specific(rows.row(), session, function)
@@ -108,7 +119,7 @@ final class RoutineViews {
   private static void parameters(EvaluationContext context, RowWriter rows) {
     SessionInfo session = SessionInfo.of(context);
     Catalog catalog = session.catalog();
-    for (FunctionDef function : seen(session)) {
+    for (FunctionDef function : seen(session, rows)) {
       RoutineEntry routine = catalog.routine(function.oid());
       int number = 0;
       if (routine != null) {

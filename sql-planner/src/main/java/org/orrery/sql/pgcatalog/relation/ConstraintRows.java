@@ -44,6 +44,9 @@ final class ConstraintRows {
     for (Relation relation : rows.relations(catalog, "conrelid")) {
       if (relation instanceof TableEntry table && isWanted(rows, table.oid(), 0)) {
         for (CheckEntry check : table.checks()) {
+          if (!isNamed(rows, check.oid(), check.name())) {
+            continue;
+          }
           List<Integer> columns = ExpressionText.columnsAndRow(check.conditionSql(), table);
           constraint(rows, check.oid(), check.name(), 'c', table)
               .set("conislocal", Inherited.isLocal(catalog, table, check))
@@ -57,7 +60,10 @@ final class ConstraintRows {
     }
     for (IndexEntry index : rows.indexesOfTables(catalog, "conrelid")) {
       Relation table = catalog.relation(index.tableOid());
-      if (index.constraintOid() != 0 && isWanted(rows, index.tableOid(), 0) && table != null) {
+      if (index.constraintOid() != 0
+          && isWanted(rows, index.tableOid(), 0)
+          && isNamed(rows, index.constraintOid(), index.name())
+          && table != null) {
         RowExclusion exclusion = index.exclusion();
         char kind = index.isPrimary() ? 'p' : index.isUnique() ? 'u' : 'x';
         int parent = Inherited.parentConstraint(catalog, index.oid());
@@ -100,6 +106,11 @@ final class ConstraintRows {
   /** Whether the constraints of a table are asked for that reference another table, or 0. */
   static boolean isWanted(RowWriter rows, int tableOid, int referencedOid) {
     return rows.wants("conrelid", tableOid) && rows.wants("confrelid", referencedOid);
+  }
+
+  /** Whether a constraint is asked for by its OID and name. */
+  static boolean isNamed(RowWriter rows, int oid, String name) {
+    return rows.wants("oid", oid) && rows.wants("conname", name);
   }
 
   private static RowWriter constraint(

@@ -47,7 +47,7 @@ final class DependencyRows {
         .dependencies()
         .all()
         .filter(edge -> !edge.isShared() && edge.kind() != Dependency.Kind.COMPANION)
-        .filter(edge -> isListed(catalog, edge.dependent()))
+        .filter(edge -> isWanted(rows, edge) && isListed(catalog, edge.dependent()))
         .forEach(edge -> row(rows, edge).set("refobjsubid", edge.referenced().part()));
     // The graph lacks this edge, so that hypertables outlive the schema. pg_dump orders by it.
     ExtensionEntry timescaledb = catalog.extension(ExtensionEntry.TIMESCALEDB);
@@ -60,13 +60,20 @@ final class DependencyRows {
               ObjectAddress.of(timescaledb), ObjectAddress.of(home), Dependency.Kind.NORMAL));
     }
     for (KeyTrigger each : KeyTrigger.all(catalog)) {
-      row(
-          rows,
+      var edge =
           new Dependency(
               ObjectAddress.of(SystemClasses.PG_TRIGGER, each.oid()),
               ObjectAddress.of(each.key()),
-              Dependency.Kind.INTERNAL));
+              Dependency.Kind.INTERNAL);
+      if (isWanted(rows, edge)) {
+        row(rows, edge);
+      }
     }
+  }
+
+  private static boolean isWanted(RowWriter rows, Dependency edge) {
+    return rows.wants("refobjid", edge.referenced().oid())
+        && rows.wants("objid", edge.dependent().shown().oid());
   }
 
   /**

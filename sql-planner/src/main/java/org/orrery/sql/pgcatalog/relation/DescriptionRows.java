@@ -18,7 +18,8 @@ final class DescriptionRows {
 
   private static void fill(Catalog catalog, RowWriter rows, boolean isShared) {
     for (CommentEntry comment : catalog.comments()) {
-      if (SystemClasses.isShared(comment.classOid()) != isShared) {
+      if (SystemClasses.isShared(comment.classOid()) != isShared
+          || !rows.wants("objoid", comment.oid())) {
         continue;
       }
       comment

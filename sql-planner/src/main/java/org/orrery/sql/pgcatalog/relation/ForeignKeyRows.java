@@ -22,6 +22,7 @@ final class ForeignKeyRows {
   static void constraints(Catalog catalog, RowWriter rows) {
     for (ForeignKeyEntry key : catalog.foreignKeys()) {
       if (ConstraintRows.isWanted(rows, key.tableOid(), key.referencedOid())
+          && ConstraintRows.isNamed(rows, key.oid(), key.name())
           && catalog.relation(key.tableOid()) instanceof TableEntry table
           && catalog.relation(key.referencedOid()) instanceof TableEntry referenced) {
         List<SqlType> own = types(table, key.columns());

@@ -26,15 +26,18 @@ final class PolicyRows {
   private static void policies(EvaluationContext context, RowWriter rows) {
     for (RowSecurityEntry security : SessionInfo.of(context).catalog().rowSecurities()) {
       for (Policy policy : security.policies()) {
+        if (!rows.wants("polrelid", security.oid()) || !rows.wants("polname", policy.name())) {
+          continue;
+        }
         rows.row()
             .set("oid", policy.oid())
             .set("polname", policy.name())
             .set("polrelid", security.oid())
             .set("polcmd", policy.command().code())
             .set("polpermissive", policy.isPermissive())
-            .set("polroles", policy.roles())
-            .set("polqual", condition(context, policy.usingQuery()))
-            .set("polwithcheck", condition(context, policy.checkQuery()));
+            .set("polroles", policy.roles());
+        condition(context, rows, "polqual", policy.usingQuery());
+        condition(context, rows, "polwithcheck", policy.checkQuery());
       }
     }
   }
@@ -44,7 +47,9 @@ final class PolicyRows {
     for (RowSecurityEntry security : catalog.rowSecurities()) {
       Relation table = catalog.relation(security.oid());
       for (Policy policy : security.policies()) {
-        if (table != null) {
+        if (table != null
+            && rows.wants("tablename", table.name())
+            && rows.wants("policyname", policy.name())) {
           rows.row()
               .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))
               .set("tablename", table.name())
@@ -56,15 +61,18 @@ final class PolicyRows {
                       .map(role -> role == 0 ? "public" : SqlNames.role(catalog, role))
                       .sorted()
                       .toList())
-              .set("cmd", policy.command().name().toUpperCase(Locale.ROOT))
-              .set("qual", condition(context, policy.usingQuery()))
-              .set("with_check", condition(context, policy.checkQuery()));
+              .set("cmd", policy.command().name().toUpperCase(Locale.ROOT));
+          condition(context, rows, "qual", policy.usingQuery());
+          condition(context, rows, "with_check", policy.checkQuery());
         }
       }
     }
   }
 
-  private static @Nullable String condition(EvaluationContext context, @Nullable String query) {
-    return query == null ? null : ViewText.condition(context, query);
+  private static void condition(
+      EvaluationContext context, RowWriter rows, String column, @Nullable String query) {
+    if (query != null && rows.reads(column)) {
+      rows.set(column, ViewText.condition(context, query));
+    }
   }
 }

@@ -47,8 +47,15 @@ final class ProcedureRows {
   }
 
   private void procedures(Catalog catalog, RowWriter rows) {
-    catalog.routines().forEach(routine -> RoutineRows.add(catalog, routine, rows));
+    for (RoutineEntry routine : catalog.routines()) {
+      if (isWanted(rows, routine.oid(), routine.name())) {
+        RoutineRows.add(catalog, routine, rows);
+      }
+    }
     for (FunctionDef function : AvailableExtension.existing(catalog)) {
+      if (!isWanted(rows, function.oid(), function.name())) {
+        continue;
+      }
       SchemaEntry schema = catalog.schema(AvailableExtension.schemaOf(catalog, function));
       if (schema == null || catalog.routine(function.oid()) != null) {
         continue;
@@ -76,6 +83,10 @@ final class ProcedureRows {
       arguments(function, rows);
     }
     internal(catalog, rows);
+  }
+
+  private static boolean isWanted(RowWriter rows, int oid, String name) {
+    return rows.wants("oid", oid) && rows.wants("proname", name);
   }
 
   private RowWriter procedure(RowWriter rows, int oid, int schema, String name) {
@@ -125,6 +136,9 @@ final class ProcedureRows {
   private void internal(Catalog catalog, RowWriter rows) {
     for (String[] row : Resources.rows("internal_proc.tsv")) {
       int oid = Integer.parseInt(row[0]);
+      if (!isWanted(rows, oid, row[1])) {
+        continue;
+      }
       boolean hasTypes =
           Stream.concat(
                   Stream.of(Integer.valueOf(row[2])),

@@ -19,7 +19,7 @@ final class TriggerRows {
 
   private static void triggers(Catalog catalog, RowWriter rows) {
     for (TriggerEntry trigger : catalog.triggers()) {
-      if (!rows.wants("tgrelid", trigger.tableOid())) {
+      if (!rows.wants("tgrelid", trigger.tableOid()) || !rows.wants("tgname", trigger.name())) {
         continue;
       }
       row(rows, trigger)
@@ -27,6 +27,9 @@ final class TriggerRows {
           .set("tgconstraint", trigger.constraint() == null ? 0 : trigger.oid());
     }
     for (KeyTrigger each : KeyTrigger.all(catalog, oid -> rows.wants("tgrelid", oid))) {
+      if (!rows.wants("tgname", each.name())) {
+        continue;
+      }
       row(rows, each.entry(catalog))
           .set("tgisinternal", true)
           .set("tgconstraint", each.key().oid())

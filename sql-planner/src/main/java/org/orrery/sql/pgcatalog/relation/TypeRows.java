@@ -92,6 +92,9 @@ final class TypeRows {
     builtInTypes(catalog, rows);
     for (TypeEntry entry : catalog.definedTypes()) {
       SqlType type = type(catalog, entry.oid());
+      if (!isWanted(rows, type) && !isWanted(rows, catalog.type(entry.arrayOid()))) {
+        continue;
+      }
       int collation = types.collation(type, false, ColumnCollations.ofType(catalog, type));
       row(rows, type, entry)
           .set("typarray", entry.arrayOid())
@@ -137,6 +140,10 @@ final class TypeRows {
     rowTypes(catalog, rows);
   }
 
+  private static boolean isWanted(RowWriter rows, @Nullable SqlType type) {
+    return type != null && rows.wants("oid", type.oid()) && rows.wants("typname", type.name());
+  }
+
   /** The types of relations' rows. */
   private void rowTypes(Catalog catalog, RowWriter rows) {
     List<Integer> oids = rows.wantedOids("oid");
@@ -148,7 +155,8 @@ final class TypeRows {
       boolean isWanted =
           oid != 0 && (rows.wants("oid", oid) || rows.wants("oid", RowTypes.arrayOid(oid)));
       SqlType type = isWanted ? catalog.type(oid) : null;
-      if (type != null) {
+      if (type != null
+          && (isWanted(rows, type) || isWanted(rows, catalog.type(RowTypes.arrayOid(oid))))) {
         int schema = relation.schemaOid();
         int owner = SecuredObject.owner(relation);
         row(rows, type, schema, owner).set("typrelid", relation.oid()).set("typtypmod", -1);

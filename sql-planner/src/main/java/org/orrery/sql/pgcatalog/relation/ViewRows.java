@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog.relation;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
@@ -68,15 +69,27 @@ final class ViewRows {
     }
   }
 
+  private static boolean isWanted(
+      RowWriter rows, String column, Catalog catalog, Relation relation) {
+    return rows.wants(column, relation.name())
+        && rows.wants("schemaname", SqlNames.schema(catalog, relation.schemaOid()));
+  }
+
+  private static @Nullable String definition(
+      EvaluationContext context, RowWriter rows, Relation view) {
+    return rows.reads("definition") ? ViewText.definition(context, view.oid()) : null;
+  }
+
   private static void views(EvaluationContext context, RowWriter rows) {
     Catalog catalog = SessionInfo.of(context).catalog();
     for (Relation relation : catalog.relations()) {
-      if (ClassRows.kind(catalog, relation) == 'v') {
+      if (ClassRows.kind(catalog, relation) == 'v'
+          && isWanted(rows, "viewname", catalog, relation)) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("viewname", relation.name())
             .set("viewowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
-            .set("definition", ViewText.definition(context, relation.oid()));
+            .set("definition", definition(context, rows, relation));
       }
     }
   }
@@ -85,7 +98,7 @@ final class ViewRows {
     Catalog catalog = SessionInfo.of(context).catalog();
     for (Relation relation : catalog.relations()) {
       MaterializedViewEntry view = catalog.materializedView(relation.oid());
-      if (view != null) {
+      if (view != null && isWanted(rows, "matviewname", catalog, relation)) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("matviewname", relation.name())
@@ -93,7 +106,7 @@ final class ViewRows {
             .set("tablespace", TablespaceEntry.nameOf(catalog, relation.oid()))
             .set("hasindexes", !catalog.allIndexes(relation.oid()).isEmpty())
             .set("ispopulated", view.isPopulated())
-            .set("definition", ViewText.definition(context, relation.oid()));
+            .set("definition", definition(context, rows, relation));
       }
     }
   }
@@ -104,19 +117,17 @@ final class ViewRows {
       Relation table = catalog.relation(index.tableOid());
       if (table != null
           && table.schemaOid() != SystemSchemas.PG_TOAST
-          && rows.wants("tablename", table.name())
+          && isWanted(rows, "tablename", catalog, table)
           && rows.wants("indexname", index.name())) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))
             .set("tablename", table.name())
             .set("indexname", index.name())
-            .set("tablespace", TablespaceEntry.nameOf(catalog, index.oid()))
-            .set(
-                "indexdef",
-                ShownConstants.in(
-                    StoredText.shown(
-                        catalog, path, IndexText.statement(catalog, index, path, false)),
-                    format));
+            .set("tablespace", TablespaceEntry.nameOf(catalog, index.oid()));
+        if (rows.reads("indexdef")) {
+          String sql = IndexText.statement(catalog, index, path, false);
+          rows.set("indexdef", ShownConstants.in(StoredText.shown(catalog, path, sql), format));
+        }
       }
     }
   }

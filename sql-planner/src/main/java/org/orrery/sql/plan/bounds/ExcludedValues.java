@@ -42,6 +42,9 @@ public final class ExcludedValues {
                 bound(scan, operand, Comparison.ANY, array);
             case Expr.Not(Expr.In in) ->
                 bound(scan, in.operand(), Comparison.ANY, ConditionBounds.listed(in));
+            case Expr.Not(Expr.Quantified any)
+                when !any.isAll() && context.ordering(any.operator()) == Comparison.EQUAL ->
+                bound(scan, any.operand(), Comparison.ANY, any.array());
             default -> null;
           };
       if (bound != null && (excluded.isEmpty() || excluded.getFirst().column() == bound.column())) {

@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.term.TermKind;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.IndexLookups;
@@ -16,6 +20,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.TermBound;
+import org.orrery.sql.pgcatalog.text.ExpressionText;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -40,7 +45,44 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
         }
       }
     }
-    return best == null ? ofTerms(scan, catalog) : best;
+    best = best == null ? ofTerms(scan, catalog) : best;
+    return best == null ? ofPartial(scan, catalog) : best;
+  }
+
+  /**
+   * The path by a partial index whose condition is about columns that the scan tests. Storage keeps
+   * other rows in such an index too, so the scan need not imply the condition.
+   */
+  private static @Nullable IndexPath ofPartial(TableScan scan, Catalog catalog) {
+    if (scan.bounds().isEmpty()
+        || scan.filter() == null
+        || scan.table().partitioning() != null
+        || !(catalog.relation(scan.table().tableOid()) instanceof TableEntry table)) {
+      return null;
+    }
+    IndexPath best = null;
+    for (IndexEntry index : catalog.indexes(table.oid())) {
+      String condition = index.predicateSql();
+      if (condition == null
+          || !tested(scan).containsAll(ExpressionText.columns(condition, table))) {
+        continue;
+      }
+      for (List<Integer> lookup : IndexLookups.of(table, index)) {
+        List<Bound> bounds = TermKind.of(lookup) == null ? boundsOf(scan, lookup) : List.of();
+        if (bounds.size() > (best == null ? 0 : best.bounds.size())) {
+          best = new IndexPath(index, bounds, List.of());
+        }
+      }
+    }
+    return best;
+  }
+
+  /** The ids of the columns that a scan's filter reads. */
+  private static Set<Integer> tested(TableScan scan) {
+    return Exprs.inputs(Objects.requireNonNull(scan.filter())).stream()
+        .filter(input -> input < scan.columns().size())
+        .map(input -> scan.table().columns().get(scan.columns().get(input)).columnId())
+        .collect(Collectors.toSet());
   }
 
   /** Whether some bounds of a scan let an index, or the chunks of a hypertable, find few rows. */
@@ -86,7 +128,7 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
   /** The indexes of a scan's table, of which it may go by one. */
   public static ScanIndexes indexes(TableScan scan, Catalog catalog) {
     if (scan.table().partitioning() != null) {
-      return scan.indexes().by(0, Map.of());
+      return scan.indexes().by(0, 0, Map.of());
     }
     Map<Integer, Integer> byFirstColumn = new HashMap<>();
     for (IndexEntry index : catalog.indexes(scan.table().tableOid())) {
@@ -98,7 +140,10 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
       }
     }
     IndexPath path = of(scan, catalog);
-    return scan.indexes().by(path == null ? 0 : path.index().oid(), byFirstColumn);
+    int oid = path == null ? 0 : path.index.oid();
+    return path != null && path.index.predicateSql() != null && path.terms.isEmpty()
+        ? scan.indexes().by(0, oid, byFirstColumn)
+        : scan.indexes().by(oid, 0, byFirstColumn);
   }
 
   /** A text with a kept sort key is found by that key in a range, and by its bytes if equal. */

@@ -41,8 +41,8 @@ enum PrefixCondition {
   /** The condition that a function tests; null for other functions. */
   static @Nullable PrefixCondition of(FunctionDef function) {
     return switch (Oids.isBuiltIn(function.oid()) ? function.name() : "") {
-      case "textlike" -> LIKE;
-      case "textregexeq" -> REGEX;
+      case "textlike", "namelike" -> LIKE;
+      case "textregexeq", "nameregexeq" -> REGEX;
       case "starts_with" -> STARTS_WITH;
       case "jsonb_eq" -> JSONB_EQUALS;
       default -> null;
