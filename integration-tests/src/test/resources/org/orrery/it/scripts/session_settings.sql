@@ -17,6 +17,20 @@ SELECT 'a\tb';
 --> (?column? text)
 --> a\tb
 RESET escape_string_warning;
+SET standard_conforming_strings = off;
+SELECT 'plain';
+--> (?column? text)
+--> plain
+SELECT 'c:\\temp';
+--> WARNING | 22P06 | nonstandard use of \\ in a string literal | null | Use the escape string syntax for backslashes, e.g., E'\\'.
+--> (?column? text)
+--> c:\temp
+SELECT 'a\tb\\', E'\t', 'it\'s';
+--> WARNING | 22P06 | nonstandard use of escape in a string literal | null | Use the escape string syntax for escapes, e.g., E'\r\n'.
+--> WARNING | 22P06 | nonstandard use of \' in a string literal | null | Use '' to write quotes in strings, or use the escape string syntax (E'...').
+--> (?column? text, ?column? text, ?column? text)
+--> a\x09b\ | «\x09» | it's
+RESET standard_conforming_strings;
 
 -- An old client asks for nulls with =.
 CREATE TABLE readings (device text, value int);

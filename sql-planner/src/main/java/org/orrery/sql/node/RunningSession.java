@@ -258,7 +258,8 @@ final class RunningSession implements SessionAccess {
     return new Dialect(
         !settings().isOn("standard_conforming_strings"),
         settings().isOn("transform_null_equals"),
-        settings().text("backslash_quote").equals("off"));
+        settings().text("backslash_quote").equals("off"),
+        settings().isOn("escape_string_warning"));
   }
 
   /**

@@ -65,6 +65,7 @@ public final class RelayedValues extends AbstractList<List<Expression>> implemen
         sent != null
                 && sent.hasBackslashes() == dialect.hasBackslashes()
                 && !dialect.refusesEscapedQuotes()
+                && !(dialect.warnsOfEscapes() && sql.contains("\\"))
             ? sent
             : null;
     List<ParsedStatement> all =

@@ -7,11 +7,22 @@ package org.orrery.sql.parser;
  *     off
  * @param hasNullTests whether {@code a = NULL} asks if a is null: {@code transform_null_equals}
  * @param refusesEscapedQuotes whether {@code \'} in a string is an error: {@code backslash_quote}
+ * @param warnsOfEscapes whether an escape in a plain string gives a warning: {@code
+ *     escape_string_warning}
  */
-public record Dialect(boolean hasBackslashes, boolean hasNullTests, boolean refusesEscapedQuotes) {
-  /** A dialect that takes escaped quotes. */
+public record Dialect(
+    boolean hasBackslashes,
+    boolean hasNullTests,
+    boolean refusesEscapedQuotes,
+    boolean warnsOfEscapes) {
+  /** Without escapes there is nothing to warn of, so such dialects are equal. */
+  public Dialect {
+    warnsOfEscapes &= hasBackslashes;
+  }
+
+  /** A dialect that takes all escapes silently. */
   public Dialect(boolean hasBackslashes, boolean hasNullTests) {
-    this(hasBackslashes, hasNullTests, false);
+    this(hasBackslashes, hasNullTests, false, false);
   }
 
   /** SQL as the standard has it; also what the catalog keeps. */

@@ -112,8 +112,10 @@ public final class PgParser {
         PgLexer.tokenize(
             sql,
             PgLexer.IDENTIFIER_BYTES_MAX,
-            dialect.hasBackslashes(),
-            dialect.refusesEscapedQuotes());
+            new PgLexer.Escapes(
+                dialect.hasBackslashes(),
+                dialect.warnsOfEscapes(),
+                dialect.refusesEscapedQuotes()));
     return new PgParser(tokens, dialect).statements();
   }
 

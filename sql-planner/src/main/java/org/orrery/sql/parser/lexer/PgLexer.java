@@ -25,15 +25,23 @@ public final class PgLexer {
   private final int length;
   private final TokenBuffer tokens;
   private final int identifierBytesMax;
-  private final boolean hasBackslashes;
-  private final boolean refusesEscapedQuotes;
+  private final Escapes escapes;
   private int position;
 
-  private PgLexer(
-      String sql, int identifierBytesMax, boolean hasBackslashes, boolean refusesEscapedQuotes) {
-    this.refusesEscapedQuotes = refusesEscapedQuotes;
+  /**
+   * What backslashes do in strings.
+   *
+   * @param areInPlainStrings whether they begin escapes also in a string without {@code E}
+   * @param warns whether such a string gives a warning
+   * @param refusesQuotes whether {@code \'} is an error
+   */
+  public record Escapes(boolean areInPlainStrings, boolean warns, boolean refusesQuotes) {
+    private static final Escapes STANDARD = new Escapes(false, false, false);
+  }
+
+  private PgLexer(String sql, int identifierBytesMax, Escapes escapes) {
     this.sql = sql;
-    this.hasBackslashes = hasBackslashes;
+    this.escapes = escapes;
     this.identifierBytesMax = identifierBytesMax;
     this.length = sql.length();
     this.tokens = new TokenBuffer(sql);
@@ -46,13 +54,12 @@ public final class PgLexer {
 
   /** Reads tokens, and cuts identifiers at another length. */
   public static TokenBuffer tokenize(String sql, int identifierBytesMax) {
-    return tokenize(sql, identifierBytesMax, false, false);
+    return tokenize(sql, identifierBytesMax, Escapes.STANDARD);
   }
 
   /** Splits a text into tokens; backslashes in plain strings may begin escapes. */
-  public static TokenBuffer tokenize(
-      String sql, int identifierBytesMax, boolean hasBackslashes, boolean refusesEscapedQuotes) {
-    var lexer = new PgLexer(sql, identifierBytesMax, hasBackslashes, refusesEscapedQuotes);
+  public static TokenBuffer tokenize(String sql, int identifierBytesMax, Escapes escapes) {
+    var lexer = new PgLexer(sql, identifierBytesMax, escapes);
     try {
       while (lexer.next()) {}
       lexer.tokens.add(TokenBuffer.END, lexer.length, lexer.length, 0, null);
@@ -75,7 +82,7 @@ public final class PgLexer {
     } else if (Ascii.isDigit(c) || (c == '.' && Ascii.isDigit(at(position + 1)))) {
       number();
     } else if (c == '\'') {
-      if (hasBackslashes) {
+      if (escapes.areInPlainStrings) {
         escapeString(position, position);
       } else {
         string(position, position, false);
@@ -155,7 +162,7 @@ public final class PgLexer {
     }
     if ((c == 'u' || c == 'U') && quote == '&') {
       if (at(position + 2) == '\'') {
-        if (hasBackslashes) {
+        if (escapes.areInPlainStrings) {
           throw OrreryException.notSupported("unsafe use of string constant with Unicode escapes")
               .withDetail(
                   "String constants with Unicode escapes cannot be used when"
@@ -208,15 +215,35 @@ public final class PgLexer {
   private void escapeString(int start, int quote) {
     var scanner = new QuotedText(sql, start, quote);
     QuotedText.Raw raw = scanner.scan(true, "unterminated quoted string");
-    if (refusesEscapedQuotes && raw.text().replace("\\\\", "").contains("\\'")) {
+    if (escapes.refusesQuotes && raw.text().replace("\\\\", "").contains("\\'")) {
       throw OrreryException.of(
               SqlState.NONSTANDARD_USE_OF_ESCAPE_CHARACTER, "unsafe use of \\' in a string literal")
           .withHint("Use '' to write quotes in strings. \\' is insecure in client-only encodings.")
           .at(start);
     }
+    int backslash = escapes.warns && start == quote ? raw.text().indexOf('\\') : -1;
+    if (backslash >= 0) {
+      tokens.notices.put(start, escapeWarning(raw.text().charAt(backslash + 1)));
+    }
     String value = EscapeDecoder.decode(raw, start);
     position = scanner.end();
     tokens.add(TokenBuffer.STRING, start, position, 0, value);
+  }
+
+  /** The warning for a plain string whose first escape has this character. */
+  private static Notice escapeWarning(char escaped) {
+    String what = escaped == '\'' || escaped == '\\' ? "\\" + escaped : "escape";
+    String hint =
+        switch (escaped) {
+          case '\'' ->
+              "Use '' to write quotes in strings, or use the escape string syntax (E'...').";
+          case '\\' -> "Use the escape string syntax for backslashes, e.g., E'\\\\'.";
+          default -> "Use the escape string syntax for escapes, e.g., E'\\r\\n'.";
+        };
+    return Notice.warning(
+            SqlState.NONSTANDARD_USE_OF_ESCAPE_CHARACTER,
+            "nonstandard use of " + what + " in a string literal")
+        .withHint(hint);
   }
 
   private void digits(int start, byte kind, String unterminated) {
