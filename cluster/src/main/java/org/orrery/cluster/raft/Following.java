@@ -74,7 +74,7 @@ final class Following {
     return true;
   }
 
-  private boolean isFull() throws IOException {
+  private boolean isFull() {
     long free = seat.fitness().freeBytes();
     return free >= 0 && free < FREE_BYTES_MIN && !journal.hasRoom(MESSAGE_BYTES_MAX);
   }

@@ -236,16 +236,14 @@ final class Journal {
   }
 
   /** Whether so many bytes of entries can be appended without taking more of the volume. */
-  boolean hasRoom(long bytes) throws IOException {
-    return directory.hasSpare()
-        || (isLastFileOpen && files.getLast().end() + bytes <= files.getLast().length());
+  boolean hasRoom(long bytes) {
+    return directory.hasSpare() || (isLastFileOpen && files.getLast().hasRoom(bytes));
   }
 
   /** Adds the next entry. It is durable after the next sync. */
   void append(JournalEntry entry) throws IOException {
     Invariant.check(entry.index() == last.index() + 1, "entries follow each other");
-    if (!isLastFileOpen
-        || files.getLast().end() + JournalFile.bytes(entry) > directory.fileBytes()) {
+    if (!isLastFileOpen || isLastFileDone(JournalFile.bytes(entry))) {
       begin(last, false);
     }
     files.getLast().append(entry, durableIndex);
@@ -262,6 +260,13 @@ final class Journal {
     if (entry.isMembers()) {
       members.put(entry.index(), entry.members());
     }
+  }
+
+  /** A short file grows only while there is no spare one: {@link #hasRoom} counts on that. */
+  private boolean isLastFileDone(int entryBytes) {
+    JournalFile file = files.getLast();
+    return file.end() + entryBytes > directory.fileBytes()
+        || (!file.hasRoom(entryBytes) && directory.hasSpare());
   }
 
   private void begin(EntryId previous, boolean isFresh) throws IOException {

@@ -56,6 +56,9 @@ final class JournalFile {
   private long[] terms = {};
   private int count;
 
+  /** The file's length when it was begun. */
+  private long begunBytes;
+
   /** The greatest index that a record which was read calls durable. */
   private long vouchedIndex;
 
@@ -158,6 +161,12 @@ final class JournalFile {
     bytes.putLong(first.previous().term()).putLong(first.previous().index());
     file.write(0, bytes.putInt(0, checksum(0, bytes, 0, HEADER_BYTES)).clear());
     header = first;
+    begunBytes = file.length();
+  }
+
+  /** Whether a file that was begun takes more bytes without growing. */
+  boolean hasRoom(long bytes) {
+    return end() + bytes <= begunBytes;
   }
 
   /** Makes this a spare file, durably. */
