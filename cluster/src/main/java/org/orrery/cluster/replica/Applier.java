@@ -22,8 +22,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The thread that changes a replica's files: by committed changes, or by copying the leader's.
  *
- * <p>A change that meets a full disk is tried again. After any other error nobody knows what the
- * files hold: the replica stalls until another node serves, and then copies that node's files.
+ * <p>A change that meets a full disk is tried again, until a copy would give room ({@link
+ * FullVolume}). After any other error nobody knows what the files hold: the replica stalls until
+ * another node serves, and then copies that node's files.
  */
 final class Applier implements Runnable {
 
@@ -45,6 +46,7 @@ final class Applier implements Runnable {
   private final FileSource source;
   private final SharedFiles shared;
   private final Function<Peer, FileCopy> copies;
+  private final FullVolume fullVolume;
   private final Keeping keeping;
   private final MemberNodes nodes;
   private final Clock clock;
@@ -73,6 +75,7 @@ final class Applier implements Runnable {
       FileSource source,
       SharedFiles shared,
       Function<Peer, FileCopy> copies,
+      FullVolume fullVolume,
       Keeping keeping,
       MemberNodes nodes,
       Clock clock,
@@ -82,6 +85,7 @@ final class Applier implements Runnable {
     this.source = source;
     this.shared = shared;
     this.copies = copies;
+    this.fullVolume = fullVolume;
     this.keeping = keeping;
     this.nodes = nodes;
     this.clock = clock;
@@ -163,11 +167,31 @@ final class Applier implements Runnable {
       List<JournalEntry> entries = raft.awaitCommitted();
       boolean isDue = clock.nanos() - markedNanos > UNMARKED_NANOS_MAX;
       isDone = apply(entries, isDue || replica.unmarkedBytes() > UNMARKED_BYTES_MAX);
+      copyIfThatGivesRoom();
     }
     if (!isDone) {
       clock.sleepUntil(clock.nanos() + RETRY_NANOS);
     }
     return true;
+  }
+
+  private void copyIfThatGivesRoom() {
+    RaftView view = raft.view();
+    Peer leader = view.isElected() ? null : view.leaderPeer();
+    if (leader == null || !isFull) {
+      fullVolume.noteRoom();
+      return;
+    }
+    try {
+      long gain = fullVolume.gainByCopy(leader);
+      if (gain > 0 && raft.view().term() == view.term() && raft.uninstall()) {
+        LOG.info("cluster.copy_gives_room bytes={}", gain);
+        isFull = false;
+      }
+    } catch (IOException | OrreryException e) {
+      // A leader of an earlier version refuses the question, and so does one that is lost.
+      LOG.debug("cluster.sizes_unknown", e);
+    }
   }
 
   private boolean apply(List<JournalEntry> entries, boolean isMarked) {

@@ -76,6 +76,7 @@ public final class ClusterMember implements AutoCloseable {
   private final Keeping keeping;
   private final FileSource source;
   private final Replica replica;
+  private final FullVolume fullVolume;
   private final Applier applier;
   private final List<Scheduler.Task> threads = new ArrayList<>();
   private volatile DiskRoom room = DiskRoom.UNLIMITED;
@@ -108,6 +109,8 @@ public final class ClusterMember implements AutoCloseable {
     this.files = keeping.files();
     this.source = new FileSource(files, options.shared(), clock, outside.rng());
     this.replica = new Replica(files, directory.mark(), raft.lastIndex(), source::leaving);
+    long roomBytesMin = 2L * options.journalFileBytes();
+    this.fullVolume = new FullVolume(identity, files, options.shared(), calls, clock, roomBytesMin);
     this.applier =
         new Applier(
             raft,
@@ -115,6 +118,7 @@ public final class ClusterMember implements AutoCloseable {
             source,
             options.shared(),
             this::copyFrom,
+            fullVolume,
             keeping,
             nodes,
             clock,
@@ -248,6 +252,8 @@ public final class ClusterMember implements AutoCloseable {
     }
     return switch (service) {
       case LIST_FILES -> applier.list().encode();
+      case MEASURE_FILES ->
+          fullVolume.answer(request, raft.view().isLeading() ? raft.statuses() : List.of());
       case READ_FILE -> source.read(Wanted.decode(request)).encode();
       case INSPECT_SEGMENTS ->
           keeping.answer(KeeperNodes.Call.INSPECT, MemberNodes.requestOf(request));

@@ -26,6 +26,8 @@ public interface NodeCalls {
     READ_SEGMENT("orrery.Segments/Read", 4_000),
     /** How much room and load it has. */
     REPORT_ROOM("orrery.Segments/Room", 4_000),
+    /** How large its files are, for a follower that is full. */
+    MEASURE_FILES("orrery.Files/Measure", 15_000),
     /** Reads a piece of a file. */
     READ_FILE("orrery.Files/Read", 15_000);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.orrery.cluster.replica.SimTime.MILLI;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
+import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.NegligentFileStore;
@@ -39,7 +41,17 @@ class ReplicationSimulationTest {
   private static final int SEEDS = Integer.getInteger("orrery.cluster.seeds", 200);
   private static final int FAULTS = 12;
   private static final Path STRAY = Ledger.DIRECTORY.resolve("stray");
+  private static final Path BALLAST = Ledger.DIRECTORY.resolve("ballast");
   private static final World HONEST = new World() {};
+
+  /** A journal's file holds a whole message, as on a server, and a short lag begins no copy. */
+  private static final World PATIENT =
+      new World() {
+        @Override
+        public int journalFileBytes() {
+          return 256 << 10;
+        }
+      };
 
   private interface Story {
     void tell(SimCluster cluster, SimTime time) throws IOException;
@@ -344,6 +356,74 @@ class ReplicationSimulationTest {
           cluster.recover();
           assertThat(cluster.node("c").view().isCopying()).isFalse();
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 300_000})
+  void aFollowerThatItsOwnFilesHaveFilledRecoversWhenTheyAreRemoved(int freeBytes) {
+    simulate(
+        SEED,
+        PATIENT,
+        3,
+        (cluster, time) -> {
+          FileStore files = fillWithOwnFiles(cluster, time, freeBytes);
+          time.sleep(10_000 * MILLI);
+          assertThat(cluster.node("c").view().isCopying()).as("a copy that cannot fit").isFalse();
+
+          boolean _ = files.delete(BALLAST);
+
+          cluster.await("a whole cluster", cluster::isWhole);
+          cluster.awaitEqualFiles();
+        });
+  }
+
+  @Test
+  void aFullFollowerKeepsItsFilesWhileTheOthersAreNoMajority() {
+    simulate(
+        SEED,
+        PATIENT,
+        3,
+        (cluster, time) -> {
+          boolean _ = fillWithOwnFiles(cluster, time, 0).delete(BALLAST);
+          cluster.node("b").cutPower(true);
+
+          time.sleep(20_000 * MILLI);
+
+          assertThat(cluster.node("c").disk().list(Ledger.DIRECTORY))
+              .contains(BALLAST.getFileName());
+          cluster.node("b").start();
+          cluster.await("a whole cluster", cluster::isWhole);
+          cluster.awaitEqualFiles();
+        });
+  }
+
+  /** Has node c hold {@link #BALLAST} and lack room for the next file; the leader's files. */
+  private static FileStore fillWithOwnFiles(SimCluster cluster, SimTime time, int freeBytes)
+      throws IOException {
+    cluster.rest();
+    FileStore files = cluster.node("a").member().files(1);
+    write(files, BALLAST, 80);
+    cluster.awaitEqualFiles();
+    time.sleep(11_000 * MILLI);
+    SimFileStore disk = cluster.node("c").disk();
+    disk.setVolumeBytes(disk.volumeBytes() - disk.freeBytes() + freeBytes);
+    time.sleep(200 * MILLI);
+    write(files, Ledger.DIRECTORY.resolve("next"), 30);
+    cluster.await(
+        "a full node",
+        () ->
+            cluster.node("a").raft().statuses().stream()
+                .anyMatch(node -> node.state() == NodeStatus.State.FULL));
+    return files;
+  }
+
+  private static void write(FileStore files, Path path, int pieces) throws IOException {
+    try (StoredFile file = files.open(path, FileStore.Mode.CREATE)) {
+      for (int each = 0; each < pieces; each++) {
+        file.write(20_000L * each, ByteBuffer.allocate(20_000).putInt(0, each + 1));
+        file.sync();
+      }
+    }
   }
 
   /** Starts a node anew on a disk that is too small for a copy. */

@@ -70,6 +70,11 @@ final class SimCluster {
       return new Keeping.Options(() -> 0, () -> 0, _ -> false);
     }
 
+    /** The size of a journal's file. A node that is away may lack four of them. */
+    default int journalFileBytes() {
+      return 8 << 10;
+    }
+
     /** Starts what a leader runs beside its ledger. */
     default void lead(ClusterMember member, long term, Scheduler scheduler) {}
   }
@@ -221,7 +226,8 @@ final class SimCluster {
         plug = wires.new Plug(node.name());
         Clock clock = world.clock(node.name(), time.clock());
         var outside = new RaftNode.Surroundings(files, plug, clock, scheduler, rng);
-        var options = new ClusterMember.Options(SHARED, "test", 8 << 10, 32 << 10, world.keeping());
+        int bytes = world.journalFileBytes();
+        var options = new ClusterMember.Options(SHARED, "test", bytes, 4L * bytes, world.keeping());
         try (ClusterMember started =
             ClusterMember.start(outside, world.calls(plug), options, this)) {
           member = started;
@@ -423,6 +429,10 @@ final class SimCluster {
     int before = acknowledged();
     await("a whole cluster", () -> isWhole() && acknowledged() > before + 3);
     rest();
+    awaitEqualFiles();
+  }
+
+  void awaitEqualFiles() {
     await("equal files", () -> nodes.values().stream().map(this::content).distinct().count() == 1);
   }
 
