@@ -599,3 +599,18 @@ create index on dc (id);
 rollback;
 drop schema alter_table_other cascade;
 --> NOTICE | 00000 | drop cascades to 2 other objects | drop cascades to table alter_table_other.c¶drop cascades to view alter_table_other.v
+
+-- The expressions of indexes follow a type that needs no rewrite.
+CREATE TABLE widened (k int, s varchar(5));
+CREATE UNIQUE INDEX widened_lower ON widened (lower(s));
+CREATE INDEX widened_some ON widened (k) WHERE s = 'a';
+INSERT INTO widened VALUES (1, 'a');
+--> 1 row
+ALTER TABLE widened ALTER s TYPE text;
+SELECT indexdef FROM pg_indexes WHERE tablename = 'widened' ORDER BY 1;
+--> (indexdef text)
+--> CREATE INDEX widened_some ON alter_table_actions.widened USING btree (k) WHERE (s = 'a'::text)
+--> CREATE UNIQUE INDEX widened_lower ON alter_table_actions.widened USING btree (lower(s))
+INSERT INTO widened VALUES (2, 'A') ON CONFLICT (lower(s)) DO UPDATE SET k = 3 RETURNING *;
+--> (k int4, s text)
+--> 3 | a

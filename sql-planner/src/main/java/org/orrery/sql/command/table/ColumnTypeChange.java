@@ -235,6 +235,10 @@ final class ColumnTypeChange {
     TableEntry after =
         session.planner().typed(changed, WrittenExpressions.NONE, session.planning());
     if (keepsRows) {
+      // The values are the same, but expressions have gained or lost casts.
+      indexes.stream()
+          .filter(index -> !index.isPlain() && !index.equals(session.catalog().index(index.oid())))
+          .forEach(change::put);
       session.apply(change.put(after));
     } else {
       EventTriggers.of(session).rewriting(table, EventTriggers.TYPE_CHANGED);
