@@ -74,3 +74,9 @@ SELECT constraint_name, column_name FROM information_schema.constraint_column_us
 SELECT objid::regclass::text, deptype FROM pg_depend WHERE refobjid = (SELECT oid FROM pg_constraint WHERE conrelid = 'p'::regclass AND contype = 'p');
 --> (objid text, deptype char)
 --> p_pkey | i
+SELECT table_name FROM information_schema.view_table_usage WHERE view_name = 'shown' AND view_schema = current_schema();
+--> (table_name name)
+--> p
+SELECT count(*) > 0 FROM information_schema.columns;
+--> (?column? bool)
+--> t

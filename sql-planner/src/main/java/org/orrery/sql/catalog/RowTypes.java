@@ -138,7 +138,12 @@ public final class RowTypes {
               column.declaredOid()));
     }
     return DefinedTypes.composite(
-        oid, relation.name(), attributes, arrayOid(oid), "_" + relation.name());
+        oid, relation.name(), attributes, arrayOid(oid), arrayName(relation));
+  }
+
+  /** The name of the type of arrays of a relation's rows. */
+  public static String arrayName(Relation relation) {
+    return "_" + relation.name();
   }
 
   /** A type as a version of the catalog has it; the given one when it is gone. */

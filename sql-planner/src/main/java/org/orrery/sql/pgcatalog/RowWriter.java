@@ -2,13 +2,17 @@ package org.orrery.sql.pgcatalog;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
@@ -19,6 +23,7 @@ import org.orrery.data.form.Typmods;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.Resources;
@@ -45,7 +50,13 @@ public final class RowWriter {
   private final RowStore store;
   private final Vector[] current;
   private final boolean[] isSet;
-  private final boolean[] isRead;
+
+  /** The positions of the columns that are read. Only these are stored. */
+  private final int[] read;
+
+  /** By position, a column's place among these, or -1. */
+  private final int[] places;
+
   private final Wanted wanted;
   private boolean hasRow;
   private boolean isPartial;
@@ -58,15 +69,16 @@ public final class RowWriter {
   RowWriter(RelationShape shape, Wanted wanted) {
     this.shape = shape;
     this.wanted = wanted;
-    this.store = new RowStore(shape.types());
     int width = shape.columns().size();
-    this.current = new Vector[width];
-    this.isSet = new boolean[width];
-    this.isRead = new boolean[width];
-    for (int i = 0; i < width; i++) {
-      current[i] = Vector.allocate(type(i).kind(), 1);
-      current[i].setNull(0);
-      isRead[i] = wanted.isRead().test(i);
+    this.read = IntStream.range(0, width).filter(wanted.isRead()).toArray();
+    this.store = new RowStore(Arrays.stream(read).mapToObj(this::type).toList());
+    this.current = new Vector[read.length];
+    this.isSet = new boolean[read.length];
+    this.places = new int[width];
+    Arrays.fill(places, -1);
+    for (int i = 0; i < read.length; i++) {
+      current[i] = Vector.allocate(type(read[i]).kind(), 1);
+      places[read[i]] = i;
     }
   }
 
@@ -83,7 +95,7 @@ public final class RowWriter {
 
   /** Whether the values of a column are asked for; else they need not be computed. */
   public boolean reads(String column) {
-    return isRead[shape.position(column)];
+    return places[shape.position(column)] >= 0;
   }
 
   /** Whether rows with this OID in a column are asked for; others need not be written. */
@@ -108,6 +120,17 @@ public final class RowWriter {
     }
     isPartial = true;
     return oids;
+  }
+
+  /** The one text that a column is asked to have; null when there may be others. */
+  public byte @Nullable [] wantedText(String column) {
+    ColumnRange range = range(column);
+    List<Object> values = range == null ? null : ChunkRowSource.values(range);
+    if (values == null || values.size() != 1 || !(values.getFirst() instanceof byte[] text)) {
+      return null;
+    }
+    isPartial = true;
+    return text;
   }
 
   /** The relations whose OID is asked for in a column, perhaps among others. */
@@ -187,10 +210,8 @@ public final class RowWriter {
     endRow();
     hasRow = true;
     for (int i = 0; i < current.length; i++) {
-      if (isRead[i]) {
-        current[i].clear();
-      }
-      isSet[i] = !isRead[i];
+      current[i].clear();
+      isSet[i] = false;
     }
     return this;
   }
@@ -204,9 +225,10 @@ public final class RowWriter {
    */
   public RowWriter set(String column, @Nullable Object value) {
     int position = shape.position(column);
-    if (isRead[position]) {
-      put(type(position), value, current[position], 0);
-      isSet[position] = true;
+    int place = places[position];
+    if (place >= 0) {
+      put(type(position), value, current[place], 0);
+      isSet[place] = true;
     }
     return this;
   }
@@ -223,7 +245,8 @@ public final class RowWriter {
     }
     for (int i = 0; i < current.length; i++) {
       if (!isSet[i]) {
-        put(type(i), shape.columns().get(i).isNotNull() ? zero(type(i)) : null, current[i], 0);
+        ColumnEntry column = shape.columns().get(read[i]);
+        put(column.type(), column.isNotNull() ? zero(column.type()) : null, current[i], 0);
       }
     }
     store.appendRow(current, 0);
@@ -237,7 +260,20 @@ public final class RowWriter {
     return type.kind() == PhysicalKind.BYTES ? "" : 0;
   }
 
-  /** Ends the last row; the rows. */
+  /** Ends the last row, and gives the rows with no vectors for the columns that are not read. */
+  void give(Consumer<Batch> output) {
+    CatalogRowSource.give(
+        finish(),
+        batch -> {
+          var columns = new Vector[places.length];
+          for (int i = 0; i < read.length; i++) {
+            columns[read[i]] = batch.column(i);
+          }
+          output.accept(new Batch(columns, batch.rowCount()));
+        });
+  }
+
+  /** Ends the last row; the columns of the rows that are read. */
   RowStore finish() {
     endRow();
     return store;

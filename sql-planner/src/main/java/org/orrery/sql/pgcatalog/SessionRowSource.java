@@ -17,6 +17,6 @@ public record SessionRowSource(RelationShape shape, SessionFiller filler) implem
   public void produce(EvaluationContext context, Wanted wanted, Consumer<Batch> output) {
     var writer = new RowWriter(shape, wanted);
     filler.fill(context, writer);
-    CatalogRowSource.give(writer.finish(), output);
+    writer.give(output);
   }
 }

@@ -118,7 +118,7 @@ final class JoinInRounds implements Operator {
   }
 
   /** Whether a plan only reads and joins tables. */
-  private static boolean isRead(PhysicalPlan plan, boolean mayFilter) {
+  static boolean isRead(PhysicalPlan plan, boolean mayFilter) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan ->
           mayFilter || (scan.filter() == null && scan.bounds().isEmpty());

@@ -421,12 +421,12 @@ public final class OperatorFactory implements Operators {
       return new LimitOperator(
           limit, expressions, needed -> new NeededRows(this, needed).of(limit.input()));
     }
+    if (limit.fetch() != null && RightRounds.suits(limit.input(), this)) {
+      return new LimitOperator(RightRounds.of(limit.input(), this), limit, expressions);
+    }
     if (limit.fetch() != null && JoinInRounds.suits(limit.input(), this)) {
       return new LimitOperator(
           limit, expressions, needed -> JoinInRounds.of(limit.input(), needed.getAsLong(), this));
-    }
-    if (limit.fetch() != null && RightRounds.suits(limit.input(), this)) {
-      return new LimitOperator(RightRounds.of(limit.input(), this), limit, expressions);
     }
     Operator input = isAnyRowEnough(limit) ? anyRow(limit.input()) : create(limit.input());
     return new LimitOperator(input, limit, expressions);

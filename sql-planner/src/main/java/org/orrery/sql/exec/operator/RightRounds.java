@@ -57,6 +57,8 @@ final class RightRounds implements Operator {
       case HashJoin join ->
           join.kind() == JoinKind.INNER
               && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY
+              // Rounds of left rows suit better unless a condition takes most of their partners.
+              && !(JoinInRounds.isRead(join.right(), false) && JoinInRounds.suits(plan, factory))
               && JoinInRounds.isPure(join)
               && !Plans.readsAround(join);
       default -> false;

@@ -16,7 +16,7 @@ public interface RowSource {
   /** Gives all rows, in batches the consumer does not keep. */
   void produce(EvaluationContext context, Consumer<Batch> output);
 
-  /** Gives at least the wanted rows. Their columns that are not read may be NULL. */
+  /** Gives at least the wanted rows. Columns that are not read may have no vector. */
   default void produce(EvaluationContext context, Wanted wanted, Consumer<Batch> output) {
     produce(context, output);
   }

@@ -14,6 +14,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -183,7 +184,9 @@ public final class OrderedScanOperator implements Operator {
       return null;
     }
     IndexOrder index = match.index();
-    boolean isOther = match.valueCount() == 0 && scan.indexes().ofBounds() != 0;
+    ScanIndexes others = scan.indexes();
+    boolean isOther =
+        match.valueCount() == 0 && (others.ofBounds() != 0 || !others.asked().excluded().isEmpty());
     long lookupsMax =
         demand == Demand.ANY ? Math.max(Batch.ROWS_MAX, rowCount / SHARE) : Long.MAX_VALUE;
     var budget =

@@ -53,7 +53,7 @@ final class TypeRows {
     for (Map<String, String> row : types.rows()) {
       int oid = Integer.parseInt(row.getOrDefault("oid", "0"));
 
-      if (!rows.wants("oid", oid) || !rows.wants("typname", row.getOrDefault("typname", ""))) {
+      if (!isWanted(rows, oid, row.getOrDefault("typname", ""))) {
         continue;
       }
       AvailableExtension extension = AvailableExtension.ofType(oid);
@@ -91,10 +91,11 @@ final class TypeRows {
   private void types(Catalog catalog, RowWriter rows) {
     builtInTypes(catalog, rows);
     for (TypeEntry entry : catalog.definedTypes()) {
-      SqlType type = type(catalog, entry.oid());
-      if (!isWanted(rows, type) && !isWanted(rows, catalog.type(entry.arrayOid()))) {
+      if (!isWanted(rows, entry.oid(), entry.name())
+          && !isWanted(rows, entry.arrayOid(), entry.arrayName())) {
         continue;
       }
+      SqlType type = type(catalog, entry.oid());
       int collation = types.collation(type, false, ColumnCollations.ofType(catalog, type));
       row(rows, type, entry)
           .set("typarray", entry.arrayOid())
@@ -140,8 +141,8 @@ final class TypeRows {
     rowTypes(catalog, rows);
   }
 
-  private static boolean isWanted(RowWriter rows, @Nullable SqlType type) {
-    return type != null && rows.wants("oid", type.oid()) && rows.wants("typname", type.name());
+  private static boolean isWanted(RowWriter rows, int oid, String name) {
+    return rows.wants("oid", oid) && rows.wants("typname", name);
   }
 
   /** The types of relations' rows. */
@@ -153,10 +154,11 @@ final class TypeRows {
     for (Relation relation : catalog.relations()) {
       int oid = RowTypes.oid(relation);
       boolean isWanted =
-          oid != 0 && (rows.wants("oid", oid) || rows.wants("oid", RowTypes.arrayOid(oid)));
+          oid != 0
+              && (isWanted(rows, oid, relation.name())
+                  || isWanted(rows, RowTypes.arrayOid(oid), RowTypes.arrayName(relation)));
       SqlType type = isWanted ? catalog.type(oid) : null;
-      if (type != null
-          && (isWanted(rows, type) || isWanted(rows, catalog.type(RowTypes.arrayOid(oid))))) {
+      if (type != null) {
         int schema = relation.schemaOid();
         int owner = SecuredObject.owner(relation);
         row(rows, type, schema, owner).set("typrelid", relation.oid()).set("typtypmod", -1);
