@@ -614,3 +614,13 @@ SELECT indexdef FROM pg_indexes WHERE tablename = 'widened' ORDER BY 1;
 INSERT INTO widened VALUES (2, 'A') ON CONFLICT (lower(s)) DO UPDATE SET k = 3 RETURNING *;
 --> (k int4, s text)
 --> 3 | a
+
+-- So do the expressions of statistics, or the change is refused.
+CREATE STATISTICS widened_joint ON (k + 1), upper(s) FROM widened;
+DO $$ BEGIN ALTER TABLE widened ALTER k TYPE text; EXCEPTION WHEN undefined_function THEN RAISE NOTICE '%', SQLERRM; END $$;
+--> NOTICE | 00000 | operator does not exist: text + integer
+ALTER TABLE widened ALTER k TYPE numeric, ALTER s TYPE varchar;
+SELECT pg_get_statisticsobjdef_columns(oid) FROM pg_statistic_ext WHERE stxname = 'widened_joint';
+--> (pg_get_statisticsobjdef_columns text)
+--> (k + 1::numeric), upper(s::text)
+ANALYZE widened;

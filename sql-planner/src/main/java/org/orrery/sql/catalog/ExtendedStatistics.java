@@ -58,7 +58,7 @@ public record ExtendedStatistics(
   }
 
   /** A copy with other texts of its expressions. */
-  ExtendedStatistics withExpressions(UnaryOperator<String> changed) {
+  public ExtendedStatistics withExpressions(UnaryOperator<String> changed) {
     return new ExtendedStatistics(
         oid,
         schemaOid,

@@ -1,6 +1,7 @@
 package org.orrery.sql.command.table;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +26,7 @@ import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.Dependency;
+import org.orrery.sql.catalog.ExtendedStatistics;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
@@ -248,7 +250,15 @@ final class ColumnTypeChange {
     StorageSettingsEntry settings = session.catalog().storageSettings(table.oid());
     if (settings != null) {
       List<Integer> numbers = changes.stream().map(each -> each.after().number()).toList();
-      session.put(settings.withAnalysis(settings.analysis().without(numbers)));
+      List<ExtendedStatistics> statistics =
+          ((StorageSettingsEntry) texts.edited(settings))
+              .statistics().stream()
+                  .map(
+                      each ->
+                          Collections.disjoint(each.read(), numbers) ? each : retyped(after, each))
+                  .toList();
+      session.put(
+          settings.withStatistics(statistics).withAnalysis(settings.analysis().without(numbers)));
     }
     for (Change each : changes) {
       new ColumnStorage(session).change(after, each.after(), said -> said.stored("", ""));
@@ -397,6 +407,15 @@ final class ColumnTypeChange {
     }
     String predicate = index.predicateSql();
     return index.withKeys(keys, predicate == null ? null : retyped(after, predicate, true).sql());
+  }
+
+  private ExtendedStatistics retyped(TableEntry after, ExtendedStatistics statistics) {
+    return statistics.withExpressions(
+        sql ->
+            session
+                .planner()
+                .statisticsExpression(
+                    after, ExpressionSql.parse(sql), session.planning().ofCatalog()));
   }
 
   private IndexExpression retyped(TableEntry after, String sql, boolean isPredicate) {
