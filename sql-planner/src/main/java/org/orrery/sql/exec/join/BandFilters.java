@@ -18,17 +18,22 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.KeySpans;
+import org.orrery.sql.exec.scan.SpansByKey;
 
 /**
  * What the right rows of a join with a {@link Band} say of the left ones: their value lies between
  * the earliest start and the latest end. A join with the hours of one day then reads that day only.
  * Where both limits are of one column, as in windows around events, the gaps are left out too. A
- * few left rows say as much of the right ones.
+ * few left rows say as much of the right ones. Where the join has a key too, such as a device, each
+ * key has its own ranges ({@link SpansByKey}); equal times count as ranges of one value.
  */
 final class BandFilters {
 
   /** More ranges are not sorted. They seldom leave gaps as long as a block. */
   private static final int SPANS_MAX = 1 << 14;
+
+  /** Fewer times are told apart well enough without their keys. */
+  private static final int EQUAL_TIMES_MIN = 16;
 
   /** The side whose rows are left out. */
   private final PhysicalPlan narrowed;
@@ -36,28 +41,84 @@ final class BandFilters {
   /** Where its columns begin in a pair. */
   private final int firstColumn;
 
+  /** The keys that have ranges of their own; none where the right side is narrowed. */
+  private final HashJoin.Keys keys;
+
   private final Operators factory;
 
-  private BandFilters(PhysicalPlan narrowed, int firstColumn, Operators factory) {
+  private BandFilters(
+      PhysicalPlan narrowed, int firstColumn, HashJoin.Keys keys, Operators factory) {
+    this.keys = keys;
     this.narrowed = narrowed;
     this.firstColumn = firstColumn;
     this.factory = factory;
   }
 
-  /** Adds the filters of a build with one table, whose left rows need a partner. */
+  /**
+   * Adds the filters of a build with one table, whose left rows need a partner.
+   *
+   * @param target has the filters of the table's keys
+   */
   static void addOfRight(JoinBuild build, Operators factory, List<KeyFilter> target) {
     HashJoin join = build.join();
-    Band band = band(join);
+    JoinTable table = build.tables().getFirst();
+    var filters = new BandFilters(join.left(), 0, table.columns(), factory);
+    Band band = join.residual() == null ? null : band(join);
     if (band != null) {
-      JoinTable table = build.tables().getFirst();
       int width = join.left().types().size();
-      new BandFilters(join.left(), 0, factory)
-          .add(
-              band,
-              () ->
-                  new RightRows(build.rows(), width, table.keysOfRows(), table.keyCount(), factory),
-              target);
+      filters.add(
+          band,
+          () -> new RightRows(build.rows(), width, table.keysOfRows(), table.keyCount(), factory),
+          target);
     }
+    if (table.columns().left().size() > 1) {
+      filters.addEqualTimes(build.rows(), target);
+    }
+  }
+
+  /** Lets the filter of a key that is a time know the times of each value of another key. */
+  private void addEqualTimes(RowStore rows, List<KeyFilter> target) {
+    if (rows.rowCount() < EQUAL_TIMES_MIN || rows.rowCount() > SPANS_MAX) {
+      return;
+    }
+    for (int key = 0; key < keys.left().size(); key++) {
+      int place = placeOf(keys.left().get(key), target);
+      if (place >= 0
+          && target.get(place).longs() != null
+          && target.get(place).type().category() == 'D') {
+        var lows = new long[rows.rowCount()];
+        for (int row = 0; row < lows.length; row++) {
+          var times = (LongVector) rows.columnOf(row, keys.right().get(key));
+          // Whatever stands for a NULL only lets more rows pass.
+          lows[row] = times.getLong(RowStore.positionOf(row));
+        }
+        pair(place, rows, lows, lows, target);
+        return;
+      }
+    }
+  }
+
+  /** Lets a filter of values, and the filter of some key, carry the ranges of each key. */
+  private void pair(int place, RowStore rows, long[] lows, long[] highs, List<KeyFilter> target) {
+    for (int key = 0; key < keys.left().size(); key++) {
+      int ofKey = placeOf(keys.left().get(key), target);
+      if (ofKey >= 0 && ofKey != place && target.get(ofKey).spans() == null) {
+        var spans = new SpansByKey(rows, keys.right().get(key), lows, highs);
+        target.set(ofKey, target.get(ofKey).as(new SpansByKey.Part(spans, true)));
+        target.set(place, target.get(place).as(new SpansByKey.Part(spans, false)));
+        return;
+      }
+    }
+  }
+
+  /** The first filter of a column that carries no ranges yet; -1 for none. */
+  private static int placeOf(int column, List<KeyFilter> filters) {
+    for (int i = 0; i < filters.size(); i++) {
+      if (filters.get(i).column() == column && filters.get(i).part() == null) {
+        return i;
+      }
+    }
+    return -1;
   }
 
   /** Adds the filters that all left rows give, for right rows that need a partner. */
@@ -84,7 +145,8 @@ final class BandFilters {
   }
 
   private static BandFilters ofRightSide(HashJoin join, Operators factory) {
-    return new BandFilters(join.right(), join.left().types().size(), factory);
+    var none = new HashJoin.Keys(List.of(), List.of());
+    return new BandFilters(join.right(), join.left().types().size(), none, factory);
   }
 
   private static @Nullable Band band(HashJoin join) {
@@ -127,16 +189,29 @@ final class BandFilters {
         || !read(requireNonNull(above), rows, (row, value) -> highs[row] = value)) {
       return false;
     }
+    KeySpans all = union(lows, highs);
+    if (all == null) {
+      return false;
+    }
+    target.add(KeyFilter.within(column.index(), column.type(), all));
+    if (rows.keyCount() > 1) {
+      pair(target.size() - 1, rows.rows(), lows, highs, target);
+    }
+    return true;
+  }
+
+  /** The union of the ranges that are not empty; null when all are. */
+  private static @Nullable KeySpans union(long[] lows, long[] highs) {
+    var keptLows = new long[lows.length];
+    var keptHighs = new long[lows.length];
     int count = 0;
-    for (int row = 0; row < rowCount; row++) {
+    for (int row = 0; row < lows.length; row++) {
       if (lows[row] <= highs[row]) {
-        lows[count] = lows[row];
-        highs[count++] = highs[row];
+        keptLows[count] = lows[row];
+        keptHighs[count++] = highs[row];
       }
     }
-    return count > 0
-        && target.add(
-            KeyFilter.within(column.index(), column.type(), KeySpans.union(lows, highs, count)));
+    return count == 0 ? null : KeySpans.union(keptLows, keptHighs, count);
   }
 
   private void add(

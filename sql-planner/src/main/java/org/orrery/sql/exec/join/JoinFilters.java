@@ -58,9 +58,7 @@ public record JoinFilters(List<KeyFilter> left, List<KeyFilter> right) {
   public List<KeyFilter> leftWith(JoinBuild build, Operators factory) {
     var all = new ArrayList<>(leftWith(build.join(), build.tables().getFirst()));
     // A fragment's scan has got the bounds of these ranges from the leader.
-    if (build.join().residual() != null
-        && isNarrowing(build.join())
-        && factory.context().hasTables()) {
+    if (isNarrowing(build.join()) && factory.context().hasTables()) {
       BandFilters.addOfRight(build, factory, all);
     }
     return all;

@@ -137,11 +137,27 @@ public final class KeyTable {
    */
   public int assignRuns(
       Vector[] key, int @Nullable [] selection, int rowCount, int[] runStarts, int[] numbers) {
+    return lookUpRuns(key, selection, rowCount, runStarts, numbers, true);
+  }
+
+  /** Looks up keys like {@link #assignRuns}; unknown ones give -1. */
+  public int findRuns(
+      Vector[] key, int @Nullable [] selection, int rowCount, int[] runStarts, int[] numbers) {
+    return lookUpRuns(key, selection, rowCount, runStarts, numbers, false);
+  }
+
+  private int lookUpRuns(
+      Vector[] key,
+      int @Nullable [] selection,
+      int rowCount,
+      int[] runStarts,
+      int[] numbers,
+      boolean adds) {
     runs.find(compared(key), selection, rowCount);
     int count = runs.count();
     System.arraycopy(runs.starts(), 0, runStarts, 0, count);
     if (count == rowCount) {
-      lookUp(key, selection, rowCount, numbers, true);
+      lookUp(key, selection, rowCount, numbers, adds);
       return count;
     }
     if (positions.length < count) {
@@ -150,7 +166,7 @@ public final class KeyTable {
     for (int run = 0; run < count; run++) {
       positions[run] = selection == null ? runStarts[run] : selection[runStarts[run]];
     }
-    lookUp(key, positions, count, numbers, true);
+    lookUp(key, positions, count, numbers, adds);
     return count;
   }
 

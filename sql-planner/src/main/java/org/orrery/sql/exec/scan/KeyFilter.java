@@ -38,6 +38,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  *     blanks at their ends
  * @param spans all that is known where the values are not; storage leaves out chunks and blocks
  * @param tuples where the listed values stand beside those of other filters; null when they do not
+ * @param part what the column is to the ranges of each key; null when there are none
  */
 public record KeyFilter(
     int column,
@@ -45,7 +46,8 @@ public record KeyFilter(
     @Nullable LongKeys longs,
     @Nullable List<Object> listed,
     @Nullable KeySpans spans,
-    @Nullable KeyTuples tuples) {
+    @Nullable KeyTuples tuples,
+    SpansByKey.@Nullable Part part) {
 
   /** More keys are not handed to storage. */
   public static final int LISTED_MAX = 4_096;
@@ -55,12 +57,12 @@ public record KeyFilter(
 
   private KeyFilter(
       int column, SqlType type, @Nullable LongKeys longs, @Nullable List<Object> listed) {
-    this(column, type, longs, listed, null, null);
+    this(column, type, longs, listed, null, null, null);
   }
 
   /** A filter of one range or more. */
   public static KeyFilter within(int column, SqlType type, KeySpans spans) {
-    return new KeyFilter(column, type, null, null, spans, null);
+    return new KeyFilter(column, type, null, null, spans, null, null);
   }
 
   public static KeyFilter of(int column, SqlType type, LongKeys longs) {
@@ -97,7 +99,12 @@ public record KeyFilter(
   public KeyFilter from(RowStore rows, int ofRows) {
     return listed == null || rows.rowCount() > LISTED_MAX
         ? this
-        : new KeyFilter(column, type, longs, listed, spans, new KeyTuples(rows, ofRows));
+        : new KeyFilter(column, type, longs, listed, spans, new KeyTuples(rows, ofRows), part);
+  }
+
+  /** This filter as one of the two that carry the ranges of each key. */
+  public KeyFilter as(SpansByKey.Part newPart) {
+    return new KeyFilter(column, type, longs, listed, spans, tuples, newPart);
   }
 
   /** A value of {@code character} as it is listed. */
@@ -122,7 +129,13 @@ public record KeyFilter(
       if (column >= 0) {
         moved.add(
             new KeyFilter(
-                column, filter.type, filter.longs, filter.listed, filter.spans, filter.tuples));
+                column,
+                filter.type,
+                filter.longs,
+                filter.listed,
+                filter.spans,
+                filter.tuples,
+                filter.part));
       }
     }
     return moved;
@@ -224,9 +237,12 @@ public record KeyFilter(
         || (ScanOrder.isRanged(a) && ScanOrder.isSame(a, b));
   }
 
-  /** Whether a scan tests blocks and rows: storage knows the ends of the values, not their gaps. */
+  /**
+   * Whether a scan tests blocks and rows: storage leaves out whole blocks at most, and knows no
+   * gaps.
+   */
   boolean isTested() {
-    return longs != null || (spans != null && spans.count() > 1);
+    return longs != null || spans != null;
   }
 
   /** Whether an integer or time from {@code low} to {@code high} may pass. */
@@ -239,7 +255,7 @@ public record KeyFilter(
   public int select(Batch batch, int @Nullable [] selection, int count, int[] target) {
     if (spans != null) {
       var values = (LongVector) batch.column(column);
-      int kept = spans.select(values.values(), selection, count, target);
+      int kept = spans.select(values.values(), selection, 0, count, target, 0);
       return Selections.whereNull(values, false, target, kept, target);
     }
     if (longs == null) {

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.scan;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.orrery.storage.kernel.RangeKernels;
 
 /** Ranges of integers or times that ascend and do not overlap. Their ends are included. */
 public final class KeySpans {
@@ -34,10 +35,6 @@ public final class KeySpans {
     return new KeySpans(Arrays.copyOf(lows, kept), Arrays.copyOf(highs, kept));
   }
 
-  int count() {
-    return lows.length;
-  }
-
   /** The least value, if there is a range. */
   public long low() {
     return lows[0];
@@ -55,18 +52,22 @@ public final class KeySpans {
   }
 
   /**
-   * Selects the rows whose value lies in a range.
+   * Selects the rows whose value lies in a range, of the selected ones from {@code first} up to
+   * {@code end}.
    *
    * @param target takes the rows' positions; may be {@code selection} itself
+   * @param keptBefore how many positions {@code target} has already
+   * @return how many it has now
    */
-  int select(long[] values, int @Nullable [] selection, int count, int[] target) {
-    int kept = 0;
+  int select(
+      long[] values, int @Nullable [] selection, int first, int end, int[] target, int keptBefore) {
+    int kept = keptBefore;
     // Times mostly ascend, so a value is likely to be in the range, or the gap, of the one before.
     long from = Long.MAX_VALUE;
     long to = Long.MIN_VALUE;
     long begin = 0;
     boolean isBeyond = false;
-    for (int i = 0; i < count; i++) {
+    for (int i = first; i < end; i++) {
       int row = selection == null ? i : selection[i];
       long value = values[row];
       if (value < from || value > to) {
@@ -75,11 +76,24 @@ public final class KeySpans {
         from = span == 0 ? Long.MIN_VALUE : highs[span - 1] + 1;
         to = isBeyond ? Long.MAX_VALUE : highs[span];
         begin = isBeyond ? Long.MAX_VALUE : lows[span];
+        if (selection == null
+            && value < begin
+            && i + 1 < end
+            && values[i + 1] >= value
+            && values[i + 1] < begin) {
+          i = RangeKernels.endOfInside(values, i, end, value, begin - 1) - 1;
+          continue;
+        }
       }
       target[kept] = row;
       kept += !isBeyond && value >= begin ? 1 : 0;
     }
     return kept;
+  }
+
+  /** How many ranges end from {@code low} to below {@code high}. */
+  int countWithin(long low, long high) {
+    return firstReaching(high) - firstReaching(low);
   }
 
   /** The first range that does not end before a value. */

@@ -218,7 +218,7 @@ final class ScanFilter {
       }
     }
     if (keys != null) {
-      int kept = keys.select(batch, columns, selection, count, target);
+      int kept = keys.select(block, batch, columns, selection, count, target);
       selection = kept < count ? target : selection;
       count = kept;
     }
