@@ -17,6 +17,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.plan.Band;
 import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FewOuterRows;
@@ -332,11 +333,23 @@ final class JoinLowering {
   private boolean isClueBest(PhysicalPlan.NestedLoop all) {
     double left = context.estimates().rows(all.left());
     double right = context.estimates().rows(all.right());
-    if (!areMany(left, right) || Math.min(left, right) * ROWS_A_LOOKUP < Math.max(left, right)) {
-      return false;
+    Clue clue = areMany(left, right) ? clue(all) : null;
+    return clue != null
+        && clue.isSharp()
+        && Math.min(left, right) * rowsALookup(all, clue, left >= right) >= Math.max(left, right);
+  }
+
+  /** How many rows of one side pass through a hash join in the time of one look-up in that side. */
+  private double rowsALookup(PhysicalPlan.NestedLoop all, Clue clue, boolean isLeft) {
+    Clue first = clue instanceof Clue.AllOf(List<Clue> each) ? each.getFirst() : clue;
+    Band.Limit limit = first instanceof Band band ? band.below() : null;
+    // Where one partner is enough, a look-up ends at its first block.
+    if (limit == null || !all.kind().givesPairs()) {
+      return ROWS_A_LOOKUP;
     }
-    Clue clue = clue(all);
-    return clue != null && clue.isSharp();
+    return Math.max(
+        ROWS_A_LOOKUP,
+        context.estimates().rowsAroundTime(all, isLeft ? limit.ofLeft() : limit.ofRight()));
   }
 
   private static @Nullable Clue clue(PhysicalPlan.NestedLoop all) {

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
@@ -226,6 +227,35 @@ public final class RowEstimates {
   /** The share of a plan's rows in which an expression has one value. */
   public double valueShare(PhysicalPlan plan, Expr value) {
     return 1 / values(sourcesOf(plan, List.of(value)));
+  }
+
+  /**
+   * How many rows a look-up of a short range decodes, if an expression is the time of a hypertable
+   * whose segments are sorted by series: a block of each series. Else 0.
+   */
+  public double rowsAroundTime(PhysicalPlan plan, Expr value) {
+    ColumnSource source = ColumnSource.of(plan, value);
+    if (source == null
+        || !(source.plan() instanceof PhysicalPlan.TableScan scan)
+        || source.column() >= scan.columns().size()
+        || !(catalog.relation(scan.table().tableOid()) instanceof TableEntry entry)) {
+      return 0;
+    }
+    TableSchema table = scan.table();
+    TableSchema.Partitioning partitioning = table.partitioning();
+    if (partitioning == null || table.sortColumnIds().isEmpty()) {
+      return 0;
+    }
+    int time = table.indexOf(partitioning.timeColumnId());
+    int series = table.indexOf(table.sortColumnIds().getFirst());
+    if (scan.columns().get(source.column()) != time
+        || series == time
+        || series >= entry.columns().size()
+        || scan.bounds().stream().anyMatch(bound -> bound.column() == series)) {
+      return 0;
+    }
+    return statistics.valueCount(table, series, entry.columns().get(series).type())
+        * Batch.ROWS_MAX;
   }
 
   private static List<ColumnSource> sourcesOf(PhysicalPlan plan, List<Expr> expressions) {
