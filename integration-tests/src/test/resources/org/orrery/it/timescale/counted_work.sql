@@ -473,7 +473,7 @@ EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) SELECT b.at FROM tickets a
 --> Hash Join (actual rows=7386 loops=1)
 -->   Hash Cond: (tickets.desk = tickets_1.desk)
 -->   Join Filter: ((tickets.at > tickets_1.at) AND (tickets.at < (tickets_1.at + 5000)))
--->   ->  Seq Scan on tickets (actual rows=9600 loops=1)
+-->   ->  Seq Scan on tickets (actual rows=7400 loops=1)
 -->   ->  Index Scan using tickets_state_idx on tickets tickets_1 (actual rows=11 loops=1)
 -->         Index Cond: (state = 'open'::text)
 -->   Look-ups
@@ -551,7 +551,7 @@ CREATE VIEW around AS SELECT count(at), sum(at) FROM (VALUES ('k0', 3, 9), ('k1'
   ('k0', 23990, 30000)) e (kind, start, stop) LEFT JOIN pulses p ON p.kind = e.kind AND at BETWEEN start AND stop;
 SELECT *, rows_scanned('TABLE around') FROM around;
 --> (count int8, sum int8, rows_scanned jsonb)
---> 8 | 72017 | 20
+--> 8 | 72017 | 8
 
 -- The newest groups are made from the newest row on, however far off the end of its chunk is.
 INSERT INTO pulses SELECT g, 1, 'k0' FROM generate_series(24000, 24049) g;

@@ -69,3 +69,7 @@ SELECT rows_given < 100 AS few FROM scanned($$SELECT r.value FROM events e JOIN 
 SELECT runs FROM scanned('SELECT r.value FROM events e JOIN readings r ON r.at BETWEEN e.at - e.span AND e.at');
 --> (runs int4)
 --> 1
+-- Long windows are looked up one by one.
+SELECT runs > 1 AS several FROM scanned($$SELECT r.value FROM events e JOIN readings r ON r.at BETWEEN e.at AND e.at + interval '1 h'$$);
+--> (several bool)
+--> t

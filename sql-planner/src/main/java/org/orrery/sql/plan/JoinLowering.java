@@ -3,6 +3,7 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -14,12 +15,14 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.data.Interval;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Band;
 import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -53,6 +56,12 @@ final class JoinLowering {
 
   /** So many partners are read in the time in which an index's order gives the first few. */
   private static final double FREQUENT_ROWS_MIN = 1_000;
+
+  /**
+   * Such a window is likely to have a hundred rows of each series. Then look-ups win by their
+   * cheaper pairs what they lose by decoding whole blocks.
+   */
+  private static final Interval LONG_WINDOW = new Interval(0, 0, TimeUnit.MINUTES.toMicros(15));
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -344,12 +353,21 @@ final class JoinLowering {
     Clue first = clue instanceof Clue.AllOf(List<Clue> each) ? each.getFirst() : clue;
     Band.Limit limit = first instanceof Band band ? band.below() : null;
     // Where one partner is enough, a look-up ends at its first block.
-    if (limit == null || !all.kind().givesPairs()) {
+    if (limit == null || !all.kind().givesPairs() || hasLongWindow(all)) {
       return ROWS_A_LOOKUP;
     }
     return Math.max(
         ROWS_A_LOOKUP,
         context.estimates().rowsAroundTime(all, isLeft ? limit.ofLeft() : limit.ofRight()));
+  }
+
+  private static boolean hasLongWindow(PhysicalPlan.NestedLoop all) {
+    return all.condition() != null
+        && Exprs.has(
+            all.condition(),
+            each ->
+                each instanceof Expr.Constant(Interval length, SqlType _)
+                    && length.compareTo(LONG_WINDOW) >= 0);
   }
 
   private static @Nullable Clue clue(PhysicalPlan.NestedLoop all) {

@@ -30,7 +30,6 @@ final class KeyTests {
   private final List<Test> tests = new ArrayList<>();
   private final List<Pair> pairs = new ArrayList<>(0);
   private int blockCount;
-  private long rowsSeen;
 
   private static final class Test {
     private final KeyFilter filter;
@@ -182,10 +181,9 @@ final class KeyTests {
     if (isNewRound) {
       tests.sort(Comparator.comparingDouble(test -> test.passing));
     }
-    rowsSeen += count;
     int kept = count;
     for (Pair pair : pairs) {
-      if (kept > 0 && (isNewRound || pair.passing <= PASSING_MAX) && pair.spans.isWorth(rowsSeen)) {
+      if (kept > 0 && (isNewRound || pair.passing <= PASSING_MAX) && pair.spans.isWorth(kept)) {
         int passed =
             pair.select(block, batch, columns, kept < count ? target : selection, kept, target);
         pair.passing = (pair.passing + (double) passed / kept) / 2;

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.scan;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -32,6 +33,7 @@ public final class SpansByKey {
   private final long[] lows;
   private final long[] highs;
   private final boolean areSingleValues;
+  private final AtomicLong rowsSeen = new AtomicLong();
   private @Nullable Index index;
 
   /** The spans of each key by its number; a key may have none. */
@@ -54,9 +56,10 @@ public final class SpansByKey {
     this.areSingleValues = areSingle;
   }
 
-  /** Whether a scan that has seen so many rows should begin to test them. */
-  boolean isWorth(long rowsSeen) {
-    return rowsSeen >= (long) ROWS_A_RANGE_MIN * lows.length;
+  /** Counts the rows of a block; whether the scans have seen enough rows to test them. */
+  boolean isWorth(int rowCount) {
+    long enough = (long) ROWS_A_RANGE_MIN * lows.length;
+    return rowsSeen.get() >= enough || rowsSeen.addAndGet(rowCount) >= enough;
   }
 
   private synchronized Index index() {
