@@ -24,6 +24,10 @@ public final class BytesVector extends Vector {
   private final int[] offsets;
   private final int[] lengths;
   private boolean isDataShared;
+
+  /** Bytes that nobody ever changes; they count while they are the {@link #data}. */
+  private byte @Nullable [] fixed;
+
   private @Nullable Dictionary dictionary;
   private int @Nullable [] codes;
 
@@ -334,6 +338,29 @@ public final class BytesVector extends Vector {
     codes = null;
   }
 
+  /** Like {@link #shareData}, for bytes that nobody ever changes, such as a variable's value. */
+  public void shareFixed(byte[] shared) {
+    shareData(shared);
+    fixed = shared;
+  }
+
+  /** Whether the {@link #data()} never changes, so that a place in it stands for a value. */
+  @SuppressWarnings("ReferenceEquality") // Writing to shared data makes a copy.
+  public boolean isFixed() {
+    return data == fixed;
+  }
+
+  /** Sets a value to a part of bytes that nobody ever changes; the first one needs no copy. */
+  public void setFixed(int row, byte[] source, int offset, int length) {
+    if (dataUsed > 0 || packed != null) {
+      setBytes(row, source, offset, length);
+      return;
+    }
+    shareFixed(source);
+    offsets[row] = offset;
+    lengths[row] = length;
+  }
+
   /** Makes the first {@code rowCount} rows the values of {@code newCodes}, which it keeps. */
   public void setCodes(Dictionary newDictionary, int[] newCodes, int rowCount) {
     shareData(newDictionary.data());
@@ -383,6 +410,7 @@ public final class BytesVector extends Vector {
       data = new byte[0];
       isDataShared = false;
     }
+    fixed = null;
     dataUsed = 0;
     dictionary = null;
     codes = null;

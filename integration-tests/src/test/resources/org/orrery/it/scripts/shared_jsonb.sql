@@ -36,3 +36,33 @@ FROM (VALUES ('10.0'::jsonb, '10'::jsonb), ('10', '1'), ('100', '100.00'), ('0.0
 --> [[1], 2] | 2 | t | f
 --> {"a": [2]} | {"a": 2} | f | f
 --> {} | [] | f | f
+
+-- A loop finds the parts of a large variable by a list of them, also after the variable has changed.
+CREATE FUNCTION walked(doc jsonb) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE
+  written json := doc;
+  seen text := '';
+  part text;
+BEGIN
+  FOR i IN -101..101 LOOP
+    SELECT doc -> 'list' -> i ->> 'n' INTO part FROM generate_series(1, 1);
+    seen := md5(concat(seen, part, doc -> 'list' -> i, doc['map'][i::text], doc #> ARRAY['list', i::text, 'n'],
+      doc -> 'escaped' ->> (E'\n' || i), doc -> 'map' ? i::text, jsonb_array_length(doc -> 'list'),
+      written -> 'list' -> i, written -> 'map' -> i::text, (doc -> 'list') || '0'));
+    IF i % 50 = 0 THEN
+      doc := doc #- '{list,0}';
+    END IF;
+  END LOOP;
+  RETURN seen;
+END $$;
+SELECT walked(jsonb_build_object('list', jsonb_agg(jsonb_build_object('n', i) ORDER BY i), 'map', jsonb_object_agg(i, -i),
+  'escaped', jsonb_object_agg(E'\n' || i, i))) FROM generate_series(1, 100) AS i;
+--> (walked text)
+--> a6c6c6cd1ab80cf27c350e856de0fe3d
+
+-- Comparisons agree with the order of a sort.
+WITH v (j) AS (SELECT jsonb_array_elements('[[], null, "", "a", "a b", "a\"", "a\n", "é", -10, -2, 0.5, 9, 10, 1e20, false, true,
+  [[]], [null], [1, 2], [1, "x"], [1.0, 3], {}, {"b": 1}, {"a\"": 2}, {"a!": 2}, {"a!": {"c": []}}, {"a": 1, "b": 2}]'))
+SELECT array_agg((SELECT count(*) FROM v AS w WHERE w.j < v.j) ORDER BY j), array_agg(j ORDER BY j) FROM v;
+--> (array_agg _int8, array_agg _jsonb)
+--> {0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,22,23,24,25,26} | {[],"null","\"\"","\"a\"","\"a\\n\"","\"a b\"","\"a\\\"\"","\"é\"",-10,-2,0.5,9,10,100000000000000000000,false,true,[null],[[]],"[1, \"x\"]","[1, 2]","[1.0, 3]","{}","{\"a!\": 2}","{\"a!\": {\"c\": []}}","{\"a\\\"\": 2}","{\"b\": 1}","{\"a\": 1, \"b\": 2}"}

@@ -26,3 +26,16 @@ SELECT 'a:A'::tsquery = 'a', tsquery_cmp('a', 'b & c'), 'a:1'::tsvector > 'b';
 SELECT 'a:16383C b:1'::tsvector || 'a:1A,2B c:5'::tsvector AS joined;
 --> (joined tsvector)
 --> 'a':16383C 'b':1 'c':16383
+
+-- Many documents are sorted by keys, in the order of the operators.
+CREATE TABLE sorted_documents AS SELECT concat_ws(' ', a || p, b || q)::tsvector AS v
+  FROM unnest('{a,ab,é}'::text[]) AS a, unnest('{b,bc}'::text[]) AS b,
+    unnest('{"",:1,:2A,:2B,":1,3",:16383C}'::text[]) AS p, unnest('{"",:1,:1A,:300,":1,2",":1,3"}'::text[]) AS q;
+--> 216 rows
+SELECT md5(string_agg(v::text, ';')) FROM (SELECT v FROM sorted_documents ORDER BY v) AS s;
+--> (md5 text)
+--> 4aa3b2412004f3c8392d68b024883244
+SELECT v FROM sorted_documents ORDER BY v DESC LIMIT 2;
+--> (v tsvector)
+--> 'bc':1,2 'é':1,3
+--> 'bc':1,3 'é':1,3

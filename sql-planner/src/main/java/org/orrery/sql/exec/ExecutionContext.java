@@ -1,5 +1,6 @@
 package org.orrery.sql.exec;
 
+import org.orrery.data.json.ListedJson;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -341,6 +342,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   @Override
   public Clock clock() {
     return session.clock();
+  }
+
+  @Override
+  public @Nullable ListedJson listedJson() {
+    return session.listedJson();
   }
 
   @Override

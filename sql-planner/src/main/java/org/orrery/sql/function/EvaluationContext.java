@@ -1,5 +1,7 @@
 package org.orrery.sql.function;
 
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.json.ListedJson;
 import org.orrery.base.error.Notice;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Rng;
@@ -22,6 +24,11 @@ public interface EvaluationContext {
 
   /** Randomness, for {@code random()} and uuids. */
   Rng rng();
+
+  /** What the client's statement remembers of large JSON values; null where nothing is kept. */
+  default @Nullable ListedJson listedJson() {
+    return null;
+  }
 
   /** Sends a notice to the client. */
   void notice(Notice notice);

@@ -1,5 +1,7 @@
 package org.orrery.sql.node;
 
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.json.ListedJson;
 import java.util.Map;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
@@ -50,6 +52,9 @@ final class StatementContext implements EvaluationContext {
 
   private final long transactionMicros;
   private final long statementMicros;
+
+  /** Made when it is first needed. Threads that make one at the same time only lose time. */
+  private volatile @Nullable ListedJson listedJson;
 
   private StatementContext(
       SqlSession session,
@@ -119,6 +124,16 @@ final class StatementContext implements EvaluationContext {
   @Override
   public Clock clock() {
     return session.node().clock();
+  }
+
+  @Override
+  public ListedJson listedJson() {
+    ListedJson known = listedJson;
+    if (known == null) {
+      known = new ListedJson();
+      listedJson = known;
+    }
+    return known;
   }
 
   @Override

@@ -46,6 +46,9 @@ public final class JsonCursor {
   /** The parts of that value, once it has been repeated. */
   private @Nullable JsonParts parts;
 
+  /** Knows values that earlier cursors have read; null unless the bytes never change. */
+  private @Nullable ListedJson earlier;
+
   /** Moves to the value of a row that is not NULL. */
   public void reset(BytesVector source, int row) {
     int offset = source.offsets()[row];
@@ -85,18 +88,34 @@ public final class JsonCursor {
         && end - start >= LISTED_BYTES_MIN
         && (isObject() || isArray())) {
       parts = listed();
-      resetCanonical(source, row);
     }
+  }
+
+  /** Shares what it reads with other cursors. It must see only bytes that never change. */
+  public void shareWith(@Nullable ListedJson others) {
+    earlier = others;
+  }
+
+  /** The parts of the array or object that the cursor is at, if they are known. */
+  private @Nullable JsonParts known() {
+    if (parts != null && start == rowStart) {
+      return parts;
+    }
+    return earlier != null && end - start >= ListedJson.BYTES_MIN && (isCanonical || isArray())
+        ? earlier.parts(data, start, this::listed)
+        : null;
   }
 
   /** The parts of the value; null when a key has an escape. */
   private @Nullable JsonParts listed() {
     var listed = new JsonParts(data);
-    for (boolean has = enter(); has; has = next()) {
-      if (isObject && hasKeyEscape) {
+    var part = new JsonCursor();
+    part.reset(this);
+    for (boolean has = part.enter(); has; has = part.next()) {
+      if (part.isObject && part.hasKeyEscape) {
         return null;
       }
-      listed.add(this);
+      listed.add(part);
     }
     return listed;
   }
@@ -225,8 +244,9 @@ public final class JsonCursor {
 
   /** The number of parts of an array or object; the cursor stays. */
   public int count() {
-    if (parts != null && start == rowStart) {
-      return parts.count();
+    JsonParts known = known();
+    if (known != null) {
+      return known.count();
     }
     int count = 0;
     var each = new JsonCursor();
@@ -242,8 +262,9 @@ public final class JsonCursor {
     if (!isObject()) {
       return false;
     }
-    if (parts != null && start == rowStart) {
-      return moveTo(parts, parts.member(key, from, to));
+    JsonParts known = known();
+    if (known != null) {
+      return moveTo(known, known.member(key, from, to));
     }
     int foundStart = -1;
     int foundEnd = -1;
@@ -283,8 +304,9 @@ public final class JsonCursor {
     if (!isArray()) {
       return false;
     }
-    if (parts != null && start == rowStart) {
-      return moveTo(parts, index < 0 ? index + parts.count() : index);
+    JsonParts known = known();
+    if (known != null) {
+      return moveTo(known, index < 0 ? index + known.count() : index);
     }
     long left = index < 0 ? index + count() : index;
     if (left < 0) {
@@ -313,8 +335,9 @@ public final class JsonCursor {
     if (!isArray()) {
       return isText(text, from, to, isPlain);
     }
-    if (parts != null && start == rowStart && isPlain) {
-      return parts.hasString(text, from, to);
+    JsonParts known = isPlain ? known() : null;
+    if (known != null) {
+      return known.hasString(text, from, to);
     }
     for (boolean has = enter(); has; has = next()) {
       if (isText(text, from, to, isPlain)) {
@@ -376,10 +399,16 @@ public final class JsonCursor {
 
   /** Stores the value, as it is written, in a row. */
   public void store(BytesVector target, int row) {
-    target.setBytes(row, data, start, end - start);
+    if (earlier != null && end - start >= ListedJson.BYTES_MIN) {
+      // The next step of "doc -> 'items' -> i" finds the part at the same place each time.
+      target.setFixed(row, data, start, end - start);
+    } else {
+      target.setBytes(row, data, start, end - start);
+    }
   }
 
-  private String decoded(int from, int to) {
+  /** The string that lies between two places with its quotes. */
+  String decoded(int from, int to) {
     String quoted = new String(data, from, to - from, StandardCharsets.UTF_8);
     return quoted.indexOf('\\') < 0
         ? quoted.substring(1, quoted.length() - 1)

@@ -40,31 +40,76 @@ public final class JsonOrder {
     return index < texts.lengths()[row] && (texts.data()[at] == '0' || texts.data()[at] == '.');
   }
 
-  /** Whole numbers, and strings without escapes, are compared as they are written. */
+  /**
+   * PostgreSQL's order of whole values. A scalar counts as an array of one element there, so an
+   * empty array comes before it.
+   */
   public static int compare(BytesVector a, int rowA, BytesVector b, int rowB) {
-    int fromA = a.offsets()[rowA];
-    int fromB = b.offsets()[rowB];
-    if (Ascii.isDigit(a.data()[fromA])
-        && Ascii.isDigit(b.data()[fromB])
-        && !has(a, rowA, '.')
-        && !has(b, rowB, '.')) {
-      int longer = Integer.compare(a.lengths()[rowA], b.lengths()[rowB]);
-      return longer != 0 ? longer : Integer.signum(BytesVector.compare(a, rowA, b, rowB));
+    var left = new JsonCursor();
+    var right = new JsonCursor();
+    left.resetCanonical(a, rowA);
+    right.resetCanonical(b, rowB);
+    int empty = Boolean.compare(isEmptyArray(right), isEmptyArray(left));
+    return empty != 0 ? empty : Integer.signum(compare(left, right));
+  }
+
+  private static boolean isEmptyArray(JsonCursor value) {
+    return value.isArray() && value.end() - value.start() == 2;
+  }
+
+  /** Reads only as far as the values are equal, once it has counted their parts. */
+  private static int compare(JsonCursor a, JsonCursor b) {
+    int order = rank(a) - rank(b);
+    if (order != 0) {
+      return order;
     }
-    if (a.data()[fromA] == '"'
-        && b.data()[fromB] == '"'
-        && !has(a, rowA, '\\')
-        && !has(b, rowB, '\\')) {
-      return Integer.signum(
-          Arrays.compareUnsigned(
-              a.data(),
-              fromA,
-              fromA + a.lengths()[rowA] - 1,
-              b.data(),
-              fromB,
-              fromB + b.lengths()[rowB] - 1));
+    int written = Arrays.compareUnsigned(a.data(), a.start(), a.end(), b.data(), b.start(), b.end());
+    if (written == 0) {
+      return 0;
+    } else if (a.isArray() || a.isObject()) {
+      return compareParts(a, b);
+    } else if (a.isString()) {
+      return compareStrings(a, a.start() + 1, a.end() - 1, b, b.start() + 1, b.end() - 1);
+    } else if (!a.isNumber()) {
+      return written;
+    } else if (isNatural(a) && isNatural(b)) {
+      int longer = (a.end() - a.start()) - (b.end() - b.start());
+      return longer != 0 ? longer : written;
     }
-    return compareRoots(JsonParser.parse(a.getString(rowA)), JsonParser.parse(b.getString(rowB)));
+    return new BigDecimal(a.text()).compareTo(new BigDecimal(b.text()));
+  }
+
+  private static boolean isNatural(JsonCursor number) {
+    return number.data()[number.start()] != '-'
+        && !has(number.data(), number.start(), number.end(), '.');
+  }
+
+  private static int compareParts(JsonCursor a, JsonCursor b) {
+    int order = a.count() - b.count();
+    var x = new JsonCursor();
+    var y = new JsonCursor();
+    x.reset(a);
+    y.reset(b);
+    for (boolean has = order == 0 && x.enter() && y.enter(); has; has = x.next() && y.next()) {
+      if (a.isObject()) {
+        order = compareStrings(x, x.keyStart(), x.keyEnd(), y, y.keyStart(), y.keyEnd());
+      }
+      order = order == 0 ? compare(x, y) : order;
+      if (order != 0) {
+        break;
+      }
+    }
+    return order;
+  }
+
+  /** Strings by what stands between their quotes. */
+  private static int compareStrings(
+      JsonCursor a, int fromA, int toA, JsonCursor b, int fromB, int toB) {
+    return has(a.data(), fromA, toA, '\\') || has(b.data(), fromB, toB, '\\')
+        ? Arrays.compareUnsigned(
+            a.decoded(fromA - 1, toA + 1).getBytes(StandardCharsets.UTF_8),
+            b.decoded(fromB - 1, toB + 1).getBytes(StandardCharsets.UTF_8))
+        : Arrays.compareUnsigned(a.data(), fromA, toA, b.data(), fromB, toB);
   }
 
   /** Writes bytes whose order is the values' order, so that a sort parses each value once. */
@@ -124,28 +169,17 @@ public final class JsonOrder {
   }
 
   private static boolean has(BytesVector texts, int row, char character) {
-    byte[] data = texts.data();
     int from = texts.offsets()[row];
-    for (int at = from + texts.lengths()[row] - 1; at >= from; at--) {
+    return has(texts.data(), from, from + texts.lengths()[row], character);
+  }
+
+  private static boolean has(byte[] data, int from, int to, char character) {
+    for (int at = to - 1; at >= from; at--) {
       if (data[at] == character) {
         return true;
       }
     }
     return false;
-  }
-
-  /**
-   * PostgreSQL's order of whole values. A scalar counts as an array of one element there, so an
-   * empty array comes before it.
-   */
-  private static int compareRoots(JsonValue a, JsonValue b) {
-    if (a instanceof JsonArray(var elements) && isScalar(b)) {
-      return elements.isEmpty() ? -1 : 1;
-    }
-    if (isScalar(a) && b instanceof JsonArray(var elements)) {
-      return elements.isEmpty() ? 1 : -1;
-    }
-    return compare(a, b);
   }
 
   /** Object &gt; array &gt; boolean &gt; number &gt; string &gt; null. */
@@ -160,49 +194,15 @@ public final class JsonOrder {
     };
   }
 
-  private static boolean isScalar(JsonValue value) {
-    return !(value instanceof JsonArray) && !(value instanceof JsonObject);
-  }
-
-  private static int compare(JsonValue a, JsonValue b) {
-    int ranks = Integer.signum(rank(a) - rank(b));
-    if (ranks != 0) {
-      return ranks;
-    }
-    return switch (a) {
-      case JsonNull _ -> 0;
-      case JsonString(var text) -> compareTexts(text, ((JsonString) b).value());
-      case JsonNumber(var number) -> number.compareTo(((JsonNumber) b).value());
-      case JsonBoolean(var isTrue) -> Boolean.compare(isTrue, ((JsonBoolean) b).value());
-      case JsonArray(var elements) -> compareArrays(elements, ((JsonArray) b).elements());
-      case JsonObject(var members) -> compareObjects(members, ((JsonObject) b).members());
+  /** As {@link #rank(JsonValue)}. */
+  private static int rank(JsonCursor value) {
+    return switch (value.data()[value.start()]) {
+      case 'n' -> 0;
+      case '"' -> 1;
+      case 't', 'f' -> 3;
+      case '[' -> 4;
+      case '{' -> 5;
+      default -> 2;
     };
-  }
-
-  private static int compareTexts(String a, String b) {
-    return Integer.signum(
-        Arrays.compareUnsigned(
-            a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private static int compareArrays(List<JsonValue> a, List<JsonValue> b) {
-    int order = Integer.compare(a.size(), b.size());
-    for (int i = 0; i < a.size() && order == 0; i++) {
-      order = compare(a.get(i), b.get(i));
-    }
-    return order;
-  }
-
-  private static int compareObjects(Map<String, JsonValue> a, Map<String, JsonValue> b) {
-    int order = Integer.compare(a.size(), b.size());
-    Iterator<Map.Entry<String, JsonValue>> others = b.entrySet().iterator();
-    Iterator<Map.Entry<String, JsonValue>> members = a.entrySet().iterator();
-    while (order == 0 && members.hasNext()) {
-      Map.Entry<String, JsonValue> member = members.next();
-      Map.Entry<String, JsonValue> other = others.next();
-      order = compareTexts(member.getKey(), other.getKey());
-      order = order == 0 ? compare(member.getValue(), other.getValue()) : order;
-    }
-    return order;
   }
 }

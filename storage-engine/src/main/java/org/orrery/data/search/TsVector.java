@@ -232,7 +232,8 @@ public final class TsVector {
     CharacterTypes.checkUtf8(bytes, start(word), wordBytes(word));
   }
 
-  void writeWord(int word, ByteSink sink) {
+  /** Appends a word's UTF-8. */
+  public void writeWord(int word, ByteSink sink) {
     sink.writeBytes(bytes, start(word), wordBytes(word));
   }
 

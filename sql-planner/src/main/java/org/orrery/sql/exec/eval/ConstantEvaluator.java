@@ -41,7 +41,7 @@ final class ConstantEvaluator implements Evaluator {
       case DoubleVector doubles -> Arrays.fill(doubles.values(), (Double) value);
       case BytesVector bytes -> {
         byte[] shared = (byte[]) value;
-        bytes.shareData(shared);
+        bytes.shareFixed(shared);
         Arrays.fill(bytes.lengths(), shared.length);
       }
       default -> {

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.sort;
 
+import org.orrery.sql.function.search.SearchOrder;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -65,7 +66,7 @@ final class RankedColumn {
     for (int page = 0; page < pages.length; page++) {
       pages[page] = rows.column(page, key.column());
     }
-    if (type == BuiltinTypes.JSONB || ArrayOrder.suits(type)) {
+    if (type == BuiltinTypes.JSONB || type == BuiltinTypes.TSVECTOR || ArrayOrder.suits(type)) {
       return new RankedColumn(sortKeys(type, pages, rows.rowCount()), key, type, 0);
     }
     int scale =
@@ -78,7 +79,7 @@ final class RankedColumn {
     return scale == NO_SCALE ? null : new RankedColumn(pages, key, type, scale);
   }
 
-  /** Bytes in the order of some jsonb values or arrays. */
+  /** Bytes in the order of some jsonb values, documents or arrays. */
   private static Vector[] sortKeys(SqlType type, Vector[] pages, int rowCount) {
     var keys = new Vector[pages.length];
     var key = new ByteSink(64);
@@ -93,6 +94,8 @@ final class RankedColumn {
           key.truncate(0);
           if (type.isArray()) {
             ArrayOrder.writeSortKey(type, (BytesVector) pages[page], at, key);
+          } else if (type == BuiltinTypes.TSVECTOR) {
+            SearchOrder.writeSortKey(pages[page], at, key);
           } else {
             JsonOrder.writeSortKey((BytesVector) pages[page], at, key);
           }

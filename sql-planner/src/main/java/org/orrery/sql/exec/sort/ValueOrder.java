@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.sort;
 
+import org.orrery.sql.function.search.SearchOrder;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.BytesVector;
@@ -48,6 +49,9 @@ public interface ValueOrder {
   private static ValueOrder ofBytes(SqlType type, FunctionDef lessThan) {
     if (type == BuiltinTypes.CITEXT) {
       return (a, i, b, j) -> FoldedText.compare((BytesVector) a, i, (BytesVector) b, j);
+    }
+    if (type == BuiltinTypes.TSVECTOR) {
+      return SearchOrder::compareDocuments;
     }
     if (type == BuiltinTypes.BPCHAR) {
       return (a, i, b, j) -> CharacterTypes.comparePadded((BytesVector) a, i, (BytesVector) b, j);

@@ -78,15 +78,24 @@ final class JsonAccess {
     return cursor;
   }
 
+  /** A cursor for the rows of one call. A single row may be a step of a routine's loop. */
+  private static JsonCursor cursor(EvaluationContext context, BytesVector values, int count) {
+    var cursor = new JsonCursor();
+    if (count == 1 && values.isFixed()) {
+      cursor.shareWith(context.listedJson());
+    }
+    return cursor;
+  }
+
   /** A part of the value; NULL when there is none, and for null as text. */
   private static ScalarKernel extraction(Step step, boolean isJsonb, boolean asText) {
-    return (EvaluationContext _,
+    return (EvaluationContext context,
         Vector[] arguments,
         int @Nullable [] selection,
         int count,
         Vector result) -> {
-      var cursor = new JsonCursor();
       var source = (BytesVector) arguments[0];
+      JsonCursor cursor = cursor(context, source, count);
       var target = (BytesVector) result;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
@@ -163,8 +172,8 @@ final class JsonAccess {
 
   /** A number or a boolean of a jsonb. */
   private static ScalarKernel measure(Measure measure) {
-    return (_, arguments, selection, count, result) -> {
-      var cursor = new JsonCursor();
+    return (context, arguments, selection, count, result) -> {
+      JsonCursor cursor = cursor(context, (BytesVector) arguments[0], count);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         cursor.nextRow((BytesVector) arguments[0], row);

@@ -1,5 +1,8 @@
 package org.orrery.sql.function.search;
 
+import org.orrery.data.Vector;
+import org.orrery.data.BytesVector;
+import org.orrery.data.ByteSink;
 import java.nio.charset.StandardCharsets;
 import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsVector;
@@ -7,7 +10,7 @@ import org.orrery.data.search.TsVector;
 /**
  * PostgreSQL's order of documents and of queries. It has no meaning: what takes less room is less.
  */
-final class SearchOrder {
+public final class SearchOrder {
 
   private SearchOrder() {}
 
@@ -25,6 +28,33 @@ final class SearchOrder {
 
   private static int bytes(TsQuery query) {
     return query.words().stream().mapToInt(word -> bytes(word.word()) + 1).sum();
+  }
+
+  /** The order of two documents that are not NULL. */
+  public static int compareDocuments(Vector a, int rowA, Vector b, int rowB) {
+    return compare(document(a, rowA), document(b, rowB));
+  }
+
+  /** Writes bytes whose order is the documents' order, so that a sort reads each of them once. */
+  public static void writeSortKey(Vector documents, int row, ByteSink key) {
+    TsVector document = document(documents, row);
+    key.writeInt(bytes(document));
+    key.writeInt(document.size());
+    for (int word = 0; word < document.size(); word++) {
+      int places = document.placeCount(word);
+      key.writeByte(places == 0 ? 1 : 0);
+      document.writeWord(word, key);
+      key.writeByte(0);
+      key.writeShort(~places);
+      for (int place = 0; place < places; place++) {
+        key.writeShort(~(document.position(word, place) << 2 | document.weight(word, place)));
+      }
+    }
+  }
+
+  private static TsVector document(Vector documents, int row) {
+    var values = (BytesVector) documents;
+    return TsVector.read(values.data(), values.offsets()[row], values.lengths()[row]);
   }
 
   static int compare(TsVector a, TsVector b) {

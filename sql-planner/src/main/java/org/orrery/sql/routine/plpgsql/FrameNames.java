@@ -226,7 +226,7 @@ final class FrameNames implements Variables {
       Object value = value(now, i);
       targets[i].clear();
       if (value instanceof byte[] bytes && targets[i] instanceof BytesVector target) {
-        target.shareData(bytes);
+        target.shareFixed(bytes);
         target.offsets()[0] = 0;
         target.lengths()[0] = bytes.length;
       } else {
