@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import javax.xml.XMLConstants;
 import javax.xml.namespace.NamespaceContext;
+import javax.xml.parsers.SAXParser;
 import javax.xml.xpath.XPath;
 import javax.xml.xpath.XPathEvaluationResult;
 import javax.xml.xpath.XPathExpression;
@@ -64,7 +65,7 @@ public final class XmlPath {
      * @throws OrreryException {@code 2200M} when the text is no document
      */
     public static Item document(String text) {
-      return new Item(XmlTree.parse(text));
+      return new Item(XmlTree.parse(text, XmlTree.parser()));
     }
 
     /** Whether it is a part of the document. */
@@ -116,17 +117,30 @@ public final class XmlPath {
     }
   }
 
-  /**
-   * What an expression finds in a document, each as XML.
-   *
-   * @throws OrreryException {@code 2200M} when the text is no document
-   */
-  public static List<String> find(String path, String text, Map<String, String> namespaces) {
-    if (path.isEmpty()) {
-      throw OrreryException.of(SqlState.DATA_EXCEPTION, "empty XPath expression");
+  /** Searches documents with one parser, and compiles an expression when it changes. One thread. */
+  public static final class Search {
+    private final SAXParser parser = XmlTree.parser();
+    private String lastPath = "";
+    private Map<String, String> lastNamespaces = Map.of();
+    private @Nullable XmlPath compiled;
+
+    /**
+     * What an expression finds in a document, each as XML.
+     *
+     * @throws OrreryException {@code 2200M} when the text is no document
+     */
+    public List<String> find(String path, String text, Map<String, String> namespaces) {
+      if (path.isEmpty()) {
+        throw OrreryException.of(SqlState.DATA_EXCEPTION, "empty XPath expression");
+      }
+      var document = new Item(XmlTree.parse(text, parser));
+      if (compiled == null || !path.equals(lastPath) || !namespaces.equals(lastNamespaces)) {
+        compiled = new XmlPath(path, namespaces);
+        lastPath = path;
+        lastNamespaces = namespaces;
+      }
+      return compiled.find(document).stream().map(Item::xml).toList();
     }
-    Item document = Item.document(text);
-    return new XmlPath(path, namespaces).find(document).stream().map(Item::xml).toList();
   }
 
   private static String shown(double number) {

@@ -77,6 +77,9 @@ public final class XmlText {
 
   private static @Nullable String fault(String text, boolean isDocument) {
     String body = body(text);
+    if (PlainXml.isPlain(body, isDocument)) {
+      return null;
+    }
     boolean isWhole = isDocument || DOCUMENT.matcher(body).matches();
     try {
       closedParser(false)

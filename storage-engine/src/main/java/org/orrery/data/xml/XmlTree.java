@@ -57,23 +57,31 @@ final class XmlTree extends DefaultHandler2 {
     }
   }
 
+  /** A parser for one document after the other. */
+  static SAXParser parser() {
+    try {
+      return XmlText.closedParser(true);
+    } catch (SAXException | ParserConfigurationException e) {
+      throw Invariant.broken("an XML parser does not work").causedBy(e);
+    }
+  }
+
   /**
    * The tree of a text.
    *
    * @throws OrreryException {@code 2200M} when the text is no document
    */
-  static Document parse(String text) {
+  static Document parse(String text, SAXParser parser) {
     HeapGuard.require(TREE_BYTES * text.length());
     try {
       var tree = new XmlTree(DOCUMENTS.createDocument(null, null, null));
-      SAXParser parser = XmlText.closedParser(true);
       parser.setProperty("http://xml.org/sax/properties/lexical-handler", tree);
       parser.parse(new InputSource(new StringReader(XmlText.body(text))), tree);
       return tree.document;
     } catch (SAXParseException e) {
       throw OrreryException.of(SqlState.INVALID_XML_DOCUMENT, "could not parse XML document")
           .withDetail("line " + e.getLineNumber() + ": " + e.getMessage());
-    } catch (SAXException | IOException | ParserConfigurationException e) {
+    } catch (SAXException | IOException e) {
       throw Invariant.broken("an XML parser does not work").causedBy(e);
     }
   }

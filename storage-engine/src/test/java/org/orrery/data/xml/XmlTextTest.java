@@ -1,16 +1,22 @@
 package org.orrery.data.xml;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.SplittableRandom;
+import javax.xml.parsers.SAXParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.orrery.base.error.OrreryException;
+import org.xml.sax.InputSource;
+import org.xml.sax.helpers.DefaultHandler;
 
 @Timeout(60)
 class XmlTextTest {
@@ -31,15 +37,52 @@ class XmlTextTest {
     String text = "<!DOCTYPE a [<!ENTITY x SYSTEM \"" + secret.toUri() + "\">]><a>&x;</a>";
 
     assertThat(XmlText.isWellFormed(text, true)).isTrue();
-    assertThat(XmlPath.find("string(/a)", text, Map.of())).doesNotContain("secret");
+    assertThat(new XmlPath.Search().find("string(/a)", text, Map.of())).doesNotContain("secret");
   }
 
   @Test
   void entitiesThatGrowWithoutEndAreRefused() {
     assertThat(XmlText.isWellFormed(growing(), true)).isFalse();
-    assertThatThrownBy(() -> XmlPath.find("/a", growing(), Map.of()))
+    assertThatThrownBy(() -> new XmlPath.Search().find("/a", growing(), Map.of()))
         .isInstanceOf(OrreryException.class)
         .hasMessageContaining("could not parse XML document");
+  }
+
+  @Test
+  void whatIsTakenWithoutTheParserIsWellFormedForIt() throws Exception {
+    String[] pieces =
+        "<a>|</a>|<a|<ab|</ab>|</a |>|/>|<b/>| |\n| x='1'| x=\"'\"| y='|y='2'|'|&amp;|&|&x;|]]>|]|<|t|\1|\uffff|-|:"
+            .split("\\|", -1);
+    var random = new SplittableRandom(1);
+    SAXParser parser = XmlText.closedParser(false);
+    int taken = 0;
+    for (int i = 0; i < 200_000; i++) {
+      String text =
+          random.ints(1 + i % 6, 0, pieces.length).mapToObj(at -> pieces[at]).collect(joining());
+      boolean isDocument = random.nextBoolean();
+      if (PlainXml.isPlain(text, isDocument)) {
+        taken++;
+        String whole = isDocument ? text : "<x>" + text + "</x>";
+        parser.parse(new InputSource(new StringReader(whole)), new DefaultHandler());
+      }
+    }
+
+    assertThat(taken).isGreaterThan(1_000);
+    assertThat(PlainXml.isPlain(" <a x='1' y=\"&lt;\">é<b/></a >\n", true)).isTrue();
+    assertThat(PlainXml.isPlain("<a x='1' x='1'/>", true)).isFalse();
+  }
+
+  @Test
+  void aSearchForgetsTheDocumentAndThePathBefore() {
+    var search = new XmlPath.Search();
+    String text = "<a xmlns='u'>1</a>";
+
+    assertThat(search.find("/p:a/text()", text, Map.of("p", "u"))).containsExactly("1");
+    assertThat(search.find("/p:a/text()", text, Map.of("p", "v"))).isEmpty();
+    assertThat(search.find("string(/a)", "<!DOCTYPE a [<!ENTITY e '2'>]><a>&e;</a>", Map.of()))
+        .containsExactly("2");
+    assertThatThrownBy(() -> search.find("string(/a)", "<a>&e;</a>", Map.of()))
+        .isInstanceOf(OrreryException.class);
   }
 
   @Test
@@ -47,14 +90,15 @@ class XmlTextTest {
     int depth = 250;
     String text = "<a>".repeat(depth) + "in" + "</a>".repeat(depth);
 
-    assertThat(XmlPath.find("/a", text, Map.of())).containsExactly(text);
+    assertThat(new XmlPath.Search().find("/a", text, Map.of())).containsExactly(text);
   }
 
   @Test
   void partsKeepTheNamespaceThatIsDeclaredAroundThem() {
     assertThat(
-            XmlPath.find(
-                "//*[local-name() = 'b']", "<x:a xmlns:x=\"u\"><x:b c=\"1\"/></x:a>", Map.of()))
+            new XmlPath.Search()
+                .find(
+                    "//*[local-name() = 'b']", "<x:a xmlns:x=\"u\"><x:b c=\"1\"/></x:a>", Map.of()))
         .containsExactly("<x:b xmlns:x=\"u\" c=\"1\"/>");
   }
 }

@@ -44,11 +44,11 @@ public final class XmlFunctions {
     to.scalar(check(false), "xml_is_well_formed_content(text)");
     to.scalar(check(true), "xml_is_well_formed_document(text)");
     to.scalar(
-        Kernels.rows((_, a, row, result) -> storeAll(find(a, row), (BytesVector) result, row)),
+        search((found, row, result) -> storeAll(found, (BytesVector) result, row)),
         "xpath(text,xml)",
         "xpath(text,xml,_text)");
     to.scalar(
-        Kernels.rows((_, a, row, result) -> store(!find(a, row).isEmpty(), result, row)),
+        search((found, row, result) -> store(!found.isEmpty(), result, row)),
         "xpath_exists(text,xml)",
         "xpath_exists(text,xml,_text)",
         "xmlexists(text,xml)");
@@ -71,10 +71,24 @@ public final class XmlFunctions {
     return "<!--" + text + "-->";
   }
 
-  private static List<String> find(Vector[] arguments, int row) {
-    Map<String, String> namespaces =
-        arguments.length < 3 ? Map.of() : namespaces((BytesVector) arguments[2], row);
-    return XmlPath.find(textAt(arguments, 0, row), textAt(arguments, 1, row), namespaces);
+  /** Stores what a path has found for a row. */
+  @FunctionalInterface
+  private interface Finding {
+    void store(List<String> found, int row, Vector result);
+  }
+
+  private static ScalarKernel search(Finding finding) {
+    return (context, arguments, selection, count, result) -> {
+      var search = new XmlPath.Search();
+      Kernels.rows(
+              (_, a, row, _) -> {
+                Map<String, String> namespaces =
+                    a.length < 3 ? Map.of() : namespaces((BytesVector) a[2], row);
+                finding.store(
+                    search.find(textAt(a, 0, row), textAt(a, 1, row), namespaces), row, result);
+              })
+          .evaluate(context, arguments, selection, count, result);
+    };
   }
 
   /** Pairs of a prefix and a namespace. */
