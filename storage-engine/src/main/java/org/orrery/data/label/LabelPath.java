@@ -1,5 +1,6 @@
 package org.orrery.data.label;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -14,7 +15,14 @@ public final class LabelPath {
 
   /** The labels of a valid path. */
   public static List<String> labels(String path) {
-    return path.isEmpty() ? List.of() : List.of(path.split("\\.", -1));
+    var labels = new ArrayList<String>();
+    for (int start = 0; start < path.length(); ) {
+      int dot = path.indexOf('.', start);
+      int end = dot < 0 ? path.length() : dot;
+      labels.add(path.substring(start, end));
+      start = end + 1;
+    }
+    return labels;
   }
 
   /**

@@ -23,8 +23,12 @@ public final class PathPattern {
       List<LabelPattern> choices, boolean isNegated, boolean isCounted, int low, int high) {
 
     boolean matches(String label) {
-      return choices.isEmpty()
-          || choices.stream().anyMatch(each -> each.matches(label)) != isNegated;
+      for (int i = 0; i < choices.size(); i++) {
+        if (choices.get(i).matches(label)) {
+          return !isNegated;
+        }
+      }
+      return isNegated || choices.isEmpty();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.sort;
 
-import org.orrery.sql.function.search.SearchOrder;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.BytesVector;
@@ -18,6 +17,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.search.SearchOrder;
 
 /** PostgreSQL's order of a type's values. Neither row is NULL. */
 @FunctionalInterface
@@ -49,6 +49,9 @@ public interface ValueOrder {
   private static ValueOrder ofBytes(SqlType type, FunctionDef lessThan) {
     if (type == BuiltinTypes.CITEXT) {
       return (a, i, b, j) -> FoldedText.compare((BytesVector) a, i, (BytesVector) b, j);
+    }
+    if (type.variety() == SqlType.Variety.RANGE && !type.isDefined()) {
+      return (a, i, b, j) -> TypeOrder.compare(type, a, i, b, j);
     }
     if (type == BuiltinTypes.TSVECTOR) {
       return SearchOrder::compareDocuments;
