@@ -1,6 +1,5 @@
 package org.orrery.sql.exec;
 
-import org.orrery.data.json.ListedJson;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -23,6 +22,7 @@ import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.data.Batch;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.json.ListedJson;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.rows.QueryMemory;

@@ -1,11 +1,11 @@
 package org.orrery.sql.function;
 
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.json.ListedJson;
 import org.orrery.base.error.Notice;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Rng;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.json.ListedJson;
 
 /** What a function may know of the statement, transaction and session it runs in. */
 public interface EvaluationContext {

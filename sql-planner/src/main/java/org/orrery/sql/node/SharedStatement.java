@@ -29,13 +29,18 @@ import org.orrery.sql.parser.ast.WithClause.CommonTableExpression;
  * assigned to one: there a parameter gets the column's type, and nothing else of the statement
  * depends on the value. Strings and integers with a type count too, and so does arithmetic of such
  * literals and integers in a row that is inserted, also inside a call that makes a time or a range.
- * So do the integer arguments of a function that a query without tables calls.
+ * So do the integer arguments of a function that a query without tables calls, and a string that a
+ * column's JSON field, or its lower or upper case, is to equal.
  */
 final class SharedStatement {
 
   private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
 
   private static final Set<String> SUMS = Set.of("+", "-");
+
+  private static final Set<String> JSON_STEPS = Set.of("->", "->>", "#>", "#>>");
+
+  private static final Set<String> LETTER_CASES = Set.of("lower", "upper");
 
   /** Types that read a number's text as the value that the literal has beside a column of them. */
   private static final Set<SqlType> NUMBERS =
@@ -390,6 +395,9 @@ final class SharedStatement {
           new Expression.Or(operands.stream().map(this::replaced).toList(), position);
       case Expression.Not(Expression operand, int position) ->
           new Expression.Not(replaced(operand), position);
+      case Expression.OperatorCall(var operator, var left, Expression.StringLiteral right, int at)
+          when operator.schema().isEmpty() && operator.symbol().equals("=") && isOfColumn(left) ->
+          new Expression.OperatorCall(operator, left, value(right), at);
       case Expression.OperatorCall call -> operands(call, COMPARISONS);
       case Expression.Between between when between.operand() instanceof Expression.ColumnRef ->
           new Expression.Between(
@@ -407,6 +415,20 @@ final class SharedStatement {
       case Expression.InSubquery(Expression operand, var query, boolean negated, int position) ->
           new Expression.InSubquery(operand, inner(query), negated, position);
       default -> expression;
+    };
+  }
+
+  /** Whether a value is a column, a part of its JSON, or one of these in one case of letters. */
+  private static boolean isOfColumn(@Nullable Expression value) {
+    return switch (value) {
+      case Expression.ColumnRef _ -> true;
+      case Expression.OperatorCall call ->
+          JSON_STEPS.contains(call.operator().symbol()) && isOfColumn(call.left());
+      case Expression.FunctionCall call ->
+          LETTER_CASES.contains(call.name().getLast())
+              && call.arguments().size() == 1
+              && isOfColumn(call.arguments().getFirst().value());
+      case null, default -> false;
     };
   }
 

@@ -1,8 +1,7 @@
 package org.orrery.sql.node;
 
-import org.jspecify.annotations.Nullable;
-import org.orrery.data.json.ListedJson;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
 import org.orrery.base.seam.Clock;
@@ -10,6 +9,7 @@ import org.orrery.base.seam.MachineFiles;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.json.ListedJson;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogSearch;
 import org.orrery.sql.catalog.SearchPath;

@@ -35,6 +35,7 @@ import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
+import org.orrery.sql.parser.lexer.TokenBuffer;
 import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.StatementRunner;
@@ -467,7 +468,12 @@ final class Statements {
     if (cached != null && isSame && cached.plan().isValidIn(catalog, catalog)) {
       return cached.plan();
     }
-    PlannedStatement plan = ofNode(key, catalog, planning);
+    // Tracing libraries give each execution a comment of its own.
+    String bare = TokenBuffer.withoutOuterComments(sql);
+    PlannedStatement plan =
+        bare.length() < sql.length()
+            ? remembered(bare, types, rowsMax, planning)
+            : ofNode(key, catalog, planning);
     if (!plan.namesPresent()) {
       plans.put(key, new CachedPlan(plan, catalog));
     }

@@ -22,6 +22,7 @@ class SimpleQueriesTest {
           "SELECT a FROM t ORDER BY %s",
           "INSERT INTO t VALUES (%1$s, 1 + %1$s)",
           "SELECT abs(%s)",
+          "SELECT a FROM t WHERE lower(b ->> %1$s) = %1$s",
           "DELETE FROM t WHERE a = 1 /* %s */",
           "DELETE FROM t%s",
           "DELETE FROM t WHERE a = E%s");
@@ -64,6 +65,17 @@ class SimpleQueriesTest {
 
     assertThat(second.getFirst().like()).isSameAs(first.getFirst().like());
     assertThat(second.getFirst().text()).isEqualTo("UPDATE t2 SET a = -250 WHERE b = 'y z'");
+  }
+
+  @Test
+  void aStringThatAFieldOrACaseOfAColumnEqualsIsTakenOut() {
+    String query = "SELECT a FROM t WHERE d -> 'k' ->> 'l' = 'x' AND lower(b) = 'y' AND f(b) = 'z'";
+
+    var part = new SimpleQueries().read(query, Dialect.STANDARD, new SilentClient()).getFirst();
+
+    assertThat(part.shared().get())
+        .extracting(SharedStatement::text)
+        .isEqualTo("SELECT a FROM t WHERE d -> 'k' ->> 'l' = $1 AND lower(b) = $2 AND f(b) = 'z'");
   }
 
   private static List<Object> meaning(SimpleQueries queries, String query, Dialect dialect) {

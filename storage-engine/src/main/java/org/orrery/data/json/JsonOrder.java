@@ -3,12 +3,9 @@ package org.orrery.data.json;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
-import org.orrery.data.form.Ascii;
 import org.orrery.data.json.JsonValue.JsonArray;
 import org.orrery.data.json.JsonValue.JsonBoolean;
 import org.orrery.data.json.JsonValue.JsonNull;
@@ -63,7 +60,8 @@ public final class JsonOrder {
     if (order != 0) {
       return order;
     }
-    int written = Arrays.compareUnsigned(a.data(), a.start(), a.end(), b.data(), b.start(), b.end());
+    int written =
+        Arrays.compareUnsigned(a.data(), a.start(), a.end(), b.data(), b.start(), b.end());
     if (written == 0) {
       return 0;
     } else if (a.isArray() || a.isObject()) {

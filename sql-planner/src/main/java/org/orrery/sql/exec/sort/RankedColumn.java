@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.sort;
 
-import org.orrery.sql.function.search.SearchOrder;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -22,6 +21,7 @@ import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.search.SearchOrder;
 
 /**
  * A sort key of stored rows as ranks: longs that ascend in the key's order. A string has a rank for

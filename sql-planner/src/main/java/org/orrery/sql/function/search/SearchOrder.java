@@ -1,9 +1,9 @@
 package org.orrery.sql.function.search;
 
-import org.orrery.data.Vector;
-import org.orrery.data.BytesVector;
-import org.orrery.data.ByteSink;
 import java.nio.charset.StandardCharsets;
+import org.orrery.data.ByteSink;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsVector;
 

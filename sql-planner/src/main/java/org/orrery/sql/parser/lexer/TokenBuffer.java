@@ -102,6 +102,20 @@ public final class TokenBuffer {
     count++;
   }
 
+  /**
+   * A text without the comments before and behind its tokens. One with a backslash stays as it is,
+   * since only the session knows where its strings end.
+   */
+  public static String withoutOuterComments(String sql) {
+    if (!(sql.contains("/*") || sql.contains("--")) || sql.indexOf('\\') >= 0) {
+      return sql;
+    }
+    TokenBuffer tokens = PgLexer.tokenize(sql);
+    return tokens.lexicalError != null || tokens.count < 2
+        ? sql
+        : sql.substring(tokens.starts[0], tokens.ends[tokens.count - 2]);
+  }
+
   private static void requireRoom(int capacity) {
     if (capacity > LOOK_MIN) {
       HeapGuard.require(TOKEN_BYTES * capacity);
