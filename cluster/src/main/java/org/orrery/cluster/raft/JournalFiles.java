@@ -53,9 +53,20 @@ final class JournalFiles {
     }
     // The zeros that were read may not be on the disk, after a sync that failed.
     for (JournalFile file : unused) {
-      file.retire();
+      if (isWorthKeeping(file)) {
+        file.retire();
+      } else {
+        spare.remove(file);
+        file.delete(files);
+        files.syncDirectory(directory);
+      }
     }
     used.sort(Comparator.comparingLong(file -> file.header().sequence()));
+  }
+
+  /** A spare file counts as room on a full volume, so a short one is none. */
+  private boolean isWorthKeeping(JournalFile file) throws IOException {
+    return file.length() >= fileBytes / 2;
   }
 
   boolean hasSpare() {
@@ -91,7 +102,7 @@ final class JournalFiles {
   /** Takes back a file whose entries nobody needs. */
   void giveBack(JournalFile file) throws IOException {
     file.retire();
-    if (spare.size() < SPARE_FILES_MAX && file.length() >= fileBytes / 2) {
+    if (spare.size() < SPARE_FILES_MAX && isWorthKeeping(file)) {
       spare.add(file);
     } else {
       file.delete(files);

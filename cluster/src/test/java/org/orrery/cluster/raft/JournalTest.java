@@ -105,6 +105,46 @@ class JournalTest {
   }
 
   @Test
+  void anEmptyFileThatACrashHasLeftIsNoRoom() throws IOException {
+    var rng = new SimRng(SEED);
+    var _ = open(rng);
+    var _ = directory.take();
+    files = files.crash(SEED);
+
+    Journal journal = open(rng);
+
+    assertThat(journal.hasRoom(FILE_BYTES / 4)).isFalse();
+    directory.keepSpare();
+    assertThat(directory.take().length()).isEqualTo(FILE_BYTES);
+  }
+
+  @Test
+  void aJournalOpensOnAVolumeThatHadNoRoomForAFilesHeader() throws IOException {
+    var rng = new SimRng(SEED);
+    Journal journal = open(rng);
+    files.setVolumeBytes(files.volumeBytes() - files.freeBytes());
+    assertThatThrownBy(() -> journal.append(entry(1, 1))).isInstanceOf(IOException.class);
+    journal.close();
+
+    assertThat(open(rng).last()).isEqualTo(EntryId.START);
+  }
+
+  @Test
+  void aShortFileDoesNotGrowWhileThereIsASpareOne() throws IOException {
+    var rng = new SimRng(SEED);
+    Journal journal = open(rng);
+    journal.append(entry(1, 1));
+    directory.keepSpare();
+    files.setVolumeBytes(files.volumeBytes() - files.freeBytes());
+
+    journal.append(entry(1, 2));
+    sync(journal);
+    files = files.crash(SEED);
+
+    assertThat(readAll(open(rng))).containsExactly(new EntryId(1, 1), new EntryId(1, 2));
+  }
+
+  @Test
   void aRestartGivesUpAllEntries() throws IOException {
     var rng = new SimRng(SEED);
     Journal journal = open(rng);
