@@ -397,6 +397,30 @@ class ReplicationSimulationTest {
         });
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "c", "abc"})
+  void powerCutsWhileAFullFollowerCopiesLoseNothing(String victims) {
+    for (long seed = SEED; seed < SEED + Math.max(1, SEEDS / 200); seed++) {
+      simulate(
+          seed,
+          PATIENT,
+          3,
+          (cluster, time) -> {
+            boolean _ = fillWithOwnFiles(cluster, time, 300_000).delete(BALLAST);
+            cluster.resume();
+            cluster.await("a copy", () -> cluster.node("c").view().isCopying());
+            time.pause(200 * MILLI);
+
+            for (String victim : victims.split("")) {
+              cluster.node(victim).cutPower(time.rng().nextInt(2) == 0);
+            }
+            time.sleep(3_000 * MILLI);
+
+            cluster.recover();
+          });
+    }
+  }
+
   /** Has node c hold {@link #BALLAST} and lack room for the next file; the leader's files. */
   private static FileStore fillWithOwnFiles(SimCluster cluster, SimTime time, int freeBytes)
       throws IOException {

@@ -441,6 +441,11 @@ final class SimCluster {
     isWriting = false;
   }
 
+  /** The ledger gets numbers again. */
+  void resume() {
+    isWriting = true;
+  }
+
   private Map<Path, ByteBuffer> content(Node node) {
     try {
       Map<Path, ByteBuffer> content = new HashMap<>();
