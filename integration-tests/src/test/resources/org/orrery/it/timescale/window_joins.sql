@@ -66,10 +66,19 @@ SELECT rows_given < 100 AS few FROM scanned($$SELECT r.value FROM events e JOIN 
   ON r.device < 5 AND r.device = e.device AND r.at BETWEEN e.at - e.span AND e.at WHERE e.id = 3$$);
 --> (few bool)
 --> t
-SELECT runs FROM scanned('SELECT r.value FROM events e JOIN readings r ON r.at BETWEEN e.at - e.span AND e.at');
+SELECT runs FROM scanned($$SELECT r.value FROM events e JOIN readings r ON r.at BETWEEN e.at - interval '1 min' AND e.at$$);
 --> (runs int4)
 --> 1
--- Long windows are looked up one by one.
+SELECT runs FROM scanned($$SELECT r.value FROM readings r JOIN events e ON r.at > e.at - interval '10 s' AND r.at < e.at + interval '1 min'$$);
+--> (runs int4)
+--> 1
+-- Windows that are long, or may be, are looked up one by one.
+SELECT runs > 1 AS several FROM scanned('SELECT r.value FROM events e JOIN readings r ON r.at BETWEEN e.at - e.span AND e.at');
+--> (several bool)
+--> t
+SELECT runs > 1 AS several FROM scanned($$SELECT r.value FROM events e JOIN readings r ON r.at BETWEEN e.at + interval '-1 h' AND e.at$$);
+--> (several bool)
+--> t
 SELECT runs > 1 AS several FROM scanned($$SELECT r.value FROM events e JOIN readings r ON r.at BETWEEN e.at AND e.at + interval '1 h'$$);
 --> (several bool)
 --> t

@@ -22,7 +22,6 @@ import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Band;
 import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -61,7 +60,7 @@ final class JoinLowering {
    * Such a window is likely to have a hundred rows of each series. Then look-ups win by their
    * cheaper pairs what they lose by decoding whole blocks.
    */
-  private static final Interval LONG_WINDOW = new Interval(0, 0, TimeUnit.MINUTES.toMicros(15));
+  private static final long LONG_WINDOW_MICROS = TimeUnit.MINUTES.toMicros(15);
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -351,23 +350,33 @@ final class JoinLowering {
   /** How many rows of one side pass through a hash join in the time of one look-up in that side. */
   private double rowsALookup(PhysicalPlan.NestedLoop all, Clue clue, boolean isLeft) {
     Clue first = clue instanceof Clue.AllOf(List<Clue> each) ? each.getFirst() : clue;
-    Band.Limit limit = first instanceof Band band ? band.below() : null;
     // Where one partner is enough, a look-up ends at its first block.
-    if (limit == null || !all.kind().givesPairs() || hasLongWindow(all)) {
+    if (!all.kind().givesPairs() || !(first instanceof Band band)) {
       return ROWS_A_LOOKUP;
     }
-    return Math.max(
-        ROWS_A_LOOKUP,
-        context.estimates().rowsAroundTime(all, isLeft ? limit.ofLeft() : limit.ofRight()));
+    Band seen = isLeft ? band : band.mirrored();
+    Band.Limit below = seen.below();
+    Band.Limit above = seen.above();
+    if (below == null || above == null || !isShortWindow(below.ofRight(), above.ofRight())) {
+      return ROWS_A_LOOKUP;
+    }
+    return Math.max(ROWS_A_LOOKUP, context.estimates().rowsAroundTime(all, below.ofLeft()));
   }
 
-  private static boolean hasLongWindow(PhysicalPlan.NestedLoop all) {
-    return all.condition() != null
-        && Exprs.has(
-            all.condition(),
-            each ->
-                each instanceof Expr.Constant(Interval length, SqlType _)
-                    && length.compareTo(LONG_WINDOW) >= 0);
+  /** Whether two ends are one time, moved by short constants. Any other window may be long. */
+  private static boolean isShortWindow(Expr start, Expr end) {
+    return unmoved(start).equals(unmoved(end));
+  }
+
+  /** The time to which an expression adds short intervals, or from which it takes them. */
+  private static Expr unmoved(Expr time) {
+    return time instanceof Expr.Call call
+            && call.function().name().matches("(date|timestamp|timestamptz)_(pl|mi)_interval")
+            && call.arguments().getLast() instanceof Expr.Constant(Interval length, SqlType _)
+            && length.clampedMicros() > -LONG_WINDOW_MICROS
+            && length.clampedMicros() < LONG_WINDOW_MICROS
+        ? unmoved(call.arguments().getFirst())
+        : time;
   }
 
   private static @Nullable Clue clue(PhysicalPlan.NestedLoop all) {
