@@ -22,6 +22,11 @@ class GroupedCallsTest {
       for (String query :
           List.of(
               "SELECT twice(a, b) FROM t GROUP BY ROLLUP (a + b)",
+              "SELECT DISTINCT ON ((a + b) * 2) twice(a, b) FROM t GROUP BY ROLLUP (a, b)",
+              "SELECT sum(DISTINCT twice(a, b) ORDER BY (a + b) * 2) FROM t GROUP BY ROLLUP (a)",
+              "SELECT x FROM (SELECT DISTINCT twice(a, b) x FROM t GROUP BY ROLLUP (a, b)"
+                  + " ORDER BY (a + b) * 2) s",
+              "SELECT 6 FROM (SELECT twice(a, b) x, (a + b) * 2 x FROM t GROUP BY ROLLUP (x)) s",
               "SELECT (a + b) * 2 FROM t GROUP BY ROLLUP (twice(a, b))")) {
         assertThat(engine.run(query + " ORDER BY 1 LIMIT 1")).as(query).containsExactly("6");
       }

@@ -326,6 +326,12 @@ select a = any (array[1, 3]), grouping(a = any (array[1, 3])) from spelled group
 --> f | 0
 --> t | 0
 --> NULL | 1
+select a = any (array[1, 3]), a from spelled group by grouping sets ((a in (1, 3)), (a)) order by 1, 2;
+--> (?column? bool, a int4)
+--> f | NULL
+--> t | NULL
+--> NULL | 1
+--> NULL | 2
 select a in (1, 3) from spelled group by a = any (array[1, 2]);
 --> ERROR | 42803 | column "spelled.a" must appear in the GROUP BY clause or be used in an aggregate function
 --> position: 8

@@ -70,7 +70,7 @@ final class GroupBinder {
     this.calls = calls;
     this.keys = new ArrayList<>(keys);
     this.sets = new ArrayList<>(sets);
-    if (!analysis.keptCalls.isEmpty()) {
+    if (analysis.isInGroupingSets) {
       // As in PostgreSQL 15, an expression that is no key as written is matched after inlining.
       acceptOtherSpellings();
     }

@@ -47,6 +47,10 @@ import org.orrery.sql.parser.ast.SortItem;
 /** Binds one SELECT: FROM, WHERE, grouping, the select list and what sorts it. */
 final class SelectBinder {
 
+  /** The errors for expressions that have to be the same and are not. */
+  private static final Set<SqlState> MISMATCHES =
+      Set.of(SqlState.GROUPING_ERROR, SqlState.INVALID_COLUMN_REFERENCE, SqlState.AMBIGUOUS_COLUMN);
+
   private final Analysis analysis;
   private final Scope scope;
   private final QueryBody.Select select;
@@ -87,16 +91,6 @@ final class SelectBinder {
   private record Sorted(int column, SortDirections.Direction direction) {}
 
   QueryDraft bind() {
-    boolean wasInGroupingSets = analysis.isInGroupingSets;
-    analysis.isInGroupingSets = GroupingBinder.hasSets(select.groupBy());
-    try {
-      return bindClauses();
-    } finally {
-      analysis.isInGroupingSets = wasInGroupingSets;
-    }
-  }
-
-  private QueryDraft bindClauses() {
     var into = select.into();
     if (into != null) {
       throw OrreryException.of(SqlState.SYNTAX_ERROR, "SELECT ... INTO is not allowed here")
@@ -107,6 +101,26 @@ final class SelectBinder {
       scope.setLocking(locking);
     }
     Source from = new FromBinder(scope).bind(select.from());
+    boolean wasInGroupingSets = analysis.isInGroupingSets;
+    boolean hasSets = GroupingBinder.hasSets(select.groupBy());
+    int kept = analysis.keptCalls.size();
+    try {
+      analysis.isInGroupingSets = hasSets;
+      return bindClauses(from, locking);
+    } catch (OrreryException e) {
+      if (!hasSets || analysis.keptCalls.size() == kept || !MISMATCHES.contains(e.state())) {
+        throw e;
+      }
+      // Stored views may take a call for its body wherever two expressions have to be the same.
+      analysis.isInGroupingSets = false;
+      scope.takeCorrelations();
+      return new SelectBinder(scope, select, orderBy, lockingClauses).bindClauses(from, locking);
+    } finally {
+      analysis.isInGroupingSets = wasInGroupingSets;
+    }
+  }
+
+  private QueryDraft bindClauses(Source from, RowLocking locking) {
     RelNode rel = from.rel();
     windowBinder.define(select.windows());
     targets = new ArrayList<>(TargetList.bind(ofTargets(), select.targets()));
