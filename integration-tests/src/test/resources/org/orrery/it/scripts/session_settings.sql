@@ -165,3 +165,19 @@ RESET track_activities;
 SELECT state FROM pg_stat_activity WHERE pid = pg_backend_pid();
 --> (state text)
 --> active
+
+-- A dump that is taken for old strings must give the same values back.
+CREATE TABLE paths ("it's\" text DEFAULT 'c:\temp' CHECK ("it's\" !~ '\d'));
+CREATE VIEW folders AS SELECT "it's\" || '\' AS folder FROM paths;
+CREATE FUNCTION below(path text DEFAULT '\') RETURNS text LANGUAGE sql AS $$SELECT path || E'\\'$$;
+SET standard_conforming_strings = off;
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'paths'::regclass;
+--> (pg_get_expr text)
+--> 'c:\\temp'::text
+SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'paths'::regclass;
+--> (pg_get_constraintdef text)
+--> CHECK (("it's\" !~ '\\d'::text))
+SELECT pg_get_viewdef('folders'), replace(pg_get_functiondef('below'::regproc), current_schema, '');
+--> (pg_get_viewdef text, replace text)
+--> « SELECT (paths."it's\" || '\\'::text) AS folder¶   FROM paths;» | «CREATE OR REPLACE FUNCTION .below(path text DEFAULT '\\'::text)¶ RETURNS text¶ LANGUAGE sql¶AS $function$SELECT path || E'\\'$function$¶»
+RESET standard_conforming_strings;

@@ -3,6 +3,7 @@ package org.orrery.sql.pgcatalog;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -13,6 +14,7 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.text.Quoting;
+import org.orrery.sql.parser.lexer.TokenBuffer;
 
 /**
  * Collects implementations of {@code pg_proc} rows. Each implementation computes one row's value,
@@ -49,6 +51,20 @@ public final class Contributions {
   /** A function that gives text or a name. */
   public void text(String signature, Kernels.RowToString function) {
     scalar(signature, Quoting.withNames(function));
+  }
+
+  /** A function that gives SQL, whose strings the session must read back as they are meant. */
+  public void sql(String signature, Kernels.RowToString function) {
+    text(
+        signature,
+        (context, a, row) -> {
+          String sql = function.apply(context, a, row);
+          return sql == null
+                  || sql.indexOf('\\') < 0
+                  || context.session(SessionSettings.class).isOn("standard_conforming_strings")
+              ? sql
+              : TokenBuffer.withDoubledBackslashes(sql);
+        });
   }
 
   /** A function of PostgreSQL that has nothing to tell here. */

@@ -116,6 +116,21 @@ public final class TokenBuffer {
         : sql.substring(tokens.starts[0], tokens.ends[tokens.count - 2]);
   }
 
+  /** A text of standard strings for a reader to whom backslashes in plain strings are escapes. */
+  public static String withDoubledBackslashes(String sql) {
+    TokenBuffer tokens = PgLexer.tokenize(sql);
+    var doubled = new StringBuilder();
+    int copied = 0;
+    for (int i = 0; i < tokens.count; i++) {
+      if (tokens.kind(i) == STRING && sql.charAt(tokens.start(i)) == '\'') {
+        doubled.append(sql, copied, tokens.start(i));
+        copied = tokens.end(i);
+        doubled.append(sql.substring(tokens.start(i), copied).replace("\\", "\\\\"));
+      }
+    }
+    return doubled.append(sql, copied, sql.length()).toString();
+  }
+
   private static void requireRoom(int capacity) {
     if (capacity > LOOK_MIN) {
       HeapGuard.require(TOKEN_BYTES * capacity);

@@ -60,18 +60,18 @@ final class Definitions {
                 ? null
                 : type(
                     context, (int) longAt(a, 0, row), a[1].isNull(row) ? null : intAt(a, 1, row)));
-    to.text(
+    to.sql(
         "pg_get_expr(pg_node_tree,oid)", (context, a, row) -> expression(context, a, row, false));
-    to.text(
+    to.sql(
         "pg_get_expr(pg_node_tree,oid,bool)",
         (context, a, row) -> expression(context, a, row, boolAt(a, 2, row)));
-    to.text(
+    to.sql(
         "pg_get_constraintdef(oid)", (context, a, row) -> constraint(context, oid(a, row), false));
-    to.text(
+    to.sql(
         "pg_get_constraintdef(oid,bool)",
         (context, a, row) -> constraint(context, oid(a, row), boolAt(a, 1, row)));
-    to.text("pg_get_indexdef(oid)", (context, a, row) -> index(context, oid(a, row), 0, false));
-    to.text(
+    to.sql("pg_get_indexdef(oid)", (context, a, row) -> index(context, oid(a, row), 0, false));
+    to.sql(
         "pg_get_indexdef(oid,int4,bool)",
         (context, a, row) -> index(context, oid(a, row), intAt(a, 1, row), boolAt(a, 2, row)));
     addViews(to);
@@ -111,12 +111,12 @@ final class Definitions {
               TablespaceEntry.find(SessionInfo.of(context).catalog(), oid(a, row));
           return found == null ? "" : found.location();
         });
-    to.text("pg_get_triggerdef(oid)", (context, a, row) -> trigger(context, oid(a, row), false));
-    to.text(
+    to.sql("pg_get_triggerdef(oid)", (context, a, row) -> trigger(context, oid(a, row), false));
+    to.sql(
         "pg_get_triggerdef(oid,bool)",
         (context, a, row) -> trigger(context, oid(a, row), boolAt(a, 1, row)));
-    to.text("pg_get_ruledef(oid)", (context, a, row) -> RuleText.of(context, oid(a, row), false));
-    to.text(
+    to.sql("pg_get_ruledef(oid)", (context, a, row) -> RuleText.of(context, oid(a, row), false));
+    to.sql(
         "pg_get_ruledef(oid,bool)",
         (context, a, row) -> RuleText.of(context, oid(a, row), boolAt(a, 1, row)));
     addStatistics(to);
@@ -124,12 +124,12 @@ final class Definitions {
 
   private static void addViews(Contributions to) {
     for (String rest : List.of("", ",bool", ",int4")) {
-      to.text(
+      to.sql(
           "pg_get_viewdef(oid" + rest + ")",
           (context, a, row) -> ViewText.definition(context, oid(a, row), layout(rest, a, row)));
     }
     for (String rest : List.of("", ",bool")) {
-      to.text(
+      to.sql(
           "pg_get_viewdef(text" + rest + ")",
           (context, a, row) ->
               ViewText.definition(
@@ -145,10 +145,10 @@ final class Definitions {
   }
 
   private static void addStatistics(Contributions to) {
-    to.text(
+    to.sql(
         "pg_get_statisticsobjdef(oid)",
         (context, a, row) -> StatisticsObjects.statement(context, oid(a, row)));
-    to.text(
+    to.sql(
         "pg_get_statisticsobjdef_columns(oid)",
         (context, a, row) -> {
           List<String> parts = StatisticsObjects.parts(context, oid(a, row), true);

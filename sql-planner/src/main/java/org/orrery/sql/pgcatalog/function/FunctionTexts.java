@@ -34,7 +34,7 @@ final class FunctionTexts {
   private FunctionTexts() {}
 
   static void addTo(Contributions to) {
-    to.text(
+    to.sql(
         "pg_get_function_arguments(oid)",
         (context, a, row) -> arguments(context, function(context, a, row), true));
     to.text(
@@ -43,7 +43,7 @@ final class FunctionTexts {
     to.text(
         "pg_get_function_result(oid)",
         (context, a, row) -> result(context, function(context, a, row)));
-    to.text(
+    to.sql(
         "pg_get_function_arg_default(oid,int4)",
         (context, a, row) -> {
           FunctionDef function = function(context, a, row);
@@ -51,13 +51,13 @@ final class FunctionTexts {
           int place = intAt(a, 1, row) - 1;
           return routine == null ? defaultOf(function, place) : defaultOf(context, routine, place);
         });
-    to.text(
+    to.sql(
         "pg_get_function_sqlbody(oid)",
         (context, a, row) -> {
           RoutineEntry routine = routine(context, function(context, a, row));
           return routine == null || routine.body() == null ? null : ViewText.body(context, routine);
         });
-    to.text(
+    to.sql(
         "pg_get_functiondef(oid)",
         (context, a, row) -> {
           FunctionDef function = function(context, a, row);

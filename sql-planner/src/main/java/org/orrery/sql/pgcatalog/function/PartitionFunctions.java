@@ -42,10 +42,10 @@ final class PartitionFunctions {
 
   static void addTo(Contributions to) {
     to.scalar("satisfies_hash_partition(oid,int4,int4,any)", new HashPartitionKernel(List.of()));
-    to.text(
+    to.sql(
         "pg_get_partkeydef(oid)",
         (context, a, row) -> key(context, (int) Kernels.longAt(a, 0, row)));
-    to.text(
+    to.sql(
         "pg_get_partition_constraintdef(oid)",
         (context, a, row) -> constraint(context, (int) Kernels.longAt(a, 0, row)));
     to.count(
