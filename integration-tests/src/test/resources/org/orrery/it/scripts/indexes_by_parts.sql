@@ -95,6 +95,10 @@ union all select '100 <@ at', count(*), sum(id) from found where 100 <@ at
 union all select 'spans &&', count(*), sum(id) from found where spans && '[100,104)'::int8range
 union all select 'spans @>', count(*), sum(id) from found where spans @> 100::int8
 union all select 'spans <@', count(*), sum(id) from found where spans <@ '{[100,115),[200,250)}'::int8multirange
+union all select 'spans && several', count(*), sum(id) from found where spans && '{(,3),[102,104),[200,203)}'::int8multirange
+union all select 'at && several', count(*), sum(id) from found where '{[10,12),[700,701),[1900,)}'::int4multirange && at
+union all select 'share && several', count(*), sum(id) from found where share && '{(1,1.05],[20.35,20.4)}'::nummultirange
+union all select 'at && none', count(*), sum(id) from found where at && '{}'::int4multirange
 union all select 'share &&', count(*), sum(id) from found where share && '[10.0,10.2]'
 union all select 'share @>', count(*), sum(id) from found where share @> 10.05
 -- Networks and shapes.
@@ -120,6 +124,8 @@ select * from asked() order by what collate "C";
 --> array right | 28 | 79871
 --> at && | 32 | 29503
 --> at && empty | 0 | NULL
+--> at && none | 0 | NULL
+--> at && several | 3923 | 15431951
 --> at &< | 25 | 331
 --> at &> | 20 | 119807
 --> at -|- | 2 | 219
@@ -164,8 +170,10 @@ select * from asked() order by what collate "C";
 --> numbers any | 344 | 1033796
 --> right at | 5 | 466
 --> share && | 63 | 176729
+--> share && several | 64 | 176671
 --> share @> | 61 | 176530
 --> spans && | 10 | 985
+--> spans && several | 16 | 2184
 --> spans <@ | 245 | 590816
 --> spans @> | 4 | 388
 --> spot <@ | 103 | 308112
@@ -205,6 +213,8 @@ select * from asked() order by what collate "C";
 --> array right | 37 | 111880
 --> at && | 35 | 89955
 --> at && empty | 0 | NULL
+--> at && none | 0 | NULL
+--> at && several | 2610 | 10261392
 --> at &< | 16 | 219
 --> at &> | 13 | 77870
 --> at -|- | 0 | NULL
@@ -249,8 +259,10 @@ select * from asked() order by what collate "C";
 --> numbers any | 229 | 689198
 --> right at | 3 | 277
 --> share && | 42 | 117818
+--> share && several | 43 | 117751
 --> share @> | 41 | 117721
 --> spans && | 7 | 688
+--> spans && several | 12 | 1590
 --> spans <@ | 163 | 393731
 --> spans @> | 3 | 289
 --> spot <@ | 70 | 209280
@@ -282,6 +294,8 @@ select * from asked() order by what collate "C";
 --> array right | 28 | 79871
 --> at && | 32 | 29503
 --> at && empty | 0 | NULL
+--> at && none | 0 | NULL
+--> at && several | 3923 | 15431951
 --> at &< | 25 | 331
 --> at &> | 20 | 119807
 --> at -|- | 2 | 219
@@ -326,8 +340,10 @@ select * from asked() order by what collate "C";
 --> numbers any | 344 | 1033796
 --> right at | 5 | 466
 --> share && | 63 | 176729
+--> share && several | 64 | 176671
 --> share @> | 61 | 176530
 --> spans && | 10 | 985
+--> spans && several | 16 | 2184
 --> spans <@ | 245 | 590816
 --> spans @> | 4 | 388
 --> spot <@ | 103 | 308112
@@ -362,6 +378,8 @@ select * from asked() order by what collate "C";
 --> array right | 21 | 58647
 --> at && | 24 | 21655
 --> at && empty | 0 | NULL
+--> at && none | 0 | NULL
+--> at && several | 2943 | 11575103
 --> at &< | 19 | 243
 --> at &> | 14 | 83867
 --> at -|- | 1 | 99
@@ -406,8 +424,10 @@ select * from asked() order by what collate "C";
 --> numbers any | 258 | 775432
 --> right at | 4 | 374
 --> share && | 48 | 133369
+--> share && several | 49 | 133403
 --> share @> | 46 | 133170
 --> spans && | 8 | 789
+--> spans && several | 13 | 1692
 --> spans <@ | 183 | 442260
 --> spans @> | 3 | 288
 --> spot <@ | 68 | 203472

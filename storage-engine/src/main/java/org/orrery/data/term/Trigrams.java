@@ -172,7 +172,7 @@ final class Trigrams {
         case '*', '?', '{' -> {
           pattern.dropLast();
           pattern.endPart(false);
-          at = c == '{' ? endOf(text, '}', at) : at;
+          at = isBound(text, at) ? endOf(text, '}', at) : at;
         }
         case '+', '.', '^', '$' -> pattern.endPart(false);
         case '\\' -> {
@@ -206,6 +206,13 @@ final class Trigrams {
     return close >= text.length() || isOptional || text.charAt(start) == '?'
         ? null
         : matching(text.substring(start, close), depth + 1);
+  }
+
+  /** Whether a number of repetitions begins here. A brace without a digit is a plain character. */
+  private static boolean isBound(String text, int at) {
+    return text.charAt(at) == '{'
+        && at + 1 < text.length()
+        && Character.isDigit(text.charAt(at + 1));
   }
 
   private static int endOf(String text, char close, int from) {

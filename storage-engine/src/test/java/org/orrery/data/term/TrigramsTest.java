@@ -81,6 +81,13 @@ class TrigramsTest {
   }
 
   @Test
+  void aBraceWithoutADigitHidesNoChoiceOrGroup() {
+    for (String regex : List.of("xyz{|abc", "(xyz{a|abc|b}uvw)", "abc{(}xyz)?")) {
+      assertThat(finds("abc{", "~", regex)).as(regex).isTrue();
+    }
+  }
+
+  @Test
   void otherTextsAreLeftOut() {
     assertThat(finds("abc", "~~", "%xyz%")).isFalse();
     for (String regex : List.of("xyz", "xyz|uvw", "abc(xyz|uvw)+", "^(?:.*xyz.*)$", "\\yxyz\\y")) {
