@@ -4,7 +4,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptRule;
-import org.apache.calcite.plan.RelOptRuleOperand;
 import org.apache.calcite.plan.hep.HepMatchOrder;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
@@ -50,8 +49,6 @@ public final class LogicalOptimizer {
                   .withPushJoinCondition(false)
                   .withBloat(-1)));
 
-  private static final List<RelOptRule> RULES = rules();
-
   private static final HepProgram PROGRAM = program();
 
   /** So many joins deep a value is handed on; each time conditions go down to the scans anew. */
@@ -59,75 +56,73 @@ public final class LogicalOptimizer {
 
   private LogicalOptimizer() {}
 
-  private static List<RelOptRule> rules() {
-    return List.of(
-        FilterMergeRule.Config.DEFAULT.withRelBuilderFactory(BUILDER).toRule(),
-        FilterProjectTransposeRule.Config.DEFAULT
-            .withOperandSupplier(
-                filter ->
-                    filter
-                        .operand(Filter.class)
-                        .oneInput(
-                            project ->
-                                project
-                                    .operand(Project.class)
-                                    .predicate(Reevaluation::isRepeatable)
-                                    .anyInputs()))
-            .withRelBuilderFactory(BUILDER)
-            .as(FilterProjectTransposeRule.Config.class)
-            .withCopyFilter(true)
-            .withCopyProject(true)
-            .toRule(),
-        new JoinRules.IntoJoin(BUILDER),
-        new JoinRules.IntoInputs(BUILDER),
-        new JoinRules.IntoLateral(BUILDER),
-        FilterAggregateTransposeRule.Config.DEFAULT
-            .withOperandSupplier(
-                filter ->
-                    filter
-                        .operand(Filter.class)
-                        .predicate(each -> Reevaluation.isRepeatable(each.getCondition()))
-                        .oneInput(
-                            aggregate ->
-                                aggregate
-                                    .operand(Aggregate.class)
-                                    .predicate(LogicalOptimizer::needsRows)
-                                    .anyInputs()))
-            .withRelBuilderFactory(BUILDER)
-            .toRule(),
-        FilterSetOpTransposeRule.Config.DEFAULT
-            .withOperandSupplier(
-                filter ->
-                    filter
-                        .operand(Filter.class)
-                        .predicate(each -> Reevaluation.isRepeatable(each.getCondition()))
-                        .oneInput(union -> union.operand(Union.class).anyInputs()))
-            .withRelBuilderFactory(BUILDER)
-            .toRule(),
-        ProjectMergeRule.Config.DEFAULT
-            .withOperandSupplier(
-                top ->
-                    top.operand(Project.class)
-                        .oneInput(
-                            bottom ->
-                                bottom
-                                    .operand(Project.class)
-                                    .predicate(Reevaluation::isRepeatable)
-                                    .anyInputs()))
-            .withRelBuilderFactory(BUILDER)
-            .as(ProjectMergeRule.Config.class)
-            .withForce(false)
-            .toRule(),
-        ProjectRemoveRule.Config.DEFAULT.withRelBuilderFactory(BUILDER).toRule());
-  }
-
   private static HepProgram program() {
+    List<RelOptRule> rules =
+        List.of(
+            FilterMergeRule.Config.DEFAULT.withRelBuilderFactory(BUILDER).toRule(),
+            FilterProjectTransposeRule.Config.DEFAULT
+                .withOperandSupplier(
+                    filter ->
+                        filter
+                            .operand(Filter.class)
+                            .oneInput(
+                                project ->
+                                    project
+                                        .operand(Project.class)
+                                        .predicate(Reevaluation::isRepeatable)
+                                        .anyInputs()))
+                .withRelBuilderFactory(BUILDER)
+                .as(FilterProjectTransposeRule.Config.class)
+                .withCopyFilter(true)
+                .withCopyProject(true)
+                .toRule(),
+            new JoinRules.IntoJoin(BUILDER),
+            new JoinRules.IntoInputs(BUILDER),
+            new JoinRules.IntoLateral(BUILDER),
+            FilterAggregateTransposeRule.Config.DEFAULT
+                .withOperandSupplier(
+                    filter ->
+                        filter
+                            .operand(Filter.class)
+                            .predicate(each -> Reevaluation.isRepeatable(each.getCondition()))
+                            .oneInput(
+                                aggregate ->
+                                    aggregate
+                                        .operand(Aggregate.class)
+                                        .predicate(LogicalOptimizer::needsRows)
+                                        .anyInputs()))
+                .withRelBuilderFactory(BUILDER)
+                .toRule(),
+            FilterSetOpTransposeRule.Config.DEFAULT
+                .withOperandSupplier(
+                    filter ->
+                        filter
+                            .operand(Filter.class)
+                            .predicate(each -> Reevaluation.isRepeatable(each.getCondition()))
+                            .oneInput(union -> union.operand(Union.class).anyInputs()))
+                .withRelBuilderFactory(BUILDER)
+                .toRule(),
+            ProjectMergeRule.Config.DEFAULT
+                .withOperandSupplier(
+                    top ->
+                        top.operand(Project.class)
+                            .oneInput(
+                                bottom ->
+                                    bottom
+                                        .operand(Project.class)
+                                        .predicate(Reevaluation::isRepeatable)
+                                        .anyInputs()))
+                .withRelBuilderFactory(BUILDER)
+                .as(ProjectMergeRule.Config.class)
+                .withForce(false)
+                .toRule(),
+            ProjectRemoveRule.Config.DEFAULT.withRelBuilderFactory(BUILDER).toRule());
     return new HepProgramBuilder()
         .addMatchOrder(HepMatchOrder.DEPTH_FIRST)
 
         // ON reaches the scans before WHERE does, so that it is tested first.
         .addRuleInstance(new JoinRules.IntoInputs(BUILDER))
-        .addRuleCollection(RULES)
+        .addRuleCollection(rules)
         .build();
   }
 
@@ -221,33 +216,7 @@ public final class LogicalOptimizer {
   }
 
   private static RelNode rewritten(RelNode plan) {
-    return isSettled(plan) ? plan : WideUnions.rewritten(plan, LogicalOptimizer::ruled);
-  }
-
-  /**
-   * Whether a plan is one line of nodes that no rule takes, as most short statements are. A planner
-   * by rules would copy it into a graph and back to find that out.
-   */
-  private static boolean isSettled(RelNode plan) {
-    for (RelNode node = plan; node.getInputs().size() <= 1; node = node.getInput(0)) {
-      for (RelOptRule rule : RULES) {
-        if (mayTake(rule.getOperand(), node)) {
-          return false;
-        }
-      }
-      if (node.getInputs().isEmpty()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean mayTake(RelOptRuleOperand operand, RelNode node) {
-    List<RelOptRuleOperand> below = operand.getChildOperands();
-    return operand.matches(node)
-        && (below.size() != 1
-            || node.getInputs().size() != 1
-            || mayTake(below.getFirst(), node.getInput(0)));
+    return WideUnions.rewritten(plan, LogicalOptimizer::ruled);
   }
 
   private static RelNode ruled(RelNode plan) {
