@@ -25,7 +25,7 @@ public interface EvaluationContext {
   /** Randomness, for {@code random()} and uuids. */
   Rng rng();
 
-  /** What the client's statement remembers of large JSON values; null where nothing is kept. */
+  /** What is known of large JSON values until the session is idle; null where nothing is kept. */
   default @Nullable ListedJson listedJson() {
     return null;
   }

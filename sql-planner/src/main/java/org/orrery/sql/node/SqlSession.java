@@ -11,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.base.setting.SettingSource;
+import org.orrery.data.json.ListedJson;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.BackendSession.StatementDescription;
@@ -58,6 +59,7 @@ public final class SqlSession implements BackendSession {
   private final int userOid;
   private final SessionTransaction transaction;
   private final SimpleQueries simpleQueries = new SimpleQueries();
+  private final ListedJson listedJson = new ListedJson();
   private final Statements statements;
   private final Portals portals;
   private final CursorPlaces cursorPlaces;
@@ -190,6 +192,7 @@ public final class SqlSession implements BackendSession {
 
   /** The request is served. */
   private void rest() {
+    listedJson.clear();
     timer.end();
     log.rest();
     report();
@@ -637,6 +640,10 @@ public final class SqlSession implements BackendSession {
 
   TupleId.Names tids() {
     return transaction.tids();
+  }
+
+  ListedJson listedJson() {
+    return listedJson;
   }
 
   CursorPlaces cursorPlaces() {

@@ -1,7 +1,6 @@
 package org.orrery.sql.node;
 
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
 import org.orrery.base.seam.Clock;
@@ -52,9 +51,6 @@ final class StatementContext implements EvaluationContext {
 
   private final long transactionMicros;
   private final long statementMicros;
-
-  /** Made when it is first needed. Threads that make one at the same time only lose time. */
-  private volatile @Nullable ListedJson listedJson;
 
   private StatementContext(
       SqlSession session,
@@ -128,12 +124,7 @@ final class StatementContext implements EvaluationContext {
 
   @Override
   public ListedJson listedJson() {
-    ListedJson known = listedJson;
-    if (known == null) {
-      known = new ListedJson();
-      listedJson = known;
-    }
-    return known;
+    return session.listedJson();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.orrery.data.json;
 
+import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,11 @@ public final class ListedJson {
       value.parts = listing.get();
     }
     return value.parts;
+  }
+
+  /** Lets go of the values, which may be large. */
+  public synchronized void clear() {
+    Arrays.fill(values, null);
   }
 
   @SuppressWarnings("ReferenceEquality") // The same bytes, not equal ones.
