@@ -55,7 +55,7 @@ public final class StagedDeletes {
       return size;
     }
 
-    /** Both, of one sub-transaction. */
+    /** Both, under this one's sub-transaction. */
     Layer and(Layer later) {
       var merged = new ArrayList<Part>();
       int at = 0;
@@ -105,12 +105,49 @@ public final class StagedDeletes {
     }
   }
 
+  /** Up to so many layers are searched one by one. */
+  private static final int FEW_LAYERS = 32;
+
   private final Layer[] layers;
+
+  /**
+   * The same rows for searches. Many savepoints that are never released leave many layers; here
+   * these are merged by size, whatever their sub-transactions.
+   */
+  private final Layer[] searched;
+
   private final Mark mark;
 
   private StagedDeletes(Layer[] layers, Mark mark) {
+    this(layers, layers.length > FEW_LAYERS ? merged(layers) : layers, mark);
+  }
+
+  private StagedDeletes(Layer[] layers, Layer[] searched, Mark mark) {
     this.layers = layers;
+    this.searched = searched;
     this.mark = mark;
+  }
+
+  private static Layer[] merged(Layer[] layers) {
+    var merged = new Layer[0];
+    for (Layer layer : layers) {
+      merged = appended(merged, layer, true);
+    }
+    return merged;
+  }
+
+  /** Layers and one more, which takes in the last ones that are not much larger. */
+  private static Layer[] appended(Layer[] layers, Layer last, boolean mixesSubs) {
+    Layer added = last;
+    int kept = layers.length;
+    while (kept > 0
+        && (mixesSubs || layers[kept - 1].sub == last.sub)
+        && layers[kept - 1].size() <= 2 * added.size()) {
+      added = layers[--kept].and(added);
+    }
+    Layer[] next = Arrays.copyOf(layers, kept + 1);
+    next[kept] = added;
+    return next;
   }
 
   /** Names these rows without holding them. */
@@ -134,13 +171,11 @@ public final class StagedDeletes {
       return this;
     }
     var added = new Layer(sub, index, parts(rowIds));
-    int kept = layers.length;
-    while (kept > 0 && layers[kept - 1].sub == sub && layers[kept - 1].size() <= 2 * added.size()) {
-      added = layers[--kept].and(added);
-    }
-    Layer[] next = Arrays.copyOf(layers, kept + 1);
-    next[kept] = added;
-    return new StagedDeletes(next, isEmpty() ? Mark.first() : mark.next());
+    Layer[] next = appended(layers, added, false);
+    Mark nextMark = isEmpty() ? Mark.first() : mark.next();
+    return layers.length > FEW_LAYERS && next.length > FEW_LAYERS
+        ? new StagedDeletes(next, appended(searched, added, true), nextMark)
+        : new StagedDeletes(next, nextMark);
   }
 
   private static List<Part> parts(long[] rowIds) {
@@ -215,7 +250,10 @@ public final class StagedDeletes {
       }
       next.add(added);
     }
-    return next.isEmpty() ? EMPTY : new StagedDeletes(next.toArray(Layer[]::new), mark);
+    Layer[] joined = next.toArray(Layer[]::new);
+    return isEmpty()
+        ? EMPTY
+        : new StagedDeletes(joined, joined.length > FEW_LAYERS ? searched : joined, mark);
   }
 
   /** Gives rows their new ids. */
@@ -279,7 +317,7 @@ public final class StagedDeletes {
   /** The bitmap that has a row; null when none has. */
   private @Nullable RoaringBitmap rowsWith(long rowId) {
     long key = rowId >>> 32;
-    for (Layer layer : layers) {
+    for (Layer layer : searched) {
       int low = 0;
       int high = layer.parts.size() - 1;
       while (low <= high) {
@@ -318,7 +356,7 @@ public final class StagedDeletes {
   /** How many there are. */
   public long size() {
     long total = 0;
-    for (Layer layer : layers) {
+    for (Layer layer : searched) {
       total += layer.size();
     }
     return total;
@@ -337,7 +375,7 @@ public final class StagedDeletes {
       }
       return found;
     }
-    for (Layer layer : layers) {
+    for (Layer layer : searched) {
       for (Part part : layer.parts) {
         long start = part.first() - first;
         if (start >= count || start + 0xFFFF_FFFFL < 0) {
