@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemFileStore;
@@ -35,6 +36,7 @@ import org.orrery.sql.node.job.JobScheduler;
 import org.orrery.sql.pgcatalog.function.CatalogFunctions;
 import org.orrery.sql.planner.SqlPlanner;
 import org.orrery.sql.routine.RoutineRegistry;
+import org.orrery.sql.session.StatementPlanner;
 import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.sql.timeseries.TimeseriesFunctions;
 import org.orrery.sql.timeseries.internal.InternalFunctions;
@@ -56,6 +58,17 @@ public final class TestEngine implements AutoCloseable {
 
   /** Starts on a directory. */
   public TestEngine(Path directory, ClusterAccess cluster) throws IOException {
+    this(directory, cluster, planner -> planner);
+  }
+
+  /** Starts on a directory, with something in front of the planner. */
+  static TestEngine around(Path directory, UnaryOperator<StatementPlanner> planner)
+      throws IOException {
+    return new TestEngine(directory, new NoCluster(), planner);
+  }
+
+  private TestEngine(Path directory, ClusterAccess cluster, UnaryOperator<StatementPlanner> planner)
+      throws IOException {
     var files = SystemFileStore.at(directory);
     var clock = new SystemClock();
     storage = LocalNode.open(files, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {});
@@ -69,7 +82,7 @@ public final class TestEngine implements AutoCloseable {
             storage.tables(),
             SharedCatalog.open(
                 storage.tables(), functions, RoutineRegistry::new, SystemRelations::create),
-            new SqlPlanner(new StoredRowCounts(storage.tables())),
+            planner.apply(new SqlPlanner(new StoredRowCounts(storage.tables()))),
             ServerSettings.at(registry, Map.of()),
             clock,
             new SystemRng(),

@@ -14,6 +14,14 @@ import org.orrery.storage.api.schema.TableSchema;
 /** One version of the catalog. Immutable. */
 public interface Catalog {
 
+  /**
+   * The version itself, for whoever keeps it or tells it from others. A plan that asks for it
+   * serves no other version.
+   */
+  default Catalog whole() {
+    return this;
+  }
+
   /** The functions, operators and casts. */
   FunctionRegistry functions();
 

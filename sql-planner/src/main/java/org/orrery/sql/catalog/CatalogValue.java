@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.storage.api.CatalogObject;
@@ -146,15 +147,20 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
         keepsRows
             && types == before.types
             && Stream.concat(removed.stream(), added.stream())
-                .noneMatch(CatalogValue::concernsFunctions)
+                .noneMatch(each -> concernsFunctions(each, before))
             && all(CastEntry.class).stream().noneMatch(c -> isOfRows(c.source(), c.target()))
             && all(OperatorEntry.class).stream().noneMatch(o -> isOfRows(o.left(), o.right()));
     this.functions = isSame ? before.functions : registry(before.functions);
   }
 
-  private static boolean concernsFunctions(CatalogEntry entry) {
+  private boolean concernsFunctions(CatalogEntry entry, CatalogValue before) {
+    if (entry instanceof SchemaEntry) {
+      // A user's schema that comes or goes counts by its routines; the standard ones precede
+      // theirs.
+      int oid = entry.oid();
+      return Oids.isBuiltIn(oid) || (schema(oid) != null && before.schema(oid) != null);
+    }
     return entry instanceof RoutineEntry
-        || entry instanceof SchemaEntry
         || entry instanceof CastEntry
         || entry instanceof OperatorEntry;
   }

@@ -2,16 +2,13 @@ package org.orrery.sql.node;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.ChunkRelation;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.session.PlannedStatement;
-import org.orrery.storage.api.TableAccess;
+import org.orrery.sql.session.PlanningContext;
 
 /**
  * Plans that sessions have made recently, for other sessions that send the same text. Planning
@@ -28,10 +25,7 @@ final class NodePlans {
 
   private static final long AGE_NANOS_MAX = 60_000_000_000L;
 
-  /** Plans are the same for all sizes of a table below this. */
-  private static final double FEW_ROWS = 16;
-
-  private record Kept(PlannedStatement plan, Catalog catalog, double[] rows, long madeNanos) {}
+  private record Kept(PlannedStatement plan, Catalog catalog, long madeNanos) {}
 
   @GuardedBy("this")
   private final Map<Object, Kept> plans =
@@ -48,23 +42,19 @@ final class NodePlans {
    * @param key all that a plan depends on, besides the catalog and the sizes of tables
    */
   PlannedStatement plan(
-      Object key,
-      Catalog catalog,
-      TableAccess tables,
-      Clock clock,
-      Supplier<PlannedStatement> planning) {
+      Object key, PlanningContext context, Clock clock, Supplier<PlannedStatement> planning) {
+    Catalog catalog = context.catalog();
     Kept kept = get(key);
     long now = clock.nanos();
     if (kept != null
-        && kept.catalog.equals(catalog)
         && now - kept.madeNanos < AGE_NANOS_MAX
-        && kept.plan.isValidIn(catalog, catalog)
-        && areAlike(kept.rows, rows(kept.plan, tables))) {
+        && kept.plan.serves(context, kept.catalog)
+        && kept.plan.grounds().sizesHold()) {
       return kept.plan;
     }
     PlannedStatement plan = planning.get();
     if (!plan.namesPresent()) {
-      put(key, new Kept(plan, catalog, rows(plan, tables), now));
+      put(key, new Kept(plan, catalog, now));
     }
     return plan;
   }
@@ -80,28 +70,5 @@ final class NodePlans {
       oldest.remove();
     }
     plans.put(key, kept);
-  }
-
-  private static double[] rows(PlannedStatement plan, TableAccess tables) {
-    List<PlannedStatement.Dependency> dependencies = plan.dependencies();
-    double[] rows = new double[dependencies.size()];
-    for (int i = 0; i < rows.length; i++) {
-      rows[i] =
-          switch (dependencies.get(i).relation()) {
-            case TableEntry table -> tables.rowsEstimate(table.storageId());
-            case ChunkRelation chunk -> tables.rowsEstimate(chunk.table().storageId());
-            default -> 0;
-          };
-    }
-    return rows;
-  }
-
-  private static boolean areAlike(double[] then, double[] now) {
-    for (int i = 0; i < then.length; i++) {
-      if (Math.max(then[i], now[i]) > Math.max(FEW_ROWS, 2 * Math.min(then[i], now[i]))) {
-        return false;
-      }
-    }
-    return true;
   }
 }

@@ -3,7 +3,6 @@ package org.orrery.sql.node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.dump.LoadedChanges;
@@ -12,8 +11,7 @@ import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 
 /**
- * Plans of the server's own statements that one session runs for each write, good for one version
- * of the catalog. Thread: the session's.
+ * Plans of the server's own statements that one session runs for each write. Thread: the session's.
  */
 final class OwnPlans {
 
@@ -29,14 +27,17 @@ final class OwnPlans {
     final int usesMax;
     int uses;
 
-    Kept(PlannedStatement plan, int usesMax) {
+    /** The last version that the plan has served. */
+    CatalogValue catalog;
+
+    Kept(PlannedStatement plan, CatalogValue catalog, int usesMax) {
+      this.catalog = catalog;
       this.plan = plan;
       this.usesMax = usesMax;
     }
   }
 
   private final Map<Key, Kept> plans = new HashMap<>();
-  private @Nullable CatalogValue catalog;
 
   /** The plan of a statement that is about to run, with its relations locked. */
   PlannedStatement of(RunningSession session, String sql, List<SqlType> types) {
@@ -48,22 +49,23 @@ final class OwnPlans {
   @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
   private PlannedStatement keptOrNew(RunningSession session, String sql, List<SqlType> types) {
     CatalogValue now = session.catalog();
-    if (now != catalog || plans.size() >= Statements.PLANS_MAX) {
+    if (plans.size() >= Statements.PLANS_MAX) {
       plans.clear();
-      catalog = now;
     }
     var key = new Key(sql, List.copyOf(types), session.planBasis());
     Kept kept = plans.get(key);
     if (kept != null
         && kept.uses++ < kept.usesMax
+        && (kept.catalog == now || kept.plan.grounds().holdIn(session.planning().ofCatalog()))
         && session.planLocks().lockAgain(kept.plan, PlanLocks.Run.ANY, now)) {
+      kept.catalog = now;
       return kept.plan;
     }
     PlannedStatement plan =
         new InternalStatements(session).plan(sql, types.toArray(SqlType[]::new));
     if (session.catalog() == now) {
       plans.put(
-          key, new Kept(plan, kept == null ? USES_MIN : Math.min(USES_MAX, 2 * kept.usesMax)));
+          key, new Kept(plan, now, kept == null ? USES_MIN : Math.min(USES_MAX, 2 * kept.usesMax)));
     }
     return plan;
   }

@@ -468,6 +468,10 @@ final class Statements {
     if (cached != null && isSame && cached.plan().isValidIn(catalog, catalog)) {
       return cached.plan();
     }
+    if (cached != null && !isSame && cached.plan().grounds().holdIn(access.planning())) {
+      plans.put(key, new CachedPlan(cached.plan(), catalog));
+      return cached.plan();
+    }
     // Tracing libraries give each execution a comment of its own.
     String bare = TokenBuffer.withoutOuterComments(sql);
     PlannedStatement plan =
@@ -489,7 +493,7 @@ final class Statements {
     }
     SqlNode node = session.node();
     var nodeKey = new NodeKey(catalog.database().oid(), key);
-    return node.sessions().plans().plan(nodeKey, catalog, node.tables(), node.clock(), planning);
+    return node.sessions().plans().plan(nodeKey, access.planning(), node.clock(), planning);
   }
 
   /** Plans a statement; of a query only the first {@code rowsMax} rows, unless that is 0. */

@@ -49,6 +49,7 @@ import org.orrery.sql.plan.estimate.TableStatistics;
 import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.session.ChosenDependencies;
+import org.orrery.sql.session.PlanGrounds;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Dependency;
 import org.orrery.sql.session.PlanningContext;
@@ -58,10 +59,12 @@ import org.orrery.sql.session.StatementPlanner;
 public final class SqlPlanner implements StatementPlanner {
 
   private final Planner planner;
+  private final TableStatistics statistics;
 
   /** A planner that chooses by these sizes. */
   public SqlPlanner(TableStatistics statistics) {
     this.planner = new Planner(statistics);
+    this.statistics = statistics;
   }
 
   @Override
@@ -70,7 +73,7 @@ public final class SqlPlanner implements StatementPlanner {
       List<@Nullable SqlType> parameterTypes,
       PlanningContext context) {
     try {
-      return planned(statement, parameterTypes, context);
+      return planned(statement, parameterTypes, new PlanGrounds.Watch(context));
     } catch (StackOverflowError _) {
       // Planning changes nothing, so that a routine may catch this like other errors.
       throw PgParser.tooDeep();
@@ -80,7 +83,8 @@ public final class SqlPlanner implements StatementPlanner {
   private PlannedStatement planned(
       PreparableStatement statement,
       List<@Nullable SqlType> parameterTypes,
-      PlanningContext context) {
+      PlanGrounds.Watch watch) {
+    PlanningContext context = watch.context();
     BoundStatement bound = Binder.bind(statement, parameterTypes, context);
     PhysicalPlan plan = planner.plan(bound.rel(), context.catalog());
     List<ResultColumn> columns = null;
@@ -99,7 +103,8 @@ public final class SqlPlanner implements StatementPlanner {
         bound.privileges(),
         bound.rowIds(),
         bound.namesPresent(),
-        bound.ruleQuery());
+        bound.ruleQuery(),
+        watch.end(dependencies.values(), statistics::rowCount));
   }
 
   @Override

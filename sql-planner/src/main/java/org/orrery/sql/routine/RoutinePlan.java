@@ -12,7 +12,7 @@ import org.orrery.sql.session.Variables;
 
 /**
  * The plan of a statement in a routine: made when the statement first runs, and again when the
- * catalog or the settings are others. Thread: the session's.
+ * settings, or what it uses of the catalog, are others. Thread: the session's.
  */
 final class RoutinePlan {
 
@@ -55,11 +55,12 @@ final class RoutinePlan {
         && known.isValidIn(catalog, catalog)) {
       return known;
     }
-    PlanningContext now = session.planning().with(variables);
+    PlanningContext own = session.planning().with(variables);
+    PlanningContext now = isOfCatalog ? own.ofCatalog() : own;
     PlannedStatement made =
-        session
-            .planner()
-            .plan(statement, List.copyOf(parameterTypes), isOfCatalog ? now.ofCatalog() : now);
+        known != null && session.planBasis().equals(basis) && known.grounds().holdIn(now)
+            ? known
+            : session.planner().plan(statement, List.copyOf(parameterTypes), now);
     plan = made;
     catalog = now.catalog();
     basis = session.planBasis();

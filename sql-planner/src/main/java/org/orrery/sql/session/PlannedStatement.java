@@ -30,6 +30,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param rowIds for a cursor's query, the row ids of its tables, which follow {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
  * @param ruleQuery the last SELECT that a rule runs for a write without RETURNING; else null
+ * @param grounds what tells whether it serves another version of the catalog
  */
 public record PlannedStatement(
     Kind kind,
@@ -41,7 +42,8 @@ public record PlannedStatement(
     RequiredPrivileges privileges,
     List<RowIdColumns> rowIds,
     boolean namesPresent,
-    @Nullable RuleQuery ruleQuery) {
+    @Nullable RuleQuery ruleQuery,
+    PlanGrounds grounds) {
 
   public PlannedStatement {
     columns = columns == null ? null : List.copyOf(columns);
@@ -172,6 +174,16 @@ public record PlannedStatement(
     public String tag(long rows) {
       return this == INSERT ? "INSERT 0 " + rows : command + " " + rows;
     }
+  }
+
+  /**
+   * Whether it may be used in place of a new plan, given the same role, settings and variables.
+   *
+   * @param known a catalog in which it could
+   */
+  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
+  public boolean serves(PlanningContext context, Catalog known) {
+    return context.catalog() == known ? isValidIn(known, known) : grounds.holdIn(context);
   }
 
   /**

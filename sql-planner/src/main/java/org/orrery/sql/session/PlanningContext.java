@@ -86,6 +86,11 @@ public record PlanningContext(
     return new PlanningContext(other, searchPath, reader, evaluation, calledAt, variables, use);
   }
 
+  /** A copy that reads through others. */
+  PlanningContext with(Catalog other, EvaluationContext session) {
+    return new PlanningContext(other, searchPath, reader, session, calledAt, variables, use);
+  }
+
   /** This context for the query of a cursor. */
   public PlanningContext forCursor() {
     return new PlanningContext(

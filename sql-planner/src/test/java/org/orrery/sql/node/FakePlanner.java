@@ -39,6 +39,7 @@ import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.ShownQueries;
 import org.orrery.sql.privilege.RequiredPrivileges;
+import org.orrery.sql.session.PlanGrounds;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.StatementPlanner;
@@ -554,6 +555,7 @@ final class FakePlanner implements StatementPlanner {
         RequiredPrivileges.NONE,
         List.of(),
         false,
-        null);
+        null,
+        PlanGrounds.UNKNOWN);
   }
 }

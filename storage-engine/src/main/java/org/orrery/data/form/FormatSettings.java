@@ -117,6 +117,22 @@ public record FormatSettings(
         xml);
   }
 
+  /** These settings with another source of names. */
+  public FormatSettings with(ObjectNames other) {
+    return new FormatSettings(
+        timeZone,
+        zoneAbbreviations,
+        dateStyle,
+        dateOrder,
+        intervalStyle,
+        extraFloatDigits,
+        byteaHex,
+        arrayNulls,
+        currentMicros,
+        other,
+        xml);
+  }
+
   /** These settings with dates and times in the style of ISO 8601. */
   public FormatSettings inIso() {
     return new FormatSettings(

@@ -76,7 +76,7 @@ public final class TreeTargets {
     boolean mayLeave = isPartitioned && mayLeave(TableTree.withRows(analysis.catalog, root));
     boolean mayMove = mayLeave && kind != Kind.INSERT;
     boolean isRouted = isPartitioned && (inserts || mayMove);
-    var late = new TreeTarget.Late(analysis.catalog, root.oid(), changed, deciding);
+    var late = new TreeTarget.Late(analysis.catalog.whole(), root.oid(), changed, deciding);
     var parts = new ArrayList<TreeTarget.Part>();
     for (TableEntry table : TableTree.all(analysis.catalog, root)) {
       boolean isLate = kind == Kind.INSERT && TableTree.isLockedLate(analysis.catalog, root, table);

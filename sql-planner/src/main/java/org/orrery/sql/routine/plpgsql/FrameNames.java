@@ -3,6 +3,7 @@ package org.orrery.sql.routine.plpgsql;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -10,9 +11,11 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
+import org.orrery.sql.catalog.WatchedCatalog;
 import org.orrery.sql.exec.eval.ExpandedArray;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.routine.Row;
@@ -46,7 +49,11 @@ final class FrameNames implements Variables {
 
   private final List<Held> held = new ArrayList<>();
 
+  private final WatchedCatalog catalog;
+  private @Nullable Predicate<Catalog> answers;
+
   FrameNames(Frame frame, VariableScope scope) {
+    this.catalog = new WatchedCatalog(frame.session().catalog());
     this.frame = frame;
     this.scope = scope;
   }
@@ -90,7 +97,7 @@ final class FrameNames implements Variables {
 
   /** Whether a row's type has got other fields since the row was made. */
   private boolean isChanged(Row row) {
-    SqlType now = RowTypes.current(frame.session().catalog(), row.type());
+    SqlType now = RowTypes.current(catalog, row.type());
     return now != row.type() && !Row.ofNulls(now).names().equals(row.names());
   }
 
@@ -99,8 +106,7 @@ final class FrameNames implements Variables {
     for (int i = 0; i < row.types().size(); i++) {
       fields.add(value(variable, i, row.types().get(i), row.typmod(i)));
     }
-    return new Variable.Row(
-        row.names(), fields, RowTypes.current(frame.session().catalog(), row.type()));
+    return new Variable.Row(row.names(), fields, RowTypes.current(catalog, row.type()));
   }
 
   private Variable.Value value(int variable, int field, SqlType type, int typmod) {
@@ -112,7 +118,7 @@ final class FrameNames implements Variables {
     }
     return new Variable.Value(
         parameter,
-        RowTypes.current(frame.session().catalog(), type),
+        RowTypes.current(catalog, type),
         type.isConstrained() ? type.baseTypmod() : typmod,
         SortKeys.isCollatable(type) ? collation(variable, field, type) : 0);
   }
@@ -122,8 +128,7 @@ final class FrameNames implements Variables {
     if (row != null) {
       return !row.collations().isEmpty()
           ? row.collations().get(field)
-          : ColumnCollations.ofAttribute(
-              frame.session().catalog(), row.type(), row.names().get(field));
+          : ColumnCollations.ofAttribute(catalog, row.type(), row.names().get(field));
     }
     Integer declared = frame.variable(variable).collationOid();
     return declared == null ? frame.call().collationOf(type) : declared;
@@ -168,6 +173,14 @@ final class FrameNames implements Variables {
   /** Whether the plan depends on more than the variables' declared types. */
   boolean hasShapes() {
     return !rows.isEmpty() || !tables.isEmpty() || !held.isEmpty();
+  }
+
+  /** Whether a catalog has the variables' types as the plan knows them. Ask after planning. */
+  boolean holdIn(Catalog other) {
+    if (answers == null) {
+      answers = catalog.end();
+    }
+    return answers.test(other);
   }
 
   /** Whether the rows have the fields that the plan was made for. */

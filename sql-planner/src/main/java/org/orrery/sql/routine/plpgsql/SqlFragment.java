@@ -131,6 +131,21 @@ final class SqlFragment {
           && names.isCurrent(frame);
     }
 
+    /** Whether it is right in the present catalog, which may be another. */
+    boolean serves(Frame frame) {
+      SessionAccess session = frame.session();
+      return session.planBasis().equals(basis)
+          && names.isCurrent(frame)
+          && names.holdIn(session.catalog())
+          && plan.serves(session.planning(), catalog);
+    }
+
+    /** This plan for the present catalog. */
+    Planned in(Frame frame) {
+      Catalog now = frame.session().catalog();
+      return new Planned(plan, names, now, basis, expression, isPure, isSimple, integer);
+    }
+
     /** The expression's type, or the first column's type. */
     SqlType type() {
       List<ResultColumn> columns = plan.columns();
@@ -312,7 +327,7 @@ final class SqlFragment {
                 () -> {
                   Planned known = planned;
                   if (known == null || !known.isCurrent(frame)) {
-                    known = newPlan(frame);
+                    known = known != null && known.serves(frame) ? known.in(frame) : newPlan(frame);
                     planned = known;
                     isAllowed = false;
                     readyIn = null;

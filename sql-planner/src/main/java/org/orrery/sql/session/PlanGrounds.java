@@ -1,0 +1,192 @@
+package org.orrery.sql.session;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Notice;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.Rng;
+import org.orrery.base.setting.SessionSettings;
+import org.orrery.data.form.FormatSettings;
+import org.orrery.data.form.NamedType;
+import org.orrery.data.form.ObjectNames;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.SearchPath;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.WatchedCatalog;
+import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.session.PlannedStatement.Dependency;
+
+/**
+ * What planning has read of the catalog, and the sizes of the plan's tables. By these a plan
+ * outlives definitions that do not concern it, such as other sessions' temporary tables. Immutable.
+ */
+public final class PlanGrounds {
+
+  /** Of a plan that serves one version of the catalog, whatever the sizes. */
+  public static final PlanGrounds UNKNOWN =
+      new PlanGrounds(_ -> false, new SearchPath(List.of()), List.of(), List.of(), _ -> 0);
+
+  /** Plans are the same for all sizes of a table below this. */
+  private static final double FEW_ROWS = 16;
+
+  /** A literal of a type such as {@code regclass}, and what it meant. */
+  private record Name(NamedType type, String text, long oid) {}
+
+  private record Size(TableEntry table, double rows) {}
+
+  private final Predicate<Catalog> answers;
+  private final SearchPath path;
+  private final List<Name> names;
+  private final List<Size> sizes;
+  private final ToDoubleFunction<TableEntry> rows;
+
+  private PlanGrounds(
+      Predicate<Catalog> answers,
+      SearchPath path,
+      List<Name> names,
+      List<Size> sizes,
+      ToDoubleFunction<TableEntry> rows) {
+    this.answers = answers;
+    this.path = path;
+    this.names = names;
+    this.sizes = sizes;
+    this.rows = rows;
+  }
+
+  /**
+   * Whether planning would give the same plan in a context with another catalog. The caller knows
+   * that the role, the settings and the variables are the same.
+   */
+  public boolean holdIn(PlanningContext context) {
+    return path.equals(context.searchPath())
+        && answers.test(context.catalog())
+        && meanTheSame(context.evaluation().format().names())
+        && sizesHold();
+  }
+
+  private boolean meanTheSame(ObjectNames now) {
+    try {
+      return names.stream().allMatch(each -> now.oidOf(each.type, each.text) == each.oid);
+    } catch (OrreryException _) {
+      // Planning anew reports it, with its place.
+      return false;
+    }
+  }
+
+  /** Whether none of the plan's tables has doubled or halved. */
+  public boolean sizesHold() {
+    for (Size each : sizes) {
+      double now = rows.applyAsDouble(each.table);
+      if (Math.max(each.rows, now) > Math.max(FEW_ROWS, 2 * Math.min(each.rows, now))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Stands between one planning and its session. Thread: the session's. */
+  public static final class Watch implements EvaluationContext, ObjectNames {
+
+    private final PlanningContext watched;
+    private final EvaluationContext session;
+    private final WatchedCatalog catalog;
+    private final FormatSettings format;
+    private final List<Name> names = new ArrayList<>();
+
+    public Watch(PlanningContext watched) {
+      this.watched = watched;
+      this.session = watched.evaluation();
+      this.catalog = new WatchedCatalog(watched.catalog());
+      this.format = session.format().with(this);
+    }
+
+    /** What to plan in. */
+    public PlanningContext context() {
+      return watched.with(catalog, this);
+    }
+
+    /**
+     * Ends the planning.
+     *
+     * @param rows gives the size of a table, now and later
+     */
+    public PlanGrounds end(Collection<Dependency> dependencies, ToDoubleFunction<TableEntry> rows) {
+      var sizes = new ArrayList<Size>(dependencies.size());
+      for (Dependency each : dependencies) {
+        if ((each.relation() instanceof ChunkRelation chunk ? chunk.table() : each.relation())
+            instanceof TableEntry table) {
+          sizes.add(new Size(table, rows.applyAsDouble(table)));
+        }
+      }
+      return new PlanGrounds(catalog.end(), watched.searchPath(), List.copyOf(names), sizes, rows);
+    }
+
+    @Override
+    public long oidOf(NamedType regType, String name) {
+      long oid = session.format().names().oidOf(regType, name);
+      names.add(new Name(regType, name, oid));
+      return oid;
+    }
+
+    @Override
+    public @Nullable String nameOf(NamedType regType, long oid) {
+      var _ = catalog.whole();
+      return session.format().names().nameOf(regType, oid);
+    }
+
+    @Override
+    public boolean quotesAll() {
+      return session.format().names().quotesAll();
+    }
+
+    /** Any part of the session but its settings may lead to the catalog. */
+    @Override
+    public <T> T session(Class<T> type) {
+      if (type != SessionSettings.class) {
+        var _ = catalog.whole();
+      }
+      return session.session(type);
+    }
+
+    @Override
+    public FormatSettings format() {
+      return format;
+    }
+
+    @Override
+    public long transactionMicros() {
+      return session.transactionMicros();
+    }
+
+    @Override
+    public long statementMicros() {
+      return session.statementMicros();
+    }
+
+    @Override
+    public Clock clock() {
+      return session.clock();
+    }
+
+    @Override
+    public Rng rng() {
+      return session.rng();
+    }
+
+    @Override
+    public void notice(Notice notice) {
+      session.notice(notice);
+    }
+
+    @Override
+    public void checkCancelled() {
+      session.checkCancelled();
+    }
+  }
+}
