@@ -24,11 +24,6 @@ record KeeperSet(long version, List<String> keepers, int pinnedCopies) {
     keepers = List.copyOf(keepers);
   }
 
-  /** Whether a user chose the keepers, so that balancing leaves them alone. */
-  boolean isPinned() {
-    return pinnedCopies != UNPINNED;
-  }
-
   void write(ByteSink sink) {
     sink.writeLong(version);
     Wire.writeList(keepers, Wire::writeText, sink);

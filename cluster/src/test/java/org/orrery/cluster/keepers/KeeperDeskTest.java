@@ -424,7 +424,7 @@ class KeeperDeskTest {
     written.refresh();
     KeeperSet keepers = Objects.requireNonNull(written.of(1));
     assertThat(keepers.keepers()).containsExactly("a", "b", "y");
-    assertThat(keepers.isPinned()).isFalse();
+    assertThat(keepers.pinnedCopies()).isEqualTo(KeeperSet.UNPINNED);
   }
 
   @Test

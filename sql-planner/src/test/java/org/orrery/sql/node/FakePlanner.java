@@ -201,7 +201,7 @@ final class FakePlanner implements StatementPlanner {
 
   @Override
   public Expr indexKey(TableEntry table, IndexEntry.Key key, PlanningContext context) {
-    throw new UnsupportedOperationException();
+    throw new UnsupportedOperationException("indexes on expressions");
   }
 
   @Override
