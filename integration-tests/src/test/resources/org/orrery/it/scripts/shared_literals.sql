@@ -110,3 +110,19 @@ SELECT id FROM known WHERE share = 2::numeric;
 SELECT id FROM known WHERE share = 2::date;
 --> ERROR | 42846 | cannot cast type integer to date
 --> position: 37
+
+-- An integer that is added to a smallint makes an integer, and the integer -0 is no negative zero.
+create table summed(k int, s smallint, i int, f float8);
+insert into summed values (1, 30000, 0, -0);
+--> 1 row
+update summed set i = s + 30000 where k = 1 returning i, f;
+--> (i int4, f float8)
+--> 60000 | 0
+update summed set i = s + 20000 where k = 1 returning i, f;
+--> (i int4, f float8)
+--> 50000 | 0
+update summed set i = s - -30000, f = -0 where k = 1 returning i, f;
+--> (i int4, f float8)
+--> 60000 | 0
+update summed set s = s + 30000 where k = 1;
+--> ERROR | 22003 | smallint out of range

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.form.FormatSettings;
@@ -378,7 +379,7 @@ final class SharedStatement {
     }
     Expression value =
         given.value() instanceof Expression.OperatorCall call
-            ? operands(call, SUMS)
+            ? operands(call, SUMS, this::summand)
             : given.value();
     return new Assignment(given.targets(), false, value(value), given.position());
   }
@@ -398,7 +399,7 @@ final class SharedStatement {
       case Expression.OperatorCall(var operator, var left, Expression.StringLiteral right, int at)
           when operator.schema().isEmpty() && operator.symbol().equals("=") && isOfColumn(left) ->
           new Expression.OperatorCall(operator, left, value(right), at);
-      case Expression.OperatorCall call -> operands(call, COMPARISONS);
+      case Expression.OperatorCall call -> operands(call, COMPARISONS, this::value);
       case Expression.Between between when between.operand() instanceof Expression.ColumnRef ->
           new Expression.Between(
               between.operand(),
@@ -433,13 +434,31 @@ final class SharedStatement {
   }
 
   /** An operator of a column and a literal. */
-  private Expression operands(Expression.OperatorCall call, Set<String> operators) {
+  private Expression operands(
+      Expression.OperatorCall call, Set<String> operators, UnaryOperator<Expression> shared) {
     return call.left() instanceof Expression.ColumnRef
             && call.operator().schema().isEmpty()
             && operators.contains(call.operator().symbol())
         ? new Expression.OperatorCall(
-            call.operator(), call.left(), value(call.right()), call.position())
+            call.operator(), call.left(), shared.apply(call.right()), call.position())
         : call;
+  }
+
+  /** An integer stays one: as a smallint beside a smallint column, it could overflow the sum. */
+  private Expression summand(Expression expression) {
+    Literal literal = literal(expression);
+    return literal != null && literal.isNumber && !(expression instanceof Expression.NumericLiteral)
+        ? integer(expression)
+        : value(expression);
+  }
+
+  private Expression integer(Expression literal) {
+    if (!(value(literal) instanceof Expression.Parameter parameter)) {
+      return literal;
+    }
+    text.append("::pg_catalog.int4");
+    int position = literal.position();
+    return new Expression.TypeCast(parameter, TypeName.system("int4", position), position);
   }
 
   private Expression insertedValue(Expression expression) {
@@ -452,14 +471,7 @@ final class SharedStatement {
       case Expression.OperatorCall(var operator, var left, Expression right, int position)
           when left != null ->
           new Expression.OperatorCall(operator, term(left), term(right), position);
-      case Expression.IntegerLiteral _ -> {
-        if (!(value(expression) instanceof Expression.Parameter parameter)) {
-          yield expression;
-        }
-        text.append("::pg_catalog.int4");
-        int position = expression.position();
-        yield new Expression.TypeCast(parameter, TypeName.system("int4", position), position);
-      }
+      case Expression.IntegerLiteral _ -> integer(expression);
       case Expression.TypeCast _ -> value(expression);
       case Expression.FunctionCall call when CONSTRUCTORS.contains(call.name().getLast()) ->
           call.withArguments(call.arguments().stream().map(this::termArgument).toList());
@@ -496,10 +508,12 @@ final class SharedStatement {
           new Literal(Integer.toString(value), true);
       case Expression.NumericLiteral(String value, int _) -> new Literal(value, true);
       case Expression.StringLiteral(String value, int _) -> new Literal(value, false);
+      // The integer -0 is 0, but the text is another value of float8.
       case Expression.OperatorCall(var operator, var left, Expression right, int _)
           when left == null
               && operator.symbol().equals("-")
-              && right instanceof Expression.IntegerLiteral(int value, int _) ->
+              && right instanceof Expression.IntegerLiteral(int value, int _)
+              && value != 0 ->
           new Literal("-" + value, true);
       default -> null;
     };
