@@ -48,3 +48,25 @@ SELECT indexdef FROM pg_indexes WHERE tablename='tg' ORDER BY 1;
 --> CREATE INDEX tgi ON trigrams.tg USING gin (n gin_trgm_ops)
 --> CREATE INDEX tgk ON trigrams.tg USING gist (n gist_trgm_ops)
 DROP TABLE tg;
+
+-- Letters are lowered one by one, and vowel signs and rare letters belong to their words.
+CREATE TABLE places(n text);
+INSERT INTO places SELECT 'p' || i FROM generate_series(1, 3000) i;
+--> 3000 rows
+INSERT INTO places VALUES ('İstanbul'), ('EDİRNE'), ('ΒΟΛΟΣ'), ('दिल्ली'), ('मुंबई'), ('𠮷野家'), ('𐐀𐐁𐐂');
+--> 7 rows
+CREATE INDEX ON places USING gin (n gin_trgm_ops);
+SELECT show_trgm('EDİRNE'), similarity('ΒΟΛΟΣ', 'βολοσ'), similarity('दिल्ली', 'दाल'), similarity('𠮷野家', '野家');
+--> (show_trgm _text, similarity float4, similarity float4, similarity float4)
+--> {"  e"," ed",dir,edi,irn,"ne ",rne} | 1 | 0.1 | 0.16666667
+SELECT n FROM places WHERE n % 'istanbul' AND similarity(n, 'istanbul') = 1;
+--> (n text)
+--> İstanbul
+SELECT n FROM places WHERE 'rne' <% n;
+--> (n text)
+SELECT n FROM places WHERE n % 'दिल्ली';
+--> (n text)
+--> दिल्ली
+SELECT n FROM places WHERE n % '𐐨𐐩𐐪';
+--> (n text)
+--> 𐐀𐐁𐐂

@@ -1,7 +1,6 @@
 package org.orrery.sql.contrib;
 
 import java.util.Arrays;
-import java.util.Locale;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
 
@@ -13,10 +12,12 @@ import org.orrery.data.BytesVector;
 final class TextTrigrams {
 
   private static final int SIZE = 3;
-  private static final long MASK = (1L << (SIZE * Character.SIZE)) - 1;
-  private static final long BLANKS = (long) ' ' << Character.SIZE | ' ';
+  private static final int LETTER_BITS = 21;
+  private static final int LETTER_MASK = (1 << LETTER_BITS) - 1;
+  private static final long MASK = ~0L >>> (Long.SIZE - SIZE * LETTER_BITS);
+  private static final long BLANKS = (long) ' ' << LETTER_BITS | ' ';
 
-  private char[] letters = new char[0];
+  private int[] letters = new int[0];
 
   /** Word by word, and whether each is the first of its word. */
   private long[] inOrder = new long[0];
@@ -55,21 +56,27 @@ final class TextTrigrams {
     for (int i = 0; i < lastLength; i++) {
       byte each = texts.data()[lastOffset + i];
       if (each < 0) {
-        String lower = texts.getString(row).toLowerCase(Locale.ROOT);
-        makeRoom(lower.length());
-        lower.getChars(0, lower.length(), letters, 0);
-        return lower.length();
+        return fold(texts.getString(row));
       }
-      letters[i] = Character.toLowerCase((char) each);
+      letters[i] = Character.toLowerCase(each);
     }
     return lastLength;
+  }
+
+  /** Each letter by itself, as {@code lower} does: a dotted capital I stays one letter. */
+  private int fold(String text) {
+    int length = 0;
+    for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+      letters[length++] = Character.toLowerCase(text.codePointAt(at));
+    }
+    return length;
   }
 
   private void makeRoom(int length) {
     if (letters.length <= length) {
       // A word has one group more than letters, and all words but the last have a gap behind them.
       int room = Math.max(length + 1, 2 * letters.length);
-      letters = new char[room];
+      letters = new int[room];
       inOrder = HeapGuard.allocate(2L * Long.BYTES * room, () -> new long[room]);
       sorted = new long[room];
       beginsWord = new boolean[room];
@@ -80,14 +87,19 @@ final class TextTrigrams {
     count = 0;
     boolean isInWord = false;
     for (int at = 0; at <= length; at++) {
-      boolean isLetter = at < length && Character.isLetterOrDigit(letters[at]);
+      boolean isLetter = at < length && isOfWords(letters[at]);
       if (isLetter || isInWord) {
         long before = isInWord ? inOrder[count - 1] : BLANKS;
         beginsWord[count] = !isInWord;
-        inOrder[count++] = (before << Character.SIZE | (isLetter ? letters[at] : ' ')) & MASK;
+        inOrder[count++] = (before << LETTER_BITS | (isLetter ? letters[at] : ' ')) & MASK;
       }
       isInWord = isLetter;
     }
+  }
+
+  /** Vowel signs belong to words too, as in Hindi and Thai. */
+  private static boolean isOfWords(int c) {
+    return Character.isAlphabetic(c) || Character.isDigit(c);
   }
 
   /** How many groups there are, with repetitions. */
@@ -129,10 +141,10 @@ final class TextTrigrams {
 
   /** The characters of one of the different groups. */
   String text(int number) {
-    var group = new char[SIZE];
+    var group = new int[SIZE];
     for (int i = 0; i < SIZE; i++) {
-      group[i] = (char) (sorted[number] >>> ((SIZE - 1 - i) * Character.SIZE));
+      group[i] = (int) (sorted[number] >>> ((SIZE - 1 - i) * LETTER_BITS)) & LETTER_MASK;
     }
-    return new String(group);
+    return new String(group, 0, SIZE);
   }
 }

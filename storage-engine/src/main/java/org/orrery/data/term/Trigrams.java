@@ -261,12 +261,21 @@ final class Trigrams {
    */
   static @Nullable TermQuery similar(String text, double share) {
     TermList terms = termsOf(text);
-    if (share <= 0) {
+    if (share <= 0 || text.codePoints().anyMatch(Trigrams::isLetterWithoutTerms)) {
       return null;
     }
     boolean isPlain = text.chars().allMatch(c -> c < 0x80);
     int least = isPlain ? (int) Math.ceil(terms.count() * share - SLACK) : 1;
     return new TermQuery.Some(Math.max(1, least), TermQuery.queries(terms));
+  }
+
+  /**
+   * Vowel signs and letters beyond 16 bits are gaps in stored terms, but parts of words for
+   * likeness. Texts that are alike by these may have no term in common.
+   */
+  private static boolean isLetterWithoutTerms(int c) {
+    return (Character.isAlphabetic(c) || Character.isDigit(c))
+        && !(Character.isBmpCodePoint(c) && Character.isLetterOrDigit(c));
   }
 
   private static TermList termsOf(String text) {
