@@ -339,3 +339,24 @@ select (spelled.*).a, b from spelled group by a, (spelled.*).b order by 1;
 --> (a int4, b int4)
 --> 1 | 2
 --> 2 | 1
+
+-- COALESCE, GREATEST and LEAST of one value are other keys than the value.
+select a, coalesce(a), grouping(a), grouping(coalesce(a)) from spelled group by grouping sets ((a), (coalesce(a))) order by 3, 1, 2;
+--> (a int4, coalesce int4, grouping int4, grouping int4)
+--> 1 | NULL | 0 | 1
+--> 2 | NULL | 0 | 1
+--> NULL | 1 | 1 | 0
+--> NULL | 2 | 1 | 0
+select greatest(a), least(b), count(*), sum(coalesce(b)) from spelled group by grouping sets ((a, b), (greatest(a)), (least(b))) order by 1, 2, 4;
+--> (greatest int4, least int4, count int8, sum int8)
+--> 1 | NULL | 1 | 2
+--> 2 | NULL | 1 | 1
+--> NULL | 1 | 1 | 1
+--> NULL | 2 | 1 | 2
+--> NULL | NULL | 1 | 1
+--> NULL | NULL | 1 | 2
+select coalesce(a), (select least(a)) from spelled group by rollup (a) order by 1;
+--> (coalesce int4, least int4)
+--> 1 | 1
+--> 2 | 2
+--> NULL | NULL

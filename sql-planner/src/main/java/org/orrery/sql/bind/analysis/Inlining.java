@@ -3,6 +3,7 @@ package org.orrery.sql.bind.analysis;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexDynamicParam;
@@ -60,12 +61,20 @@ public final class Inlining {
     Expression body = RoutineFunctions.onlyExpression(routine);
     RexNode inlined =
         body == null || !analysis.mayInline() ? null : inline(analysis, routine, body, type, given);
-    if (inlined == null || !analysis.isInGroupingSets || !clause.seesKeys()) {
-      return inlined;
+    return inlined == null
+        ? null
+        : bodyOrCall(analysis, clause, inlined, () -> analysis.call(function, type, given));
+  }
+
+  /** What a call stands for; the call itself where grouping sets must tell the two apart. */
+  public static RexNode bodyOrCall(
+      Analysis analysis, Clause clause, RexNode body, Supplier<RexNode> call) {
+    if (!analysis.isInGroupingSets || !clause.seesKeys()) {
+      return body;
     }
-    RexNode call = analysis.call(function, type, given);
-    analysis.keptCalls.put(call, inlined);
-    return call;
+    RexNode kept = call.get();
+    analysis.keptCalls.put(kept, body);
+    return kept;
   }
 
   private static @Nullable RexNode inline(

@@ -13,6 +13,7 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.HeldValues;
+import org.orrery.sql.bind.analysis.Inlining;
 import org.orrery.sql.bind.analysis.OperatorResolver;
 import org.orrery.sql.bind.analysis.UnionTypes;
 import org.orrery.sql.parser.ast.Expression;
@@ -81,11 +82,20 @@ final class ConditionalBinder {
     binder.refuseSets(operands, "COALESCE");
     RexNode rex =
         operands.size() == 1
-            ? operands.getFirst()
-            : analysis.rex.makeCall(
-                analysis.relType(common.type()), SqlStdOperatorTable.COALESCE, operands);
+            ? alone(common.type(), operands.getFirst())
+            : firstNotNull(common.type(), operands);
     return new Bound.Value(rex, common.type(), common.typmod(), coalesce.position())
         .as(Bound.Value.sharedDomain(arguments));
+  }
+
+  private RexNode firstNotNull(SqlType type, List<RexNode> operands) {
+    return analysis.rex.makeCall(analysis.relType(type), SqlStdOperatorTable.COALESCE, operands);
+  }
+
+  /** COALESCE, GREATEST or LEAST of one operand: the operand, but another key in grouping sets. */
+  private RexNode alone(SqlType type, RexNode operand) {
+    return Inlining.bodyOrCall(
+        analysis, binder.clause, operand, () -> firstNotNull(type, List.of(operand)));
   }
 
   private List<RexNode> converted(List<Bound> arguments, SqlType type, String construct) {
@@ -149,7 +159,7 @@ final class ConditionalBinder {
     RexNode last = operands.getLast();
     branches.add(last);
     return new Bound.Value(
-            held.around(operands.size() == 1 ? last : choose(type, branches)),
+            held.around(operands.size() == 1 ? alone(type, last) : choose(type, branches)),
             type,
             common.typmod(),
             minMax.position())
