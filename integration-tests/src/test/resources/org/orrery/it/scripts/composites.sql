@@ -173,3 +173,16 @@ SELECT x FROM (VALUES (row('high', 1)::leveled), (row('low', 1)::leveled), (row(
 --> (low,1)
 --> (mid,5)
 --> (high,1)
+
+-- The name of an array type is cut like other names.
+CREATE TABLE long_table_4567890123456789012345678901234567890123456789012345(a int);
+CREATE TYPE long_enum_a4567890123456789012345678901234567890123456789012345 AS ENUM ('a');
+CREATE TYPE long_enum_a4567890123456789012345678901234567890123456789012346 AS ENUM ('b');
+SELECT a.typname, octet_length(e.typname) FROM pg_type e JOIN pg_type a ON a.oid = e.typarray WHERE e.typname ~ '^long_(table|enum)_' ORDER BY e.typname;
+--> (typname name, octet_length int4)
+--> _long_enum_a456789012345678901234567890123456789012345678901234 | 63
+--> __long_enum_a45678901234567890123456789012345678901234567890123 | 63
+--> _long_table_456789012345678901234567890123456789012345678901234 | 63
+SELECT '{(1)}'::_long_table_456789012345678901234567890123456789012345678901234::text AS t, '{b}'::text::__long_enum_a45678901234567890123456789012345678901234567890123::text AS e;
+--> (t text, e text)
+--> {(1)} | {b}

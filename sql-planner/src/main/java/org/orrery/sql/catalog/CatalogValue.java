@@ -597,6 +597,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     }
     Relation ofArray =
         name.startsWith("_") ? relationsByName.get(new Name(found.oid(), name.substring(1))) : null;
+    ofArray = ofArray != null ? ofArray : RowTypes.ofCutArrayName(this, found.oid(), name);
     return ofArray == null ? null : type(RowTypes.arrayOid(RowTypes.oid(ofArray)));
   }
 

@@ -1,10 +1,14 @@
 package org.orrery.sql.catalog;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.DefinedTypes;
 import org.orrery.data.type.SqlType;
@@ -19,6 +23,7 @@ public final class RowTypes {
   private static final int TYPE_BITS = 0x7000_0000;
   private static final int ROW_FLAG = 1 << 30;
   private static final int ARRAY_FLAG = 1 << 29;
+  private static final int LETTER_BYTES_MAX = 4;
 
   private final Map<Integer, SqlType> types = new ConcurrentHashMap<>();
 
@@ -122,7 +127,7 @@ public final class RowTypes {
         relation.name(),
         0,
         arrayOid(oid),
-        "_" + relation.name(),
+        arrayName(relation),
         new TypeEntry.Composite(relation.oid(), fields, 0));
   }
 
@@ -143,7 +148,19 @@ public final class RowTypes {
 
   /** The name of the type of arrays of a relation's rows. */
   public static String arrayName(Relation relation) {
-    return "_" + relation.name();
+    return ChunkNames.cut("_" + relation.name());
+  }
+
+  /** The relation whose array type has a name that was cut; the oldest of several, or null. */
+  static @Nullable Relation ofCutArrayName(Catalog catalog, int schemaOid, String name) {
+    boolean hasRoom = name.getBytes(UTF_8).length + LETTER_BYTES_MAX <= Typmods.NAME_BYTES_MAX;
+    return hasRoom
+        ? null
+        : catalog.relations().stream()
+            .filter(each -> each.schemaOid() == schemaOid && oid(each) != 0)
+            .filter(each -> arrayName(each).equals(name))
+            .min(Comparator.comparingInt(Relation::oid))
+            .orElse(null);
   }
 
   /** A type as a version of the catalog has it; the given one when it is gone. */

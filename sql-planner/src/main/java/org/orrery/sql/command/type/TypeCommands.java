@@ -14,6 +14,7 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.IndexEntry;
@@ -144,11 +145,15 @@ public final class TypeCommands {
   }
 
   private static String arrayName(Catalog catalog, SchemaEntry schema, String name) {
-    String candidate = "_" + name;
-    while (catalog.type(schema.name(), candidate) != null) {
-      candidate = "_" + candidate;
+    String candidate = name;
+    for (int i = 0; i < Typmods.NAME_BYTES_MAX; i++) {
+      candidate = ChunkNames.cut("_" + candidate);
+      if (!candidate.equals(name) && catalog.type(schema.name(), candidate) == null) {
+        return candidate;
+      }
     }
-    return candidate;
+    throw OrreryException.of(
+        SqlState.DUPLICATE_OBJECT, "could not form array type name for type \"%s\"", name);
   }
 
   /** ALTER TYPE or DOMAIN … RENAME TO. */
