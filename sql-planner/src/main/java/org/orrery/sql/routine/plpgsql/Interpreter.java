@@ -28,9 +28,13 @@ import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Handler;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Into;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Target;
 import org.orrery.sql.session.StatementRunner;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the statements of one call. */
 final class Interpreter {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Interpreter.class);
 
   /** How a statement ended. */
   enum End {
@@ -197,6 +201,10 @@ final class Interpreter {
     Handler handler = handler(block, error);
     if (handler == null) {
       throw error;
+    }
+    if (error.isFault()) {
+      // The session never sees an error that is handled.
+      LOG.error("routine.internal_error_handled", error);
     }
     if (error.state() == SqlState.QUERY_CANCELED) {
       runner.forgetTimeout();
