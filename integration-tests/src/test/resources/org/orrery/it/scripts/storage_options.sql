@@ -110,3 +110,12 @@ select relpersistence from pg_class where relname = 'twice';
 --> u
 alter table twice set logged, set unlogged;
 --> ERROR | 0A000 | cannot change persistence setting twice
+
+-- SET STORAGE reaches partitions; SET COMPRESSION does not.
+create table packed(k int, packed_text text) partition by list (k);
+create table packed_rest partition of packed default;
+alter table packed alter packed_text set compression pglz, alter packed_text set storage main;
+select attrelid::regclass::text, attcompression, attstorage from pg_attribute where attname = 'packed_text' order by 1;
+--> (attrelid text, attcompression char, attstorage char)
+--> packed | p | m
+--> packed_rest | «» | m

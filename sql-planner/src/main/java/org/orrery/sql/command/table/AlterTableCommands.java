@@ -196,6 +196,8 @@ public final class AlterTableCommands {
           identities.alter(table, ColumnCommands.column(table, alter.column()), alter);
       case AlterTableCommand.DropIdentity drop ->
           identities.drop(table, ColumnCommands.column(table, drop.column()), drop);
+      case AlterTableCommand.ColumnStorage storage when storage.compression() ->
+          new StorageCommands(session).accept(table, command);
       case AlterTableCommand.ColumnStatistics _, AlterTableCommand.ColumnStorage _ ->
           alteration.tree().forEach(each -> new StorageCommands(session).accept(each, command));
       case AlterTableCommand.DropConstraint drop -> new CheckConstraints(alteration).drop(drop);
