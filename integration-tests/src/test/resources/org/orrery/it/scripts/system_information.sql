@@ -91,3 +91,27 @@ SELECT pg_column_size(t), pg_column_size(t || ''), pg_column_size(n), pg_column_
 SELECT pg_column_size(ARRAY['a', 'bcdef']), pg_column_size(ROW(1::int2, 2::int8)), pg_column_size(NULL::text);
 --> (pg_column_size int4, pg_column_size int4, pg_column_size int4)
 --> 44 | 40 | NULL
+
+-- What the server says of its limits and habits.
+SELECT sizing_id, sizing_name, supported_value FROM information_schema.sql_sizing WHERE supported_value IN (63, 1600) ORDER BY 1;
+--> (sizing_id int4, sizing_name varchar, supported_value int4)
+--> 30 | MAXIMUM COLUMN NAME LENGTH | 63
+--> 31 | MAXIMUM CURSOR NAME LENGTH | 63
+--> 32 | MAXIMUM SCHEMA NAME LENGTH | 63
+--> 34 | MAXIMUM CATALOG NAME LENGTH | 63
+--> 35 | MAXIMUM TABLE NAME LENGTH | 63
+--> 101 | MAXIMUM COLUMNS IN TABLE | 1600
+--> 107 | MAXIMUM USER NAME LENGTH | 63
+--> 10005 | MAXIMUM IDENTIFIER LENGTH | 63
+--> 25004 | MAXIMUM SESSION USER LENGTH | 63
+--> 25005 | MAXIMUM SYSTEM USER LENGTH | 63
+SELECT implementation_info_id, implementation_info_name, integer_value, character_value FROM information_schema.sql_implementation_info
+  WHERE implementation_info_id NOT IN ('2', '13', '18', '94', '10004') ORDER BY 2;
+--> (implementation_info_id varchar, implementation_info_name varchar, integer_value int4, character_value varchar)
+--> 10003 | CATALOG NAME | NULL | Y
+--> 23 | CURSOR COMMIT BEHAVIOR | 1 | NULL
+--> 17 | DBMS NAME | NULL | PostgreSQL
+--> 26 | DEFAULT TRANSACTION ISOLATION | 2 | NULL
+--> 28 | IDENTIFIER CASE | 3 | NULL
+--> 85 | NULL COLLATION | 0 | NULL
+--> 46 | TRANSACTION CAPABLE | 2 | NULL

@@ -25,7 +25,7 @@ public final class NewColumns {
       Set.of("ctid", "xmin", "xmax", "cmin", "cmax", "tableoid");
 
   /** Columns of a table, as in PostgreSQL. */
-  private static final int COLUMNS_MAX = 1600;
+  public static final int COLUMNS_MAX = 1600;
 
   private NewColumns() {}
 

@@ -51,6 +51,7 @@ public final class InformationSchema {
     TriggerViews.addTo(to);
     QueriedViews.addTo(to);
     ForeignDataViews.addTo(to);
+    ImplementationViews.addTo(to);
   }
 
   private static void add(Fillers to, String name, DatabaseFiller filler) {
