@@ -81,6 +81,7 @@ class CarriedSessionsIT {
             """
             CREATE TABLE gate (); CREATE TABLE written (what text); CREATE SEQUENCE numbers;
             CREATE TABLE altered (a int); GRANT ALL ON gate, written, numbers, altered TO PUBLIC;
+            CREATE TYPE mood AS ENUM ('a'); CREATE TABLE dated (at date); GRANT ALL ON dated TO PUBLIC;
             CREATE ROLE staff; CREATE ROLE ann LOGIN PASSWORD 'secret' IN ROLE staff;
             CREATE FUNCTION write() RETURNS int LANGUAGE sql
               AS $$INSERT INTO written VALUES ('function') RETURNING 1$$;
@@ -195,6 +196,8 @@ class CarriedSessionsIT {
               "SET ROLE staff; SET app.tenant = 'x'; SET TimeZone = 'Asia/Tokyo';"
                   + " SELECT nextval('numbers'); PREPARE p(int) AS SELECT row($1 + 1, 'a');"
                   + " PREPARE stale AS TABLE altered; PREPARE gone AS SELECT; DEALLOCATE gone;"
+                  + " PREPARE takes AS SELECT $1::mood::text; PREPARE gives AS SELECT 'a'::mood;"
+                  + " PREPARE day AS INSERT INTO dated VALUES ($1) RETURNING at::text;"
                   + " SELECT pg_advisory_lock(1), pg_advisory_unlock(1); LISTEN a; UNLISTEN a");
       states.put(session, ask(session, STATE));
     }
@@ -204,6 +207,11 @@ class CarriedSessionsIT {
     Map<String, Connection> doomed = doomedSessions(leader, followers.getFirst());
     var _ =
         cluster.ask(leader, "ALTER ROLE ann SET work_mem = '7MB'; ALTER TABLE altered ADD b int");
+    var _ =
+        cluster.ask(
+            leader,
+            "DROP TYPE mood; CREATE TYPE mood AS ENUM ('a'); ALTER TABLE dated ALTER at TYPE"
+                + " timestamp");
 
     cluster.node(leader).kill();
 
@@ -223,6 +231,9 @@ class CarriedSessionsIT {
       assertThat(ask(session, STATE)).isEqualTo(states.get(session));
       assertThat(ask(session, "EXECUTE p(1)")).isEqualTo("(2,a)");
       assertThat(outcome(session, "EXECUTE stale")).isEqualTo("0A000");
+      assertThat(outcome(session, "EXECUTE takes('a')")).isEqualTo("42704");
+      assertThat(outcome(session, "EXECUTE gives")).isEqualTo("0A000");
+      assertThat(ask(session, "EXECUTE day('2026-01-02')")).isEqualTo("2026-01-02 00:00:00");
       assertThat(ask(session, "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"))
           .isEqualTo("t");
       assertThat(cancelled(session)).isEqualTo("57014");

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Wire;
+import org.orrery.data.type.DefinedTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
@@ -57,11 +57,7 @@ record CarriedStatement(PreparedStatement prepared) {
     sink.writeInt(column.declared().oid());
   }
 
-  /**
-   * Reads what {@link #encode} made.
-   *
-   * @throws OrreryException {@code 42704} when one of its types is gone
-   */
+  /** Reads what {@link #encode} made. */
   static PreparedStatement read(String name, ByteBuffer source, Catalog catalog) {
     String sql = Wire.readText(source);
     var dialect = new Dialect(Wire.readFlag(source), Wire.readFlag(source));
@@ -115,14 +111,9 @@ record CarriedStatement(PreparedStatement prepared) {
         type(source.getInt(), catalog));
   }
 
+  /** Of a dropped type only the OID is left. The statement then fails when it is used. */
   private static SqlType type(int oid, Catalog catalog) {
     SqlType type = catalog.type(oid);
-    if (type == null) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_OBJECT,
-          "type with OID %s of a prepared statement does not exist",
-          Integer.toUnsignedString(oid));
-    }
-    return type;
+    return type != null ? type : DefinedTypes.shell(oid, "???", 0, "_???");
   }
 }

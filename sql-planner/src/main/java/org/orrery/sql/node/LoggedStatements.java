@@ -48,7 +48,7 @@ record LoggedStatements(
 
   @Override
   public List<@Nullable String> parameters(String portal) {
-    List<SqlType> types = statements.parameterTypes(portals.prepared(portal));
+    List<SqlType> types = statements.currentTypes(portals.prepared(portal));
     List<@Nullable Object> values = portals.parameters(portal);
     List<@Nullable String> texts = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {

@@ -1,9 +1,11 @@
 package org.orrery.sql.node;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.pgcatalog.SessionStatement;
@@ -46,6 +48,93 @@ record PreparedStatement(
       return List.of();
     }
     return shared == null ? given : shared.values();
+  }
+
+  /** Whether a plan takes the parameters that the client was told of. */
+  boolean hasParametersOf(PlannedStatement plan) {
+    List<SqlType> now = plan.parameterTypes();
+    if (now.size() != parameterTypes.size()) {
+      return false;
+    }
+    for (int i = 0; i < now.size(); i++) {
+      if (now.get(i).oid() != parameterTypes.get(i).oid()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether a plan gives the columns that the client was told of. */
+  boolean hasColumnsOf(PlannedStatement plan) {
+    List<ResultColumn> now = plan.columns();
+    if (now == null || columns == null) {
+      return now == null && columns == null;
+    }
+    if (now.size() != columns.size()) {
+      return false;
+    }
+    for (int i = 0; i < now.size(); i++) {
+      ResultColumn a = now.get(i);
+      ResultColumn b = columns.get(i);
+      boolean isSame =
+          a.name().equals(b.name()) && a.type().oid() == b.type().oid() && a.typmod() == b.typmod();
+      if (!isSame) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** A type that has changed is another object; one that was dropped stays as it was. */
+  private static SqlType current(SqlType type, Catalog catalog) {
+    SqlType now = type.isDefined() ? catalog.type(type.oid()) : type;
+    return now == null ? type : now;
+  }
+
+  List<@Nullable SqlType> declaredTypesIn(Catalog catalog) {
+    var types = new ArrayList<@Nullable SqlType>(declaredTypes.size());
+    for (SqlType type : declaredTypes) {
+      types.add(type == null ? null : current(type, catalog));
+    }
+    return types;
+  }
+
+  List<SqlType> parameterTypesIn(Catalog catalog) {
+    for (int i = 0; i < parameterTypes.size(); i++) {
+      if (parameterTypes.get(i).isDefined()) {
+        return parameterTypes.stream().map(type -> current(type, catalog)).toList();
+      }
+    }
+    return parameterTypes;
+  }
+
+  @Nullable List<ResultColumn> columnsIn(Catalog catalog) {
+    if (columns == null || !hasDefined(columns)) {
+      return columns;
+    }
+    var current = new ArrayList<ResultColumn>();
+    for (ResultColumn column : columns) {
+      current.add(
+          new ResultColumn(
+              column.name(),
+              column.tableOid(),
+              column.attributeNumber(),
+              current(column.type(), catalog),
+              column.typmod(),
+              column.format(),
+              column.collationOid(),
+              current(column.declared(), catalog)));
+    }
+    return current;
+  }
+
+  private static boolean hasDefined(List<ResultColumn> columns) {
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).type().isDefined()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A plan, and what it was made or found good for. Thread: the session's. */

@@ -73,8 +73,7 @@ final class StatementRouter {
   @Nullable List<ResultColumn> columns(PreparedStatement prepared) {
     Statement statement = prepared.statement();
     if (statement instanceof UtilityStatement.Call call) {
-      List<ResultColumn> columns =
-          outputColumns(statements.planCall(call, prepared.sql(), prepared.declaredTypes()));
+      List<ResultColumn> columns = outputColumns(statements.planCall(prepared, call));
       return columns.isEmpty() ? null : columns;
     }
     return statement instanceof PreparableStatement
@@ -114,7 +113,7 @@ final class StatementRouter {
       return query(plan, shared == null ? parameters : shared.values());
     }
     if (statement instanceof UtilityStatement.Call call) {
-      return call(statements.planCall(call, prepared.sql(), prepared.declaredTypes()), parameters);
+      return call(statements.planCall(prepared, call), parameters);
     }
     RunningSession access = session.access();
     Given around = access.give(new Given(prepared.parameterTypes(), null, () -> parameters));

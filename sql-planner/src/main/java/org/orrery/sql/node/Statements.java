@@ -7,9 +7,9 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -160,14 +160,18 @@ final class Statements {
     for (int oid : oids) {
       SqlType type = oid == 0 ? null : session.access().catalog().type(oid);
       if (oid != 0 && type == null) {
-        throw OrreryException.of(
-            SqlState.UNDEFINED_OBJECT,
-            "type with OID %s does not exist",
-            Integer.toUnsignedString(oid));
+        throw unknownType(oid);
       }
       types.add(type == BuiltinTypes.UNKNOWN ? null : type);
     }
     return types;
+  }
+
+  private static OrreryException unknownType(int oid) {
+    return OrreryException.of(
+        SqlState.UNDEFINED_OBJECT,
+        "type with OID %s does not exist",
+        Integer.toUnsignedString(oid));
   }
 
   /** Prepares a statement under a name. */
@@ -450,7 +454,12 @@ final class Statements {
   }
 
   /** The plan of a prepared CALL, remembered or new. */
-  PlannedStatement planCall(UtilityStatement.Call call, String sql, List<@Nullable SqlType> types) {
+  PlannedStatement planCall(PreparedStatement prepared, UtilityStatement.Call call) {
+    return withItsTypes(prepared, types -> planCall(call, prepared.sql(), types));
+  }
+
+  private PlannedStatement planCall(
+      UtilityStatement.Call call, String sql, List<@Nullable SqlType> types) {
     return remembered(
         sql, types, 0, () -> new CallCommand(session.access()).plan(call, types, null));
   }
@@ -531,58 +540,43 @@ final class Statements {
     return session.access().plan(statement, List.of());
   }
 
-  /** Types as the catalog has them now: one that changed is another object. */
-  private List<@Nullable SqlType> current(List<? extends @Nullable SqlType> types) {
-    var current = new ArrayList<@Nullable SqlType>(types.size());
-    for (SqlType type : types) {
-      SqlType now =
-          type == null || !type.isDefined() ? type : session.access().catalog().type(type.oid());
-      current.add(now == null ? type : now);
-    }
-    return current;
-  }
-
-  /** The types by which the parameters of a prepared statement are read now. */
+  /**
+   * The types by which the parameters of a prepared statement are read now.
+   *
+   * @throws OrreryException {@code 42704} when one of them was dropped
+   */
   List<SqlType> parameterTypes(PreparedStatement prepared) {
-    for (int i = 0; i < prepared.parameterTypes().size(); i++) {
-      if (prepared.parameterTypes().get(i).isDefined()) {
-        return current(prepared.parameterTypes()).stream().map(Objects::requireNonNull).toList();
+    Catalog catalog = session.access().catalog();
+    List<SqlType> types = currentTypes(prepared);
+    for (int i = 0; i < types.size(); i++) {
+      if (types.get(i).isDefined() && catalog.type(types.get(i).oid()) == null) {
+        throw unknownType(types.get(i).oid());
       }
     }
-    return prepared.parameterTypes();
+    return types;
+  }
+
+  /** The types of a statement's parameters as they are now, or were before they were dropped. */
+  List<SqlType> currentTypes(PreparedStatement prepared) {
+    return prepared.parameterTypesIn(session.access().catalog());
   }
 
   /** The columns a prepared statement gives, in the types as they are now. */
   @Nullable List<ResultColumn> columns(PreparedStatement prepared) {
-    List<ResultColumn> columns = prepared.columns();
-    if (columns == null || !hasDefined(columns)) {
-      return columns;
-    }
-    var current = new ArrayList<ResultColumn>();
-    for (ResultColumn column : columns) {
-      SqlType type = session.access().catalog().type(column.type().oid());
-      SqlType declared = session.access().catalog().type(column.declared().oid());
-      current.add(
-          new ResultColumn(
-              column.name(),
-              column.tableOid(),
-              column.attributeNumber(),
-              type == null ? column.type() : type,
-              column.typmod(),
-              column.format(),
-              column.collationOid(),
-              declared == null ? column.declared() : declared));
-    }
-    return current;
+    return prepared.columnsIn(session.access().catalog());
   }
 
-  private static boolean hasDefined(List<ResultColumn> columns) {
-    for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).type().isDefined()) {
-        return true;
-      }
-    }
-    return false;
+  /**
+   * Plans a prepared statement. Its parameters keep the types that the client was told, also where
+   * others would be inferred now. Those are tried first, because the preparation has left that
+   * plan.
+   */
+  private PlannedStatement withItsTypes(
+      PreparedStatement prepared, Function<List<@Nullable SqlType>, PlannedStatement> planning) {
+    PlannedStatement plan = planning.apply(prepared.declaredTypesIn(session.access().catalog()));
+    return prepared.hasParametersOf(plan)
+        ? plan
+        : planning.apply(new ArrayList<>(parameterTypes(prepared)));
   }
 
   /** The current plan of a prepared statement. */
@@ -610,9 +604,9 @@ final class Statements {
               ? (PreparableStatement)
                   PgParser.parse(prepared.sql(), prepared.dialect()).getFirst().statement()
               : statement;
-      plan = plan(written, prepared.sql(), current(prepared.declaredTypes()), run);
+      plan = withItsTypes(prepared, types -> plan(written, prepared.sql(), types, run));
     }
-    if (!sameColumns(plan.columns(), prepared.columns())) {
+    if (!prepared.hasColumnsOf(plan)) {
       throw OrreryException.notSupported("cached plan must not change result type")
           .from("RevalidateCachedQuery");
     }
@@ -633,26 +627,6 @@ final class Statements {
     latest.shared = null;
     latest.forget();
     return null;
-  }
-
-  private static boolean sameColumns(
-      @Nullable List<ResultColumn> now, @Nullable List<ResultColumn> then) {
-    if (now == null || then == null) {
-      return now == null && then == null;
-    }
-    if (now.size() != then.size()) {
-      return false;
-    }
-    for (int i = 0; i < now.size(); i++) {
-      ResultColumn a = now.get(i);
-      ResultColumn b = then.get(i);
-      boolean isSame =
-          a.name().equals(b.name()) && a.type().oid() == b.type().oid() && a.typmod() == b.typmod();
-      if (!isSame) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Whether there is a statement of that name. */
