@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 class SafeguardsTest {
 
   private static final String MEMBERS = "replica.ReplicationSimulationTest#";
+  private static final String COPIES = "replica.CopiesSimulationTest#";
   private static final String ENGINES = "ReplicaTest#whicheverChangeIsTheLastAnotherNodeGoesOn";
 
   /** Which symptom of random faults shows first changes with the product's code. */
@@ -92,11 +93,19 @@ class SafeguardsTest {
   }
 
   @Test
-  void aNodeVotesOnlyWithAllFiles() {
+  void aNodeThatCommitsWouldNeedVotesOnlyWithAllFiles() {
     assertFails(
         Mutant.answering("raft.Leadership#isReady", true),
         MEMBERS + "aNodeWithoutRoomForItsCopyIsShownAsFullAndHasNoVote",
         "[voters]");
+  }
+
+  @Test
+  void aNewLeaderLearnsFromACopierWhatIsCommitted() {
+    assertFails(
+        Mutant.without("raft.RaftNode#learnCommitted"),
+        COPIES + "aLeaderWhoseFilesAreBehindTheCopiersLearnsWhatIsCommitted",
+        "waiting for more numbers");
   }
 
   @Test

@@ -49,6 +49,9 @@ final class Feed {
 
   private boolean hasHungUp;
 
+  /** Whether the node has said that it lacks only room, and has no leave to give up its files. */
+  private boolean isFullWithFiles;
+
   /** When the latest message was sent that the node has answered. */
   private long confirmedNanos;
 
@@ -164,6 +167,7 @@ final class Feed {
     hasHungUp = false;
     confirmedNanos = Math.max(confirmedNanos, answer.stamp().sentNanos());
     fitness = answer.fitness();
+    isFullWithFiles &= fitness.isStalled() && answer.outcome() != Outcome.COPYING;
     if (answer.outcome() == Outcome.TAKEN) {
       reachedNanos = answer.index() > durableIndex ? heardNanos : reachedNanos;
       durableIndex = Math.max(durableIndex, answer.index());
@@ -192,6 +196,22 @@ final class Feed {
     sentIndex = Math.clamp(index, journal.base().index(), journal.last().index());
     isProbing = true;
     round++;
+  }
+
+  void setFullWithFiles(boolean isSo) {
+    isFullWithFiles = isSo;
+  }
+
+  /** Whether the node has files, and has or gets all entries that another has. */
+  boolean standsInFor(Feed other) {
+    return switch (state()) {
+      case STREAMING -> true;
+      case FULL ->
+          isFullWithFiles
+              && !fitness.isLacking()
+              && (keepsUp() || durableIndex >= other.durableIndex);
+      default -> false;
+    };
   }
 
   NodeStatus.State state() {

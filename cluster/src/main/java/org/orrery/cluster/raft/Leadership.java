@@ -273,12 +273,49 @@ final class Leadership {
     }
     List<Member> learners = others.stream().filter(each -> !each.votes()).toList();
     List<Member> ready = learners.stream().filter(this::isReady).toList();
-    // Two voters stop when either does, so a second one comes only together with a third.
+    // Two voters stop when either does. So a second one comes only together with a third, and the
+    // last of three nodes votes before it has files: commits need no more nodes for that.
     if (ready.size() >= (members.voterCount() == 1 ? 2 : 1)) {
-      Member next = ready.getFirst();
-      LOG.info("cluster.node_votes name={}", next.name());
-      changeMembers(members.with(new Member(next.peer(), next.incarnation(), true)));
+      promote(ready.getFirst());
+    } else if (members.voterCount() == 2
+        && learners.size() == 1
+        && learners.getFirst().incarnation() != 0) {
+      promote(learners.getFirst());
     }
+  }
+
+  private void promote(Member learner) throws IOException {
+    LOG.info("cluster.node_votes name={}", learner.name());
+    changeMembers(journal.members().with(new Member(learner.peer(), learner.incarnation(), true)));
+  }
+
+  /**
+   * Whether most voters have files and entries without a full node, so that it may give up its
+   * files for a copy. Of two full nodes that count on each other, only one gets leave.
+   *
+   * @param isLeaving whether the node does so at once if it may
+   */
+  boolean canSpare(String node, boolean isLeaving) {
+    Feed asker = feeds.get(node);
+    if (asker == null) {
+      return false;
+    }
+    long others =
+        journal.members().all().stream()
+            .filter(member -> member.votes() && !member.name().equals(node))
+            .filter(member -> standsIn(member, asker))
+            .count();
+    boolean isSpare = others > journal.members().voterCount() / 2;
+    asker.setFullWithFiles(!(isSpare && isLeaving));
+    return isSpare;
+  }
+
+  private boolean standsIn(Member member, Feed absent) {
+    if (seat.isSelf(member)) {
+      return !seat.fitness().isStalled() && !seat.fitness().isLacking();
+    }
+    Feed feed = feedOf(member);
+    return feed.incarnation() == member.incarnation() && feed.standsInFor(absent);
   }
 
   private boolean isReady(Member member) {

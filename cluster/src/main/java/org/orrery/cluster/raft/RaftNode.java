@@ -346,6 +346,20 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
     return ask(0L, () -> journal.last().index());
   }
 
+  /** The entry before the oldest that the journal has. It is committed. */
+  public EntryId base() {
+    return ask(EntryId.START, journal::base);
+  }
+
+  /** Another node knows an entry to be committed, which a new leader may not know yet. */
+  public void learnCommitted(EntryId id) {
+    run(
+        () -> {
+          seat.commit(journal.has(id) ? id.index() : 0);
+          return true;
+        });
+  }
+
   private @Nullable Leadership leadershipOf(long term) {
     return seat.term() == term ? consensus.leadership() : null;
   }
@@ -468,6 +482,11 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
     return lead(term, false, leadership -> leadership.fittest() != null);
   }
 
+  /** As {@link Leadership#canSpare}; false unless this node leads. */
+  public boolean canSpare(String node, boolean isLeaving) {
+    return lead(view.term(), false, leadership -> leadership.canSpare(node, isLeaving));
+  }
+
   /** Has the fittest voter lead next, in a moment; false when there is none. */
   public boolean handOver(long term, String why) {
     return lead(
@@ -543,13 +562,13 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
    * The user gives up its state, and calls {@link #install} later. Until then this node takes no
    * entries and is not a candidate.
    *
-   * @return false when this node is the leader
+   * @return false when this node is the leader, or the term is over
    */
-  public boolean uninstall() {
+  public boolean uninstall(long term) {
     return ask(
         false,
         () -> {
-          if (consensus.leadership() != null) {
+          if (consensus.leadership() != null || seat.term() != term) {
             return false;
           }
           consensus.dropFiles();

@@ -11,6 +11,7 @@ import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.cluster.keepers.CopyShortcuts;
 import org.orrery.cluster.keepers.Keeping;
+import org.orrery.cluster.raft.EntryId;
 import org.orrery.cluster.raft.JournalEntry;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
@@ -116,17 +117,24 @@ final class Applier implements Runnable {
     isDistrusted = true;
   }
 
-  /** Begins a copy for another replica. Any thread. */
-  Listing list() throws IOException {
-    if (!raft.view().isLeading()) {
+  /**
+   * Begins a copy for another replica, also before this node's first commit as the leader: that may
+   * need the copier. Any thread.
+   *
+   * @param committed a change that later listings should include
+   */
+  Listing list(EntryId committed) throws IOException {
+    if (!raft.view().isElected()) {
       throw new IOException("this node does not lead");
     }
+    raft.learnCommitted(committed);
     changing.lock();
     try {
       if (isBroken || replica.mark().use() != ReplicaMark.Use.REPLICA) {
         throw new IOException("this node's files are of no use");
       }
-      return source.list(replica.applied());
+      // Files show committed changes only, and a leader's journal has all of those.
+      return source.list(replica.applied(), Math.min(replica.repeatedEnd(), raft.lastIndex()));
     } finally {
       changing.unlock();
     }
@@ -151,7 +159,7 @@ final class Applier implements Runnable {
   /** False when there is nothing to do for now. */
   private boolean step() throws InterruptedException {
     RaftView view = raft.view();
-    if ((isBroken || isDistrusted) && view.isServed() && !view.isElected() && raft.uninstall()) {
+    if ((isBroken || isDistrusted) && view.isServed() && raft.uninstall(view.term())) {
       isDistrusted = false;
     }
     boolean isDone;
@@ -184,7 +192,7 @@ final class Applier implements Runnable {
     }
     try {
       long gain = fullVolume.gainByCopy(leader);
-      if (gain > 0 && raft.view().term() == view.term() && raft.uninstall()) {
+      if (gain > 0 && raft.uninstall(view.term())) {
         LOG.info("cluster.copy_gives_room bytes={}", gain);
         isFull = false;
       }
@@ -246,9 +254,9 @@ final class Applier implements Runnable {
     long begin = clock.nanos();
     try (FileCopy copy = copies.apply(leader)) {
       latestCopy = copy;
-      Listing listing = copy.list();
-      replica.awaitMark();
-      if (listing.applied().id().index() < replica.mark().id().index()) {
+      EntryId reached = reached();
+      Listing listing = copy.list(reached);
+      if (listing.applied().id().index() < reached.index()) {
         // The copy would remove later files, and other nodes may count on this node's.
         throw new IOException("the leader's files are behind this node's");
       }
@@ -280,6 +288,14 @@ final class Applier implements Runnable {
       complain("cluster.copy_failed", e);
       return false;
     }
+  }
+
+  /** The committed change before which neither the files nor the journal can go back. */
+  private EntryId reached() {
+    replica.awaitMark();
+    EntryId marked = replica.mark().id();
+    EntryId base = raft.base();
+    return base.index() > marked.index() ? base : marked;
   }
 
   private void beginCopy() throws IOException {

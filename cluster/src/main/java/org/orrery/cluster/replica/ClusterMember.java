@@ -22,6 +22,7 @@ import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
 import org.orrery.cluster.raft.RaftView;
+import org.orrery.cluster.replica.CopyMessages.Opening;
 import org.orrery.cluster.replica.CopyMessages.Wanted;
 import org.orrery.data.Wire;
 import org.orrery.storage.api.cluster.NodeStatus;
@@ -251,9 +252,8 @@ public final class ClusterMember implements AutoCloseable {
       throw new IOException("this node belongs to another cluster");
     }
     return switch (service) {
-      case LIST_FILES -> applier.list().encode();
-      case MEASURE_FILES ->
-          fullVolume.answer(request, raft.view().isLeading() ? raft.statuses() : List.of());
+      case LIST_FILES -> applier.list(Opening.decode(request).committed()).encode();
+      case MEASURE_FILES -> fullVolume.answer(request, raft);
       case READ_FILE -> source.read(Wanted.decode(request)).encode();
       case INSPECT_SEGMENTS ->
           keeping.answer(KeeperNodes.Call.INSPECT, MemberNodes.requestOf(request));

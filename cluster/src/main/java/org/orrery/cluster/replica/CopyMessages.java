@@ -15,8 +15,8 @@ import org.orrery.data.Wire;
  * The messages by which replicas copy files. Each is encoded as its components in their order.
  *
  * <pre>
- * copier ── cluster i64 ──► source ── Listing ──► copier
- * copier ── Wanted ───────► source ── Piece ────► copier      for each piece of each file
+ * copier ── Opening ──► source ── Listing ──► copier
+ * copier ── Wanted ───► source ── Piece ────► copier      for each piece of each file
  * </pre>
  */
 final class CopyMessages {
@@ -30,11 +30,38 @@ final class CopyMessages {
   private CopyMessages() {}
 
   /**
+   * Asks for a listing.
+   *
+   * @param committed the copier cannot go back before this change; older versions send none
+   */
+  record Opening(long cluster, EntryId committed) {
+
+    byte[] encode() {
+      return Wire.encode(
+          sink -> {
+            sink.writeLong(cluster);
+            committed.write(sink);
+          });
+    }
+
+    static Opening decode(byte[] bytes) {
+      return Wire.decode(
+          bytes,
+          "request for a list of files",
+          source ->
+              new Opening(
+                  source.getLong(), source.hasRemaining() ? EntryId.read(source) : EntryId.START));
+    }
+  }
+
+  /**
    * The files that a source had after one change.
    *
    * @param copy names this listing in requests, which go through the files in its order
+   * @param repeatedEnd names and contents may show later changes up to this one, which the source
+   *     has yet to make again; older versions send none
    */
-  record Listing(long copy, RaftNode.Applied applied, List<Path> files) {
+  record Listing(long copy, RaftNode.Applied applied, List<Path> files, long repeatedEnd) {
 
     byte[] encode() {
       return Wire.encode(
@@ -43,6 +70,7 @@ final class CopyMessages {
             applied.id().write(sink);
             applied.members().write(sink);
             Wire.writeList(files, (file, into) -> Wire.writeText(file.toString(), into), sink);
+            sink.writeLong(repeatedEnd);
           });
     }
 
@@ -54,7 +82,8 @@ final class CopyMessages {
               new Listing(
                   source.getLong(),
                   new RaftNode.Applied(EntryId.read(source), Members.read(source)),
-                  Wire.readList(source, from -> Path.of(Wire.readText(from)))));
+                  Wire.readList(source, from -> Path.of(Wire.readText(from))),
+                  source.hasRemaining() ? source.getLong() : 0));
     }
   }
 

@@ -23,12 +23,13 @@ import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.cluster.keepers.CopyShortcuts;
+import org.orrery.cluster.raft.EntryId;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.replica.CopyMessages.Listing;
+import org.orrery.cluster.replica.CopyMessages.Opening;
 import org.orrery.cluster.replica.CopyMessages.Piece;
 import org.orrery.cluster.replica.CopyMessages.Wanted;
 import org.orrery.cluster.replica.NodeCalls.Service;
-import org.orrery.data.Wire;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,9 +86,9 @@ final class FileCopy implements AutoCloseable {
     return sentBytes.get();
   }
 
-  /** What the source has now. */
-  Listing list() throws IOException {
-    byte[] request = Wire.encode(sink -> sink.writeLong(cluster));
+  /** What the source has now. It is told of a committed change that it should have made. */
+  Listing list(EntryId committed) throws IOException {
+    byte[] request = new Opening(cluster, committed).encode();
     return Listing.decode(NodeCalls.await(calls.call(source, Service.LIST_FILES, request)));
   }
 
@@ -111,7 +112,10 @@ final class FileCopy implements AutoCloseable {
     }
     shared.syncNames(files);
     return new ReplicaMark(
-        ReplicaMark.Use.REPLICA, listing.applied().id(), listing.applied().members(), reachedIndex);
+        ReplicaMark.Use.REPLICA,
+        listing.applied().id(),
+        listing.applied().members(),
+        Math.max(reachedIndex, listing.repeatedEnd()));
   }
 
   /** The files of a step share a directory, so the placement comes before the first segment. */

@@ -118,11 +118,11 @@ final class FileSource {
   }
 
   /** Begins a copy. No change may be made meanwhile. */
-  Listing list(RaftNode.Applied applied) throws IOException {
+  Listing list(RaftNode.Applied applied, long repeatedEnd) throws IOException {
     List<Path> names = shared.list(files);
     long copy = rng.nextLong() | 1;
     copies.put(copy, new Copy(applied.id().index(), names));
-    return new Listing(copy, applied, names);
+    return new Listing(copy, applied, names, repeatedEnd);
   }
 
   /** A change is about to be made. */

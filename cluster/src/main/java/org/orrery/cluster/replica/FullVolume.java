@@ -11,19 +11,21 @@ import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftNode;
 import org.orrery.data.Wire;
-import org.orrery.storage.api.cluster.NodeStatus;
 
 /**
  * Tells a full follower when a copy of the leader's files would give it room. The follower makes
  * changes in their order, so it never gets to the changes that remove files; a copy removes them
  * first.
  *
- * <p>A node that copies takes no entries, and a new leader cannot serve a copy before a majority
- * has taken one. So the follower copies only if the files fit, and the others are a majority.
+ * <p>A node that copies takes no entries and cannot lead. So the follower copies only if the files
+ * fit, and the others are a majority. It first only measures, and then asks for leave: another full
+ * follower may count on it until then.
  *
  * <pre>
- * follower ── cluster i64, its name ──► leader ── is spare u8, list of (path, bytes i64) ──► follower
+ * follower ── cluster i64, its name, only measures u8 ──► leader
+ * follower ◄── is spare u8, list of (path, bytes i64) ─── leader
  * </pre>
  */
 final class FullVolume {
@@ -46,6 +48,9 @@ final class FullVolume {
   private long dueNanos;
 
   private record Size(Path file, long bytes) {}
+
+  /** A follower's question; one of an older version always asks for leave. */
+  private record Question(String follower, boolean isLeaving) {}
 
   /** The leader's answer; it names no files unless the follower can be spared. */
   private record Sizes(boolean isSpare, List<Size> files) {}
@@ -86,12 +91,13 @@ final class FullVolume {
       return 0;
     }
     try {
-      Sizes ofLeader = ask(leader);
+      Sizes ofLeader = ask(leader, false);
       if (!ofLeader.isSpare()) {
         return 0;
       }
       long gain = bytesHere(sizes()) - bytesHere(ofLeader.files());
-      return gain > 0 && files.freeBytes() >= roomBytesMin - gain ? gain : 0;
+      boolean fits = gain > 0 && files.freeBytes() >= roomBytesMin - gain;
+      return fits && ask(leader, true).isSpare() ? gain : 0;
     } finally {
       long now = clock.nanos();
       dueNanos = now + Math.clamp(PAUSE_FACTOR * (now - begin), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
@@ -103,12 +109,13 @@ final class FullVolume {
     return sizes.stream().filter(each -> !files.isAway(each.file())).mapToLong(Size::bytes).sum();
   }
 
-  private Sizes ask(Peer leader) throws IOException {
+  private Sizes ask(Peer leader, boolean isLeaving) throws IOException {
     byte[] request =
         Wire.encode(
             sink -> {
               sink.writeLong(identity.cluster());
               Wire.writeText(identity.self().name(), sink);
+              Wire.writeFlag(!isLeaving, sink);
             });
     return Wire.decode(
         NodeCalls.await(calls.call(leader, NodeCalls.Service.MEASURE_FILES, request)),
@@ -120,16 +127,15 @@ final class FullVolume {
     return new Size(Path.of(Wire.readText(source)), source.getLong());
   }
 
-  /**
-   * Answers a follower. Any thread.
-   *
-   * @param members as this node knows them while it leads; else none
-   */
-  byte[] answer(byte[] request, List<NodeStatus> members) throws IOException {
-    String follower =
-        Wire.decode(
-            request, "request for sizes", source -> Wire.readText(source.position(Long.BYTES)));
-    boolean isSpare = isSpare(follower, members);
+  private static Question readQuestion(ByteBuffer source) {
+    String follower = Wire.readText(source.position(Long.BYTES));
+    return new Question(follower, !(source.hasRemaining() && Wire.readFlag(source)));
+  }
+
+  /** Answers a follower. Any thread. */
+  byte[] answer(byte[] request, RaftNode raft) throws IOException {
+    Question question = Wire.decode(request, "request for sizes", FullVolume::readQuestion);
+    boolean isSpare = raft.canSpare(question.follower(), question.isLeaving());
     List<Size> sizes = isSpare ? sizes() : List.of();
     return Wire.encode(
         sink -> {
@@ -142,17 +148,6 @@ final class FullVolume {
               },
               sink);
         });
-  }
-
-  /** Whether most voters keep up without a node. */
-  private static boolean isSpare(String node, List<NodeStatus> members) {
-    List<NodeStatus> voters =
-        members.stream().filter(each -> each.role() != NodeStatus.Role.LEARNER).toList();
-    long able =
-        voters.stream()
-            .filter(each -> !each.name().equals(node) && each.state() == NodeStatus.State.STREAMING)
-            .count();
-    return able > voters.size() / 2;
   }
 
   private List<Size> sizes() throws IOException {

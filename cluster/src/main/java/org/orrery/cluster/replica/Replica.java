@@ -43,7 +43,7 @@ final class Replica implements AutoCloseable {
   /** Where files have come or gone since the last mark. */
   private final Set<Path> directories = new HashSet<>();
 
-  /** Up to here changes may have been made before: before the start, or in part. */
+  /** Up to here changes may have been made before: before the start, in part, or by a copy. */
   private long repeatedEnd;
 
   private volatile ReplicaMark mark;
@@ -82,7 +82,7 @@ final class Replica implements AutoCloseable {
   /**
    * A replica whose next change is the one after its mark.
    *
-   * @param repeatedEnd changes after it cannot have been made before
+   * @param repeatedEnd changes after it cannot have been made here before
    */
   Replica(FileStore files, ReplicaMark mark, long repeatedEnd, Consumer<Path> leaving)
       throws IOException {
@@ -92,7 +92,7 @@ final class Replica implements AutoCloseable {
     this.mark = mark;
     this.last = mark.id();
     this.members = mark.members();
-    this.repeatedEnd = repeatedEnd;
+    this.repeatedEnd = Math.max(repeatedEnd, mark.wholeIndex());
   }
 
   /** The mark that is durable. Any thread. */
@@ -103,6 +103,11 @@ final class Replica implements AutoCloseable {
   /** How far the files are. */
   RaftNode.Applied applied() {
     return new RaftNode.Applied(last, members);
+  }
+
+  /** The files show no change after this one, unless it has been made since the start. */
+  long repeatedEnd() {
+    return repeatedEnd;
   }
 
   /** Bytes of the changes since the latest sync began. */
@@ -315,7 +320,7 @@ final class Replica implements AutoCloseable {
     set(copied);
     last = copied.id();
     members = copied.members();
-    repeatedEnd = 0;
+    repeatedEnd = copied.wholeIndex();
   }
 
   private void closeFiles() throws IOException {

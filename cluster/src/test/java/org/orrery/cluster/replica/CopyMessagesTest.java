@@ -16,6 +16,7 @@ import org.orrery.cluster.raft.Members;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
 import org.orrery.cluster.replica.CopyMessages.Listing;
+import org.orrery.cluster.replica.CopyMessages.Opening;
 import org.orrery.cluster.replica.CopyMessages.Piece;
 import org.orrery.cluster.replica.CopyMessages.Wanted;
 
@@ -48,9 +49,25 @@ class CopyMessagesTest {
   void aListing() {
     var members = new Members(List.of(new Member(PEER, 3, true)));
     var listing =
-        new Listing(7, new RaftNode.Applied(new EntryId(1, 2), members), List.of(Path.of("a/b")));
+        new Listing(
+            7, new RaftNode.Applied(new EntryId(1, 2), members), List.of(Path.of("a/b")), 9);
 
     check(listing, listing.encode(), Listing::decode);
+    assertThat(Listing.decode(withoutLast(listing.encode(), Long.BYTES)).repeatedEnd()).isZero();
+  }
+
+  @Test
+  void anOpening() {
+    var opening = new Opening(1, new EntryId(2, 3));
+
+    check(opening, opening.encode(), Opening::decode);
+    assertThat(Opening.decode(withoutLast(opening.encode(), 2 * Long.BYTES)))
+        .isEqualTo(new Opening(1, EntryId.START));
+  }
+
+  /** A message as an older version sends it. */
+  private static byte[] withoutLast(byte[] message, int bytes) {
+    return Arrays.copyOf(message, message.length - bytes);
   }
 
   @Test

@@ -74,7 +74,7 @@ class FileCopyTest {
   }
 
   private Listing list() throws IOException {
-    return source.list(new RaftNode.Applied(EntryId.START, Members.NONE));
+    return source.list(new RaftNode.Applied(EntryId.START, Members.NONE), 0);
   }
 
   private void assertCopied() {

@@ -339,7 +339,7 @@ class ReplicationSimulationTest {
     simulate(
         SEED,
         HONEST,
-        3,
+        5,
         (cluster, time) -> {
           cluster.await("many numbers", () -> cluster.acknowledged() > 20);
           SimFileStore disk = emptyWithoutRoom(cluster.node("c"));
@@ -350,7 +350,7 @@ class ReplicationSimulationTest {
                   cluster.node("a").raft().statuses().stream()
                       .anyMatch(node -> node.state() == NodeStatus.State.FULL));
           time.sleep(1_000 * MILLI);
-          assertThat(cluster.node("a").view().members().voterCount()).as("voters").isEqualTo(2);
+          assertThat(cluster.node("a").view().members().voterCount()).as("voters").isEqualTo(4);
           assertThat(cluster.node("c").view().isCopying()).isTrue();
           disk.setVolumeBytes(Long.MAX_VALUE);
           cluster.recover();
@@ -366,7 +366,7 @@ class ReplicationSimulationTest {
         PATIENT,
         3,
         (cluster, time) -> {
-          FileStore files = fillWithOwnFiles(cluster, time, freeBytes);
+          FileStore files = fillWithOwnFiles(cluster, time, freeBytes, "c");
           time.sleep(10_000 * MILLI);
           assertThat(cluster.node("c").view().isCopying()).as("a copy that cannot fit").isFalse();
 
@@ -384,7 +384,7 @@ class ReplicationSimulationTest {
         PATIENT,
         3,
         (cluster, time) -> {
-          boolean _ = fillWithOwnFiles(cluster, time, 0).delete(BALLAST);
+          boolean _ = fillWithOwnFiles(cluster, time, 0, "c").delete(BALLAST);
           cluster.node("b").cutPower(true);
 
           time.sleep(20_000 * MILLI);
@@ -406,7 +406,7 @@ class ReplicationSimulationTest {
           PATIENT,
           3,
           (cluster, time) -> {
-            boolean _ = fillWithOwnFiles(cluster, time, 300_000).delete(BALLAST);
+            boolean _ = fillWithOwnFiles(cluster, time, 300_000, "c").delete(BALLAST);
             cluster.resume();
             cluster.await("a copy", () -> cluster.node("c").view().isCopying());
             time.pause(200 * MILLI);
@@ -421,23 +421,67 @@ class ReplicationSimulationTest {
     }
   }
 
-  /** Has node c hold {@link #BALLAST} and lack room for the next file; the leader's files. */
-  private static FileStore fillWithOwnFiles(SimCluster cluster, SimTime time, int freeBytes)
-      throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void twoFullFollowersCopyOneAfterTheOther(boolean isLeaderLost) {
+    for (long seed = SEED; seed < SEED + Math.max(1, SEEDS / 200); seed++) {
+      simulate(
+          seed,
+          PATIENT,
+          3,
+          (cluster, time) -> {
+            boolean _ = fillWithOwnFiles(cluster, time, 300_000, "b", "c").delete(BALLAST);
+
+            cluster.await("a copy", () -> copiers(cluster) > 0);
+            if (isLeaderLost) {
+              time.pause(200 * MILLI);
+              cluster.node("a").cutPower(true);
+              time.sleep(5_000 * MILLI);
+              cluster.node("a").start();
+            }
+            cluster.await(
+                "a whole cluster",
+                () -> {
+                  assertThat(copiers(cluster)).as("nodes without files").isLessThan(2);
+                  return cluster.isWhole();
+                });
+            cluster.awaitEqualFiles();
+          });
+    }
+  }
+
+  private static long copiers(SimCluster cluster) {
+    return cluster.nodes().stream().filter(node -> node.view().isCopying()).count();
+  }
+
+  /** Has nodes hold {@link #BALLAST} and lack room for the next file; the leader's files. */
+  private static FileStore fillWithOwnFiles(
+      SimCluster cluster, SimTime time, int freeBytes, String... names) throws IOException {
     cluster.rest();
     FileStore files = cluster.node("a").member().files(1);
     write(files, BALLAST, 80);
     cluster.awaitEqualFiles();
     time.sleep(11_000 * MILLI);
-    SimFileStore disk = cluster.node("c").disk();
-    disk.setVolumeBytes(disk.volumeBytes() - disk.freeBytes() + freeBytes);
-    time.sleep(200 * MILLI);
-    write(files, Ledger.DIRECTORY.resolve("next"), 30);
+    Path next = Ledger.DIRECTORY.resolve("next");
+    for (String name : names) {
+      SimFileStore disk = cluster.node(name).disk();
+      disk.setVolumeBytes(disk.volumeBytes() - disk.freeBytes() + freeBytes);
+    }
+    if (names.length == 1) {
+      time.sleep(200 * MILLI);
+      write(files, next, 30);
+    } else {
+      // The leader refuses writes as soon as it knows that both are short of room.
+      files.open(next, FileStore.Mode.CREATE).close();
+      var _ = cluster.node("a").raft().propose(1, new Change.Preallocate(next, 600_000).encode());
+    }
     cluster.await(
-        "a full node",
+        "full nodes",
         () ->
             cluster.node("a").raft().statuses().stream()
-                .anyMatch(node -> node.state() == NodeStatus.State.FULL));
+                    .filter(node -> node.state() == NodeStatus.State.FULL)
+                    .count()
+                == names.length);
     return files;
   }
 

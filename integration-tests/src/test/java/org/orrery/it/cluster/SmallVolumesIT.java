@@ -72,7 +72,10 @@ class SmallVolumesIT {
     }
   }
 
-  /** Empties a follower, leaves it room for a part of the copy only, and in the end has it lead. */
+  /**
+   * Empties a follower, and leaves it room for a part of the copy only. The leader dies before the
+   * copy has ended, and in the end the copy leads.
+   */
   private static void copyToFullVolume(
       OrreryCluster cluster, String name, SmallVolume volume, Workloads clients)
       throws IOException, SQLException {
@@ -83,7 +86,11 @@ class SmallVolumesIT {
     OrreryCluster.eventually("a full node", () -> cluster.ask(name, state).contains("full"));
     clients.awaitProgress();
 
+    String leader = cluster.leader();
+    cluster.node(leader).kill();
     volume.free();
+    clients.awaitProgress();
+    cluster.node(leader).start();
     cluster.awaitWhole();
     String drain =
         "SELECT orrery.drain(node) FROM orrery.cluster WHERE is_leader AND node <> '" + name + "'";
