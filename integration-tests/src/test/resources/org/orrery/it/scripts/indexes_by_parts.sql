@@ -554,3 +554,15 @@ select count(*), sum(id) from found where host >>= any (array['10.1.7.1', '2001:
 select count(*) from (values ('10.1.2.3'::inet), ('11.0.0.1')) v (ip) where ip <<= any ('{10.0.0.0/8,192.168.0.0/16}'::inet[]);
 --> (count int8)
 --> 1
+
+-- The index answers overlap, whose function has two operators.
+create table tiles as select box(point(g, 0), point(g + 1, 1)) as tile from generate_series(1, 2000) g;
+--> 2000 rows
+create index on tiles using gist (tile);
+create function plan_of(query text) returns setof text language plpgsql as $$begin return query execute 'explain ' || query; end$$;
+select bool_or(line like '%Index Cond%') from plan_of($$select * from tiles where tile && box '(3,0),(4,1)'$$) line;
+--> (bool_or bool)
+--> t
+select count(*) filter (where tile && box '(3,0),(4,1)') from tiles where tile ?# box '(3,0),(4,1)';
+--> (count int8)
+--> 3

@@ -59,7 +59,8 @@ public final class BuiltinFunctions implements FunctionRegistry {
     for (OperatorDef operator : CatalogRows.operators(functions)) {
       operators.put(operator.oid(), operator);
       operatorsByName.computeIfAbsent(operator.name(), _ -> new ArrayList<>()).add(operator);
-      symbolsByFunction.put(operator.function().oid(), operator.name());
+      // Of two names for one function the first is the usual one, as && is beside ?#.
+      symbolsByFunction.putIfAbsent(operator.function().oid(), operator.name());
     }
     casts = new LinkedHashMap<>();
     castsByTypes = new HashMap<>();
