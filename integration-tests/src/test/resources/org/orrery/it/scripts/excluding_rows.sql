@@ -220,3 +220,24 @@ INSERT INTO copies VALUES (1, '2030-01-01', '2030-01-02'), (2, '2025-01-02 02:10
 --> schema: excluding_rows
 --> table: copies
 --> constraint: copies_who_tstzrange_excl
+
+-- DO NOTHING leaves out the rows that meet stored or earlier ones.
+CREATE TABLE slots (area box, during int4range, EXCLUDE USING gist (area WITH &&, during WITH &&));
+INSERT INTO slots VALUES ('(0,0),(1,1)', '[1,5)');
+--> 1 row
+INSERT INTO slots VALUES ('(1,1),(2,2)', '[4,6)'), ('(1,1),(2,2)', '[5,7)'), ('(2,2),(3,3)', '[6,8)'), ('(0,5),(1,6)', '[1,5)'),
+  (NULL, '[1,5)'), (NULL, '[1,5)'), ('(0,0),(1,1)', 'empty'), ('(0,0),(1,1)', 'empty') ON CONFLICT DO NOTHING RETURNING *;
+--> (area box, during int4range)
+--> (2,2),(1,1) | [5,7)
+--> (1,6),(0,5) | [1,5)
+--> NULL | [1,5)
+--> NULL | [1,5)
+--> (1,1),(0,0) | empty
+--> (1,1),(0,0) | empty
+CREATE TABLE held (during int4range, is_held bool, EXCLUDE USING gist (during WITH &&) WHERE (is_held));
+INSERT INTO held VALUES ('[1,5)', true), ('[2,3)', false), ('[4,6)', true), ('[7,9)', false), ('[7,8)', true) ON CONFLICT DO NOTHING RETURNING *;
+--> (during int4range, is_held bool)
+--> [1,5) | t
+--> [2,3) | f
+--> [7,9) | f
+--> [7,8) | t

@@ -160,9 +160,13 @@ final class ExcludingRows {
    * What each check of a constraint needs.
    *
    * @param overlapSql finds the rows that a written row meets; null where no such query exists
+   * @param obstaclesSql finds the rows in the way of one that is not written yet
    */
   private record Checked(
-      Constraint constraint, List<Integer> columns, @Nullable String overlapSql) {}
+      Constraint constraint,
+      List<Integer> columns,
+      @Nullable String overlapSql,
+      String obstaclesSql) {}
 
   /** Two rows in each other's way: texts of their keys, and their ctids. */
   private record Pair(List<String> later, List<String> earlier, long laterId, long earlierId) {}
@@ -191,7 +195,12 @@ final class ExcludingRows {
         || known.constraint.index != index) {
       Constraint constraint = constraint(index);
       List<Integer> columns = columns(constraint.table, index);
-      known = new Checked(constraint, columns, overlapSql(constraint, columns));
+      known =
+          new Checked(
+              constraint,
+              columns,
+              overlapSql("1", constraint, columns),
+              obstaclesSql(constraint, columns));
       checked = known;
     }
     return known;
@@ -297,11 +306,22 @@ final class ExcludingRows {
 
   /** Whether a stored row is in the way of one that is not written yet. */
   boolean isExcluded(IndexEntry index, RowStore row) {
-    Constraint constraint = constraint(index);
+    Checked known = checked(index);
+    Constraint constraint = known.constraint;
     // A partition's own constraint is refused only when a row comes to it.
     RowExclusion.requireImmediate(session.catalog(), constraint.table, index);
-    List<Integer> columns = columns(constraint.table, index);
+    List<Integer> columns = known.columns;
     lock(constraint, columns, row);
+    return ids(known.obstaclesSql, row).stream().anyMatch(id -> isThere(constraint, id));
+  }
+
+  /** Finds the stored rows in the way of one whose values are parameters. */
+  private static String obstaclesSql(Constraint constraint, List<Integer> columns) {
+    IndexEntry index = constraint.index;
+    String overlapping = overlapSql("ctid", constraint, columns);
+    if (overlapping != null && index.predicateSql() == null && !index.nullsNotDistinct()) {
+      return overlapping;
+    }
     String values =
         list(
             columns.size(),
@@ -311,11 +331,14 @@ final class ExcludingRows {
                     + (i + 1)
                     + " AS "
                     + Deparser.identifier(constraint.table.column(columns.get(i)).name()));
-    String sql =
-        "SELECT b.id FROM "
-            + constraint.rows("0", "(SELECT " + values + ") AS proposed", columns)
-            + " AS a, "
-            + looked(constraint, constraint.rows(columns));
+    return "SELECT b.id FROM "
+        + constraint.rows("0", "(SELECT " + values + ") AS proposed", columns)
+        + " AS a, "
+        + looked(constraint, constraint.rows(columns));
+  }
+
+  /** The ctids that a query finds for the values of a row. */
+  private List<Long> ids(String sql, RowStore row) {
     var ids = new ArrayList<Long>();
     statements.run(
         sql,
@@ -327,7 +350,7 @@ final class ExcludingRows {
             ids.add(((LongVector) batch.column(0)).getLong(batch.position(i)));
           }
         });
-    return ids.stream().anyMatch(id -> isThere(constraint, id));
+    return ids;
   }
 
   /** Whether a row is compared at all: a NULL is equal to nothing. */
@@ -345,13 +368,16 @@ final class ExcludingRows {
   }
 
   /** Null where the keys are not plain columns, or a row need not meet itself. */
-  private static @Nullable String overlapSql(Constraint constraint, List<Integer> columns) {
+  private static @Nullable String overlapSql(
+      String target, Constraint constraint, List<Integer> columns) {
     IndexEntry index = constraint.index;
     if (index.columns().contains(0)
         || !Set.of(RowExclusion.EQUALITY, "&&").containsAll(constraint.exclusion.operators())) {
       return null;
     }
-    var sql = new StringJoiner(" AND ", "SELECT 1 FROM " + constraint.ownRows() + " WHERE ", "");
+    var sql =
+        new StringJoiner(
+            " AND ", "SELECT " + target + " FROM " + constraint.ownRows() + " WHERE ", "");
     for (int key = 0; key < index.keys().size(); key++) {
       int column = index.keys().get(key).column();
       sql.add(
