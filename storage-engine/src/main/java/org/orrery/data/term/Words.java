@@ -3,17 +3,21 @@ package org.orrery.data.term;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.search.TsQuery;
 
 /**
- * Terms of documents: the first four bytes of each word, so that words with one prefix lie
- * together, and 32 bits of its hash.
+ * Terms of documents: some bits of each of a word's first characters, so that words with one prefix
+ * lie together, and then some bits of its hash.
  */
 final class Words {
 
-  private static final int LEADING = 4;
+  /** Five bits tell the letters of an alphabet apart, four the digits. */
+  private static final int[] CHARACTER_BITS = {5, 5, 5, 4, 4, 4, 4, 4, 4, 4};
+
+  private static final int HASH_BITS = Long.SIZE - Arrays.stream(CHARACTER_BITS).sum();
 
   private Words() {}
 
@@ -31,16 +35,25 @@ final class Words {
   }
 
   private static long term(byte[] data, int from, int to) {
-    return leading(data, from, to, 0) | Hashes.of(data, from, to) >>> Integer.SIZE;
+    return leading(data, from, to, 0) | (Hashes.of(data, from, to) >>> (Long.SIZE - HASH_BITS));
   }
 
-  /** The first bytes, in the order that they have without a sign, as the upper half of a term. */
+  /**
+   * The upper part of a term: the low bits of the last byte of each leading character.
+   *
+   * @param missing stands for the characters that a short word lacks
+   */
   private static long leading(byte[] data, int from, int to, int missing) {
     long leading = 0;
-    for (int i = 0; i < LEADING; i++) {
-      leading = leading << 8 | (from + i < to ? data[from + i] & 0xff : missing);
+    int at = from;
+    for (int bits : CHARACTER_BITS) {
+      int character = at < to ? data[at++] : missing;
+      while (at < to && (data[at] & 0xc0) == 0x80) {
+        character = data[at++];
+      }
+      leading = (leading << bits) | (character & ((1 << bits) - 1));
     }
-    return leading << Integer.SIZE ^ Long.MIN_VALUE;
+    return (leading << HASH_BITS) ^ Long.MIN_VALUE;
   }
 
   /** Rows that a query may match. */
@@ -55,7 +68,7 @@ final class Words {
         yield isPrefix
             ? TermQuery.between(
                 leading(bytes, 0, bytes.length, 0),
-                leading(bytes, 0, bytes.length, 0xff) | 0xffff_ffffL)
+                leading(bytes, 0, bytes.length, 0xff) | ((1L << HASH_BITS) - 1))
             : TermQuery.of(term(bytes, 0, bytes.length));
       }
       case TsQuery.Not _ -> null;

@@ -113,7 +113,7 @@ public final class ChunkVerifier {
 
   private void verifyIndexes(SegmentFile file, SegmentReader segment) {
     for (String name : files.indexesOf(file.fileName())) {
-      if (files.isAway(name)) {
+      if (files.isAway(name) || SegmentIndexes.isRetired(name)) {
         continue;
       }
       try (var index = SegmentReader.open(files.files(), files.path(name))) {

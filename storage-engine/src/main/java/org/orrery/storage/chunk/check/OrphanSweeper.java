@@ -61,7 +61,9 @@ public final class OrphanSweeper {
 
   /** The file for whose sake another is needed. */
   private static String ownerOf(String name) {
-    return name.endsWith(SegmentIndexes.SUFFIX) ? SegmentIndexes.segmentOf(name) : name;
+    return name.endsWith(SegmentIndexes.SUFFIX) && !SegmentIndexes.isRetired(name)
+        ? SegmentIndexes.segmentOf(name)
+        : name;
   }
 
   private static boolean isOurs(String name) {

@@ -80,6 +80,11 @@ public final class SegmentIndexes {
     return Arrays.stream(columns.split("_")).map(Integer::valueOf).toList();
   }
 
+  /** Whether a file is of an index by terms that only earlier versions had. */
+  public static boolean isRetired(String indexName) {
+    return indexName.endsWith("_-4" + SUFFIX);
+  }
+
   /** The name of the segment that an index's file is about. */
   public static String segmentOf(String indexName) {
     return indexName.substring(0, indexName.indexOf('.')) + ".oseg";
