@@ -26,6 +26,8 @@ import org.orrery.data.type.SqlType;
  * @param columnNames of its own columns, once they differ from what the keys suggest; else empty
  * @param isInvalid whether its concurrent creation failed: it holds and refuses no rows until
  *     REINDEX
+ * @param conditionStoredAs the storage column that is true in the rows of a partial index, and NULL
+ *     in others; 0 for none
  */
 public record IndexEntry(
     int oid,
@@ -43,7 +45,8 @@ public record IndexEntry(
     @Nullable RowExclusion exclusion,
     List<String> parameters,
     List<String> columnNames,
-    boolean isInvalid)
+    boolean isInvalid,
+    int conditionStoredAs)
     implements CatalogEntry {
 
   /** The access method when none is asked for. */
@@ -88,7 +91,8 @@ public record IndexEntry(
         exclusion,
         parameters,
         List.of(),
-        false);
+        false,
+        0);
   }
 
   /** A B-tree index over all rows. */
@@ -144,6 +148,11 @@ public record IndexEntry(
     }
     String trial = "pg_catalog.num_nulls(" + String.join(", ", expressions) + ") >= 0";
     return predicateSql == null ? trial : "CASE WHEN " + predicateSql + " THEN " + trial + " END";
+  }
+
+  /** Whether storage keeps values of keys, or of the condition, beside the rows. */
+  public boolean hasStoredValues() {
+    return conditionStoredAs != 0 || hasStoredKeys();
   }
 
   /** Whether storage keeps values of keys beside the rows. */
@@ -206,6 +215,13 @@ public record IndexEntry(
   public IndexEntry asInvalid(boolean isSo) {
     var copy = new Copy();
     copy.isInvalid = isSo;
+    return copy.build();
+  }
+
+  /** A copy whose condition is kept under the number of a storage column. */
+  public IndexEntry withConditionStoredAs(int number) {
+    var copy = new Copy();
+    copy.conditionStoredAs = number;
     return copy.build();
   }
 
@@ -440,6 +456,7 @@ public record IndexEntry(
     List<String> parameters = IndexEntry.this.parameters;
     List<String> columnNames = IndexEntry.this.columnNames;
     boolean isInvalid = IndexEntry.this.isInvalid;
+    int conditionStoredAs = IndexEntry.this.conditionStoredAs;
 
     IndexEntry build() {
       return new IndexEntry(
@@ -458,7 +475,8 @@ public record IndexEntry(
           exclusion,
           parameters,
           columnNames,
-          isInvalid);
+          isInvalid,
+          conditionStoredAs);
     }
   }
 }

@@ -13,6 +13,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.Operands;
 
 /** By what storage looks rows up for an index: lists of columns in their order, or terms. */
 public final class IndexLookups {
@@ -39,6 +40,9 @@ public final class IndexLookups {
       lookups.add(index.storedColumns());
       lookups.add(behindFixedColumns(table, index));
       narrowedColumns(table, index).forEach(column -> lookups.add(List.of(column)));
+    }
+    if (index.conditionStoredAs() != 0) {
+      lookups.add(behindCondition(index));
     }
     for (IndexEntry.Key key : index.keys()) {
       // A stored key has the lower case, but that of a partial index lacks rows.
@@ -108,6 +112,34 @@ public final class IndexLookups {
     return List.copyOf(columns);
   }
 
+  /** The column that marks the rows of a partial index, and the keys that order these rows. */
+  public static List<Integer> behindCondition(IndexEntry index) {
+    var columns = new LinkedHashSet<>(List.of(index.conditionStoredAs()));
+    if (!isByParts(index)) {
+      index.storedColumns().stream().takeWhile(column -> column != 0).forEach(columns::add);
+    }
+    return List.copyOf(columns);
+  }
+
+  /** Whether each conjunct of a condition tests one column in a way that look-ups answer. */
+  public static boolean isAnsweredByColumns(TableEntry table, Expression condition) {
+    return conjuncts(condition).stream()
+        .allMatch(
+            each ->
+                testsAlone(table, each, fixed(each)) || testsAlone(table, each, narrowed(each)));
+  }
+
+  private static boolean testsAlone(
+      TableEntry table, Expression condition, @Nullable Expression operand) {
+    ColumnEntry column = columnOf(table, operand);
+    return column != null
+        && !Operands.anyMatch(
+            condition,
+            each ->
+                each instanceof Expression.ColumnRef name
+                    && !name.names().getLast().equals(column.name()));
+  }
+
   /** The columns that a partial index's condition gives a list or a range, which finds its rows. */
   private static List<Integer> narrowedColumns(TableEntry table, IndexEntry index) {
     return isPartialByColumns(index)
@@ -124,19 +156,26 @@ public final class IndexLookups {
       TableEntry table, IndexEntry index, Function<Expression, @Nullable Expression> operand) {
     Expression condition = ExpressionSql.parse(Objects.requireNonNull(index.predicateSql()));
     var columns = new ArrayList<Integer>();
-    for (Expression each :
-        condition instanceof Expression.And and ? and.operands() : List.of(condition)) {
-      Expression found = operand.apply(each);
-      ColumnEntry column =
-          (found instanceof Expression.TypeCast cast ? cast.operand() : found)
-                  instanceof Expression.ColumnRef name
-              ? table.column(name.names().getLast())
-              : null;
+    for (Expression each : conjuncts(condition)) {
+      ColumnEntry column = columnOf(table, operand.apply(each));
       if (column != null && ScanOrder.isFound(column.type())) {
         columns.add(column.number());
       }
     }
     return columns;
+  }
+
+  private static List<Expression> conjuncts(Expression condition) {
+    return condition instanceof Expression.And and
+        ? and.operands().stream().flatMap(each -> conjuncts(each).stream()).toList()
+        : List.of(condition);
+  }
+
+  private static @Nullable ColumnEntry columnOf(TableEntry table, @Nullable Expression operand) {
+    return (operand instanceof Expression.TypeCast cast ? cast.operand() : operand)
+            instanceof Expression.ColumnRef name
+        ? table.column(name.names().getLast())
+        : null;
   }
 
   /** The operand of [NOT] IN, ANY, ALL, BETWEEN, IS NOT NULL or a comparison; else null. */

@@ -14,7 +14,8 @@ import org.orrery.sql.parser.deparse.Deparser;
  * Chunk owners know no expressions; with this column they can enforce a key and find a row's chunk.
  * It serves a dimension with a function, and a unique index on an expression, on {@code citext},
  * under a nondeterministic collation or with a condition. The key is NULL in rows outside the
- * index, which then conflict with no row.
+ * index, which then conflict with no row. It also marks the rows of a partial index whose condition
+ * no column answers.
  *
  * @param number what storage calls the column; never one of the table's
  * @param name for messages
@@ -31,6 +32,10 @@ public record StoredKey(int number, String name, SqlType type, String sql) {
         if (key.storedAs() != 0) {
           stored.add(of(table, index, key));
         }
+      }
+      if (index.conditionStoredAs() != 0) {
+        String sql = "CASE WHEN " + index.predicateSql() + " THEN true END";
+        stored.add(new StoredKey(index.conditionStoredAs(), index.name(), BuiltinTypes.BOOL, sql));
       }
     }
     return stored;

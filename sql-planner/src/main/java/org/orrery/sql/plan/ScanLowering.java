@@ -48,6 +48,7 @@ import org.orrery.sql.plan.bounds.ConditionBounds;
 import org.orrery.sql.plan.bounds.ExcludedValues;
 import org.orrery.sql.plan.bounds.ImpliedBounds;
 import org.orrery.sql.plan.bounds.IndexPath;
+import org.orrery.sql.plan.bounds.MarkedRows;
 import org.orrery.sql.plan.bounds.TermPaths;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.storage.api.schema.TableSchema;
@@ -236,6 +237,8 @@ final class ScanLowering {
       bounds.addAll(ImpliedBounds.ofNotNull(scan, conjunct));
       derived.addOptional(conjunct, optional);
     }
+    new MarkedRows(context, Exprs.conjuncts(condition), inSchema)
+        .addBounds(scan.indexes().kept(), bounds, optional);
     var terms = new ArrayList<TermBound>(scan.indexes().asked().terms());
     terms.addAll(
         new TermPaths(scan, expressions, context.catalog().functions())

@@ -240,15 +240,17 @@ public final class TableExpressionBinder {
   }
 
   /**
-   * Whether a column keeps a key of an index; a plain column of a partial one needs no such help.
+   * Whether a column keeps a key or the condition of an index; a plain column of a partial one
+   * needs no such help.
    */
   private static boolean isForLookups(List<IndexEntry> indexes, int storedAs) {
-    return indexes.stream()
-        .flatMap(
-            index ->
-                index.keys().stream()
-                    .filter(key -> index.predicateSql() == null || key.column() == 0))
-        .anyMatch(key -> key.storedAs() == storedAs);
+    return indexes.stream().anyMatch(index -> index.conditionStoredAs() == storedAs)
+        || indexes.stream()
+            .flatMap(
+                index ->
+                    index.keys().stream()
+                        .filter(key -> index.predicateSql() == null || key.column() == 0))
+            .anyMatch(key -> key.storedAs() == storedAs);
   }
 
   private static Bound bindGenerated(Analysis analysis, TableEntry table, Expression expression) {

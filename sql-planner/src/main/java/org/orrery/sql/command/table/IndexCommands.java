@@ -291,7 +291,7 @@ public final class IndexCommands {
       boolean _ = new RowChecks(session).breaks(table, trial);
     }
     var change = new CatalogChange(session.catalog()).put(index);
-    if (index.hasStoredKeys()) {
+    if (index.hasStoredValues()) {
       if (index.isUnique()) {
         new RowChecks(session).unique(table, index);
       }

@@ -204,7 +204,7 @@ final class InheritedKeys {
     }
     new IndexCommands(session)
         .build(
-            table(partition.oid()), wanted, index.hasStoredKeys() || index.columns().contains(0));
+            table(partition.oid()), wanted, index.hasStoredValues() || index.columns().contains(0));
     new Placement(session).follow(wanted.oid(), index.oid());
     attach(wanted, index);
   }
@@ -241,7 +241,8 @@ final class InheritedKeys {
         index.exclusion(),
         index.parameters(),
         index.columnNames(),
-        false);
+        false,
+        0);
   }
 
   private static boolean isSame(IndexEntry index, IndexEntry wanted) {

@@ -268,7 +268,7 @@ public final class ReindexCommand {
   }
 
   private boolean mayBeStale(IndexEntry index) {
-    return index.hasStoredKeys()
+    return index.hasStoredValues()
         && session.catalog().dependencies().needs(ObjectAddress.of(index)).stream()
             .map(Dependency::referenced)
             .filter(each -> !Oids.isBuiltIn(each.oid()))

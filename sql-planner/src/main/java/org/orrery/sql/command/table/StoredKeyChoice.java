@@ -21,7 +21,9 @@ import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.CanonicalValue;
+import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.DdlStatement.CreateIndex;
+import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.session.SessionAccess;
@@ -42,11 +44,13 @@ final class StoredKeyChoice {
         || create.elements().stream().anyMatch(each -> each.expression() != null)) {
       return true;
     }
-    if (create.unique()
-        || create.concurrently()
-        || create.where() != null
-        || !(indexed instanceof TableEntry table)) {
+    if (create.unique() || create.concurrently() || !(indexed instanceof TableEntry table)) {
       return false;
+    }
+    Expression condition = create.where();
+    if (condition != null) {
+      return !IndexLookups.isAnsweredByColumns(table, condition)
+          && ChunkLayout.of(session, table).isEmpty();
     }
     for (IndexElement element : create.elements()) {
       ColumnEntry column = table.column(Objects.requireNonNull(element.column()));
@@ -112,10 +116,23 @@ final class StoredKeyChoice {
   }
 
   /**
-   * Whether an index would find rows by an expression, or give texts in order, if storage kept its
-   * keys.
+   * Whether an index would find rows by an expression or by its condition, or give texts in order,
+   * if storage kept their values.
    */
   boolean lacksValues(TableEntry table, IndexEntry index) {
+    return lacksKeys(table, index) || lacksCondition(table, index);
+  }
+
+  private static boolean lacksCondition(TableEntry table, IndexEntry index) {
+    String condition = index.predicateSql();
+    return condition != null
+        && index.conditionStoredAs() == 0
+        && !index.isUnique()
+        && !index.isOfExclude()
+        && !IndexLookups.isAnsweredByColumns(table, ExpressionSql.parse(condition));
+  }
+
+  private boolean lacksKeys(TableEntry table, IndexEntry index) {
     return !index.isOfExclude()
         && index.keys().stream()
             .anyMatch(
@@ -156,11 +173,17 @@ final class StoredKeyChoice {
                   && (mayRewrite || key.storedAs() != 0)
                   && isForLookups(table, index, key));
       if (isKept != (key.storedAs() != 0)) {
-        keys.set(
-            i, key.withStoredAs(isKept ? (int) session.tables().catalog().allocateOids(1) : 0));
+        keys.set(i, key.withStoredAs(isKept ? newColumn() : 0));
       }
     }
-    return index.withKeys(keys, index.predicateSql());
+    IndexEntry keyed = index.withKeys(keys, index.predicateSql());
+    return mayRewrite && lacksCondition(table, index)
+        ? keyed.withConditionStoredAs(newColumn())
+        : keyed;
+  }
+
+  private int newColumn() {
+    return (int) session.tables().catalog().allocateOids(1);
   }
 
   /** Whether a key may be under a nondeterministic collation. */

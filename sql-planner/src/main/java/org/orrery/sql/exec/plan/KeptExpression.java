@@ -40,7 +40,13 @@ public record KeptExpression(int column, SqlType type, Expr value) {
         : this;
   }
 
-  private static boolean isSame(Expr a, Expr b, IntUnaryOperator columns) {
+  /**
+   * Whether two expressions are the same.
+   *
+   * @param b one over the table's columns
+   * @param columns position in the table of each of the inputs of {@code a}
+   */
+  public static boolean isSame(Expr a, Expr b, IntUnaryOperator columns) {
     List<Expr> parts = Exprs.children(a);
     List<Expr> others = Exprs.children(b);
     boolean isSame = isAlike(a, b, columns) && parts.size() == others.size();
