@@ -265,6 +265,24 @@ class JobsIT extends HypertableSession {
   }
 
   @Test
+  @Timeout(30)
+  void everyJobGetsItsTurnWhenMoreAreDueThanThereAreWorkers() throws SQLException {
+    execute(
+        "CREATE OR REPLACE PROCEDURE naps(job_id int, config jsonb) LANGUAGE plpgsql AS $$ BEGIN"
+            + " PERFORM pg_sleep(0.1); END $$",
+        "SELECT add_job('naps', interval '1 microsecond') FROM generate_series(1, 20)");
+
+    try {
+      await(
+          "SELECT count(*) FROM timescaledb_information.job_stats WHERE job_id >= 1000"
+              + " AND total_successes > 1",
+          "20");
+    } finally {
+      execute("SELECT delete_job(job_id) FROM timescaledb_information.jobs WHERE job_id >= 1000");
+    }
+  }
+
+  @Test
   void aJobRunsAProcedureOfAUser() throws SQLException {
     execute(
         "DROP TABLE IF EXISTS runs",

@@ -1,6 +1,8 @@
 package org.orrery.sql.node.job;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +30,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Runs jobs when they are due, each at most once at a time. It looks at the jobs when it is woken,
- * when one has ended, and when the next is due; between these it does nothing. Thread-safe.
+ * when one has ended, and when the next is due; between these it does nothing. When workers are
+ * short, the job that has been due longest goes first. Thread-safe.
  */
 public final class JobScheduler implements JobControl, AutoCloseable {
 
@@ -67,6 +70,9 @@ public final class JobScheduler implements JobControl, AutoCloseable {
 
   /** A job: each database numbers its own. */
   record Key(int databaseOid, int jobId) {}
+
+  /** A job that waits for a worker since some time, µs. */
+  private record Due(DatabaseEntry database, Job job, long sinceMicros) {}
 
   private enum State {
     NEW,
@@ -227,15 +233,18 @@ public final class JobScheduler implements JobControl, AutoCloseable {
 
   private void look(SqlNode ofNode) {
     while (isAnotherLookWanted()) {
+      var due = new ArrayList<Due>();
       for (DatabaseEntry database : databases(ofNode)) {
         if (!isRestoring(ofNode, database)) {
-          look(ofNode, database);
+          due.addAll(due(ofNode, database));
         }
       }
+      due.sort(Comparator.comparingLong(Due::sinceMicros));
+      start(ofNode, due);
     }
   }
 
-  private void look(SqlNode ofNode, DatabaseEntry database) {
+  private List<Due> due(SqlNode ofNode, DatabaseEntry database) {
     try {
       // A dump that nobody has said to be whole is so when nobody loads it any more.
       boolean isWhole =
@@ -243,17 +252,15 @@ public final class JobScheduler implements JobControl, AutoCloseable {
               ofNode,
               database,
               session -> new DumpLoading(session.planning().evaluation()).endUnasked());
-      if (!isWhole) {
-        return;
-      }
-      long next =
-          transact(ofNode, database, session -> startDue(ofNode, database, new JobStore(session)));
-      setAlarm(ofNode, next);
+      return isWhole
+          ? transact(ofNode, database, session -> due(ofNode, database, new JobStore(session)))
+          : List.of();
     } catch (OrreryException e) {
       if (e.state() != SqlState.INVALID_CATALOG_NAME) {
         logOf(e).log("jobs.look.failed state={} message={}", e.state().code(), e.message());
         setAlarm(ofNode, ofNode.clock().wallMicros() + SLEEP_MICROS_MAX);
       }
+      return List.of();
     }
   }
 
@@ -280,44 +287,52 @@ public final class JobScheduler implements JobControl, AutoCloseable {
     return settings != null && "on".equals(settings.values().get("timescaledb.restoring"));
   }
 
-  /** Starts what is due; when the next job is, µs, {@code Long.MAX_VALUE} for never. */
-  private long startDue(SqlNode ofNode, DatabaseEntry database, JobStore store) {
+  /** The jobs that are due; sets the alarm for the next of the others. */
+  private List<Due> due(SqlNode ofNode, DatabaseEntry database, JobStore store) {
     long now = ofNode.clock().wallMicros();
     long next = Long.MAX_VALUE;
+    var due = new ArrayList<Due>();
     Map<Integer, JobStatistics> statistics = new HashMap<>();
     for (JobStatistics each : store.statistics(store.newest())) {
       statistics.put(each.jobId(), each);
     }
     for (Job job : store.jobs()) {
       if (job.isScheduled()) {
-        long start = dueAt(job, statistics.get(job.id()), now);
+        long start = dueAt(job, statistics.get(job.id()));
         if (start > now) {
           next = Math.min(next, start);
         } else {
-          start(ofNode, database, job);
+          due.add(new Due(database, job, start));
         }
       }
     }
-    return next;
+    setAlarm(ofNode, next);
+    return due;
   }
 
-  private static long dueAt(Job job, @Nullable JobStatistics statistics, long now) {
+  private static long dueAt(Job job, @Nullable JobStatistics statistics) {
     if (statistics != null && statistics.nextStart() != JobStatistics.NEVER) {
       return statistics.nextStart();
     }
     Long initial = job.initialStart();
-    return initial == null ? now : initial;
+    return initial == null ? Long.MIN_VALUE : initial;
   }
 
-  private void start(SqlNode ofNode, DatabaseEntry database, Job job) {
+  /** Starts jobs in their order while there are workers. */
+  private void start(SqlNode ofNode, List<Due> due) {
     lock.lock();
     try {
       int most = (int) ofNode.settings().value("timescaledb.max_background_workers").number();
-      var run = new JobRun(ofNode, database, job, this::ended);
-      boolean isFree = running.size() < most && !running.containsKey(run.key());
-      if (isFree && state == State.RUNNING && !stopped.contains(database.oid())) {
-        running.put(run.key(), run);
-        run.start();
+      for (Due each : due) {
+        if (running.size() >= most || state != State.RUNNING) {
+          return;
+        }
+        var key = new Key(each.database().oid(), each.job().id());
+        if (!running.containsKey(key) && !stopped.contains(key.databaseOid())) {
+          var run = new JobRun(ofNode, each.database(), each.job(), this::ended);
+          running.put(key, run);
+          run.start();
+        }
       }
     } finally {
       lock.unlock();
