@@ -49,7 +49,7 @@ final class StateTable {
 
   /** The rows about a hypertable. */
   List<SystemTable.Row> about(int id, Snapshot snapshot) {
-    return table.rows(snapshot, row -> row.number(0) == id);
+    return table.about(id, snapshot);
   }
 
   /** Adds a row. */

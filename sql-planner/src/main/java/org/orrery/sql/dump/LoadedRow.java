@@ -32,7 +32,7 @@ record LoadedRow(Map<String, @Nullable Object> values, Map<String, SqlType> type
         Comparator.comparing(
             row -> row.values().get(key) instanceof Long number ? number : Long.MAX_VALUE);
     return new SystemTable(session, table.oid())
-        .rows(session.transaction().newest(), _ -> true).stream()
+        .rows(session.transaction().newest()).stream()
             .map(
                 row -> {
                   var values = new HashMap<String, @Nullable Object>();

@@ -196,8 +196,7 @@ public final class JobChanges {
 
   /** A job that the user may run. */
   Job runnable(int id) {
-    Job job =
-        found(id, store.jobs().stream().filter(each -> each.id() == id).findFirst().orElse(null));
+    Job job = found(id, store.job(id));
     checkOwner(job, "run");
     return job;
   }

@@ -45,7 +45,7 @@ public final class JobStore {
 
   /** The jobs that a snapshot sees, by number. */
   public List<Job> jobs(Snapshot snapshot) {
-    return table(JobTables.JOB).rows(snapshot, _ -> true).stream()
+    return table(JobTables.JOB).rows(snapshot).stream()
         .map(row -> new Job(new Fields<>(row.values())))
         .sorted((a, b) -> Integer.compare(a.id(), b.id()))
         .toList();
@@ -76,7 +76,13 @@ public final class JobStore {
    */
   public @Nullable Job locked(int id) {
     lock(id);
-    return jobs().stream().filter(job -> job.id() == id).findFirst().orElse(null);
+    return job(id);
+  }
+
+  /** A job as it is now; null when there is none. */
+  @Nullable Job job(int id) {
+    List<SystemTable.Row> rows = table(JobTables.JOB).about(id, newest());
+    return rows.isEmpty() ? null : new Job(new Fields<>(rows.getFirst().values()));
   }
 
   private void lock(int id) {
@@ -218,24 +224,20 @@ public final class JobStore {
   private void remove(int oid, int id) {
     Snapshot newest = newest();
     SystemTable table = table(oid);
-    table.delete(table.rows(newest, row -> row.number(0) == id), newest);
+    table.delete(table.about(id, newest), newest);
   }
 
   /** What became of all jobs, as a snapshot sees it. */
   public List<JobStatistics> statistics(Snapshot snapshot) {
-    return statistics(snapshot, _ -> true);
-  }
-
-  private List<JobStatistics> statistics(Snapshot snapshot, Predicate<SystemTable.Row> wanted) {
-    return table(JobTables.STATISTICS).rows(snapshot, wanted).stream()
+    return table(JobTables.STATISTICS).rows(snapshot).stream()
         .map(row -> new JobStatistics(new Fields<>(row.values())))
         .toList();
   }
 
   /** What became of a job; null when it has neither run nor been put off. */
   public @Nullable JobStatistics statistics(int id) {
-    List<JobStatistics> found = statistics(newest(), row -> row.number(0) == id);
-    return found.isEmpty() ? null : found.getLast();
+    List<SystemTable.Row> rows = table(JobTables.STATISTICS).about(id, newest());
+    return rows.isEmpty() ? null : new JobStatistics(new Fields<>(rows.getLast().values()));
   }
 
   /** Changes what is said of a locked job. */
@@ -313,7 +315,7 @@ public final class JobStore {
 
   /** Runs that are over, as a snapshot sees them: id, job, pid, start, finish, succeeded, data. */
   public List<SystemTable.Row> runs(Snapshot snapshot) {
-    return table(JobTables.HISTORY).rows(snapshot, _ -> true);
+    return table(JobTables.HISTORY).rows(snapshot);
   }
 
   /** Deletes runs from the history. */

@@ -3,7 +3,6 @@ package org.orrery.sql.session;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -11,6 +10,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.schema.TableSchema;
@@ -52,31 +52,47 @@ public final class SystemTable {
     return session.transaction().newest(schema);
   }
 
-  /** The rows that a snapshot sees and that are wanted. */
-  public List<Row> rows(Snapshot snapshot, Predicate<Row> wanted) {
+  /** The rows that a snapshot sees. */
+  public List<Row> rows(Snapshot snapshot) {
+    return rows(snapshot, null);
+  }
+
+  /** The rows that a snapshot sees and that have a number in their first column. */
+  public List<Row> about(long id, Snapshot snapshot) {
+    return rows(snapshot, id);
+  }
+
+  private List<Row> rows(Snapshot snapshot, @Nullable Long id) {
     var columns = new int[schema.columns().size()];
     Arrays.setAll(columns, column -> column);
-    var request = new ScanRequest(schema, columns, snapshot, List.of(), null);
+    List<ColumnRange> ranges = id == null ? List.of() : List.of(new ColumnRange(0, id, id));
+    var request = new ScanRequest(schema, columns, snapshot, ranges, null);
     var rows = new ArrayList<Row>();
     for (Split split : session.tables().splits(request)) {
       try (ScanCursor cursor = session.tables().open(request, split)) {
         while (cursor.next()) {
-          int[] visible = cursor.visible();
-          for (int i = 0; i < cursor.visibleCount(); i++) {
-            int position = visible == null ? i : visible[i];
-            var values = new ArrayList<@Nullable Object>(columns.length);
-            for (int column : columns) {
-              values.add(cursor.column(column).get(position));
-            }
-            var row = new Row(values, split.chunk().chunkId(), cursor.rowIds()[position]);
-            if (wanted.test(row)) {
-              rows.add(row);
-            }
-          }
+          addRows(cursor, split.chunk().chunkId(), id, rows);
         }
       }
     }
     return rows;
+  }
+
+  private void addRows(ScanCursor cursor, long chunkId, @Nullable Long id, List<Row> rows) {
+    int[] visible = cursor.visible();
+    long[] rowIds = cursor.rowIds();
+    Vector first = cursor.column(0);
+    int width = schema.columns().size();
+    for (int i = 0; i < cursor.visibleCount(); i++) {
+      int position = visible == null ? i : visible[i];
+      if (id == null || id.equals(first.get(position))) {
+        var values = new ArrayList<@Nullable Object>(width);
+        for (int column = 0; column < width; column++) {
+          values.add(cursor.column(column).get(position));
+        }
+        rows.add(new Row(values, chunkId, rowIds[position]));
+      }
+    }
   }
 
   /** Adds a row. */

@@ -110,13 +110,12 @@ final class JobOutcome {
    */
   int putOffCrashed() {
     int count = 0;
-    for (Job job : store.jobs()) {
-      JobStatistics statistics = store.statistics(job.id());
-      if (statistics != null && statistics.isRunning()) {
+    for (JobStatistics statistics : store.statistics(store.newest())) {
+      Job job = statistics.isRunning() ? store.locked(statistics.jobId()) : null;
+      if (job != null) {
         count++;
         long now = clock.wallMicros();
         long next = new Schedule(job).afterCrash(statistics.consecutiveCrashes(), now, rng);
-        store.locked(job.id());
         store.update(job.id(), each -> each.crashed(next));
         store.addRun(
             job,
