@@ -112,3 +112,30 @@ CALL refresh_continuous_aggregate('batched', '2026-01-02', '2026-01-04', options
 SELECT count(*) FROM batched;
 --> (count int8)
 --> 20
+
+-- Of many ranges the nearest are joined: one old change does not make a refresh compute all since.
+CREATE TABLE spread (at int NOT NULL, value int) WITH (tsdb.hypertable, tsdb.partition_column = 'at', tsdb.chunk_interval = 10000);
+CREATE FUNCTION spread_now() RETURNS int LANGUAGE sql STABLE AS 'SELECT 2000';
+SELECT set_integer_now_func('spread', 'spread_now');
+--> (set_integer_now_func void)
+--> 
+INSERT INTO spread SELECT n, 0 FROM generate_series(0, 1999) AS n;
+--> 2000 rows
+CREATE MATERIALIZED VIEW spread_whole WITH (timescaledb.continuous) AS SELECT time_bucket(1, at) AS b, sum(value) FROM spread GROUP BY 1;
+--> NOTICE | 00000 | refreshing continuous aggregate "spread_whole" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+CREATE MATERIALIZED VIEW spread_batched WITH (timescaledb.continuous) AS SELECT time_bucket(1, at) AS b, sum(value) FROM spread GROUP BY 1;
+--> NOTICE | 00000 | refreshing continuous aggregate "spread_batched" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+DO $$ BEGIN FOR n IN 0..70 LOOP INSERT INTO spread VALUES (CASE n WHEN 0 THEN 5 ELSE 1800 + 2 * n END, 1); COMMIT; END LOOP; END $$;
+SET timescaledb.skip_cagg_invalidation = on;
+INSERT INTO spread VALUES (1000, 1000);
+--> 1 rows
+RESET timescaledb.skip_cagg_invalidation;
+CALL refresh_continuous_aggregate('spread_whole', NULL, NULL);
+SELECT count(*), sum(sum) FROM spread_whole;
+--> (count int8, sum numeric)
+--> 2000 | 71
+-- Near changes share a batch, and no batch is spent on the time between.
+CALL refresh_continuous_aggregate('spread_batched', NULL, NULL, options => '{"buckets_per_batch": 100, "max_batches_per_execution": 3, "refresh_newest_first": false}');
+SELECT count(*), sum(sum) FROM spread_batched;
+--> (count int8, sum numeric)
+--> 2000 | 71

@@ -42,6 +42,7 @@ final class AggregateQuery {
   private final AggregateSources sources;
   private final Expression.FunctionCall bucketCall;
   private final int timeArgument;
+  private @Nullable Buckets buckets;
 
   /**
    * Takes a query apart.
@@ -422,7 +423,10 @@ final class AggregateQuery {
 
   /** The buckets that it groups by. */
   Buckets buckets() {
-    return Buckets.of(session, bucketCall, timeArgument, timeColumn().type());
+    if (buckets == null) {
+      buckets = Buckets.of(session, bucketCall, timeArgument, timeColumn().type());
+    }
+    return buckets;
   }
 
   /** The target that gives the bucket; -1 when none does. */

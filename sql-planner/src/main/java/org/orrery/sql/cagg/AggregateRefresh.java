@@ -1,9 +1,10 @@
 package org.orrery.sql.cagg;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -35,9 +36,6 @@ import org.orrery.storage.api.lock.LockMode;
  * one transaction, which blocks other writers of the source.
  */
 public final class AggregateRefresh {
-
-  /** Ranges that are computed one by one; of more, all between the first and the last is. */
-  private static final int RANGES_MAX = 64;
 
   private static final int MONTH_DAYS = 30;
 
@@ -88,13 +86,14 @@ public final class AggregateRefresh {
       session.lock(aggregate.view(), LockMode.SHARE_UPDATE_EXCLUSIVE);
       session.lock(aggregate.table(), LockMode.ROW_EXCLUSIVE);
       aggregate = aggregate.withSourcesLocked(session);
-      List<Window> ranges = take(aggregate, batch, options.isForced());
+      var plans = new HashMap<Window, Plans>();
+      List<Window> ranges = Window.fewer(take(aggregate, batch, options.isForced(), plans));
       if (!ranges.isEmpty() && !isAny) {
         isAny = true;
         tellFirst(aggregate, isFirst);
       }
       for (Window range : ranges) {
-        compute(aggregate, range);
+        compute(aggregate, range, plans);
       }
       if (!ranges.isEmpty()) {
         DirectConversion.afterRefresh(session, aggregate.table());
@@ -167,7 +166,6 @@ public final class AggregateRefresh {
   }
 
   private Window aligned(ContinuousAggregate aggregate, Window asked) {
-
     Buckets buckets = aggregate.query().buckets();
     Window within = asked.within(aggregate.time());
     var window = new Window(buckets.ceiling(within.start()), buckets.start(within.end()));
@@ -184,14 +182,14 @@ public final class AggregateRefresh {
   private Window advance(ContinuousAggregate aggregate, Window window) {
     TableEntry source = aggregate.query().source();
     SqlType time = aggregate.time();
-    PlannedStatement last = edgeTime("max", aggregate);
+    Buckets buckets = aggregate.query().buckets();
+    PlannedStatement last = window.hasEnd() ? null : edgeTime("max", aggregate);
     // Not before the source is locked: TRUNCATE holds that lock and then asks for this lock.
     InvalidationLog.lockThresholds(session, LockMode.EXCLUSIVE);
     session.logChanges();
     Snapshot newest = session.transaction().newest();
-    Buckets buckets = aggregate.query().buckets();
     long wanted = window.end();
-    if (!window.hasEnd()) {
+    if (last != null) {
       wanted =
           statements.value(last, newest) instanceof Long lastTime
               ? buckets.end(buckets.start(lastTime))
@@ -227,9 +225,10 @@ public final class AggregateRefresh {
   }
 
   /** What of a window is to be computed anew, by time, which it then is not any more. */
-  private List<Window> take(ContinuousAggregate aggregate, Window window, boolean isForced) {
+  private List<Window> take(
+      ContinuousAggregate aggregate, Window window, boolean isForced, Map<Window, Plans> plans) {
     // Locks all tables before the snapshot is taken, so that it is of the storage that is read.
-    session.maintain(aggregate.view(), () -> plans(aggregate, window));
+    session.maintain(aggregate.view(), () -> plans(aggregate, window, plans));
     SqlType time = aggregate.time();
     StateTable log = StateTable.invalidations(session);
     Snapshot snapshot = session.snapshot();
@@ -281,7 +280,7 @@ public final class AggregateRefresh {
                 Math.min(window.end(), buckets.ceiling(inside.end()))));
       }
     }
-    return List.copyOf(merged(ranges));
+    return Window.merged(ranges);
   }
 
   /** A logged range in the unit of the time column. */
@@ -304,26 +303,12 @@ public final class AggregateRefresh {
     return time == InternalTime.MAX ? time : time + 1;
   }
 
-  /** The ranges in the order of time, with touching ranges joined. */
-  private static List<Window> merged(List<Window> ranges) {
-    var merged = new ArrayList<Window>();
-    for (Window each : ranges.stream().sorted(Comparator.comparingLong(Window::start)).toList()) {
-      if (!merged.isEmpty() && each.start() <= merged.getLast().end()) {
-        Window last = merged.removeLast();
-        merged.add(new Window(last.start(), Math.max(last.end(), each.end())));
-      } else {
-        merged.add(each);
-      }
-    }
-    if (merged.size() > RANGES_MAX) {
-      var all = new Window(merged.getFirst().start(), merged.getLast().end());
-      merged.clear();
-      merged.add(all);
-    }
-    return merged;
-  }
-
   private record Plans(PlannedStatement delete, PlannedStatement insert) {}
+
+  /** The statements for all ranges that are limited on the same sides; made as the owner. */
+  private Plans plans(ContinuousAggregate aggregate, Window range, Map<Window, Plans> made) {
+    return made.computeIfAbsent(range.sides(), sides -> plans(aggregate, sides));
+  }
 
   private Plans plans(ContinuousAggregate aggregate, Window range) {
     SqlType time = aggregate.time();
@@ -340,13 +325,14 @@ public final class AggregateRefresh {
             reader(aggregate)));
   }
 
-  private void compute(ContinuousAggregate aggregate, Window range) {
-    session.maintain(aggregate.view(), () -> computeAsOwner(aggregate, range));
+  private void compute(ContinuousAggregate aggregate, Window range, Map<Window, Plans> made) {
+    session.maintain(aggregate.view(), () -> computeAsOwner(aggregate, range, made));
   }
 
-  private void computeAsOwner(ContinuousAggregate aggregate, Window range) {
+  private void computeAsOwner(
+      ContinuousAggregate aggregate, Window range, Map<Window, Plans> made) {
     Window computed = aggregate.query().buckets().computable(range);
-    Plans plans = plans(aggregate, computed);
+    Plans plans = plans(aggregate, computed, made);
     List<Object> limits = List.of(computed.start(), computed.end());
     Snapshot snapshot = session.snapshot();
     statements.run(plans.delete(), new ArrayList<>(limits), snapshot);

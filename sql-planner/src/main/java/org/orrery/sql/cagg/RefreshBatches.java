@@ -14,6 +14,9 @@ final class RefreshBatches {
   private List<Window> batches;
   private boolean leavesOlder;
 
+  /** While cutting: up to where the last batch has room. */
+  private long reach = Window.ALL.start();
+
   /** The whole window at once; nothing when it is empty. */
   RefreshBatches(Window window, RefreshOptions options) {
     this.options = options;
@@ -21,7 +24,7 @@ final class RefreshBatches {
   }
 
   /**
-   * Cuts the work.
+   * Cuts the work. Ranges that are near each other share a batch.
    *
    * @param ranges what is to be computed, by time
    * @param filled the times that there are rows of
@@ -43,6 +46,10 @@ final class RefreshBatches {
 
   private void cut(Window range, Buckets buckets, Window filled, List<Window> target) {
     long start = range.start();
+    if (start < reach) {
+      start = Math.min(reach, range.end());
+      target.add(new Window(target.removeLast().start(), start));
+    }
     // Before the first row and behind the last there is nothing to cut.
     long next = Math.max(start, Math.min(range.end(), buckets.start(filled.start())));
     long last = Math.min(range.end(), filled.end());
@@ -51,8 +58,8 @@ final class RefreshBatches {
       most = Math.max(most, Long.divideUnsigned(last - next, buckets.leastWidth()) / COUNT_MAX);
     }
     while (start < range.end()) {
-      next = buckets.after(next, most);
-      next = next >= last ? range.end() : next;
+      reach = buckets.after(next, most);
+      next = reach >= last ? range.end() : reach;
       target.add(new Window(start, next));
       start = next;
     }
