@@ -61,7 +61,7 @@ final class AggregateViews {
     Catalog catalog = SessionInfo.of(context).catalog();
     for (ContinuousAggregateEntry each : catalog.continuousAggregates()) {
       Entry entry = Entry.of(catalog, each);
-      if (entry != null) {
+      if (entry != null && rows.wants("view_name", entry.view().name())) {
         rows.row()
             .set("hypertable_schema", schema(catalog, entry.source()))
             .set("hypertable_name", entry.source().name())
@@ -72,8 +72,10 @@ final class AggregateViews {
             .set("compression_enabled", entry.hypertable().columnstore().isEnabled())
             .set("materialization_hypertable_schema", schema(catalog, entry.table()))
             .set("materialization_hypertable_name", entry.table().name())
-            .set("view_definition", ViewText.definition(context, entry.direct().oid()))
             .set("finalized", true);
+        if (rows.reads("view_definition")) {
+          rows.set("view_definition", ViewText.definition(context, entry.direct().oid()));
+        }
       }
     }
   }

@@ -95,16 +95,20 @@ public final class HypertableViews {
   }
 
   static List<Entry> hypertables(Catalog catalog) {
-    return catalog.relations().stream()
-        .filter(TableEntry.class::isInstance)
-        .map(TableEntry.class::cast)
-        .filter(table -> table.hypertable() != null)
+    return catalog.hypertables().stream()
         .map(
             table ->
                 new Entry(
                     table,
                     Objects.requireNonNull(table.hypertable()),
                     SqlNames.schema(catalog, table.schemaOid())))
+        .toList();
+  }
+
+  /** The hypertables that are asked for by {@code hypertable_name}, perhaps among others. */
+  static List<Entry> wanted(Catalog catalog, RowWriter rows) {
+    return hypertables(catalog).stream()
+        .filter(entry -> rows.wants("hypertable_name", entry.table().name()))
         .toList();
   }
 
@@ -121,14 +125,14 @@ public final class HypertableViews {
   private static void hypertables(EvaluationContext context, RowWriter rows) {
     Catalog catalog = SessionInfo.of(context).catalog();
     DataNodes nodes = DataNodes.of(context);
-    for (Entry entry : hypertables(catalog)) {
+    for (Entry entry : wanted(catalog, rows)) {
       if (catalog.aggregateKeptIn(entry.table().oid()) != null) {
         continue;
       }
       named(rows, entry)
           .set("owner", SqlNames.role(catalog, entry.table().ownerOid()))
           .set("num_dimensions", entry.dimensions().size())
-          .set("num_chunks", chunksOf(context, entry).size())
+          .set("num_chunks", rows.reads("num_chunks") ? chunksOf(context, entry).size() : 0)
           .set("compression_enabled", entry.hypertable().columnstore().isEnabled())
           .set("tablespaces", attached(catalog, entry))
           .set("primary_dimension", entry.column().name())
@@ -163,9 +167,12 @@ public final class HypertableViews {
   private static void chunks(EvaluationContext context, RowWriter rows) {
     Catalog catalog = SessionInfo.of(context).catalog();
     DataNodes nodes = DataNodes.of(context);
-    for (Entry entry : hypertables(catalog)) {
+    for (Entry entry : wanted(catalog, rows)) {
       boolean isDistributed = nodes.isDistributed(DistributionEntry.of(catalog, entry.table()));
       for (ChunkRelation relation : chunksOf(context, entry)) {
+        if (!rows.wants("chunk_name", relation.name())) {
+          continue;
+        }
         ChunkInfo chunk = relation.info();
         ChunkSlices.Named time = ChunkSlices.of(relation).getFirst();
         String unit = entry.isInteger() ? "_integer" : "";
@@ -299,6 +306,9 @@ public final class HypertableViews {
 
   private static void catalogChunks(EvaluationContext context, RowWriter rows) {
     for (Entry entry : hypertables(SessionInfo.of(context).catalog())) {
+      if (!rows.wants("hypertable_id", entry.hypertable().id())) {
+        continue;
+      }
       for (ChunkRelation relation : chunksOf(context, entry)) {
         ChunkInfo chunk = relation.info();
         rows.row()

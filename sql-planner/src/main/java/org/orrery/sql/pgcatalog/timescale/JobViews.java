@@ -81,11 +81,8 @@ final class JobViews {
 
   private static Map<Integer, TableEntry> hypertables(Catalog catalog) {
     Map<Integer, TableEntry> all = new HashMap<>();
-    for (var relation : catalog.relations()) {
-      if (relation instanceof TableEntry table && table.hypertable() != null) {
-        all.put(table.hypertable().id(), table);
-      }
-    }
+    HypertableViews.hypertables(catalog)
+        .forEach(each -> all.put(each.hypertable().id(), each.table()));
     return all;
   }
 
@@ -184,7 +181,7 @@ final class JobViews {
       boolean isSuccess = JobHistory.isSuccess(run);
       boolean isVisible =
           seesAll || (job != null && session.permissions().hasPrivilegesOf(job.ownerOid()));
-      if (!isVisible || (failuresOnly && isSuccess)) {
+      if (!isVisible || (failuresOnly && isSuccess) || !rows.wants("job_id", (int) run.number(1))) {
         continue;
       }
       JsonObject data = object(JsonParser.parse(String.valueOf(shown(run.values().get(6)))));

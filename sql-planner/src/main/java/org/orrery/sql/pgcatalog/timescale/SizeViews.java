@@ -10,14 +10,12 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.CompressedChunkEntry;
 import org.orrery.sql.catalog.ExtensionEntry;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.VisibleChunks;
-import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.storage.api.TableAccess;
 
 /** Sizes of chunks as TimescaleDB's internal views have them. Indexes are not counted here. */
@@ -66,19 +64,16 @@ final class SizeViews {
     Catalog catalog = SessionInfo.of(context).catalog();
     ExecutionContext execution = context.session(ExecutionContext.class);
     TableAccess access = execution.access();
-    for (var relation : catalog.relations()) {
-      if (relation instanceof TableEntry table && table.hypertable() != null) {
-        String schema = SqlNames.schema(catalog, table.schemaOid());
-        for (ChunkRelation chunk : VisibleChunks.of(context, table)) {
-          context.checkCancelled();
-          writer.write(
-              new Sized(
-                  schema,
-                  chunk,
-                  access.size(chunk.info().chunkId()),
-                  catalog.compressedChunk(chunk.oid())),
-              rows);
-        }
+    for (HypertableViews.Entry entry : HypertableViews.wanted(catalog, rows)) {
+      for (ChunkRelation chunk : VisibleChunks.of(context, entry.table())) {
+        context.checkCancelled();
+        writer.write(
+            new Sized(
+                entry.schema(),
+                chunk,
+                access.size(chunk.info().chunkId()),
+                catalog.compressedChunk(chunk.oid())),
+            rows);
       }
     }
   }
