@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class LastingPlansTest {
   private StatementPlanner counted(StatementPlanner planner) {
     InvocationHandler counting =
         (_, method, arguments) -> {
-          plannings += method.getName().equals("plan") ? 1 : 0;
+          plannings += Set.of("plan", "latePart").contains(method.getName()) ? 1 : 0;
           try {
             return method.invoke(planner, arguments);
           } catch (InvocationTargetException e) {
@@ -85,6 +86,26 @@ class LastingPlansTest {
       assertThat(engine.run(definition)).isEmpty();
       assertThat(planningsOf(work)).as(definition).isZero();
     }
+  }
+
+  @Test
+  void writesToManyPartitionsOutliveOtherDefinitions() {
+    engine.run(
+        """
+        CREATE TABLE parted (n int, v int) PARTITION BY LIST (n);
+        DO $$ BEGIN FOR i IN 1..100 LOOP
+          EXECUTE format('CREATE TABLE p%s PARTITION OF parted FOR VALUES IN (%s)', i, i);
+        END LOOP; END $$\
+        """);
+    String work =
+        "INSERT INTO parted VALUES (7, 1); UPDATE parted SET v = 2; DELETE FROM parted WHERE n = 7";
+    assertThat(planningsOf(work)).isPositive();
+
+    engine.run("CREATE TEMP TABLE unrelated ()");
+    assertThat(planningsOf(work)).isZero();
+
+    engine.run("ALTER TABLE p7 ADD CHECK (v > 1)");
+    assertThat(engine.run(work).getLast()).startsWith("23514");
   }
 
   @Test

@@ -1,7 +1,12 @@
 package org.orrery.sql.catalog;
 
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.Oids;
@@ -20,6 +25,14 @@ public interface Catalog {
    */
   default Catalog whole() {
     return this;
+  }
+
+  /**
+   * The test whether a version is known to give the answers that this one gives to a planning. For
+   * use when the planning has ended, by any thread.
+   */
+  default Predicate<Catalog> likeness() {
+    return whole()::equals;
   }
 
   /** The functions, operators and casts. */
@@ -202,6 +215,32 @@ public interface Catalog {
     return find(RoleEntry.class, 0, name);
   }
 
+  /**
+   * A role and all that it is a member of, directly or indirectly, the nearest first.
+   *
+   * @param isInheriting whether the way leads only through roles that inherit
+   */
+  default Set<Integer> rolesHeldBy(int role, boolean isInheriting) {
+    var found = new LinkedHashSet<>(List.of(role));
+    var open = new ArrayDeque<>(found);
+    while (!open.isEmpty()) {
+      int member = open.remove();
+      RoleEntry entry = role(member);
+      if (isInheriting && (entry == null || !entry.is(RoleEntry.Attribute.INHERIT))) {
+        continue;
+      }
+      for (MembershipEntry each : authorizations().membershipsOf(member)) {
+        if (found.add(each.roleOid())) {
+          open.add(each.roleOid());
+        }
+      }
+      if (member == database().ownerOid() && found.add(PredefinedRoles.DATABASE_OWNER)) {
+        open.add(PredefinedRoles.DATABASE_OWNER);
+      }
+    }
+    return Collections.unmodifiableSet(found);
+  }
+
   /** A role by OID, or null. */
   default @Nullable RoleEntry role(int oid) {
     for (RoleEntry role : roles()) {
@@ -330,6 +369,11 @@ public interface Catalog {
   default List<SqlType> signature(FunctionDef function) {
     RoutineEntry routine = routine(function.oid());
     return routine == null ? function.argumentTypes() : routine.inputTypes();
+  }
+
+  /** The routine of a schema with a name and these inputs, or null. */
+  default @Nullable RoutineEntry routine(int schemaOid, String name, List<SqlType> inputs) {
+    return find(RoutineEntry.class, schemaOid, CatalogKeys.routineName(name, inputs));
   }
 
   /** A function or procedure of a user by OID, or null. */

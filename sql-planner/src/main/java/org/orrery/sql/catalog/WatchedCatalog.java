@@ -2,9 +2,13 @@ package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +24,8 @@ import org.orrery.storage.api.schema.TableSchema;
  */
 public final class WatchedCatalog implements Catalog {
 
-  /** Asking more questions again would save little. */
-  private static final int NOTED_QUESTIONS = 4096;
+  /** Bounds the memory of a plan's answers. A partition takes some dozen questions. */
+  private static final int NOTED_QUESTIONS = 1 << 16;
 
   /** A question and what a catalog has answered. */
   private record Answer(
@@ -42,8 +46,26 @@ public final class WatchedCatalog implements Catalog {
     }
   }
 
+  /** Asks each version only once. It keeps no version from being collected. */
+  private static final class Likeness implements Predicate<Catalog> {
+
+    private final Map<Catalog, Boolean> verdicts = Collections.synchronizedMap(new WeakHashMap<>());
+    private volatile Predicate<Catalog> answers = _ -> false;
+
+    @Override
+    public boolean test(Catalog other) {
+      Boolean verdict = verdicts.get(other);
+      if (verdict == null) {
+        verdict = answers.test(other);
+        verdicts.put(other, verdict);
+      }
+      return verdict;
+    }
+  }
+
   private final Catalog catalog;
   private final List<Answer> answers = new ArrayList<>();
+  private @Nullable Likeness likeness;
   private boolean isWholeRead;
   private volatile boolean isEnded;
 
@@ -62,7 +84,20 @@ public final class WatchedCatalog implements Catalog {
     }
     List<Answer> given = List.copyOf(answers);
     // In their order: a later question may make sense only after an earlier answer.
-    return other -> given.stream().allMatch(each -> each.holdsIn(other));
+    Predicate<Catalog> test = other -> given.stream().allMatch(each -> each.holdsIn(other));
+    if (likeness != null) {
+      likeness.answers = test;
+    }
+    return test;
+  }
+
+  @Override
+  public Predicate<Catalog> likeness() {
+    if (likeness == null) {
+      likeness = new Likeness();
+      likeness.verdicts.put(catalog, true);
+    }
+    return likeness;
   }
 
   @Override
@@ -196,6 +231,11 @@ public final class WatchedCatalog implements Catalog {
   @Override
   public @Nullable RoleEntry role(int oid) {
     return ask(each -> each.role(oid));
+  }
+
+  @Override
+  public Set<Integer> rolesHeldBy(int role, boolean isInheriting) {
+    return ask(each -> each.rolesHeldBy(role, isInheriting));
   }
 
   @Override

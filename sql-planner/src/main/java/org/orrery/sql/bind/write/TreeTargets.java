@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.data.PlainOrder;
@@ -16,6 +17,7 @@ import org.orrery.sql.bind.analysis.CatalogExpressions;
 import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.query.RelationBinder;
 import org.orrery.sql.bind.query.TreeBinder;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PartitionBound;
@@ -76,7 +78,9 @@ public final class TreeTargets {
     boolean mayLeave = isPartitioned && mayLeave(TableTree.withRows(analysis.catalog, root));
     boolean mayMove = mayLeave && kind != Kind.INSERT;
     boolean isRouted = isPartitioned && (inserts || mayMove);
-    var late = new TreeTarget.Late(analysis.catalog.whole(), root.oid(), changed, deciding);
+    Predicate<Catalog> likeness = analysis.catalog.likeness();
+    var late =
+        new TreeTarget.Late(now -> likeness.test((Catalog) now), root.oid(), changed, deciding);
     var parts = new ArrayList<TreeTarget.Part>();
     for (TableEntry table : TableTree.all(analysis.catalog, root)) {
       boolean isLate = kind == Kind.INSERT && TableTree.isLockedLate(analysis.catalog, root, table);

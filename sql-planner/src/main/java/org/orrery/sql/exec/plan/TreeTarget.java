@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.storage.api.schema.UniqueKey;
@@ -57,13 +58,16 @@ public record TreeTarget(
   /**
    * What it takes to bind a part of an INSERT anew.
    *
-   * @param catalog the version of the catalog in which the part was bound
+   * @param isRightIn whether the part, as it was bound, is right in a version of the catalog
    * @param rootOid the named table
    * @param changed its columns that ON CONFLICT assigns to
    * @param deciding OIDs of its indexes that decide ON CONFLICT; null for all of each partition
    */
   public record Late(
-      Object catalog, int rootOid, Set<Integer> changed, @Nullable List<Integer> deciding) {}
+      Predicate<Object> isRightIn,
+      int rootOid,
+      Set<Integer> changed,
+      @Nullable List<Integer> deciding) {}
 
   /**
    * A partitioned table. Its expressions are over the columns of the named table.

@@ -16,11 +16,10 @@ import org.orrery.storage.api.lock.SessionLocks.Scope;
 public record PartitionLocks(SessionAccess session) implements LatePartitions {
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // Versions of the catalog are told apart by identity.
   public TreeTarget.Part locked(TreeTarget.Part planned, TreeTarget.Late late) {
     int oid = planned.target().schema().tableOid();
     session.locks().acquire(session.lockTag(oid), LockMode.ROW_EXCLUSIVE, Scope.TRANSACTION, true);
-    if (session.catalog() == late.catalog()) {
+    if (late.isRightIn().test(session.catalog())) {
       return planned;
     }
     boolean _ = session.settle(TableTree.table(session.catalog(), oid));
