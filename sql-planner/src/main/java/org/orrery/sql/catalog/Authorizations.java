@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The memberships, settings and privileges of roles in one catalog value. */
@@ -13,7 +12,8 @@ public final class Authorizations {
 
   /** Nothing was granted. */
   public static final Authorizations NONE =
-      new Authorizations(List.of(), List.of(), PersistentMap.empty(Part.ORDER), List.of());
+      new Authorizations(
+          PersistentMap.byOid(), List.of(), PersistentMap.empty(Part.ORDER), List.of());
 
   private record Part(int classOid, int oid) {
 
@@ -21,30 +21,22 @@ public final class Authorizations {
         Comparator.comparingInt(Part::classOid).thenComparing(Part::oid, Integer::compareUnsigned);
   }
 
-  private final List<MembershipEntry> memberships;
-  private final Map<Integer, List<MembershipEntry>> byMember;
+  /** By the OIDs of members, and then by their own OIDs. */
+  private final PersistentMap<Integer, List<MembershipEntry>> memberships;
+
   private final List<RoleSettingsEntry> settings;
   private final PersistentMap<Part, AclEntry> acls;
   private final List<DefaultAclEntry> defaults;
 
   private Authorizations(
-      List<MembershipEntry> memberships,
+      PersistentMap<Integer, List<MembershipEntry>> memberships,
       List<RoleSettingsEntry> settings,
       PersistentMap<Part, AclEntry> acls,
       List<DefaultAclEntry> defaults) {
     this.memberships = memberships;
-    this.byMember = memberships.stream().collect(Collectors.groupingBy(MembershipEntry::memberOid));
     this.settings = settings;
     this.acls = acls;
     this.defaults = defaults;
-  }
-
-  private Authorizations(Authorizations other, PersistentMap<Part, AclEntry> acls) {
-    this.memberships = other.memberships;
-    this.byMember = other.byMember;
-    this.settings = other.settings;
-    this.acls = acls;
-    this.defaults = other.defaults;
   }
 
   /**
@@ -57,12 +49,16 @@ public final class Authorizations {
     return switch (entry) {
       case MembershipEntry each ->
           new Authorizations(
-              CatalogMaps.with(memberships, each, CatalogMaps.BY_OID), settings, acls, defaults);
+              CatalogMaps.with(memberships, each.memberOid(), each, CatalogMaps.BY_OID),
+              settings,
+              acls,
+              defaults);
       case RoleSettingsEntry each ->
           new Authorizations(
               memberships, CatalogMaps.with(settings, each, CatalogMaps.BY_OID), acls, defaults);
       case AclEntry acl ->
-          new Authorizations(this, acls.plus(new Part(acl.classOid(), acl.oid()), acl));
+          new Authorizations(
+              memberships, settings, acls.plus(new Part(acl.classOid(), acl.oid()), acl), defaults);
       case DefaultAclEntry each ->
           each.schemaOid() == 0 || schemas.containsKey(each.schemaOid())
               ? new Authorizations(
@@ -75,11 +71,13 @@ public final class Authorizations {
   Authorizations without(AuthorizationEntry entry) {
     return switch (entry) {
       case MembershipEntry each ->
-          new Authorizations(CatalogMaps.without(memberships, each), settings, acls, defaults);
+          new Authorizations(
+              CatalogMaps.without(memberships, each.memberOid(), each), settings, acls, defaults);
       case RoleSettingsEntry each ->
           new Authorizations(memberships, CatalogMaps.without(settings, each), acls, defaults);
       case AclEntry acl ->
-          new Authorizations(this, acls.minus(new Part(acl.classOid(), acl.oid())));
+          new Authorizations(
+              memberships, settings, acls.minus(new Part(acl.classOid(), acl.oid())), defaults);
       case DefaultAclEntry each ->
           new Authorizations(memberships, settings, acls, CatalogMaps.without(defaults, each));
     };
@@ -87,12 +85,12 @@ public final class Authorizations {
 
   /** All memberships, the oldest first. */
   public List<MembershipEntry> memberships() {
-    return Collections.unmodifiableList(memberships);
+    return memberships.values().stream().flatMap(List::stream).sorted(CatalogMaps.BY_OID).toList();
   }
 
   /** What a role is a member of, itself. */
   public List<MembershipEntry> membershipsOf(int memberOid) {
-    return Collections.unmodifiableList(byMember.getOrDefault(memberOid, List.of()));
+    return Collections.unmodifiableList(memberships.getOrDefault(memberOid, List.of()));
   }
 
   /** The membership of one role in another, or null. */

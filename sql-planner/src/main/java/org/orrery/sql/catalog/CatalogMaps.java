@@ -3,13 +3,16 @@ package org.orrery.sql.catalog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.orrery.storage.api.CatalogObject;
 
 /**
  * The objects of a {@link CatalogValue}: the {@link EntryIndex}, and maps for the look-ups that it
  * does not answer. The maps are persistent; only a constructor changes which ones a value has.
  */
-abstract class CatalogMaps {
+abstract class CatalogMaps implements Catalog {
 
   /** Orders entries as they were made. */
   static final Comparator<CatalogEntry> BY_OID =
@@ -26,6 +29,12 @@ abstract class CatalogMaps {
         Comparator.comparingInt(Name::schemaOid).thenComparing(Name::name);
   }
 
+  private record Holder(int role, boolean isInheriting) {}
+
+  /** Checks of privileges ask about few roles again and again; each may hold thousands. */
+  private static final int KEPT_HOLDERS = 64;
+
+  private final Map<Holder, Set<Integer>> heldRoles = new ConcurrentHashMap<>();
   private final int databaseNumber;
   EntryIndex entries = EntryIndex.EMPTY;
   DatabaseEntry database = DatabaseEntry.POSTGRES;
@@ -125,7 +134,16 @@ abstract class CatalogMaps {
     }
   }
 
-  /** See {@link Catalog#invalidIndexes}. */
+  @Override
+  public Set<Integer> rolesHeldBy(int role, boolean isInheriting) {
+    if (heldRoles.size() >= KEPT_HOLDERS) {
+      heldRoles.clear();
+    }
+    return heldRoles.computeIfAbsent(
+        new Holder(role, isInheriting), _ -> Catalog.super.rolesHeldBy(role, isInheriting));
+  }
+
+  @Override
   public List<IndexEntry> invalidIndexes(int tableOid) {
     return invalidByTable.getOrDefault(tableOid, List.of());
   }
@@ -200,13 +218,13 @@ abstract class CatalogMaps {
   }
 
   /** Adds to the list of a key, which stays in its order. */
-  private static <V extends CatalogEntry> PersistentMap<Integer, List<V>> with(
+  static <V extends CatalogEntry> PersistentMap<Integer, List<V>> with(
       PersistentMap<Integer, List<V>> map, int key, V entry, Comparator<? super V> order) {
     List<V> before = map.get(key);
     return map.plus(key, with(before == null ? List.of() : before, entry, order));
   }
 
-  private static <V extends CatalogEntry> PersistentMap<Integer, List<V>> without(
+  static <V extends CatalogEntry> PersistentMap<Integer, List<V>> without(
       PersistentMap<Integer, List<V>> map, int key, V entry) {
     List<V> before = map.get(key);
     List<V> rest = before == null ? List.of() : without(before, entry);

@@ -1,13 +1,9 @@
 package org.orrery.sql.role;
 
-import java.util.ArrayDeque;
-import java.util.LinkedHashSet;
 import java.util.Set;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.MembershipEntry;
-import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.catalog.RoleEntry;
-import org.orrery.sql.catalog.RoleEntry.Attribute;
 
 /** Which roles are members of which, in a catalog. */
 public final class RoleGraph {
@@ -21,35 +17,12 @@ public final class RoleGraph {
 
   /** A role and all roles that it is a member of, directly or indirectly. */
   public Set<Integer> memberships(int role) {
-    return reach(role, false);
+    return catalog.rolesHeldBy(role, false);
   }
 
   /** A role and those whose privileges it has: the way there is of roles that inherit. */
   public Set<Integer> inherited(int role) {
-    return reach(role, true);
-  }
-
-  private Set<Integer> reach(int start, boolean isInheriting) {
-    var found = new LinkedHashSet<Integer>();
-    var open = new ArrayDeque<Integer>();
-    found.add(start);
-    open.add(start);
-    while (!open.isEmpty()) {
-      int member = open.remove();
-      RoleEntry entry = catalog.role(member);
-      if (isInheriting && (entry == null || !entry.is(Attribute.INHERIT))) {
-        continue;
-      }
-      for (MembershipEntry each : catalog.authorizations().membershipsOf(member)) {
-        if (found.add(each.roleOid())) {
-          open.add(each.roleOid());
-        }
-      }
-      if (member == catalog.database().ownerOid() && found.add(PredefinedRoles.DATABASE_OWNER)) {
-        open.add(PredefinedRoles.DATABASE_OWNER);
-      }
-    }
-    return found;
+    return catalog.rolesHeldBy(role, true);
   }
 
   /** Whether a role has all that another may do, as superusers have. */

@@ -1,6 +1,9 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.AclEntry;
 import org.orrery.sql.catalog.AvailableExtension;
@@ -99,17 +102,16 @@ final class RoleRows {
   }
 
   private static void groups(Catalog catalog, RowWriter rows) {
+    Map<Integer, List<Integer>> members = new HashMap<>();
+    for (MembershipEntry each : catalog.authorizations().memberships()) {
+      members.computeIfAbsent(each.roleOid(), _ -> new ArrayList<>()).add(each.memberOid());
+    }
     for (RoleEntry role : catalog.roles()) {
       if (!role.canLogin()) {
         rows.row()
             .set("groname", role.name())
             .set("grosysid", role.oid())
-            .set(
-                "grolist",
-                catalog.authorizations().memberships().stream()
-                    .filter(each -> each.roleOid() == role.oid())
-                    .map(MembershipEntry::memberOid)
-                    .toList());
+            .set("grolist", members.getOrDefault(role.oid(), List.of()));
       }
     }
   }
