@@ -27,6 +27,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.Resources;
+import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.plan.KeyRange;
@@ -91,6 +92,14 @@ public final class RowWriter {
     Predicate<String> test =
         wanted.tests().isEmpty() ? null : wanted.tests().get(shape.positions().get(column));
     return test == null || test.test(text);
+  }
+
+  /**
+   * Whether rows with a relation's name in a column, and its schema's in {@code schemaname}, are.
+   */
+  public boolean wants(String column, Catalog catalog, Relation relation) {
+    SchemaEntry schema = catalog.schema(relation.schemaOid());
+    return wants(column, relation.name()) && (schema == null || wants("schemaname", schema.name()));
   }
 
   /** Whether the values of a column are asked for; else they need not be computed. */

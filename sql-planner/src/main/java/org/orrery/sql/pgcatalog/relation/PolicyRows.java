@@ -48,7 +48,7 @@ final class PolicyRows {
       Relation table = catalog.relation(security.oid());
       for (Policy policy : security.policies()) {
         if (table != null
-            && rows.wants("tablename", table.name())
+            && rows.wants("tablename", catalog, table)
             && rows.wants("policyname", policy.name())) {
           rows.row()
               .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))

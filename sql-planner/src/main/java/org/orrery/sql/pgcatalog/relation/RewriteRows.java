@@ -91,7 +91,7 @@ final class RewriteRows {
     Catalog catalog = SessionInfo.of(context).catalog();
     for (RuleEntry rule : catalog.all(RuleEntry.class)) {
       Relation relation = Objects.requireNonNull(catalog.relation(rule.tableOid()));
-      if (rows.wants("tablename", relation.name())) {
+      if (rows.wants("tablename", catalog, relation)) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("tablename", relation.name())

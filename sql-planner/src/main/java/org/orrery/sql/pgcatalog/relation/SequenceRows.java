@@ -47,7 +47,8 @@ final class SequenceRows {
     Catalog catalog = SessionInfo.of(context).catalog();
     Permissions permissions = SessionInfo.of(context).permissions();
     for (Relation relation : catalog.relations()) {
-      if (relation instanceof SequenceEntry sequence) {
+      if (relation instanceof SequenceEntry sequence
+          && rows.wants("sequencename", catalog, sequence)) {
         int privileges = permissions.privileges(SecuredObject.of(catalog, sequence));
         boolean isRead = (privileges & Privilege.set(Privilege.SELECT, Privilege.USAGE)) != 0;
         SequenceStore.State state = sequence.state(context.session(TableAccess.class).sequences());

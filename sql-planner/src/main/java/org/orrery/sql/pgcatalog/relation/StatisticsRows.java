@@ -182,8 +182,8 @@ final class StatisticsRows {
     return table.schemaOid() != SystemSchemas.PG_TOAST;
   }
 
-  private static boolean isWanted(RowWriter rows, TableEntry table) {
-    return rows.wants("relid", table.oid()) && rows.wants("relname", table.name());
+  private static boolean isWanted(RowWriter rows, Catalog catalog, TableEntry table) {
+    return rows.wants("relid", table.oid()) && rows.wants("relname", catalog, table);
   }
 
   /** An index names only wanted rows, so as many rows are fetched as it has found. */
@@ -219,7 +219,7 @@ final class StatisticsRows {
   private static boolean addIndex(Catalog catalog, IndexEntry index, RowWriter rows) {
     if (!(catalog.relation(index.tableOid()) instanceof TableEntry table)
         || !isOfUsers(table)
-        || !isWanted(rows, table)
+        || !isWanted(rows, catalog, table)
         || catalog.partitionKey(table.oid()) != null) {
       return false;
     }
@@ -239,7 +239,7 @@ final class StatisticsRows {
       Relation relation = catalog.relation(settings.oid());
       TableAnalysis analysis = settings.analysis();
       if (relation == null
-          || !rows.wants("tablename", relation.name())
+          || !rows.wants("tablename", catalog, relation)
           || (analysis.columns().isEmpty() && analysis.treeColumns().isEmpty())) {
         continue;
       }
@@ -335,7 +335,9 @@ final class StatisticsRows {
     ExecutionContext execution = context.session(ExecutionContext.class);
     DatabaseCounters counters = context.session(DatabaseCounters.class);
     for (Relation relation : catalog.relations()) {
-      if (relation instanceof TableEntry table && isOfUsers(table) && isWanted(rows, table)) {
+      if (relation instanceof TableEntry table
+          && isOfUsers(table)
+          && isWanted(rows, catalog, table)) {
         // The rows of a hypertable are its chunks'.
         List<ChunkInfo> stored =
             table.hypertable() == null
@@ -355,7 +357,9 @@ final class StatisticsRows {
     Catalog catalog = SessionInfo.of(context).catalog();
     TransactionCounters counters = context.session(TransactionCounters.class);
     for (Relation relation : catalog.relations()) {
-      if (relation instanceof TableEntry table && isOfUsers(table) && isWanted(rows, table)) {
+      if (relation instanceof TableEntry table
+          && isOfUsers(table)
+          && isWanted(rows, catalog, table)) {
         rows.row()
             .set("relid", table.oid())
             .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))

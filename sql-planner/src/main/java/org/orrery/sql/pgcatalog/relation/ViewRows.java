@@ -55,7 +55,7 @@ final class ViewRows {
   private static void tables(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
       char kind = ClassRows.kind(catalog, relation);
-      if ((kind == 'r' || kind == 'p') && rows.wants("tablename", relation.name())) {
+      if ((kind == 'r' || kind == 'p') && rows.wants("tablename", catalog, relation)) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("tablename", relation.name())
@@ -69,12 +69,6 @@ final class ViewRows {
     }
   }
 
-  private static boolean isWanted(
-      RowWriter rows, String column, Catalog catalog, Relation relation) {
-    return rows.wants(column, relation.name())
-        && rows.wants("schemaname", SqlNames.schema(catalog, relation.schemaOid()));
-  }
-
   private static @Nullable String definition(
       EvaluationContext context, RowWriter rows, Relation view) {
     return rows.reads("definition") ? ViewText.definition(context, view.oid()) : null;
@@ -83,8 +77,7 @@ final class ViewRows {
   private static void views(EvaluationContext context, RowWriter rows) {
     Catalog catalog = SessionInfo.of(context).catalog();
     for (Relation relation : catalog.relations()) {
-      if (ClassRows.kind(catalog, relation) == 'v'
-          && isWanted(rows, "viewname", catalog, relation)) {
+      if (ClassRows.kind(catalog, relation) == 'v' && rows.wants("viewname", catalog, relation)) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("viewname", relation.name())
@@ -98,7 +91,7 @@ final class ViewRows {
     Catalog catalog = SessionInfo.of(context).catalog();
     for (Relation relation : catalog.relations()) {
       MaterializedViewEntry view = catalog.materializedView(relation.oid());
-      if (view != null && isWanted(rows, "matviewname", catalog, relation)) {
+      if (view != null && rows.wants("matviewname", catalog, relation)) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("matviewname", relation.name())
@@ -117,7 +110,7 @@ final class ViewRows {
       Relation table = catalog.relation(index.tableOid());
       if (table != null
           && table.schemaOid() != SystemSchemas.PG_TOAST
-          && isWanted(rows, "tablename", catalog, table)
+          && rows.wants("tablename", catalog, table)
           && rows.wants("indexname", index.name())) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))
