@@ -23,7 +23,6 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TextObjectEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.catalog.TypeEntry;
@@ -169,12 +168,9 @@ final class CatalogNames implements ObjectNames {
     return schema + Deparser.identifier(function.name()) + "(" + String.join(",", types) + ")";
   }
 
-  /** Whether the search path leads to a function's schema. */
   private boolean isVisible(Catalog catalog, FunctionDef function) {
-    SchemaEntry schema = catalog.schema(AvailableExtension.schemaOf(catalog, function));
-    return schema == null
-        || schema.oid() == SystemSchemas.PG_CATALOG
-        || paths.get().schemaOids().contains(schema.oid());
+    return catalog.schema(AvailableExtension.schemaOf(catalog, function)) == null
+        || SqlNames.isVisible(catalog, paths.get().withoutTemporary(), function);
   }
 
   private static String qualified(Catalog catalog, int schemaOid, String name, boolean isVisible) {

@@ -265,11 +265,13 @@ public final class RoutineNames {
       schemas = schema == null ? List.of() : List.of(schema.oid());
     }
     var found = new ArrayList<RoutineEntry>();
+    List<FunctionDef> named = session.catalog().functions().functions(name.name());
     for (int schema : schemas) {
-      for (RoutineEntry routine : session.catalog().routines()) {
-        boolean isHidden =
-            found.stream().anyMatch(each -> each.inputTypes().equals(routine.inputTypes()));
-        if (routine.schemaOid() == schema && routine.name().equals(name.name()) && !isHidden) {
+      for (FunctionDef function : named) {
+        RoutineEntry routine = session.catalog().routine(function.oid());
+        if (routine != null
+            && routine.schemaOid() == schema
+            && found.stream().noneMatch(each -> each.inputTypes().equals(routine.inputTypes()))) {
           found.add(routine);
         }
       }

@@ -227,14 +227,7 @@ public final class RoutineCommands {
 
   /** The routine of a schema with these inputs, or null. */
   @Nullable RoutineEntry find(SchemaEntry schema, String name, List<SqlType> types) {
-    for (RoutineEntry each : session.catalog().routines()) {
-      if (each.schemaOid() == schema.oid()
-          && each.name().equals(name)
-          && each.inputTypes().equals(types)) {
-        return each;
-      }
-    }
-    return null;
+    return session.catalog().routine(schema.oid(), name, types);
   }
 
   /** What callers rely on must stay. */
@@ -394,19 +387,15 @@ public final class RoutineCommands {
   }
 
   private void move(RoutineEntry routine, @Nullable SchemaEntry schema, String name) {
-    for (RoutineEntry each : session.catalog().routines()) {
-      if (schema != null
-          && each.schemaOid() == schema.oid()
-          && each.name().equals(name)
-          && each.inputTypes().equals(routine.inputTypes())) {
+    if (schema != null) {
+      RoutineEntry namesake = find(schema, name, routine.inputTypes());
+      if (namesake != null) {
         throw OrreryException.of(
             SqlState.DUPLICATE_FUNCTION,
             "function %s already exists in schema \"%s\"",
-            RoutineNames.signature(each),
+            RoutineNames.signature(namesake),
             schema.name());
       }
-    }
-    if (schema != null) {
       new JobStore(session).move(routine, schema.name(), name);
     }
     session.put(

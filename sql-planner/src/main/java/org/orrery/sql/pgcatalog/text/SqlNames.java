@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.text.CharacterTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
@@ -20,7 +22,6 @@ import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.StoredFunction;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.function.FunctionDef;
@@ -137,11 +138,10 @@ public final class SqlNames {
   }
 
   private static boolean isTaken(Catalog catalog, SearchPath path, String function) {
-    return catalog.functionsNamed(function).stream()
+    return catalog.functions().functions(function).stream()
         .anyMatch(
             each ->
-                StoredFunction.name(each) != null
-                    && isVisible(catalog, path.withoutTemporary(), each));
+                !Oids.isBuiltIn(each.oid()) && isVisible(catalog, path.withoutTemporary(), each));
   }
 
   /**
@@ -173,22 +173,21 @@ public final class SqlNames {
 
   /** Whether a function's name without schema means it. */
   public static boolean isVisible(Catalog catalog, SearchPath path, FunctionDef function) {
-    for (int candidate : path.schemaOids()) {
-      SchemaEntry schema = catalog.schema(candidate);
-      if (schema == null) {
-        continue;
-      }
-      if (AvailableExtension.schemaOf(catalog, function).equals(schema.name())) {
-        return true;
-      }
-      for (FunctionDef other : catalog.functionsNamed(function.name())) {
-        if (AvailableExtension.schemaOf(catalog, other).equals(schema.name())
-            && other.argumentTypes().equals(function.argumentTypes())) {
-          return false;
-        }
-      }
+    SchemaEntry home = catalog.schema(AvailableExtension.schemaOf(catalog, function));
+    int place = home == null ? -1 : path.schemaOids().indexOf(home.oid());
+    if (place <= 0) {
+      return place == 0;
     }
-    return false;
+    List<String> earlier =
+        path.schemaOids().subList(0, place).stream()
+            .flatMap(oid -> Stream.ofNullable(catalog.schema(oid)))
+            .map(SchemaEntry::name)
+            .toList();
+    return catalog.functionsNamed(function.name()).stream()
+        .noneMatch(
+            other ->
+                earlier.contains(AvailableExtension.schemaOf(catalog, other))
+                    && catalog.signature(other).equals(catalog.signature(function)));
   }
 
   /** OID of a type's schema. */
