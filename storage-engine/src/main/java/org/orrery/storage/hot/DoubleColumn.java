@@ -45,6 +45,8 @@ final class DoubleColumn extends HotColumn {
 
   @Override
   public void read(int from, int count, Vector target) {
+    // The target may still stand for a segment's block that was to be read later.
+    target.clear();
     values.copyTo(from, count, ((DoubleVector) target).values());
     nulls.copyTo(from, count, target);
   }

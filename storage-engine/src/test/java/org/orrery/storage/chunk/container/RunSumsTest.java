@@ -118,6 +118,28 @@ class RunSumsTest {
   }
 
   @Test
+  void hotRowsKeepNothingOfTheSealedBlockBeforeThem() {
+    var shard = new ShardDouble(new SimFileStore(), new TreeMap<>(), 1);
+    var rows = new Row[100];
+    Arrays.setAll(rows, i -> new Row(i, "tag", i + 0.5));
+    shard.apply((chunk, index) -> chunk.applyAppend(index, 10, Tables.batch(rows)));
+    shard.seal(10);
+    var hot = new Row[] {new Row(100, "tag", 7.0), new Row(101, "tag", 8.0)};
+    shard.apply((chunk, index) -> chunk.applyAppend(index, 20, Tables.batch(hot)));
+
+    try (ScanCursor cursor = shard.chunk.cursor(Tables.request(NOW))) {
+      assertThat(cursor.next()).isTrue();
+      var sealed = (DoubleVector) cursor.lateColumn(2, new RowSelection(new int[] {50, 51}, 2));
+      assertThat(sealed.getDouble(50)).isEqualTo(50.5);
+      assertThat(cursor.next()).isTrue();
+      var values = (DoubleVector) cursor.lateColumn(2, null);
+
+      assertThat(values.sum(0, 2)).isEqualTo(DoubleVector.NO_SUM);
+      assertThat(values.getDouble(1)).isEqualTo(8.0);
+    }
+  }
+
+  @Test
   void aColumnIsReadWhenMoreIsWantedThanKnownSums() {
     var shard = new ShardDouble(new SimFileStore(), new TreeMap<>(), 1);
     var rows = new Row[100];
