@@ -11,6 +11,10 @@ SELECT mail FROM listed WHERE mail = ANY ('{m8,NULL}');
 --> (mail citext)
 --> M8
 DROP TABLE listed;
+-- A char(n) loses only its blanks.
+SELECT length(E'a\n'::char(4)::citext), length(U&'a\3000'::char(4)::citext), length('a'::char(4)::citext);
+--> (length int4, length int4, length int4)
+--> 2 | 2 | 1
 CREATE TABLE people (id int PRIMARY KEY, email citext UNIQUE NOT NULL, name citext);
 INSERT INTO people VALUES (1, 'Bob@X.com', 'Bob'), (2, 'al@x.com', 'al'), (3, 'Éva@x.com', 'Eva');
 --> 3 rows

@@ -148,3 +148,8 @@ FROM (VALUES (''::hstore, ''::hstore), ('b=>NULL', 'b=>""'), ('b=>""', 'b=>""'),
 --> "b"=>"1", "aa"=>NULL, "é"=>"1" | "aa"=>NULL | t | f | f | 1 | f | t | t | t
 --> "b"=>"1" | "b"=>"1", "aa"=>"2" | f | t | f | 1 | f | t | f | f
 --> "b"=>"12" | "b"=>"1" | f | f | f | 12 | f | t | f | f
+
+-- Only ASCII's blanks end a word without quotes.
+SELECT U&'a\3000b=>\2003c'::hstore = hstore(U&'a\3000b', U&'\2003c');
+--> (?column? bool)
+--> t

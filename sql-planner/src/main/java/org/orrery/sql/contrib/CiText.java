@@ -49,8 +49,7 @@ final class CiText {
     comparison(list, "citext_le", order -> order <= 0);
     comparison(list, "citext_gt", order -> order > 0);
     comparison(list, "citext_ge", order -> order >= 0);
-    list.pure(
-        "citext", CITEXT, Kernels.toText((_, a, row) -> textAt(a, 0, row).stripTrailing()), BPCHAR);
+    list.pure("citext", CITEXT, Kernels.toText((_, a, row) -> unpadded(textAt(a, 0, row))), BPCHAR);
     list.pure(
         "citext",
         CITEXT,
@@ -97,6 +96,15 @@ final class CiText {
         Kernels.rows(
             (_, a, row, to) -> to.copyFrom(a[isFirst.test(compare(a, row)) ? 0 : 1], row, row));
     list.pure(name, CITEXT, kernel, CITEXT, CITEXT);
+  }
+
+  /** Only blanks pad a {@code char(n)}; a tab or a newline belongs to its value. */
+  private static String unpadded(String text) {
+    int end = text.length();
+    while (end > 0 && text.charAt(end - 1) == ' ') {
+      end--;
+    }
+    return text.substring(0, end);
   }
 
   private static String withMask(EvaluationContext context, Vector addresses, int row) {

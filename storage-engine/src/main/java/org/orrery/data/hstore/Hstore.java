@@ -16,6 +16,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
+import org.orrery.data.form.Ascii;
 import org.orrery.data.json.JsonWriter;
 import org.orrery.data.text.CharacterTypes;
 
@@ -193,7 +194,7 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
     }
 
     private void skipBlanks() {
-      while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
+      while (at < text.length() && Ascii.isSpace(text.charAt(at))) {
         at++;
       }
     }
@@ -219,7 +220,7 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
     private boolean isEnd(char c, boolean isKey, boolean isFirst) {
       return wasQuoted
           ? c == '"'
-          : Character.isWhitespace(c) || (isKey ? text.startsWith("=>", at) : c == ',' && !isFirst);
+          : Ascii.isSpace(c) || (isKey ? text.startsWith("=>", at) : c == ',' && !isFirst);
     }
 
     private OrreryException unexpected() {
