@@ -189,3 +189,74 @@ select id from parted where lower(state) = 'open' order by id;
 --> 1
 --> 101
 --> 150
+
+-- Keys of partial and hash indexes on expressions: other rows are not computed.
+create function loud(text) returns text immutable language plpgsql as
+  $$begin if current_setting('marks.strict', true) = 'on' and $1 <> 'w7' then raise 'computed %', $1; end if; return $1; end$$;
+create table post (id int primary key, status text, body text, code text, slug text);
+insert into post select g, case when g % 2 = 1 then 'published' else 'draft' end, 'w' || g % 999, 'w' || g, 'w' || g % 999 from generate_series(1, 3000) g;
+--> 3000 rows
+create index on post using gin (to_tsvector('simple', loud(body))) where status = 'published';
+create index on post (loud(slug)) where status = 'published';
+create index on post using hash (loud(code));
+prepare searched(text) as select array_agg(id order by id) from post where status = $1 and to_tsvector('simple', loud(body)) @@ 'w7';
+prepare named(text) as select array_agg(id order by id) from post where status = $1 and loud(slug) = 'w7';
+set enable_seqscan = off;
+set marks.strict = on;
+select array_agg(id order by id) from post where status = 'published' and to_tsvector('simple', loud(body)) @@ 'w7';
+--> (array_agg _int4)
+--> {7,2005}
+select array_agg(id order by id) from post where status = 'published' and loud(slug) = 'w7';
+--> (array_agg _int4)
+--> {7,2005}
+select id from post where loud(code) = 'w7';
+--> (id int4)
+--> 7
+execute searched('published');
+--> (array_agg _int4)
+--> {7,2005}
+execute named('published');
+--> (array_agg _int4)
+--> {7,2005}
+reset marks.strict;
+reset enable_seqscan;
+execute searched('draft');
+--> (array_agg _int4)
+--> {1006}
+execute named('draft');
+--> (array_agg _int4)
+--> {1006}
+execute searched(null);
+--> (array_agg _int4)
+--> NULL
+select count(*) from post where to_tsvector('simple', loud(body)) @@ 'w7';
+--> (count int8)
+--> 3
+select count(*) from post where status = 'published' and to_tsvector('simple', loud(body)) @@ '!w7';
+--> (count int8)
+--> 1498
+update post set status = 'published' where id = 1006;
+--> 1 row
+execute searched('published');
+--> (array_agg _int4)
+--> {7,1006,2005}
+create table spot (id int, x float8, is_shown bool);
+insert into spot select g, g, g % 5 > 0 from generate_series(1, 2000) g;
+--> 2000 rows
+create index on spot using gist (point(x, 0)) where is_shown;
+select id from spot order by point(x, 0) <-> point(10.1, 0) limit 3;
+--> (id int4)
+--> 10
+--> 11
+--> 9
+select id from spot where is_shown order by point(x, 0) <-> point(10.1, 0) limit 3;
+--> (id int4)
+--> 11
+--> 9
+--> 12
+select count(*) from (values (box '(1,-1),(20,1)')) v (b) join spot on point(x, 0) <@ b;
+--> (count int8)
+--> 20
+select count(*) from (values (box '(1,-1),(20,1)')) v (b) join spot on point(x, 0) <@ b and is_shown;
+--> (count int8)
+--> 16

@@ -6,10 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -48,7 +46,7 @@ import org.orrery.sql.plan.bounds.ConditionBounds;
 import org.orrery.sql.plan.bounds.ExcludedValues;
 import org.orrery.sql.plan.bounds.ImpliedBounds;
 import org.orrery.sql.plan.bounds.IndexPath;
-import org.orrery.sql.plan.bounds.MarkedRows;
+import org.orrery.sql.plan.bounds.PartialIndexes;
 import org.orrery.sql.plan.bounds.TermPaths;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.storage.api.schema.TableSchema;
@@ -223,12 +221,8 @@ final class ScanLowering {
     Expr all = isForScan(condition) ? tested : scan.filter();
     List<Bound> bounds = new ArrayList<>(scan.bounds());
     var optional = new ArrayList<>(scan.indexes().optional());
-    IntUnaryOperator inSchema = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
-    List<KeptExpression> expressions =
-        scan.indexes().kept().stream()
-            .flatMap(each -> Stream.of(each, each.where(Exprs.conjuncts(condition), inSchema)))
-            .distinct()
-            .toList();
+    var partial = new PartialIndexes(context, scan, Exprs.conjuncts(condition));
+    List<KeptExpression> expressions = partial.kept();
     var derived =
         new ConditionBounds(
             context, scan.columns(), ScanIndexes.of(expressions, scan.indexes().widths()));
@@ -237,9 +231,8 @@ final class ScanLowering {
       bounds.addAll(ImpliedBounds.ofNotNull(scan, conjunct));
       derived.addOptional(conjunct, optional);
     }
-    new MarkedRows(context, Exprs.conjuncts(condition), inSchema)
-        .addBounds(scan.indexes().kept(), bounds, optional);
     var terms = new ArrayList<TermBound>(scan.indexes().asked().terms());
+    partial.addTo(bounds, optional, terms);
     terms.addAll(
         new TermPaths(scan, expressions, context.catalog().functions())
             .of(Exprs.conjuncts(condition)));

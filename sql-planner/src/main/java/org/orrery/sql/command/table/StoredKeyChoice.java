@@ -3,6 +3,7 @@ package org.orrery.sql.command.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.PhysicalKind;
@@ -251,9 +252,9 @@ final class StoredKeyChoice {
   private static boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     SqlType type = key.type();
     return type != null
-        && (index.method().equals(IndexEntry.BTREE)
+        && (Set.of(IndexEntry.BTREE, "hash").contains(index.method())
             ? ScanOrder.isKept(type) || type == BuiltinTypes.JSONB
-            : index.predicateSql() == null && IndexLookups.termsOf(table, index, key) != null);
+            : IndexLookups.termsOf(table, index, key) != null);
   }
 
   /** Whether an index needs keys to give a column's texts in order. */

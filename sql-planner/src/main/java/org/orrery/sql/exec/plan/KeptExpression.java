@@ -26,21 +26,6 @@ public record KeptExpression(int column, SqlType type, Expr value) {
   }
 
   /**
-   * This expression for rows that satisfy some conditions. The key of a partial index is a CASE,
-   * which is its result where they include the index's condition.
-   *
-   * @param columns position in the table of each of the conditions' inputs
-   */
-  public KeptExpression where(List<Expr> conditions, IntUnaryOperator columns) {
-    return value instanceof Expr.Case(List<Expr.Case.When> whens, var _, var _)
-            && Exprs.conjuncts(whens.getFirst().condition()).stream()
-                .allMatch(
-                    needed -> conditions.stream().anyMatch(each -> isSame(each, needed, columns)))
-        ? new KeptExpression(column, type, whens.getFirst().result())
-        : this;
-  }
-
-  /**
    * Whether two expressions are the same.
    *
    * @param b one over the table's columns

@@ -10,6 +10,7 @@ import org.orrery.data.term.TermQuery;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.function.text.SimilarityLimit;
 import org.orrery.storage.api.ScanRequest.TermCondition;
@@ -23,7 +24,11 @@ final class TermConditions {
   static @Nullable List<TermCondition> of(List<TermBound> bounds, Operators factory) {
     var conditions = new ArrayList<TermCondition>();
     for (TermBound bound : bounds) {
-      Object value = ExpressionCompiler.evaluateOnce(factory.expressions().compile(bound.value()));
+      Expr test = bound.test();
+      if (test != null && !Objects.equals(valueOf(test, factory), 1L)) {
+        continue;
+      }
+      Object value = valueOf(bound.value(), factory);
       if (value == null) {
         return null;
       }
@@ -40,6 +45,10 @@ final class TermConditions {
       }
     }
     return conditions;
+  }
+
+  private static @Nullable Object valueOf(Expr known, Operators factory) {
+    return ExpressionCompiler.evaluateOnce(factory.expressions().compile(known));
   }
 
   /** The query for the rows that match any element of an array; null when any row may. */

@@ -1,8 +1,11 @@
 package org.orrery.sql.plan.bounds;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -10,41 +13,95 @@ import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanIndexes.OptionalBounds;
+import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.rule.PlanContext;
 
 /**
- * Bounds a scan to the rows of the partial indexes whose conditions its own conditions imply.
- * Storage marks such rows by a kept {@code CASE WHEN condition THEN true END}.
- *
- * @param conditions what all rows of the scan satisfy
- * @param columns position in the table of each of their inputs
+ * Lets a scan use the partial indexes whose conditions its own conditions imply. Storage keeps
+ * their values as {@code CASE WHEN condition THEN value END}: the keys that are expressions, and
+ * true as the mark of the index's rows. Where parameters decide, each execution tests them.
  */
-public record MarkedRows(PlanContext context, List<Expr> conditions, IntUnaryOperator columns) {
+public final class PartialIndexes {
 
   private static final Expr TRUE = new Expr.Constant(1L, BuiltinTypes.BOOL);
   private static final Expr FALSE = new Expr.Constant(0L, BuiltinTypes.BOOL);
 
-  /** Adds a bound for each mark: an optional one where it depends on values such as parameters. */
-  public void addBounds(
-      List<KeptExpression> kept, List<Bound> bounds, List<OptionalBounds> optional) {
-    for (KeptExpression each : kept) {
-      if (each.value() instanceof Expr.Case(List<Expr.Case.When> whens, var _, var _)
-          && whens.getFirst().result().equals(TRUE)) {
+  private final PlanContext context;
+  private final TableScan scan;
+  private final List<Expr> conditions;
+  private final IntUnaryOperator columns;
+  private final List<Usable> usable = new ArrayList<>();
+
+  /** A column that has the values of an expression in all wanted rows, if a test is true. */
+  private record Usable(KeptExpression kept, Expr test) {}
+
+  /** The indexes for a scan whose wanted rows satisfy some conditions. */
+  public PartialIndexes(PlanContext context, TableScan scan, List<Expr> conditions) {
+    this.context = context;
+    this.scan = scan;
+    this.conditions = conditions;
+    this.columns = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
+    for (KeptExpression each : scan.indexes().kept()) {
+      if (each.value() instanceof Expr.Case(List<Expr.Case.When> whens, var _, var _)) {
         Expr test = test(new Expr.And(conditions), whens.getFirst().condition());
-        var marked = new Bound(each.column(), Comparison.EQUAL, TRUE);
-        if (test.equals(FALSE) || bounds.contains(marked)) {
-          continue;
-        }
-        if (test.equals(TRUE)) {
-          bounds.add(marked);
-        } else {
-          optional.add(new OptionalBounds(new Expr.IsBoolean(test, true, true), List.of(marked)));
+        if (!test.equals(FALSE)) {
+          Expr value = whens.getFirst().result();
+          usable.add(new Usable(new KeptExpression(each.column(), each.type(), value), test));
         }
       }
+    }
+  }
+
+  /** The expressions whose values storage has for the wanted rows of every execution. */
+  public List<KeptExpression> kept() {
+    Stream<KeptExpression> keys =
+        usable.stream()
+            .filter(each -> each.test.equals(TRUE) && !isMark(each.kept))
+            .map(Usable::kept);
+    return Stream.concat(scan.indexes().kept().stream(), keys).distinct().toList();
+  }
+
+  private static boolean isMark(KeptExpression kept) {
+    return kept.value().equals(TRUE);
+  }
+
+  /** Adds what {@link #kept} does not lead to: marks, and look-ups that depend on parameters. */
+  public void addTo(List<Bound> bounds, List<OptionalBounds> optional, List<TermBound> terms) {
+    for (Usable each : usable) {
+      if (!each.test.equals(TRUE)) {
+        addOptional(each, optional, terms);
+      } else if (isMark(each.kept) && !bounds.contains(marked(each.kept))) {
+        bounds.add(marked(each.kept));
+      }
+    }
+  }
+
+  private static Bound marked(KeptExpression mark) {
+    return new Bound(mark.column(), Comparison.EQUAL, TRUE);
+  }
+
+  private void addOptional(Usable index, List<OptionalBounds> optional, List<TermBound> terms) {
+    List<KeptExpression> kept = List.of(index.kept);
+    var bounds = new ArrayList<Bound>();
+    if (isMark(index.kept)) {
+      bounds.add(marked(index.kept));
+    } else {
+      var derived = new ConditionBounds(context, scan.columns(), ScanIndexes.of(kept, Map.of()));
+      conditions.stream().filter(Exprs::isFixed).forEach(each -> derived.addBounds(each, bounds));
+      bounds.removeIf(bound -> bound.column() != index.kept.column());
+      new TermPaths(scan, kept, context.catalog().functions())
+          .of(conditions).stream()
+              .filter(term -> term.column() == index.kept.column())
+              .forEach(term -> terms.add(term.onlyIf(index.test)));
+    }
+    if (!bounds.isEmpty()) {
+      optional.add(new OptionalBounds(new Expr.IsBoolean(index.test, true, true), bounds));
     }
   }
 
