@@ -31,7 +31,9 @@ record ChunkRelations(
   private @Nullable ChunkRelation numbered(String name) {
     long number = ChunkNames.number(name);
     for (TableEntry table : number < 0 ? List.<TableEntry>of() : hypertables.values()) {
-      if (ChunkNames.name(Objects.requireNonNull(table.hypertable()), number).equals(name)) {
+      TableEntry.Hypertable hypertable = Objects.requireNonNull(table.hypertable());
+      if (name.startsWith(hypertable.chunkPrefix())
+          && ChunkNames.name(hypertable, number).equals(name)) {
         return of(pending.numbered(chunks, table.storageId(), number));
       }
     }
