@@ -139,3 +139,10 @@ CALL refresh_continuous_aggregate('spread_batched', NULL, NULL, options => '{"bu
 SELECT count(*), sum(sum) FROM spread_batched;
 --> (count int8, sum numeric)
 --> 2000 | 71
+-- A log of more rows than a batch holds is taken over and emptied.
+INSERT INTO _timescaledb_catalog.continuous_aggs_hypertable_invalidation_log SELECT id, 2 * n, 2 * n FROM _timescaledb_catalog.hypertable, generate_series(-600, 600) AS n WHERE table_name = 'spread';
+--> 1201 rows
+CALL refresh_continuous_aggregate('spread_batched', 1000, 1001);
+SELECT sum(sum), (SELECT count(*) FROM _timescaledb_catalog.continuous_aggs_hypertable_invalidation_log JOIN _timescaledb_catalog.hypertable ON id = hypertable_id WHERE table_name = 'spread') FROM spread_batched;
+--> (sum numeric, count int8)
+--> 1071 | 0

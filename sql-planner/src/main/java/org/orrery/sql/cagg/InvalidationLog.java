@@ -100,16 +100,13 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
     if (changes.isEmpty()) {
       return;
     }
+    List<Range> ranges = changes.stream().map(StateTable::range).toList();
     StateTable invalidations = StateTable.invalidations(session);
     for (ContinuousAggregateEntry aggregate : session.catalog().aggregatesOver(source.oid())) {
       if (session.catalog().relation(aggregate.tableOid()) instanceof TableEntry table
           && table.hypertable() != null) {
         SqlType time = Tracking.timeColumn(source).type();
-        List<Range> ranges =
-            changes.stream()
-                .map(each -> widened(StateTable.range(each), aggregate.bucket(), time))
-                .toList();
-        for (Range each : Range.merged(ranges)) {
+        for (Range each : Range.merged(widened(ranges, aggregate.bucket(), time))) {
           invalidations.add(table.hypertable().id(), each.low(), each.high());
         }
       }
@@ -117,16 +114,25 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
     log.delete(changes, newest);
   }
 
-  /** A range as whole buckets where these are plain, so that changes of neighbours are one row. */
-  private static Range widened(Range range, BucketFunction buckets, SqlType time) {
-    boolean isFinite = range.high() > InternalTime.MIN && range.low() < InternalTime.MAX;
-    if (!isFinite || !buckets.isFixed() || buckets.origin() != null || buckets.offset() != null) {
-      return range;
+  /** Ranges as whole buckets where these are plain, so that changes of neighbours are one row. */
+  private static List<Range> widened(List<Range> ranges, BucketFunction buckets, SqlType time) {
+    if (!buckets.isFixed() || buckets.origin() != null || buckets.offset() != null) {
+      return ranges;
     }
     if (time.isInteger()) {
-      return range.inBuckets(Long.parseLong(buckets.width()), 0);
+      return widened(ranges, Long.parseLong(buckets.width()), 0);
     }
     Interval width = JobConfig.interval(buckets.width().getBytes(StandardCharsets.UTF_8));
-    return range.inBuckets(TimeBucket.Width.of(width).micros(), TimeBucket.DEFAULT_ORIGIN);
+    return widened(ranges, TimeBucket.Width.of(width).micros(), TimeBucket.DEFAULT_ORIGIN);
+  }
+
+  private static List<Range> widened(List<Range> ranges, long width, long origin) {
+    return ranges.stream()
+        .map(
+            each ->
+                each.high() > InternalTime.MIN && each.low() < InternalTime.MAX
+                    ? each.inBuckets(width, origin)
+                    : each)
+        .toList();
   }
 }

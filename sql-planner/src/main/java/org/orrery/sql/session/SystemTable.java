@@ -109,8 +109,15 @@ public final class SystemTable {
 
   /** Deletes rows that a snapshot sees. */
   public void delete(List<Row> rows, Snapshot snapshot) {
-    for (Row row : rows) {
-      session.transaction().delete(schema, snapshot, row.chunkId(), new long[] {row.rowId()}, 1);
+    for (int from = 0; from < rows.size(); ) {
+      long chunkId = rows.get(from).chunkId();
+      long[] ids =
+          rows.subList(from, Math.min(rows.size(), from + Batch.ROWS_MAX)).stream()
+              .takeWhile(row -> row.chunkId() == chunkId)
+              .mapToLong(Row::rowId)
+              .toArray();
+      session.transaction().delete(schema, snapshot, chunkId, ids, ids.length);
+      from += ids.length;
     }
     if (!rows.isEmpty()) {
       session.transaction().flush();
