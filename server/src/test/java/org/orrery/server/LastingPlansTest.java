@@ -109,6 +109,18 @@ class LastingPlansTest {
   }
 
   @Test
+  void aRowTypeLastsAsLongAsItsTableIsUnchanged() {
+    String query = "SELECT (jsonb_populate_record(NULL::other, '{}')).*";
+    assertThat(planningsOf(query)).isPositive();
+
+    engine.run("CREATE TEMP TABLE unrelated ()");
+    assertThat(planningsOf(query)).isZero();
+
+    engine.run("ALTER TABLE other ADD m int");
+    assertThat(engine.run(query).getFirst().split("\\|", -1)).hasSize(2);
+  }
+
+  @Test
   void aLoopOfDefinitionsPlansItsOtherStatementsOnce() {
     String loop =
         """

@@ -185,11 +185,6 @@ public interface Catalog {
 
   /** A type that a user defined, by its OID or its array type's; null for others. */
   default @Nullable TypeEntry definedType(int oid) {
-    for (TypeEntry type : definedTypes()) {
-      if (type.oid() == oid || type.arrayOid() == oid) {
-        return type;
-      }
-    }
     return null;
   }
 

@@ -57,6 +57,15 @@ abstract class CatalogMaps implements Catalog {
   /** The routines whose types are relations' rows: they change with the relations. */
   PersistentMap<Integer, RoutineEntry> routinesOfRows = PersistentMap.byOid();
 
+  /** The OIDs of the relations whose rows these routines name, or have named. */
+  PersistentMap<Integer, Boolean> namedByRoutines = PersistentMap.byOid();
+
+  /** Whether one of those is not among {@link #relations}: a chunk changes by other entries. */
+  boolean namesUnlisted;
+
+  /** For each table and view. Its row type is one object for as long as its entry is. */
+  PersistentMap<Integer, RowTypes> rowTypes = PersistentMap.byOid();
+
   /** Maps without entries, for a database of a number. */
   CatalogMaps(int databaseNumber) {
     this.databaseNumber = databaseNumber;
@@ -83,6 +92,9 @@ abstract class CatalogMaps implements Catalog {
     this.aggregatesBySource = other.aggregatesBySource;
     this.children = other.children;
     this.routinesOfRows = other.routinesOfRows;
+    this.namedByRoutines = other.namedByRoutines;
+    this.namesUnlisted = other.namesUnlisted;
+    this.rowTypes = other.rowTypes;
   }
 
   /** Adds an entry that is not there, nor another under its key. */
@@ -210,10 +222,14 @@ abstract class CatalogMaps implements Catalog {
     relations = relations.plus(relation.oid(), relation);
     relationsByName =
         relationsByName.plus(new Name(relation.schemaOid(), relation.name()), relation);
+    if (relation instanceof TableEntry || relation instanceof ViewEntry) {
+      rowTypes = rowTypes.plus(relation.oid(), new RowTypes());
+    }
   }
 
   private void removeRelation(Relation relation) {
     relations = relations.minus(relation.oid());
+    rowTypes = rowTypes.minus(relation.oid());
     relationsByName = relationsByName.minus(new Name(relation.schemaOid(), relation.name()));
   }
 

@@ -35,6 +35,12 @@ final class CatalogTypes {
   private final Map<Integer, TypeEntry> entries = new TreeMap<>(Integer::compareUnsigned);
   private final Map<Integer, SqlType> types = new HashMap<>();
 
+  /** The {@link #entries} by their own OIDs and by their array types'. */
+  private final Map<Integer, TypeEntry> byAnyOid = new HashMap<>();
+
+  /** The OIDs of these types and array types. */
+  private final Map<CatalogMaps.Name, Integer> byName = new HashMap<>();
+
   /** The relations whose row types columns and other types are made of, as composite types. */
   private final Map<Integer, TypeEntry> rows = new TreeMap<>();
 
@@ -57,6 +63,7 @@ final class CatalogTypes {
     if (next.entries.equals(entries) && next.rows.equals(rows)) {
       return this;
     }
+    next.entries.values().forEach(next::index);
     List<TypeEntry> all =
         Stream.concat(next.entries.values().stream(), next.rows.values().stream()).toList();
     // Changed types come first, so that a cycle is blamed on one of them.
@@ -65,6 +72,14 @@ final class CatalogTypes {
         .forEach(each -> next.make(each, this));
     all.forEach(each -> next.make(each, this));
     return next;
+  }
+
+  private void index(TypeEntry entry) {
+    byAnyOid.putIfAbsent(entry.oid(), entry);
+    byAnyOid.putIfAbsent(entry.arrayOid(), entry);
+    byName.putIfAbsent(new CatalogMaps.Name(entry.schemaOid(), entry.name()), entry.oid());
+    byName.putIfAbsent(
+        new CatalogMaps.Name(entry.schemaOid(), entry.arrayName()), entry.arrayOid());
   }
 
   /**
@@ -158,13 +173,9 @@ final class CatalogTypes {
       SqlType type = row == null ? BuiltinTypes.RECORD : make(row, previous);
       return oid == RowTypes.arrayOid(oid) ? arrayOf(type) : type;
     }
-    for (TypeEntry entry : entries.values()) {
-      if (entry.oid() == oid) {
-        return make(entry, previous);
-      }
-      if (entry.arrayOid() == oid) {
-        return arrayOf(make(entry, previous));
-      }
+    TypeEntry entry = defined(oid);
+    if (entry != null) {
+      return entry.oid() == oid ? make(entry, previous) : arrayOf(make(entry, previous));
     }
     // Until the relations of a change are known, a row type may name a type that goes with it.
     return Objects.requireNonNullElse(BuiltinTypes.find(oid), BuiltinTypes.RECORD);
@@ -251,15 +262,13 @@ final class CatalogTypes {
 
   /** A defined type, or the array type of one, by schema and name; null for none. */
   @Nullable SqlType find(int schemaOid, String name) {
-    for (TypeEntry entry : entries.values()) {
-      if (entry.schemaOid() == schemaOid && entry.name().equals(name)) {
-        return types.get(entry.oid());
-      }
-      if (entry.schemaOid() == schemaOid && entry.arrayName().equals(name)) {
-        return types.get(entry.arrayOid());
-      }
-    }
-    return null;
+    Integer oid = byName.get(new CatalogMaps.Name(schemaOid, name));
+    return oid == null ? null : types.get(oid);
+  }
+
+  /** A defined type by its OID or its array type's, or null. */
+  @Nullable TypeEntry defined(int oid) {
+    return byAnyOid.get(oid);
   }
 
   /** An entry with the types of this version in the place of former ones; null when it has none. */

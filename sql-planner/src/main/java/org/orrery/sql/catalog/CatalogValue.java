@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -50,12 +48,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   private final int number;
   private final PersistentMap<CatalogObject.Key, Stored> stored;
   private final CatalogTypes types;
-  private final RowTypes rowTypes;
   private final boolean hasTimescaledb;
   private final FunctionRegistry functions;
-
-  /** The row types that routines name, or have named. Only the constructor adds to them. */
-  private final Set<SqlType> rowsOfRoutines = new HashSet<>();
 
   private final PendingChunks pendingChunks;
 
@@ -93,7 +87,6 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     this.types = types;
     this.lastGraph = new AtomicReference<>(Dependencies.NONE);
     this.stored = PersistentMap.of(KEYS, stored);
-    this.rowTypes = new RowTypes(fixed.rowTypes());
     fixed.systemRelations().stream()
         .filter(each -> !ExtensionViews.isOne(each))
         .forEach(this::addRelation);
@@ -114,6 +107,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
    * @param removed entries of the other value that are gone or replaced; no extensions
    * @param added entries that are new or replace others; no extensions
    */
+  @SuppressWarnings("ReferenceEquality") // Versions share the objects that they leave alone.
   private CatalogValue(
       CatalogValue before,
       PersistentMap<CatalogObject.Key, Stored> stored,
@@ -129,25 +123,25 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     this.types = types;
     this.lastGraph = before.lastGraph;
     this.hasTimescaledb = before.hasTimescaledb;
-    this.rowTypes = new RowTypes(fixed.rowTypes());
     removed.forEach(this::remove);
     added.stream().sorted(BY_OID).forEach(this::add);
-    boolean keepsRows = adoptRowTypes(before);
-    if (keepsRows) {
-      rowsOfRoutines.addAll(before.rowsOfRoutines);
+    List<CatalogEntry> changed = Stream.concat(removed.stream(), added.stream()).toList();
+    if (types != before.types
+        || namesUnlisted
+        || changed.stream().anyMatch(this::isNamedByRoutine)) {
+      namesUnlisted = false;
+      routinesOfRows.values().forEach(this::linkRowTypes);
+    } else {
       for (CatalogEntry entry : added) {
         if (entry instanceof RoutineEntry routine && routinesOfRows.containsKey(routine.oid())) {
           linkRowTypes(routine);
         }
       }
-    } else {
-      routinesOfRows.values().forEach(this::linkRowTypes);
     }
     boolean isSame =
-        keepsRows
-            && types == before.types
-            && Stream.concat(removed.stream(), added.stream())
-                .noneMatch(each -> concernsFunctions(each, before))
+        types == before.types
+            && entries.byOid(RoutineEntry.class) == before.entries.byOid(RoutineEntry.class)
+            && changed.stream().noneMatch(each -> concernsFunctions(each, before))
             && all(CastEntry.class).stream().noneMatch(c -> isOfRows(c.source(), c.target()))
             && all(OperatorEntry.class).stream().noneMatch(o -> isOfRows(o.left(), o.right()));
     this.functions = isSame ? before.functions : registry(before.functions);
@@ -160,38 +154,32 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       int oid = entry.oid();
       return Oids.isBuiltIn(oid) || (schema(oid) != null && before.schema(oid) != null);
     }
-    return entry instanceof RoutineEntry
-        || entry instanceof CastEntry
-        || entry instanceof OperatorEntry;
+    return entry instanceof CastEntry || entry instanceof OperatorEntry;
   }
 
   private static boolean isOfRows(int oneType, int otherType) {
     return RowTypes.isOid(oneType) || RowTypes.isOid(otherType);
   }
 
-  /**
-   * Takes over the row types that routines name, where their relations are as in the value before.
-   *
-   * @return whether all of them are this value's too
-   */
-  @SuppressWarnings("ReferenceEquality") // Versions share the objects that they leave alone.
-  private boolean adoptRowTypes(CatalogValue before) {
-    boolean isCurrent = true;
-    for (SqlType type : before.rowsOfRoutines) {
-      int relation = RowTypes.relationOid(type.oid());
-      if (before.relations.get(relation) == relations.get(relation)) {
-        rowTypes.adopt(before.rowTypes, relation);
-      }
-      isCurrent &= type == type(type.oid());
-    }
-    return isCurrent;
+  private boolean isNamedByRoutine(CatalogEntry entry) {
+    return entry instanceof Relation && namedByRoutines.containsKey(entry.oid());
   }
 
-  /** Gives a routine the row types of this value. */
+  /** Gives a routine the row types of this value, unless it has them. */
   private void linkRowTypes(RoutineEntry routine) {
     RoutineEntry linked = withRowTypes(routine);
-    entries = entries.with(linked);
-    linked.types().stream().filter(type -> RowTypes.isOid(type.oid())).forEach(rowsOfRoutines::add);
+    if (!linked.types().equals(Objects.requireNonNull(routine(routine.oid())).types())) {
+      entries = entries.with(linked);
+    }
+    for (SqlType type : linked.types()) {
+      if (RowTypes.isOid(type.oid())) {
+        int relation = RowTypes.relationOid(type.oid());
+        namesUnlisted |= !relations.containsKey(relation);
+        if (!namedByRoutines.containsKey(relation)) {
+          namedByRoutines = namedByRoutines.plus(relation, true);
+        }
+      }
+    }
   }
 
   /** The registry of built-in functions and routines, which may share parts of another. */
@@ -199,9 +187,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     List<CatalogEntry> uses = usesOfRoutines();
     return routines().isEmpty() && uses.isEmpty()
         ? fixed.functions()
-        : fixed
-            .linker()
-            .link(before, routines(), entries.byOid(SchemaEntry.class), uses, this::type);
+        : fixed.linker().link(before, entries, uses, this::type);
   }
 
   /** The casts and operators that users made, and extensions with altered functions, by OID. */
@@ -295,19 +281,23 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   /** The types after a change; the present types when it changes none. */
   private CatalogTypes typesAfter(
       Map<CatalogObject.Key, Stored> written, List<CatalogObject.Key> removals) {
+    if (Stream.concat(written.keySet().stream(), removals.stream())
+        .noneMatch(key -> key.kind() == CatalogKeys.TYPE)) {
+      return types;
+    }
     Map<Integer, TypeEntry> defined = new HashMap<>();
     types.entries().forEach(type -> defined.put(type.oid(), type));
-    boolean isChanged = false;
     for (CatalogObject.Key key : removals) {
-      isChanged |= key.kind() == CatalogKeys.TYPE && defined.remove(key.oid()) != null;
+      if (key.kind() == CatalogKeys.TYPE) {
+        defined.remove(key.oid());
+      }
     }
     for (Stored each : written.values()) {
       if (each.entry() instanceof TypeEntry type) {
         defined.put(type.oid(), type);
-        isChanged = true;
       }
     }
-    return isChanged ? types.next(defined.values()) : types;
+    return types.next(defined.values());
   }
 
   private CatalogValue next(
@@ -603,11 +593,17 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
 
   @Override
   public @Nullable SqlType type(int oid) {
-
     SqlType known = types.find(oid);
-    return known == null && RowTypes.isOid(oid)
-        ? rowTypes.find(oid, relation(RowTypes.relationOid(oid)))
-        : known;
+    if (known != null || !RowTypes.isOid(oid)) {
+      return known;
+    }
+    int relation = RowTypes.relationOid(oid);
+    return rowTypes.getOrDefault(relation, fixed.rowTypes()).find(oid, relation(relation));
+  }
+
+  @Override
+  public @Nullable TypeEntry definedType(int oid) {
+    return types.defined(oid);
   }
 
   @Override

@@ -75,8 +75,8 @@ public final class EntryIndex {
 
   /** The entries of a sort by their OIDs. */
   @SuppressWarnings("unchecked") // A sort holds only entries of its class.
-  <T extends CatalogEntry> Map<Integer, T> byOid(Class<T> type) {
-    return (Map<Integer, T>) sort(type).byOid();
+  public <T extends CatalogEntry> PersistentMap<Integer, T> byOid(Class<T> type) {
+    return (PersistentMap<Integer, T>) sort(type).byOid();
   }
 
   <T extends CatalogEntry> @Nullable T find(Class<T> type, int namespace, String storedName) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param <K> what the map's order compares
  * @param <V> never null
  */
-final class PersistentMap<K, V> extends AbstractMap<K, V> {
+public final class PersistentMap<K, V> extends AbstractMap<K, V> {
 
   private final Comparator<? super K> order;
   private final @Nullable Node<K, V> root;
@@ -53,7 +53,7 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
   }
 
   /** A map without entries. */
-  static <K, V> PersistentMap<K, V> empty(Comparator<? super K> order) {
+  public static <K, V> PersistentMap<K, V> empty(Comparator<? super K> order) {
     return new PersistentMap<>(order, null);
   }
 
@@ -67,12 +67,12 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
   }
 
   /** A map without entries whose keys are OIDs. */
-  static <V> PersistentMap<Integer, V> byOid() {
+  public static <V> PersistentMap<Integer, V> byOid() {
     return new PersistentMap<>(Integer::compareUnsigned, null);
   }
 
   /** The map with a value for a key, in place of the key's former value. */
-  PersistentMap<K, V> plus(K key, V value) {
+  public PersistentMap<K, V> plus(K key, V value) {
     return new PersistentMap<>(order, plus(root, new SimpleImmutableEntry<>(key, value)));
   }
 
@@ -90,7 +90,7 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
   }
 
   /** The map without a key; this one when it has no such key. */
-  PersistentMap<K, V> minus(K key) {
+  public PersistentMap<K, V> minus(K key) {
     return containsKey(key) ? new PersistentMap<>(order, minus(root, key)) : this;
   }
 
@@ -145,7 +145,7 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
    * has. Subtrees that both share are passed over, so the cost follows what differs.
    */
   @SuppressWarnings("ReferenceEquality") // What maps share is the same object.
-  List<K> differing(PersistentMap<K, V> other) {
+  public List<K> differing(PersistentMap<K, V> other) {
     var keys = new ArrayList<K>();
     Deque<Part<K, V>> ours = Part.all(root);
     Deque<Part<K, V>> theirs = Part.all(other.root);

@@ -1,8 +1,6 @@
 package org.orrery.sql.catalog;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
@@ -16,14 +14,13 @@ public interface RoutineLinker {
    * One registry of the built-in functions and the users' own.
    *
    * @param before the built-in functions, or the registry of an earlier version of the catalog
-   * @param schemas by OID
+   * @param entries has the routines and their schemas
    * @param uses casts and operators that users made, and extensions with altered functions
    * @param types by OID
    */
   FunctionRegistry link(
       FunctionRegistry before,
-      Collection<RoutineEntry> routines,
-      Map<Integer, SchemaEntry> schemas,
+      EntryIndex entries,
       List<CatalogEntry> uses,
       IntFunction<@Nullable SqlType> types);
 }

@@ -27,12 +27,8 @@ public final class RowTypes {
 
   private final Map<Integer, SqlType> types = new ConcurrentHashMap<>();
 
-  /** The row types of built-in relations, which never change; null in that instance itself. */
-  private final @Nullable RowTypes builtIn;
-
-  RowTypes(@Nullable RowTypes builtIn) {
-    this.builtIn = builtIn;
-  }
+  /** Keeps the types of relations that do not change. */
+  RowTypes() {}
 
   /** The OID of the type of a relation's rows; 0 for a relation that has none. */
   public static int oid(Relation relation) {
@@ -83,19 +79,8 @@ public final class RowTypes {
     return row == oid || array == null ? type : array;
   }
 
-  /** Takes over the type that another version has made for a relation that both have alike. */
-  void adopt(RowTypes other, int relationOid) {
-    SqlType made = other.types.get(ofRelation(relationOid));
-    if (made != null) {
-      types.putIfAbsent(made.oid(), made);
-    }
-  }
-
   /** The type of an OID, whose relation is given; null when there is none. */
   @Nullable SqlType find(int oid, @Nullable Relation relation) {
-    if (builtIn != null && relation instanceof SystemRelation) {
-      return builtIn.find(oid, relation);
-    }
     if (relation == null || oid(relation) == 0) {
       return null;
     }

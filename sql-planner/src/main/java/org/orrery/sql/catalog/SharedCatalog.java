@@ -41,7 +41,7 @@ public final class SharedCatalog {
       SystemRelationProvider system,
       ChunkLookup chunks) {
     this.fixed =
-        new Fixed(functions, linker, List.copyOf(system.relations()), chunks, new RowTypes(null));
+        new Fixed(functions, linker, List.copyOf(system.relations()), chunks, new RowTypes());
   }
 
   /** A database: a value and what has changed since. The next value is made on demand. */

@@ -214,6 +214,11 @@ public final class WatchedCatalog implements Catalog {
   }
 
   @Override
+  public @Nullable TypeEntry definedType(int oid) {
+    return ask(each -> each.definedType(oid));
+  }
+
+  @Override
   public Collection<TypeEntry> definedTypes() {
     return ask(Catalog::definedTypes);
   }

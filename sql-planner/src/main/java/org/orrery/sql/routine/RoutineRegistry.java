@@ -3,17 +3,23 @@ package org.orrery.sql.routine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CastEntry;
 import org.orrery.sql.catalog.CatalogEntry;
+import org.orrery.sql.catalog.EntryIndex;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.OperatorEntry;
+import org.orrery.sql.catalog.PersistentMap;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.function.CastDef;
@@ -21,18 +27,27 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.function.OperatorDef;
 
-/** The built-in functions and the routines of one version of the catalog. Immutable. */
+/**
+ * The built-in functions and the routines of one version of the catalog. It is made of an earlier
+ * version's registry, at the cost of the routines that differ. Immutable.
+ */
 public final class RoutineRegistry implements FunctionRegistry {
 
+  private static final Comparator<FunctionDef> BY_OID =
+      (a, b) -> Integer.compareUnsigned(a.oid(), b.oid());
+
   private final FunctionRegistry builtin;
-  private final Map<Integer, FunctionDef> routines = new LinkedHashMap<>();
-  private final Map<String, List<FunctionDef>> byName = new HashMap<>();
   private final Map<Integer, FunctionDef> altered = new HashMap<>();
   private final Map<Types, CastDef> casts = new LinkedHashMap<>();
   private final Map<Integer, OperatorDef> operators = new LinkedHashMap<>();
 
-  /** The entries that {@link #routines} were made of, by OID. */
-  private final Map<Integer, RoutineEntry> entries = new HashMap<>();
+  // Only the constructor changes these.
+  private PersistentMap<Integer, RoutineEntry> entries = PersistentMap.byOid();
+  private PersistentMap<Integer, SchemaEntry> schemas = PersistentMap.byOid();
+  private PersistentMap<Integer, FunctionDef> routines = PersistentMap.byOid();
+
+  /** The routines of each name, by OID. */
+  private PersistentMap<String, List<FunctionDef>> byName = PersistentMap.empty(String::compareTo);
 
   /** What a cast is from and to. */
   private record Types(SqlType source, SqlType target) {}
@@ -41,29 +56,25 @@ public final class RoutineRegistry implements FunctionRegistry {
    * A registry over the built-in functions.
    *
    * @param before these, or an earlier registry, whose unchanged routines this one shares
-   * @param schemas by OID
+   * @param index has the routines and their schemas
    * @param uses casts and operators that users made, and extensions with altered functions
    * @param types by OID
    */
   public RoutineRegistry(
       FunctionRegistry before,
-      Collection<RoutineEntry> routines,
-      Map<Integer, SchemaEntry> schemas,
+      EntryIndex index,
       List<CatalogEntry> uses,
       IntFunction<@Nullable SqlType> types) {
-    RoutineRegistry earlier = before instanceof RoutineRegistry own ? own : null;
-    this.builtin = earlier == null ? before : earlier.builtin;
-    for (RoutineEntry routine : routines) {
-      SchemaEntry schema = schemas.get(routine.schemaOid());
-      if (schema != null) {
-        FunctionDef known = earlier == null ? null : earlier.madeOf(routine, schema);
-        FunctionDef function =
-            known == null ? RoutineFunctions.of(routine, schema.name(), builtin) : known;
-        entries.put(routine.oid(), routine);
-        this.routines.put(function.oid(), function);
-        byName.computeIfAbsent(function.name(), _ -> new ArrayList<>()).add(function);
-      }
+    if (before instanceof RoutineRegistry earlier) {
+      builtin = earlier.builtin;
+      entries = earlier.entries;
+      schemas = earlier.schemas;
+      routines = earlier.routines;
+      byName = earlier.byName;
+    } else {
+      builtin = before;
     }
+    moveTo(index.byOid(RoutineEntry.class), index.byOid(SchemaEntry.class));
     var made = new UsersOperators(schemas, types, this);
     for (CatalogEntry use : uses) {
       if (use instanceof CastEntry cast) {
@@ -77,10 +88,47 @@ public final class RoutineRegistry implements FunctionRegistry {
     made.all().forEach(each -> operators.put(each.oid(), each));
   }
 
-  @SuppressWarnings("ReferenceEquality") // Versions share the entries that they leave alone.
-  private @Nullable FunctionDef madeOf(RoutineEntry routine, SchemaEntry schema) {
-    FunctionDef made = entries.get(routine.oid()) == routine ? routines.get(routine.oid()) : null;
-    return made != null && made.schema().equals(schema.name()) ? made : null;
+  private void moveTo(
+      PersistentMap<Integer, RoutineEntry> newEntries,
+      PersistentMap<Integer, SchemaEntry> newSchemas) {
+    Set<Integer> changed = new LinkedHashSet<>(entries.differing(newEntries));
+    // A function has the name of its schema.
+    Set<Integer> changedSchemas = new HashSet<>(schemas.differing(newSchemas));
+    if (!changedSchemas.isEmpty()) {
+      for (RoutineEntry routine : newEntries.values()) {
+        if (changedSchemas.contains(routine.schemaOid())) {
+          changed.add(routine.oid());
+        }
+      }
+    }
+    entries = newEntries;
+    schemas = newSchemas;
+    for (int oid : changed) {
+      remove(oid);
+      RoutineEntry routine = entries.get(oid);
+      SchemaEntry schema = routine == null ? null : schemas.get(routine.schemaOid());
+      if (routine != null && schema != null) {
+        add(RoutineFunctions.of(routine, schema.name(), builtin));
+      }
+    }
+  }
+
+  private void add(FunctionDef function) {
+    var named = new ArrayList<>(byName.getOrDefault(function.name(), List.of()));
+    named.add(-Collections.binarySearch(named, function, BY_OID) - 1, function);
+    routines = routines.plus(function.oid(), function);
+    byName = byName.plus(function.name(), named);
+  }
+
+  private void remove(int oid) {
+    FunctionDef function = routines.get(oid);
+    if (function != null) {
+      var named = new ArrayList<>(byName.getOrDefault(function.name(), List.of()));
+      named.remove(Collections.binarySearch(named, function, BY_OID));
+      routines = routines.minus(oid);
+      byName =
+          named.isEmpty() ? byName.minus(function.name()) : byName.plus(function.name(), named);
+    }
   }
 
   private void alter(int oid, ExtensionEntry.Traits traits) {
