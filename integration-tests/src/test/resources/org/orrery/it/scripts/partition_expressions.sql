@@ -130,3 +130,74 @@ INSERT INTO l VALUES (9, 'a');
 --> detail: Partition key of the failing row contains ((k % 10)) = (9).
 --> schema: partition_expressions
 --> table: l
+
+-- Conditions on the expression of a key leave partitions out.
+create table by_region (region text, at timestamp, n int) partition by list (lower(region));
+create table by_region_a (n int, at timestamp, region text);
+alter table by_region attach partition by_region_a for values in ('a', 'b');
+create table by_region_c partition of by_region for values in ('c', null) partition by range ((at::date));
+create table by_region_c1 partition of by_region_c for values from ('2024-01-01') to ('2024-01-03');
+create table by_region_c2 partition of by_region_c for values from ('2024-01-03') to (maxvalue);
+create table by_region_rest partition of by_region default partition by hash ((n + 1));
+create table by_region_r0 partition of by_region_rest for values with (modulus 2, remainder 0);
+create table by_region_r1 partition of by_region_rest for values with (modulus 2, remainder 1);
+insert into by_region select r, timestamp '2024-01-01' + g * interval '12 hours', g from unnest('{A,b,C,d,NULL}'::text[]) r, generate_series(0, 7) g;
+--> 40 rows
+create function scanned(query text) returns text language plpgsql as $$
+declare line text; names text[]; answer text;
+begin
+  for line in execute 'explain ' || query loop names := names || substring(line from 'on by_region_(\w+)'); end loop;
+  execute query into answer;
+  return answer || ' from ' || (select coalesce(string_agg(x, ' ' order by x), 'none') from unnest(names) x);
+end $$;
+select c, scanned('select count(*) from by_region where ' || c) from unnest(array[
+  $$lower(region) = 'a'$$, $$lower(region) in ('b', 'c')$$, $$lower(region) = 'd'$$, $$lower(region) = 'd' and n + 1 = 3$$, $$region = 'A'$$,
+  $$upper(region) = 'A'$$, $$lower(region) = 'c' and at::date = '2024-01-02'$$, $$lower(region) = 'c' and at::date >= '2024-01-03'$$,
+  $$at::date < '2024-01-03'$$, $$lower(region) = 'a' or n = 1$$]) c;
+--> (c text, scanned text)
+--> lower(region) = 'a' | 8 from a
+--> lower(region) in ('b', 'c') | 16 from a c1 c2
+--> lower(region) = 'd' | 8 from r0 r1
+--> lower(region) = 'd' and n + 1 = 3 | 1 from r1
+--> region = 'A' | 8 from a c1 c2 r0 r1
+--> upper(region) = 'A' | 8 from a c1 c2 r0 r1
+--> lower(region) = 'c' and at::date = '2024-01-02' | 2 from c1
+--> lower(region) = 'c' and at::date >= '2024-01-03' | 4 from c2
+--> at::date < '2024-01-03' | 20 from a c1 r0 r1
+--> lower(region) = 'a' or n = 1 | 12 from a c1 c2 r0 r1
+select count(*) from by_region where lower(region) is null;
+--> (count int8)
+--> 8
+prepare of_region(text) as select count(*), min(region) from by_region where lower(region) = $1;
+execute of_region('a');
+--> (count int8, min text)
+--> 8 | A
+execute of_region('c');
+--> (count int8, min text)
+--> 8 | C
+execute of_region('d');
+--> (count int8, min text)
+--> 8 | d
+execute of_region(null);
+--> (count int8, min text)
+--> 0 | NULL
+update by_region set region = 'c' where lower(region) = 'a' and n < 2;
+--> 2 rows
+delete from by_region where lower(region) = 'd' and n + 1 = 3;
+--> 1 row
+select tableoid::regclass, count(*) from by_region group by 1 order by 1;
+--> (tableoid regclass, count int8)
+--> by_region_a | 14
+--> by_region_c1 | 10
+--> by_region_c2 | 8
+--> by_region_r0 | 2
+--> by_region_r1 | 5
+create table by_word (word text) partition by range ((word collate "und-x-icu" || ''));
+create table by_word_1 partition of by_word for values from ('a') to ('m');
+create table by_word_2 partition of by_word for values from ('m') to (maxvalue);
+insert into by_word values ('B'), ('Z');
+--> 2 rows
+select word from by_word where (word || '') collate "C" < 'a' order by 1;
+--> (word text)
+--> B
+--> Z

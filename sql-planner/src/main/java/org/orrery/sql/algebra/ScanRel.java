@@ -16,6 +16,7 @@ public final class ScanRel extends AbstractRelNode {
   private final Relation relation;
   private final boolean withRowIds;
   private final List<KeptExpression> kept;
+  private final List<KeptExpression> partitionKeys;
 
   /**
    * A scan with the given row type.
@@ -27,17 +28,24 @@ public final class ScanRel extends AbstractRelNode {
       Relation relation,
       boolean withRowIds,
       List<KeptExpression> kept,
+      List<KeptExpression> partitionKeys,
       RelDataType rowType) {
     super(cluster, Rels.traits(cluster));
     this.relation = relation;
     this.withRowIds = withRowIds;
     this.kept = List.copyOf(kept);
+    this.partitionKeys = List.copyOf(partitionKeys);
     this.rowType = rowType;
   }
 
   /** Expressions by which rows may be looked up. */
   public List<KeptExpression> kept() {
     return kept;
+  }
+
+  /** Expressions by which the tables above this one are partitioned. No column keeps them. */
+  public List<KeptExpression> partitionKeys() {
+    return partitionKeys;
   }
 
   /** The relation that is read. */

@@ -20,6 +20,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.HashShare;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.kernel.PartitionHash;
 
@@ -33,13 +34,18 @@ public final class PartitionKeys {
   private PartitionKeys() {}
 
   /**
-   * Ranges of a partition's columns, by its own bound and the bounds of the tables above it.
+   * The first part of the key of a table above a partition.
    *
-   * @param table the partition, whose columns they count
+   * @param column position in the partition; below zero for an expression, which gets a number of
+   *     its own
+   * @param bound of the child that is the partition or has it
    */
-  public static List<KeyRange> of(Catalog catalog, TableEntry table) {
-    var ranges = new ArrayList<KeyRange>();
-    List<String> names = table.columns().stream().map(ColumnEntry::name).toList();
+  public record Level(
+      int column, PartitionKey.Part part, TableEntry parent, PartitionBound bound) {}
+
+  /** The keys above a partition whose values have a known order. */
+  public static List<Level> levels(Catalog catalog, TableEntry table) {
+    var levels = new ArrayList<Level>();
     TableEntry each = table;
     while (true) {
       InheritanceEntry inheritance = catalog.inheritance(each.oid());
@@ -47,22 +53,47 @@ public final class PartitionKeys {
       if (inheritance == null
           || bound == null
           || !(catalog.relation(inheritance.parents().getFirst()) instanceof TableEntry parent)) {
-        return ranges;
+        return levels;
       }
-      PartitionKey key = catalog.partitionKey(parent.oid());
-      if (key != null && key.columns().getFirst() != 0) {
-        ColumnEntry first = parent.column(key.columns().getFirst());
-        boolean isWhole = key.columns().size() == 1;
-        KeyRange range =
-            ScanOrder.isKept(first.type())
-                ? range(catalog, parent, bound, first.type(), isWhole, names.indexOf(first.name()))
-                : null;
-        if (range != null) {
-          ranges.add(range);
-        }
+      PartitionKey.Part part =
+          Objects.requireNonNull(catalog.partitionKey(parent.oid())).parts(parent).getFirst();
+      if (ScanOrder.isKept(part.type()) && part.column() != 0) {
+        ColumnEntry own = table.column(parent.column(part.column()).name());
+        levels.add(new Level(table.columns().indexOf(own), part, parent, bound));
+      } else if (ScanOrder.isKept(part.type()) && isComparedPlainly(parent, part)) {
+        levels.add(new Level(-1 - levels.size(), part, parent, bound));
       }
       each = parent;
     }
+  }
+
+  /** Whether no operator class or collation can give the values of an expression another order. */
+  private static boolean isComparedPlainly(TableEntry parent, PartitionKey.Part part) {
+    return part.comparing().equals(new PartitionKey.Comparing(0, 0))
+        && (!SortKeys.isCollatable(part.type())
+            || (!part.sql().contains(" COLLATE ")
+                && parent.columns().stream()
+                    .allMatch(each -> each.collationOid() == 0 && !each.type().isDefined())));
+  }
+
+  /**
+   * Ranges of a partition's columns, and of expressions as {@link #levels} numbers them, by its own
+   * bound and the bounds of the tables above it.
+   *
+   * @param table the partition, whose columns they count
+   */
+  public static List<KeyRange> of(Catalog catalog, TableEntry table) {
+    var ranges = new ArrayList<KeyRange>();
+    for (Level level : levels(catalog, table)) {
+      PartitionKey key = Objects.requireNonNull(catalog.partitionKey(level.parent.oid()));
+      boolean isWhole = key.columns().size() == 1;
+      KeyRange range =
+          range(catalog, level.parent, level.bound, level.part.type(), isWhole, level.column);
+      if (range != null) {
+        ranges.add(range);
+      }
+    }
+    return ranges;
   }
 
   /**

@@ -390,7 +390,7 @@ final class LookupLoops {
   /** Partitions are left out by their bounds, as chunks are; else each large part must look up. */
   private @Nullable PhysicalPlan lookedUpIn(
       PhysicalPlan.Append union, List<Expr> conditions, boolean isOnce) {
-    var pruning = new PartitionPruning(context.catalog());
+    var pruning = new PartitionPruning(context);
     double rowsScanned = 0;
     for (PhysicalPlan part : union.inputs()) {
       PhysicalPlan bounded = lookedUp(part, conditions, true, 0);

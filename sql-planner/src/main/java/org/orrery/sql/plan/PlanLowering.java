@@ -596,12 +596,13 @@ final class PlanLowering {
   }
 
   private Lowered union(Union union, ImmutableBitSet needed) {
-    var pruning = new PartitionPruning(context.catalog());
+    var pruning = new PartitionPruning(context);
     for (RelNode input : union.getInputs()) {
       Lowered rows = lower(input, needed);
       pruning.add(
           new Lowered(rows.plan(), needed.asList().stream().mapToInt(rows::column).toArray())
-              .complete());
+              .complete(),
+          input);
     }
     List<SqlType> types = types(union.getRowType());
     PhysicalPlan all = pruning.union(needed.asList().stream().map(types::get).toList());

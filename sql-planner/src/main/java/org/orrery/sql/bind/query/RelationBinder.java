@@ -303,20 +303,25 @@ public final class RelationBinder {
 
   /** A scan whose rows may be looked up by expressions that storage keeps. */
   public RelNode read(Relation relation, boolean withRowIds) {
-    return scan(
-        relation,
-        withRowIds,
-        relation instanceof TableEntry table
-            ? TableExpressionBinder.kept(analysis, table)
-            : List.of());
+    return relation instanceof TableEntry table
+        ? scan(
+            table,
+            withRowIds,
+            TableExpressionBinder.kept(analysis, table),
+            TableExpressionBinder.partitionKeys(analysis, table))
+        : scan(relation, withRowIds);
   }
 
   /** A scan of all columns of a table or built-in relation. */
   public RelNode scan(Relation relation, boolean withRowIds) {
-    return scan(relation, withRowIds, List.of());
+    return scan(relation, withRowIds, List.of(), List.of());
   }
 
-  private RelNode scan(Relation relation, boolean withRowIds, List<KeptExpression> kept) {
+  private RelNode scan(
+      Relation relation,
+      boolean withRowIds,
+      List<KeptExpression> kept,
+      List<KeptExpression> partitionKeys) {
     analysis.checkCancelled(relation.columns().size());
     var names = new ArrayList<String>();
     var types = new ArrayList<RelDataType>();
@@ -331,7 +336,12 @@ public final class RelationBinder {
       types.add(analysis.relType(BuiltinTypes.INT8));
     }
     return new ScanRel(
-        analysis.cluster, relation, withRowIds, kept, Rels.rowType(analysis.types, names, types));
+        analysis.cluster,
+        relation,
+        withRowIds,
+        kept,
+        partitionKeys,
+        Rels.rowType(analysis.types, names, types));
   }
 
   /** What ONLY leaves of a scan: a hypertable has no rows that are not its chunks'. */

@@ -36,6 +36,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.function.CastDef.Context;
+import org.orrery.sql.inheritance.PartitionKeys;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.pgcatalog.admin.IdentityValues;
@@ -214,6 +215,21 @@ public final class TableExpressionBinder {
       position++;
     }
     return kept;
+  }
+
+  /** The expressions by which the tables above a partition are divided, as a query has them. */
+  static List<KeptExpression> partitionKeys(Analysis analysis, TableEntry table) {
+    var keys = new ArrayList<KeptExpression>();
+    for (PartitionKeys.Level level : PartitionKeys.levels(analysis.catalog, table)) {
+      if (level.column() < 0) {
+        String sql = level.part().sql();
+        var key = new StoredKey(0, sql, level.part().type(), sql);
+        keys.add(
+            new KeptExpression(
+                level.column(), key.type(), keyOf(analysis, table, key, Clause.WHERE)));
+      }
+    }
+    return keys;
   }
 
   private static boolean mayBeReplaced(Expr node) {

@@ -11,7 +11,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  * Which values a column can have in the rows of a partition. Values are ordered as {@link
  * ScanOrder} says.
  *
- * @param column position in the table whose rows are looked at
+ * @param column position in the table whose rows are looked at; below zero for an expression
  * @param isDefault whether the partition has none of these values, and not only them
  * @param values ranges of values, a row's value being in one of them
  * @param share which of these values a partition by hash has
