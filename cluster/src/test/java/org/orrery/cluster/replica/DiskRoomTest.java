@@ -32,6 +32,17 @@ class DiskRoomTest {
   }
 
   @Test
+  void theRoomOfAnEmptiedFollowerCountsOnceItTakesEntries() {
+    for (long durableIndex : new long[] {0, 7}) {
+      var progress = new NodeStatus.Progress(1, 7, durableIndex, durableIndex, 0, 0);
+      var copying = new NodeStatus("", "", Role.FOLLOWER, State.COPYING, progress, 500, VOLUME, "");
+
+      assertThat(DiskRoom.of(List.of(LEADER, follower(20), copying), VOLUME).freeBytes())
+          .isEqualTo(durableIndex == 0 ? 20 : 500);
+    }
+  }
+
+  @Test
   void aSmallVolumeThatIsHalfEmptyDoesNotLookFullToALargeOne() {
     assertThat(DiskRoom.of(List.of(LEADER, follower(500), follower(500)), 100 * VOLUME))
         .isEqualTo(new DiskRoom(500, 50 * VOLUME));

@@ -208,10 +208,16 @@ final class Relay implements ClientPort.Receiver {
       return OrreryException.of(
           SqlState.CANNOT_CONNECT_NOW, "the database system is shutting down");
     }
-    return views.get().leader() != null
-        ? OrreryException.of(SqlState.CANNOT_CONNECT_NOW, "the database system is starting up")
-        : OrreryException.of(SqlState.CANNOT_CONNECT_NOW, "the cluster has no leader")
-            .withDetail("Most of its nodes must run and reach each other.");
+    RaftView view = views.get();
+    if (view.leader() == null) {
+      return OrreryException.of(SqlState.CANNOT_CONNECT_NOW, "the cluster has no leader")
+          .withDetail("Most of its nodes must run and reach each other.");
+    }
+    var error =
+        OrreryException.of(SqlState.CANNOT_CONNECT_NOW, "the database system is starting up");
+    return view.isCopying() || (view.isElected() && !view.isLeading())
+        ? error.withDetail("The leader waits until most nodes have its files and changes.")
+        : error;
   }
 
   /** A tunnel that the leader of a view has taken. */
