@@ -5,10 +5,12 @@ import static org.orrery.cluster.replica.SimTime.MILLI;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.cluster.replica.SimCluster.Node;
@@ -138,6 +140,48 @@ class CopiesSimulationTest {
 
           awaitNumbers(cluster, 5);
         });
+  }
+
+  /** Any node may copy, also two at once; the last leader has its files and all entries. */
+  @Test
+  void copiesAmidRandomFaultsLoseNothing() {
+    simulate(
+        2 * SEEDS,
+        (cluster, pieces, time) -> {
+          pieces.pieceNanos = time.rng().nextInt(100) * MILLI;
+          for (int fault = 0; fault < 16; fault++) {
+            strike(cluster, time.rng());
+            time.pause((time.rng().nextInt(3) == 0 ? 2_500 : 300) * MILLI);
+          }
+        });
+  }
+
+  private static void strike(SimCluster cluster, Rng rng) throws IOException {
+    Node any = cluster.nodes().get(rng.nextInt(3));
+    Node leader = Objects.requireNonNullElse(cluster.leader(), any);
+    switch (rng.nextInt(9)) {
+      case 0, 1 -> {
+        if (any.view().isServed()) {
+          any.member().distrustFiles();
+        }
+      }
+      case 2 -> leader.cutPower(rng.nextInt(2) == 0);
+      case 3, 4 -> {
+        any.cutPower(true);
+        any.start();
+      }
+      case 5 -> cluster.wires().cut(leader.name(), any.name());
+      case 6 -> {
+        if (cluster.isWhole()) {
+          any.empty();
+          any.start();
+        }
+      }
+      default -> {
+        cluster.wires().mend();
+        cluster.nodes().forEach(Node::start);
+      }
+    }
   }
 
   @Test
