@@ -154,6 +154,40 @@ class LeadershipTest {
     assertThat(leader.reasonToEnd()).isEqualTo("most nodes do not answer");
   }
 
+  private void answerFull(Leadership leader, String node, Outcome outcome, long index)
+      throws IOException {
+    var fitness = new Fitness(0, true, 0, 100, "", false);
+    Append append = Objects.requireNonNull(latest.get(node));
+    leader.answered(node, INCARNATION, new Appended(append.stamp(), outcome, index, fitness));
+  }
+
+  @Test
+  void onlyOneOfTwoFullFollowersGetsLeaveToCopy() throws IOException {
+    Leadership leader = lead("b", "c");
+    answerFull(leader, "b", Outcome.TAKEN, 1);
+    answerFull(leader, "c", Outcome.TAKEN, 1);
+    assertThat(leader.canSpare("b", false)).as("while c's files may have failed").isFalse();
+    assertThat(leader.canSpare("c", false)).isTrue();
+
+    assertThat(leader.canSpare("b", true)).isTrue();
+
+    assertThat(leader.canSpare("c", true)).isFalse();
+    answerFull(leader, "b", Outcome.COPYING, 1);
+    assertThat(leader.canSpare("c", true)).isFalse();
+  }
+
+  @Test
+  void aFullFollowerKeepsItsFilesWhileTheOtherLacksItsEntries() throws IOException {
+    Leadership leader = lead("b", "c");
+    assertThat(append(leader, 64 << 10)).containsExactly("b", "c");
+    answerFull(leader, "b", Outcome.TAKEN, 2);
+    answerFull(leader, "c", Outcome.FULL, 1);
+    boolean _ = leader.canSpare("c", false);
+
+    assertThat(leader.canSpare("b", true)).isFalse();
+    assertThat(leader.canSpare("c", true)).isTrue();
+  }
+
   @Test
   void aSuccessorGetsAllEntriesAtOnce() throws IOException {
     Leadership leader = lead("c", "b");

@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.orrery.cluster.replica.SimTime.MILLI;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
+import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.cluster.replica.SimCluster.Node;
 import org.orrery.cluster.replica.SimCluster.World;
-import org.orrery.storage.api.cluster.NodeStatus;
 
 /**
  * Three members lose their leader, node a, while node c copies its files. Nodes b and c go on if
@@ -214,27 +217,36 @@ class CopiesSimulationTest {
         });
   }
 
-  /** Node b starts with a mark that is far behind its files, and perhaps behind c's mark. */
+  /** Node b starts without a file that the first change after its mark writes to. */
   @Test
   void aLeaderThatHasYetToRepeatItsChangesGivesSoundFiles() {
     simulate(
-        SEEDS,
+        1,
         (cluster, pieces, time) -> {
-          beginCopy(cluster, pieces, Cause.FAILED_DISK);
-          cluster.node("a").cutPower(true);
+          beginCopy(cluster, pieces, Cause.EMPTIED);
+          cluster.rest();
+          FileStore files = cluster.node("a").member().files(1);
+          Path path = Ledger.DIRECTORY.resolve("gone");
+          try (StoredFile file = files.open(path, FileStore.Mode.CREATE)) {
+            time.sleep(11_000 * MILLI);
+            file.write(0, ByteBuffer.allocate(10));
+            file.sync();
+          }
+          boolean _ = files.delete(path);
+          time.sleep(200 * MILLI);
           Node next = cluster.node("b");
+          next.disk().syncDirectory(Ledger.DIRECTORY);
+          cluster.node("a").cutPower(true);
           next.cutPower(true);
+
           next.start();
           pieces.isHeld = false;
+          cluster.await("a copy", () -> !cluster.node("c").view().isCopying());
+          pieces.isHeld = true;
+          cluster.resume();
 
-          for (long end = time.now() + 4_000 * MILLI; time.now() < end; time.sleep(20 * MILLI)) {
-            if (next.view().isLeading()) {
-              assertThat(next.raft().statuses())
-                  .as("nodes that cannot make their next change")
-                  .noneMatch(node -> node.state() == NodeStatus.State.FULL);
-            }
-          }
-          awaitNumbers(cluster, 5);
+          // A second copy would never end.
+          awaitNumbers(cluster, 30);
         });
   }
 
