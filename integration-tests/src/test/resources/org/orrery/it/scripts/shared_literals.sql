@@ -126,3 +126,16 @@ update summed set i = s - -30000, f = -0 where k = 1 returning i, f;
 --> 60000 | 0
 update summed set s = s + 30000 where k = 1;
 --> ERROR | 22003 | smallint out of range
+
+-- The fields of an interval say what a bare number means, also in a row's field and an array's element.
+create type with_years as (i interval year, s smallint);
+create table spans(k int, c with_years, a interval day[]);
+insert into spans(k, c.i) values (1, '2') returning c;
+--> (c with_years)
+--> ("2 years",)
+insert into spans(k, a[1]) values (2, '2') returning a;
+--> (a _interval)
+--> {"2 days"}
+update spans set c.i = '3' where k = 1 returning c;
+--> (c with_years)
+--> ("3 years",)

@@ -17,6 +17,9 @@ import org.orrery.sql.session.PlanningAccess;
  */
 final class ConstantCalls {
 
+  /** OID of the function that fits an interval to the fields and precision of a column. */
+  private static final int INTERVAL_OF_FIELDS = 1200;
+
   private ConstantCalls() {}
 
   /** The largest such expressions of a plan. */
@@ -35,12 +38,24 @@ final class ConstantCalls {
 
   /**
    * The calls of a plan whose parameters stand for literals, which PostgreSQL computes likewise.
+   * Those that {@link #fitsInterval fit an interval} count anywhere, also in a field or an element.
    */
   static List<Expr> ofLiterals(PhysicalPlan plan) {
     var found = new ArrayList<Expr>();
     Plans.visit(plan, node -> Plans.expressions(node).forEach(each -> collect(each, true, found)));
+    Plans.visitExpressions(
+        plan,
+        each -> {
+          if (fitsInterval(each) && Exprs.isConstant(each, true)) {
+            found.add(each);
+          }
+        });
     found.removeIf(call -> Exprs.isConstant(call, false));
     return found;
+  }
+
+  static boolean fitsInterval(Expr expression) {
+    return expression instanceof Expr.Call call && call.function().oid() == INTERVAL_OF_FIELDS;
   }
 
   private static void collect(Expr expression, boolean withParameters, List<Expr> found) {

@@ -52,9 +52,6 @@ final class Statements {
   /** Longest text whose plan is remembered: long ones are inserts that never come again. */
   static final int PLAN_CHARACTERS_MAX = 8192;
 
-  /** OID of the function that fits an interval to the fields and precision of a column. */
-  private static final int INTERVAL_OF_FIELDS = 1200;
-
   /** Classes of errors that are about what a statement says. */
   private static final Set<String> STATEMENT_ERRORS = Set.of("0A", "22", "42");
 
@@ -350,7 +347,7 @@ final class Statements {
       return true;
     }
     for (Expr each : calls) {
-      if (each instanceof Expr.Call call && call.function().oid() == INTERVAL_OF_FIELDS) {
+      if (ConstantCalls.fitsInterval(each)) {
         // The column's fields say what a literal such as '1' means.
         return false;
       }
