@@ -210,7 +210,7 @@ final class LocalTables implements TableAccess {
     for (ChunkPlace place : places) {
       Chunk chunk = visibleChunk(place, request.snapshot());
       if (chunk != null) {
-        splits.add(new Split(place.info(), Math.max(0, chunk.size().rowCount())));
+        splits.add(new Split(place.info(), Math.max(0, chunk.rowCount())));
       }
     }
     return splits;
@@ -514,7 +514,7 @@ final class LocalTables implements TableAccess {
       }
       Chunk chunk = context.shard(place.shard()).shard().chunk(place.info().chunkId());
       if (chunk != null) {
-        rows += chunk.size().rowCount();
+        rows += chunk.rowCount();
         counted++;
       }
     }

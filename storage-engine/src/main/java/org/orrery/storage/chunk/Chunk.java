@@ -379,6 +379,11 @@ public final class Chunk implements AutoCloseable {
     return new ChunkSize(rowCount, seen.deletedRows(), hotBytes, seen.segmentBytes());
   }
 
+  /** The rows of {@link #size()}, without a look at each segment. */
+  public long rowCount() {
+    return rowCount;
+  }
+
   /** Rows in the active hot table. */
   public int hotRows() {
     return version.active().rowCount();
