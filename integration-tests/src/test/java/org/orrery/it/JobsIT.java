@@ -283,6 +283,26 @@ class JobsIT extends HypertableSession {
   }
 
   @Test
+  void aJobRunsOnTimeBetweenTheRunsOfAnotherDatabase() throws SQLException {
+    String idles =
+        "CREATE OR REPLACE PROCEDURE idles(job_id int, config jsonb) LANGUAGE plpgsql AS 'BEGIN"
+            + " END'";
+    execute("CREATE DATABASE busy");
+    try (Connection busy = DriverManager.getConnection(subject().url("busy"));
+        Statement statement = busy.createStatement()) {
+      statement.execute(idles);
+      statement.execute("SELECT add_job('idles', interval '30 milliseconds')");
+      execute(idles, "SELECT add_job('idles', interval '200 milliseconds')");
+
+      await(
+          "SELECT total_successes > 2 FROM timescaledb_information.job_stats WHERE job_id >= 1000",
+          "t");
+    } finally {
+      execute("DROP DATABASE busy WITH (FORCE)");
+    }
+  }
+
+  @Test
   void aJobRunsAProcedureOfAUser() throws SQLException {
     execute(
         "DROP TABLE IF EXISTS runs",

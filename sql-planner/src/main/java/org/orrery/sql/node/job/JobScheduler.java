@@ -54,6 +54,13 @@ public final class JobScheduler implements JobControl, AutoCloseable {
   @GuardedBy("lock")
   private final Set<Integer> stopped = new HashSet<>();
 
+  /** OIDs of databases whose jobs have not changed since they were read. */
+  @GuardedBy("lock")
+  private final Set<Integer> unchanged = new HashSet<>();
+
+  /** What the last look found, by OID of the database. Used by the one thread that looks. */
+  private Map<Integer, Outlook> outlooks = Map.of();
+
   @GuardedBy("lock")
   private State state = State.NEW;
 
@@ -73,6 +80,18 @@ public final class JobScheduler implements JobControl, AutoCloseable {
 
   /** A job that waits for a worker since some time, µs. */
   private record Due(DatabaseEntry database, Job job, long sinceMicros) {}
+
+  /**
+   * The jobs of a database as they were read at some time.
+   *
+   * @param nextMicros when the next of those that were not due is; {@code Long.MAX_VALUE} for never
+   */
+  private record Outlook(List<Due> due, long readMicros, long nextMicros) {
+
+    boolean holdsAt(long micros) {
+      return micros >= readMicros && micros < Math.min(nextMicros, readMicros + SLEEP_MICROS_MAX);
+    }
+  }
 
   private enum State {
     NEW,
@@ -220,6 +239,16 @@ public final class JobScheduler implements JobControl, AutoCloseable {
   public void wake() {
     lock.lock();
     try {
+      unchanged.clear();
+    } finally {
+      lock.unlock();
+    }
+    lookSoon();
+  }
+
+  private void lookSoon() {
+    lock.lock();
+    try {
       isLookWanted = true;
       if (state == State.RUNNING && !isLooking && node != null) {
         isLooking = true;
@@ -234,17 +263,37 @@ public final class JobScheduler implements JobControl, AutoCloseable {
   private void look(SqlNode ofNode) {
     while (isAnotherLookWanted()) {
       var due = new ArrayList<Due>();
+      var found = new HashMap<Integer, Outlook>();
       for (DatabaseEntry database : databases(ofNode)) {
-        if (!isRestoring(ofNode, database)) {
-          due.addAll(due(ofNode, database));
+        Outlook outlook = isRestoring(ofNode, database) ? null : outlook(ofNode, database);
+        if (outlook != null) {
+          found.put(database.oid(), outlook);
+          due.addAll(outlook.due());
+          setAlarm(ofNode, outlook.nextMicros());
         }
       }
+      outlooks = found;
       due.sort(Comparator.comparingLong(Due::sinceMicros));
       start(ofNode, due);
     }
   }
 
-  private List<Due> due(SqlNode ofNode, DatabaseEntry database) {
+  /** The last outlook if it holds, else a new one; null when the database's jobs cannot run now. */
+  private @Nullable Outlook outlook(SqlNode ofNode, DatabaseEntry database) {
+    boolean isChanged;
+    lock.lock();
+    try {
+      isChanged = unchanged.add(database.oid());
+    } finally {
+      lock.unlock();
+    }
+    Outlook last = isChanged ? null : outlooks.get(database.oid());
+    return last != null && last.holdsAt(ofNode.clock().wallMicros())
+        ? last
+        : read(ofNode, database);
+  }
+
+  private @Nullable Outlook read(SqlNode ofNode, DatabaseEntry database) {
     try {
       // A dump that nobody has said to be whole is so when nobody loads it any more.
       boolean isWhole =
@@ -253,14 +302,14 @@ public final class JobScheduler implements JobControl, AutoCloseable {
               database,
               session -> new DumpLoading(session.planning().evaluation()).endUnasked());
       return isWhole
-          ? transact(ofNode, database, session -> due(ofNode, database, new JobStore(session)))
-          : List.of();
+          ? transact(ofNode, database, session -> read(ofNode, database, new JobStore(session)))
+          : null;
     } catch (OrreryException e) {
       if (e.state() != SqlState.INVALID_CATALOG_NAME) {
         logOf(e).log("jobs.look.failed state={} message={}", e.state().code(), e.message());
         setAlarm(ofNode, ofNode.clock().wallMicros() + SLEEP_MICROS_MAX);
       }
-      return List.of();
+      return null;
     }
   }
 
@@ -287,8 +336,7 @@ public final class JobScheduler implements JobControl, AutoCloseable {
     return settings != null && "on".equals(settings.values().get("timescaledb.restoring"));
   }
 
-  /** The jobs that are due; sets the alarm for the next of the others. */
-  private List<Due> due(SqlNode ofNode, DatabaseEntry database, JobStore store) {
+  private static Outlook read(SqlNode ofNode, DatabaseEntry database, JobStore store) {
     long now = ofNode.clock().wallMicros();
     long next = Long.MAX_VALUE;
     var due = new ArrayList<Due>();
@@ -306,8 +354,7 @@ public final class JobScheduler implements JobControl, AutoCloseable {
         }
       }
     }
-    setAlarm(ofNode, next);
-    return due;
+    return new Outlook(due, now, next);
   }
 
   private static long dueAt(Job job, @Nullable JobStatistics statistics) {
@@ -343,10 +390,11 @@ public final class JobScheduler implements JobControl, AutoCloseable {
     lock.lock();
     try {
       running.remove(run.key(), run);
+      unchanged.remove(run.key().databaseOid());
     } finally {
       lock.unlock();
     }
-    wake();
+    lookSoon();
   }
 
   private void setAlarm(SqlNode ofNode, long micros) {
@@ -376,7 +424,7 @@ public final class JobScheduler implements JobControl, AutoCloseable {
     } finally {
       lock.unlock();
     }
-    wake();
+    lookSoon();
   }
 
   /** Does work on jobs in a transaction of its own, with all rights. */
