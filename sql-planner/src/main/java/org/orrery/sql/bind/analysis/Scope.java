@@ -342,11 +342,15 @@ public final class Scope {
   public Bound.Value column(Expression.ColumnRef reference) {
     List<String> names = reference.names();
     int position = reference.position();
+    String name = names.getLast();
     if (names.size() == 1) {
-      return unqualified(reference);
+      Bound.Value value = unqualified(reference);
+      if (value == null) {
+        throw withHint(ColumnErrors.undefined(name), null, name).at(position);
+      }
+      return value;
     }
     checkQualifiers(names, position);
-    String name = names.getLast();
     String table = names.get(names.size() - 2);
     Found found = item(names.subList(0, names.size() - 1), position);
     Column column = only(found.item(), name, position);
@@ -360,8 +364,12 @@ public final class Scope {
     }
     OrreryException missing =
         OrreryException.of(SqlState.UNDEFINED_COLUMN, "column %s.%s does not exist", table, name);
+    throw withHint(missing, table, name).at(position);
+  }
+
+  private OrreryException withHint(OrreryException missing, @Nullable String table, String name) {
     String hint = Suggestions.forColumn(this, table, name);
-    throw (hint == null ? missing : missing.withHint(hint)).at(position);
+    return hint == null ? missing : missing.withHint(hint);
   }
 
   private void checkQualifiers(List<String> names, int position) {
@@ -385,7 +393,8 @@ public final class Scope {
     }
   }
 
-  private Bound.Value unqualified(Expression.ColumnRef reference) {
+  /** The column or whole row that a single name means; null for none. */
+  public Bound.@Nullable Value unqualified(Expression.ColumnRef reference) {
     String name = reference.names().getFirst();
     int position = reference.position();
     for (Scope scope = this; scope != null; scope = scope.parent) {
@@ -424,9 +433,7 @@ public final class Scope {
       }
       return wholeRow(row, position);
     }
-    OrreryException missing = ColumnErrors.undefined(name);
-    String hint = Suggestions.forColumn(this, null, name);
-    throw (hint == null ? missing : missing.withHint(hint)).at(position);
+    return null;
   }
 
   /** The item whose row a name before a field means; null if a column of rows has that name. */

@@ -37,24 +37,21 @@ public final class VariableBinder {
     }
     Bound column;
     try {
-      column = scope.column(reference);
+      // Most variables have single names, which need no error to be told from columns.
+      column =
+          reference.names().size() == 1 ? scope.unqualified(reference) : scope.column(reference);
     } catch (OrreryException e) {
       boolean isMissing =
           e.state() == SqlState.UNDEFINED_COLUMN || e.state() == SqlState.UNDEFINED_TABLE;
-      if (!isMissing) {
+      Bound other = isMissing ? noColumn(scope.analysis, variables, reference) : null;
+      if (other == null) {
         throw e;
       }
-      variable = variables.find(reference.names());
-      if (variable == null) {
-        variables.refuse(reference.names());
-        Bound field = field(scope.analysis, variables, reference);
-        if (field != null) {
-          return field;
-        }
-        throw e;
-      }
-      note(scope.analysis, reference, variable, 1);
-      return value(scope.analysis, variable, reference.position());
+      return other;
+    }
+    if (column == null) {
+      Bound other = noColumn(scope.analysis, variables, reference);
+      return other == null ? scope.column(reference) : other;
     }
     if (variable != null) {
       throw OrreryException.of(
@@ -65,6 +62,18 @@ public final class VariableBinder {
           .at(reference.position());
     }
     return column;
+  }
+
+  /** The variable, or field of one, that is meant by a name of no column; null for none. */
+  private static @Nullable Bound noColumn(
+      Analysis analysis, Variables variables, Expression.ColumnRef reference) {
+    Variable variable = variables.find(reference.names());
+    if (variable == null) {
+      variables.refuse(reference.names());
+      return field(analysis, variables, reference);
+    }
+    note(analysis, reference, variable, 1);
+    return value(analysis, variable, reference.position());
   }
 
   /** {@code name.field} of a variable of a composite type; null for others. */
