@@ -159,9 +159,9 @@ final class InheritedKeys {
   }
 
   private @Nullable IndexEntry partOf(int parentIndex, TableEntry partition) {
-    for (InheritanceEntry each : session.catalog().children(parentIndex)) {
-      IndexEntry index = session.catalog().index(each.oid());
-      if (index != null && index.tableOid() == partition.oid()) {
+    for (IndexEntry index : session.catalog().allIndexes(partition.oid())) {
+      InheritanceEntry part = session.catalog().inheritance(index.oid());
+      if (part != null && part.parents().contains(parentIndex)) {
         return index;
       }
     }
