@@ -22,6 +22,8 @@ public final class Spans {
 
   static final Set<String> OF_RANGES = Set.of("&&", "@>", "<@", "-|-", "=", "<<", ">>", "&<", "&>");
 
+  static final Set<String> OF_SHAPES = Set.of("&&", "@>", "<@", "~=");
+
   private static final int EMPTY_FLAG = 0x01;
   private static final int LOWER_INFINITE = 0x08;
   private static final int UPPER_INFINITE = 0x10;
@@ -145,6 +147,13 @@ public final class Spans {
         sortable(in.getDouble(offset) + NEAR));
   }
 
+  /** A polygon or a circle. One whose ends NaN hides may be anywhere. */
+  static void shape(SqlType type, byte[] data, int offset, int length, TermList target) {
+    if (!outline(type, ByteBuffer.wrap(data, offset, length).slice(), 0, target)) {
+      target.add(Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+  }
+
   static void place(byte[] data, int offset, TermList target) {
     ByteBuffer in = ByteBuffer.wrap(data);
     target.add(sortable(in.getDouble(offset)), sortable(in.getDouble(offset + Double.BYTES)));
@@ -153,19 +162,19 @@ public final class Spans {
   /** The points in the box around a shape; null when it has none. */
   static @Nullable TermQuery places(SqlType type, byte[] value) {
     var spans = new TermList(TermKind.RANGE);
-    return outline(type, value, 0, spans) && outline(type, value, Double.BYTES, spans)
+    ByteBuffer shape = ByteBuffer.wrap(value);
+    return outline(type, shape, 0, spans) && outline(type, shape, Double.BYTES, spans)
         ? new TermQuery.Entry(
             spans.firsts()[0], spans.lasts()[0], spans.firsts()[1], spans.lasts()[1])
         : null;
   }
 
   /**
-   * Where a shape begins and ends; false for lines and paths, and where NaN hides it.
+   * Adds where a shape begins and ends; false for lines and paths, and where NaN hides it.
    *
    * @param axis where in a point its coordinate is
    */
-  private static boolean outline(SqlType type, byte[] value, int axis, TermList target) {
-    ByteBuffer in = ByteBuffer.wrap(value);
+  private static boolean outline(SqlType type, ByteBuffer in, int axis, TermList target) {
     double least = Double.POSITIVE_INFINITY;
     double greatest = Double.NEGATIVE_INFINITY;
     boolean isPolygon = type == GeometricTypes.POLYGON;
@@ -174,13 +183,16 @@ public final class Spans {
       least = in.getDouble(axis) - radius;
       greatest = in.getDouble(axis) + radius;
     } else if (isPolygon || type == GeometricTypes.POINT || type == GeometricTypes.BOX) {
-      for (int at = isPolygon ? Integer.BYTES : 0; at < value.length; at += 2 * Double.BYTES) {
+      for (int at = isPolygon ? Integer.BYTES : 0; at < in.limit(); at += 2 * Double.BYTES) {
         least = Math.min(least, in.getDouble(at + axis));
         greatest = Math.max(greatest, in.getDouble(at + axis));
       }
     }
-    target.add(sortable(least - NEAR), sortable(greatest + NEAR));
-    return least <= greatest;
+    boolean isKnown = least <= greatest;
+    if (isKnown) {
+      target.add(sortable(least - NEAR), sortable(greatest + NEAR));
+    }
+    return isKnown;
   }
 
   /** What an operator asks with a value at its right. */
@@ -196,7 +208,7 @@ public final class Spans {
       ranges(value, 0, value.length, isNumeric, span);
     } else if (type == BuiltinTypes.INET || type == BuiltinTypes.CIDR) {
       network(value, 0, value.length, span);
-    } else if (!outline(type, value, 0, span)) {
+    } else if (!outline(type, ByteBuffer.wrap(value), 0, span)) {
       return null;
     }
     long first = span.firsts()[0];

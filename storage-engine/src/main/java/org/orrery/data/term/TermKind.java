@@ -37,11 +37,15 @@ public enum TermKind {
   /** Where a point is from left to right. Joins sort by it; indexes have {@link #PLACE}. */
   POINT(12, true, Set.of()),
   /** Where a box begins and ends from left to right. */
-  BOX(13, true, Set.of("&&", "@>", "<@", "~=")),
+  BOX(13, true, Spans.OF_SHAPES),
   /** The whole of a {@code citext}, in lower case. */
   FOLDED(14, false, Set.of("=")),
   /** Both coordinates of a point, in the place of its beginning and its end. */
-  PLACE(15, true, Set.of("<@", "~="));
+  PLACE(15, true, Set.of("<@", "~=")),
+  /** Where a polygon begins and ends from left to right. */
+  POLYGON(17, true, Spans.OF_SHAPES),
+  /** Where a circle begins and ends from left to right. */
+  CIRCLE(18, true, Spans.OF_SHAPES);
 
   private final int number;
   private final boolean isSpan;
@@ -131,6 +135,12 @@ public enum TermKind {
     if (type == GeometricTypes.BOX) {
       return BOX;
     }
+    if (type == GeometricTypes.POLYGON) {
+      return POLYGON;
+    }
+    if (type == GeometricTypes.CIRCLE) {
+      return CIRCLE;
+    }
     // The operators of citext are not in the classes of trigrams.
     return operatorClass.endsWith("_trgm_ops") && type != BuiltinTypes.CITEXT ? TRIGRAMS : null;
   }
@@ -152,6 +162,8 @@ public enum TermKind {
       case POINT -> Spans.point(data, offset, target);
       case PLACE -> Spans.place(data, offset, target);
       case BOX -> Spans.box(data, offset, target);
+      case POLYGON -> Spans.shape(GeometricTypes.POLYGON, data, offset, length, target);
+      case CIRCLE -> Spans.shape(GeometricTypes.CIRCLE, data, offset, length, target);
       case FOLDED -> target.add(Hashes.ofFolded(data, offset, offset + length));
     }
   }

@@ -38,7 +38,15 @@ public final class TermQueries {
       case TRIGRAMS -> ofText(operator, text(bytes), share);
       case PAIRS ->
           operator.equals("@>") ? Pairs.contained(bytes) : keys(operator, type, bytes, Pairs::key);
-      case RANGE, NUMERIC_RANGE, MULTIRANGE, NUMERIC_MULTIRANGE, NETWORK, POINT, BOX ->
+      case RANGE,
+          NUMERIC_RANGE,
+          MULTIRANGE,
+          NUMERIC_MULTIRANGE,
+          NETWORK,
+          POINT,
+          BOX,
+          POLYGON,
+          CIRCLE ->
           Spans.query(operator, type, bytes);
     };
   }

@@ -253,7 +253,7 @@ final class StoredKeyChoice {
     SqlType type = key.type();
     return type != null
         && (Set.of(IndexEntry.BTREE, "hash").contains(index.method())
-            ? ScanOrder.isKept(type) || type == BuiltinTypes.JSONB
+            ? ScanOrder.isRanged(type) || type == BuiltinTypes.JSONB
             : IndexLookups.termsOf(table, index, key) != null);
   }
 

@@ -2,12 +2,15 @@ package org.orrery.sql.plan.bounds;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -140,12 +143,15 @@ public final class ConditionBounds {
   public List<Integer> nullColumns(List<Expr> conjuncts) {
     var found = new ArrayList<Integer>();
     for (Expr conjunct : conjuncts) {
-      if (conjunct instanceof Expr.IsNull(Expr.Input(int index, SqlType type), boolean isNegated)
-          && !isNegated
-          && index < columns.size()
-          && ScanOrder.isFound(type)) {
+      if (!(conjunct instanceof Expr.IsNull(Expr operand, boolean isNegated))
+          || isNegated
+          || !ScanOrder.isFound(operand.type())) {
+        continue;
+      }
+      if (operand instanceof Expr.Input(int index, var _) && index < columns.size()) {
         found.add(columns.get(index));
       }
+      keptAs(operand).forEach(each -> found.add(each.column()));
     }
     return found;
   }
@@ -263,13 +269,16 @@ public final class ConditionBounds {
         addBound(operands.getFirst(), Comparison.EQUAL, value, bounds);
       }
     }
-    if (function.name().equals("ltree_risparent")
-        && type == BuiltinTypes.LTREE
-        && bytes.length > 0) {
-      // A path's descendants follow it with a dot, and the slash follows the dot.
-      Expr above = new Expr.Constant((pattern + "/").getBytes(StandardCharsets.UTF_8), type);
-      addBound(operands.getFirst(), Comparison.GREATER_OR_EQUAL, operands.get(1), bounds);
-      addBound(operands.getFirst(), Comparison.LESS, above, bounds);
+    if (function.name().equals("ltree_risparent") && type == BuiltinTypes.LTREE) {
+      addBelow(operands.getFirst(), pattern, bounds);
+    }
+    if (function.name().equals("ltq_regex") && Oids.isBuiltIn(function.oid())) {
+      String path =
+          Arrays.stream(pattern.split("\\."))
+              .takeWhile(
+                  item -> item.chars().allMatch(c -> c == '_' || Character.isLetterOrDigit(c)))
+              .collect(Collectors.joining("."));
+      addBelow(operands.getFirst(), path, bounds);
     }
     PrefixCondition prefix = PrefixCondition.of(function);
     String start =
@@ -282,6 +291,17 @@ public final class ConditionBounds {
         Expr above = new Expr.Constant(PrefixCondition.utf8(high), type);
         addBound(operands.getFirst(), Comparison.LESS, above, bounds);
       }
+    }
+  }
+
+  /** Bounds an {@code ltree} to a path and its descendants. */
+  private void addBelow(Expr column, String path, List<Bound> bounds) {
+    if (!path.isEmpty()) {
+      // A path's descendants follow it with a dot, and the slash follows the dot.
+      Expr first = new Expr.Constant(PrefixCondition.utf8(path), BuiltinTypes.LTREE);
+      Expr above = new Expr.Constant(PrefixCondition.utf8(path + "/"), BuiltinTypes.LTREE);
+      addBound(column, Comparison.GREATER_OR_EQUAL, first, bounds);
+      addBound(column, Comparison.LESS, above, bounds);
     }
   }
 
@@ -304,14 +324,16 @@ public final class ConditionBounds {
       }
       return;
     }
-    for (KeptExpression each : expressions) {
-      if (each.is(column, index -> index < columns.size() ? columns.get(index) : -1)) {
-        addBound(each.column(), each.type(), comparison, value, bounds);
-      }
-    }
+    keptAs(column).forEach(each -> addBound(each.column(), each.type(), comparison, value, bounds));
     if (comparison != Comparison.ANY) {
       addRounded(column, comparison, value, bounds);
     }
+  }
+
+  private List<KeptExpression> keptAs(Expr value) {
+    return expressions.stream()
+        .filter(each -> each.is(value, index -> index < columns.size() ? columns.get(index) : -1))
+        .toList();
   }
 
   /** What a comparison with an instant says of a date or a time without zone. */
