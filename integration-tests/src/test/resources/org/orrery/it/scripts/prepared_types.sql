@@ -26,3 +26,19 @@ SELECT name, parameter_types FROM pg_prepared_statements ORDER BY 1;
 --> put | {date,bigint,integer}
 DEALLOCATE ALL;
 DROP TABLE prepared_types;
+
+-- Also when no types could be inferred any more.
+CREATE TABLE prepared_types (a int, b int);
+CREATE FUNCTION prepared_kind(int) RETURNS text LANGUAGE sql AS $$SELECT 'int'$$;
+PREPARE same AS INSERT INTO prepared_types VALUES ($1, $1) RETURNING b;
+PREPARE kind AS SELECT prepared_kind($1);
+ALTER TABLE prepared_types ALTER a TYPE text;
+CREATE FUNCTION prepared_kind(bigint) RETURNS text LANGUAGE sql AS $$SELECT 'bigint'$$;
+EXECUTE same(1);
+--> (b int4)
+--> 1
+EXECUTE kind(1);
+--> (prepared_kind text)
+--> int
+DEALLOCATE ALL;
+DROP TABLE prepared_types;

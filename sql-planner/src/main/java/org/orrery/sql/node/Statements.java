@@ -324,11 +324,15 @@ final class Statements {
           ? null
           : new SharedPlan(shared, plan, values);
     } catch (OrreryException e) {
-      if (STATEMENT_ERRORS.contains(e.state().code().substring(0, 2))) {
+      if (isOfStatement(e)) {
         return null;
       }
       throw e;
     }
+  }
+
+  private static boolean isOfStatement(OrreryException error) {
+    return STATEMENT_ERRORS.contains(error.state().code().substring(0, 2));
   }
 
   private List<Expr> literalCalls(PlannedStatement plan) {
@@ -565,15 +569,22 @@ final class Statements {
 
   /**
    * Plans a prepared statement. Its parameters keep the types that the client was told, also where
-   * others would be inferred now. Those are tried first, because the preparation has left that
-   * plan.
+   * others or none would be inferred now. Inferring is tried first, because the preparation has
+   * left that plan.
    */
   private PlannedStatement withItsTypes(
       PreparedStatement prepared, Function<List<@Nullable SqlType>, PlannedStatement> planning) {
-    PlannedStatement plan = planning.apply(prepared.declaredTypesIn(session.access().catalog()));
-    return prepared.hasParametersOf(plan)
-        ? plan
-        : planning.apply(new ArrayList<>(parameterTypes(prepared)));
+    try {
+      PlannedStatement plan = planning.apply(prepared.declaredTypesIn(session.access().catalog()));
+      if (prepared.hasParametersOf(plan)) {
+        return plan;
+      }
+    } catch (OrreryException e) {
+      if (!isOfStatement(e) || prepared.declaredTypes().equals(prepared.parameterTypes())) {
+        throw e;
+      }
+    }
+    return planning.apply(new ArrayList<>(parameterTypes(prepared)));
   }
 
   /** The current plan of a prepared statement. */
