@@ -189,16 +189,3 @@ select * from written;
 SELECT xpath('//text()', '<a><b><![CDATA[<]]></b>x<![CDATA[y]]></a>');
 --> (xpath _xml)
 --> {<![CDATA[<]]>,x,<![CDATA[y]]>}
-
--- A document's version is 1.x; content may name any.
-select v, xml_is_well_formed_document(x), xml_is_well_formed_content(x), xml_is_well_formed_content(replace(x, '<a/>', '<!DOCTYPE a><a/>'))
-  from unnest(array['1.0', '9', '2.0', '1', '10.0']) v, format('<?xml version="%s"?><a/>', v) x;
---> (v text, xml_is_well_formed_document bool, xml_is_well_formed_content bool, xml_is_well_formed_content bool)
---> 1.0 | t | t | t
---> 9 | f | t | f
---> 2.0 | f | t | f
---> 1 | f | t | f
---> 10.0 | f | t | f
-select '<?xml version="9"?><a/>'::xml is document;
---> (?column? bool)
---> f

@@ -35,9 +35,6 @@ public final class XmlText {
   private static final Pattern DOCUMENT =
       Pattern.compile("(?:\\s++|<!--.*?-->|<\\?.*?\\?>)*+<!DOCTYPE\\s.*", Pattern.DOTALL);
 
-  /** Content may declare any version, as in PostgreSQL. */
-  private static final Pattern DOCUMENT_VERSION = Pattern.compile("1\\.[0-9]*");
-
   private static final Pattern BROKEN_DECLARATION = Pattern.compile("<\\?xml[\\s?]");
 
   private static final String FEATURES = "http://xml.org/sax/features/";
@@ -79,17 +76,11 @@ public final class XmlText {
   }
 
   private static @Nullable String fault(String text, boolean isDocument) {
-    Matcher declaration = DECLARATION.matcher(text);
-    boolean isDeclared = declaration.lookingAt();
-    String body = isDeclared ? text.substring(declaration.end()) : text;
-    boolean isPlain = PlainXml.isPlain(body, isDocument);
-    boolean isWhole = isDocument || (!isPlain && DOCUMENT.matcher(body).matches());
-    if (isWhole && isDeclared && !DOCUMENT_VERSION.matcher(declaration.group(1)).matches()) {
-      return "line 1: Unsupported version '" + declaration.group(1) + "'";
-    }
-    if (isPlain) {
+    String body = body(text);
+    if (PlainXml.isPlain(body, isDocument)) {
       return null;
     }
+    boolean isWhole = isDocument || DOCUMENT.matcher(body).matches();
     try {
       closedParser(false)
           .parse(

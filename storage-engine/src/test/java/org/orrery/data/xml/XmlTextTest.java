@@ -31,6 +31,13 @@ class XmlTextTest {
     return text.append("]><a>&e9;</a>").toString();
   }
 
+  /** PostgreSQL refuses these, but stored values, views and checks may have them. */
+  @Test
+  void aDocumentMayDeclareAnyVersion() {
+    assertThat(XmlText.isWellFormed("<?xml version=\"2.0\"?><a/>", true)).isTrue();
+    assertThat(XmlText.isWellFormed("<?xml version=\"2.0\"?><!DOCTYPE a><a/>", false)).isTrue();
+  }
+
   @Test
   void filesAreNeverRead(@TempDir Path directory) throws IOException {
     Path secret = Files.writeString(directory.resolve("secret"), "secret");
