@@ -303,6 +303,29 @@ class JobsIT extends HypertableSession {
   }
 
   @Test
+  @Timeout(20)
+  void aDirectWriteToTheTablesOfJobsCountsFromItsCommit() throws SQLException {
+    String successes =
+        "SELECT total_successes FROM timescaledb_information.job_stats WHERE job_id >= 1000";
+    execute(
+        "CREATE OR REPLACE PROCEDURE idles(job_id int, config jsonb) LANGUAGE plpgsql AS 'BEGIN"
+            + " END'",
+        "SELECT add_job('idles', interval '1 day', scheduled => false)",
+        "BEGIN",
+        "UPDATE _timescaledb_config.bgw_job SET scheduled = true WHERE id >= 1000",
+        "SELECT pg_sleep(0.2)",
+        "COMMIT");
+    await(successes, "1");
+
+    execute(
+        "BEGIN",
+        "UPDATE _timescaledb_internal.bgw_job_stat SET next_start = now() WHERE job_id >= 1000",
+        "SELECT pg_sleep(0.2)",
+        "COMMIT");
+    await(successes, "2");
+  }
+
+  @Test
   void aJobRunsAProcedureOfAUser() throws SQLException {
     execute(
         "DROP TABLE IF EXISTS runs",

@@ -21,6 +21,7 @@ import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.session.JobControl;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.SystemTable;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.lock.LockMode;
@@ -214,6 +215,13 @@ public final class JobStore {
         lock(job.id());
         replace(job.with(Job.Column.OWNER, Integer.toUnsignedLong(ownerOid)));
       }
+    }
+  }
+
+  /** Has a commit wake the scheduler if SQL statements have written the tables that it reads. */
+  public static void announceWrites(SessionAccess session, TransactionCounters counters) {
+    if (counters.hasWritten(JobTables.JOB) || counters.hasWritten(JobTables.STATISTICS)) {
+      new JobStore(session).announce();
     }
   }
 

@@ -31,10 +31,10 @@ import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.dump.LoadedChanges;
 import org.orrery.sql.exec.ExecutionContext;
-import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.SpillFiles;
 import org.orrery.sql.function.RandomNumbers;
+import org.orrery.sql.job.JobStore;
 import org.orrery.sql.node.transaction.PlanLocks;
 import org.orrery.sql.node.transaction.PlanLocks.Run;
 import org.orrery.sql.node.transaction.SessionTransaction;
@@ -323,11 +323,6 @@ final class RunningSession implements SessionAccess {
     return integrity;
   }
 
-  /** What changes of rows are collected for, until the transaction ends. */
-  RangeListener changedRanges() {
-    return invalidations;
-  }
-
   /** What must be done and hold before the transaction commits. */
   void beforeCommit() {
     do {
@@ -337,6 +332,7 @@ final class RunningSession implements SessionAccess {
         table -> new Drops(this).dropSilently(ObjectAddress.of(table)),
         table -> new TruncateCommand(this).empty(table));
     logChanges();
+    JobStore.announceWrites(this, counters());
   }
 
   @Override

@@ -85,7 +85,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(KeyListener.class, access.integrity()),
             Map.entry(StatementTriggers.Source.class, new SessionTriggers(access)),
             Map.entry(RandomNumbers.class, access.randomNumbers()),
-            Map.entry(RangeListener.class, access.changedRanges()),
+            Map.entry(RangeListener.class, access.part(RangeListener.class)),
             Map.entry(MachineFiles.class, session.node().machineFiles()),
             Map.entry(ServerStatistics.class, session.node().statistics()),
             Map.entry(ClusterAccess.class, session.node().cluster()),

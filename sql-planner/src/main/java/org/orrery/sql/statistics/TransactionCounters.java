@@ -48,6 +48,12 @@ public final class TransactionCounters {
     return tables.computeIfAbsent(tableOid, oid -> new RowCounters(database.table(oid)));
   }
 
+  /** Whether statements have written rows of a table, by its OID. */
+  public boolean hasWritten(int tableOid) {
+    RowCounters rows = tables.get(tableOid);
+    return rows != null && rows.inserted() + rows.updated() + rows.deleted() > 0;
+  }
+
   /** Counts a call of a routine, as {@link CallCounters#add} does. */
   public void addCall(int routineOid, long wholeNanos, long ownNanos) {
     routines.computeIfAbsent(routineOid, _ -> new CallCounters()).add(wholeNanos, ownNanos);
