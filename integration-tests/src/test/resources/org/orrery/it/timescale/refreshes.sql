@@ -146,3 +146,17 @@ CALL refresh_continuous_aggregate('spread_batched', 1000, 1001);
 SELECT sum(sum), (SELECT count(*) FROM _timescaledb_catalog.continuous_aggs_hypertable_invalidation_log JOIN _timescaledb_catalog.hypertable ON id = hypertable_id WHERE table_name = 'spread') FROM spread_batched;
 --> (sum numeric, count int8)
 --> 1071 | 0
+
+-- Rows at both ends of time do not make a refresh walk through all buckets of local time between them.
+CREATE TABLE outliers (at timestamptz NOT NULL, value int) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+INSERT INTO outliers VALUES ('4714-11-25 12:00+00 BC', 1), ('2020-01-01 12:00+00', 2), ('200000-01-01 12:00+00', 4);
+--> 3 rows
+CREATE MATERIALIZED VIEW outliers_hourly WITH (timescaledb.continuous) AS SELECT time_bucket('1 hour', at, 'Europe/Berlin') AS b, sum(value) FROM outliers GROUP BY 1 WITH NO DATA;
+CALL refresh_continuous_aggregate('outliers_hourly', NULL, NULL, options => '{"buckets_per_batch": 10, "max_batches_per_execution": 1, "refresh_newest_first": false}');
+SELECT sum(sum) FROM outliers_hourly;
+--> (sum numeric)
+--> 1
+CALL refresh_continuous_aggregate('outliers_hourly', NULL, NULL, options => '{"buckets_per_batch": 10, "max_batches_per_execution": 1}');
+SELECT sum(sum) FROM outliers_hourly;
+--> (sum numeric)
+--> 5

@@ -33,6 +33,8 @@ final class Buckets {
 
   private static final int MONTH_DAYS_MIN = 28;
 
+  private static final double MONTH_MICROS_MEAN = 365.2425 / 12 * Timestamps.DAY;
+
   /** How many buckets are compared with others, when these are not all of one width. */
   private static final int SAMPLES = 24;
 
@@ -226,7 +228,7 @@ final class Buckets {
   }
 
   /** A time near its type's least, but late enough that its bucket's start can be computed. */
-  private long earlyTime() {
+  long earlyTime() {
     if (time.isInteger()) {
       long width = Math.max(1, widthNumber);
       // The time is moved by the offset before it is rounded down.
@@ -292,18 +294,22 @@ final class Buckets {
     return start(probe);
   }
 
-  /** Start of the bucket that is {@code count} after the one that starts at {@code start}. */
+  /**
+   * Start of the bucket that is {@code count} after the one that starts at {@code start}. Short
+   * buckets of local time are counted as if clocks were never changed.
+   */
   long after(long start, long count) {
     if (isFixed()) {
       return count > (InternalTime.MAX - Math.max(0, start)) / leastWidth()
           ? InternalTime.MAX
           : start + count * leastWidth();
     }
-    long next = start;
-    for (long i = 0; i < count && next != InternalTime.MAX; i++) {
-      next = end(next);
-    }
-    return next;
+    double mean = isOfMonths() ? width.months() * MONTH_MICROS_MEAN : width.clampedMicros();
+    // The middle of a bucket is in it, however long the months and days before it were.
+    double middle = InternalTime.of(time, start) + (count + 0.5) * mean;
+    return middle >= InternalTime.MAX - mean
+        ? InternalTime.MAX
+        : Math.max(end(start), start(InternalTime.physical(time, (long) middle)));
   }
 
   /**

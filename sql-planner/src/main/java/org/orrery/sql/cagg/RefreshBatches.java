@@ -51,10 +51,11 @@ final class RefreshBatches {
       target.add(new Window(target.removeLast().start(), start));
     }
     // Before the first row and behind the last there is nothing to cut.
-    long next = Math.max(start, Math.min(range.end(), buckets.start(filled.start())));
+    long first = buckets.start(Math.max(filled.start(), buckets.earlyTime()));
+    long next = Math.max(start, Math.min(range.end(), first));
     long last = Math.min(range.end(), filled.end());
     long most = options.bucketsPerBatch();
-    if (buckets.isFixed() && next < last) {
+    if (next < last) {
       most = Math.max(most, Long.divideUnsigned(last - next, buckets.leastWidth()) / COUNT_MAX);
     }
     while (start < range.end()) {
