@@ -310,6 +310,19 @@ select * from pg_partition_tree('o_a') order by 1::text, relid::text;
 --> o21_a_idx | o2_a_idx | t | 2
 --> o2_a_idx | o_a | f | 1
 --> o_a | NULL | f | 0
+-- An index is a part of one index only.
+create table twice (a int) partition by list (a);
+create table twice1 partition of twice for values in (1);
+create index twice_whole on twice (a);
+create index twice_only on only twice (a);
+alter index twice_only attach partition twice1_a_idx;
+--> ERROR | 55000 | cannot attach index "twice1_a_idx" as a partition of index "twice_only"
+--> detail: Index "twice1_a_idx" is already attached to another index.
+alter index twice_whole attach partition twice1_a_idx;
+select inhparent::regclass::text from pg_inherits where inhrelid = 'twice1_a_idx'::regclass;
+--> (inhparent text)
+--> twice_whole
+drop table twice;
 create table w (a int not null) partition by list (a);
 create table w1 partition of w for values in (1);
 alter table only w add constraint w_k unique (a);

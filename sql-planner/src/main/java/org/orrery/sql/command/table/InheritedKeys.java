@@ -317,6 +317,10 @@ final class InheritedKeys {
       throw refused.withDetail(
           "Another index is already attached for partition \"" + partition.name() + "\".");
     }
+    InheritanceEntry part = catalog.inheritance(index.oid());
+    if (part != null && !part.parents().isEmpty()) {
+      throw refused.withDetail("Index \"" + name + "\" is already attached to another index.");
+    }
     if (index.isInvalid()) {
       throw refused.withDetail("Index \"" + name + "\" is not valid.");
     }
