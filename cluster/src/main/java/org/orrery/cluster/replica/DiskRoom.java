@@ -41,13 +41,8 @@ record DiskRoom(long freeBytes, long scaledBytes) {
     return nodes.stream()
         .filter(node -> node.role() == NodeStatus.Role.FOLLOWER)
         .filter(node -> node.state() != NodeStatus.State.UNREACHABLE && node.freeBytes() >= 0)
-        .filter(node -> !isEmptied(node))
+        .filter(node -> !node.isEmptied())
         .toList();
-  }
-
-  /** Such a node may vote, but its room is of no use to a commit until it has files. */
-  private static boolean isEmptied(NodeStatus node) {
-    return node.state() == NodeStatus.State.COPYING && node.progress().durableIndex() == 0;
   }
 
   private static int majority(List<NodeStatus> nodes) {

@@ -164,13 +164,13 @@ final class MemberChanges {
     await(
         term,
         () -> {
-          List<NodeStatus> learners =
+          List<NodeStatus> awaited =
               node.statuses().stream()
-                  .filter(each -> each.role() == NodeStatus.Role.LEARNER)
+                  .filter(each -> !hasJoined(each))
                   .filter(each -> Peers.find(newcomers, each.name()) != null)
                   .toList();
           NodeStatus silent =
-              learners.stream()
+              awaited.stream()
                   .filter(each -> each.state() == NodeStatus.State.UNREACHABLE)
                   .findFirst()
                   .orElse(null);
@@ -183,8 +183,13 @@ final class MemberChanges {
                     silent.name())
                 .withHint("It joins when it is back; orrery.remove_node() gives it up.");
           }
-          return learners.isEmpty() && node.raft().areMembersSettled(term);
+          return awaited.isEmpty() && node.raft().areMembersSettled(term);
         });
+  }
+
+  /** A vote does not tell: the last of three nodes has one before it has files. */
+  static boolean hasJoined(NodeStatus node) {
+    return node.role() != NodeStatus.Role.LEARNER && node.progress().durableIndex() > 0;
   }
 
   /** Moves a node's chunks to the others, and takes it out of the cluster. */
@@ -221,11 +226,12 @@ final class MemberChanges {
       throw unfit("node \"%s\" leads the cluster", name).withHint("Call orrery.drain() first.");
     }
     Members rest = members.without(name);
-    requireEnoughLeft(members, rest);
+    List<NodeStatus> statuses = node.statuses();
+    requireEnoughLeft(members, name, statuses);
     long answering =
-        node.statuses().stream()
+        statuses.stream()
             .filter(each -> !each.name().equals(name) && each.role() != NodeStatus.Role.LEARNER)
-            .filter(each -> each.state() != NodeStatus.State.UNREACHABLE)
+            .filter(each -> each.state() != NodeStatus.State.UNREACHABLE && !each.isEmptied())
             .count();
     if (answering <= rest.voterCount() / 2) {
       throw unfit("too few nodes would answer without node \"%s\"", name);
@@ -234,7 +240,8 @@ final class MemberChanges {
   }
 
   /** A node goes only when its successor has all data and votes. */
-  static void requireEnoughLeft(Members members, Members rest) {
+  static void requireEnoughLeft(Members members, String name, List<NodeStatus> statuses) {
+    Members rest = members.without(name);
     // A server that was alone may give up nodes that never came.
     if (members.voterCount() > 1 && rest.all().size() < Peers.MEMBERS_MIN) {
       throw unfit("a cluster has at least %d nodes", Peers.MEMBERS_MIN)
@@ -243,6 +250,14 @@ final class MemberChanges {
     if (rest.voterCount() < Math.min(members.voterCount(), Peers.MEMBERS_MIN)) {
       throw unfit("a cluster has at least %d nodes that vote", Peers.MEMBERS_MIN)
           .withHint("Wait until orrery.cluster shows no learner.");
+    }
+    Members whole = members;
+    for (NodeStatus status : statuses) {
+      whole = status.isEmptied() ? whole.without(status.name()) : whole;
+    }
+    if (whole.without(name).voterCount() < Math.min(whole.voterCount(), Peers.MEMBERS_MIN)) {
+      throw unfit("too few nodes would have all data without node \"%s\"", name)
+          .withHint("Wait until orrery.cluster shows no node as copying.");
     }
   }
 

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.orrery.cluster.raft.Member;
 import org.orrery.cluster.raft.Members;
 import org.orrery.cluster.raft.Peer;
+import org.orrery.storage.api.cluster.NodeStatus;
+import org.orrery.storage.api.cluster.NodeStatus.State;
 
 class MemberChangesTest {
 
@@ -22,8 +25,32 @@ class MemberChangesTest {
     return members;
   }
 
-  private static void remove(String name, String nodes) {
-    MemberChanges.requireEnoughLeft(members(nodes), members(nodes).without(name));
+  private static void remove(String name, String nodes, NodeStatus... statuses) {
+    MemberChanges.requireEnoughLeft(members(nodes), name, List.of(statuses));
+  }
+
+  private static NodeStatus voter(String name, State state, long durableIndex) {
+    var progress = new NodeStatus.Progress(1, 7, durableIndex, durableIndex, 0, 0);
+    return new NodeStatus(name, "", NodeStatus.Role.FOLLOWER, state, progress, -1, -1, "");
+  }
+
+  @Test
+  void aVoterHasJoinedOnceItHasFiles() {
+    assertThat(MemberChanges.hasJoined(voter("C", State.COPYING, 0))).isFalse();
+    assertThat(MemberChanges.hasJoined(voter("C", State.UNREACHABLE, 0))).isFalse();
+    // It still fetches its share of the chunks.
+    assertThat(MemberChanges.hasJoined(voter("C", State.COPYING, 7))).isTrue();
+  }
+
+  @Test
+  void aVoterWithoutFilesSucceedsNoNode() {
+    NodeStatus emptied = voter("C", State.COPYING, 0);
+
+    assertThatThrownBy(() -> remove("B", "ABCD", emptied)).hasMessageContaining("all data");
+    assertThatCode(() -> remove("C", "ABCD", emptied)).doesNotThrowAnyException();
+    assertThatCode(() -> remove("B", "ABCDE", emptied)).doesNotThrowAnyException();
+    assertThatCode(() -> remove("B", "ABCD", voter("C", State.COPYING, 7)))
+        .doesNotThrowAnyException();
   }
 
   @Test

@@ -16,15 +16,20 @@ public record NodeStatus(
     long volumeBytes,
     String version) {
 
+  /** Whether the node copies and has confirmed no change. It may vote, but no commit counts it. */
+  public boolean isEmptied() {
+    return state == State.COPYING && progress.durableIndex() == 0;
+  }
+
   /** What a node does. */
   public enum Role {
     /** Runs all statements, and has no other nodes. */
     ALONE,
     /** Runs all statements. */
     LEADER,
-    /** Makes all changes of files, and votes. */
+    /** Votes, and makes all changes of files unless it is copying them. */
     FOLLOWER,
-    /** Gets the leader's files, and votes once it has them. */
+    /** Gets the leader's files, and does not vote yet. */
     LEARNER
   }
 
