@@ -260,3 +260,34 @@ select count(*) from (values (box '(1,-1),(20,1)')) v (b) join spot on point(x, 
 select count(*) from (values (box '(1,-1),(20,1)')) v (b) join spot on point(x, 0) <@ b and is_shown;
 --> (count int8)
 --> 16
+
+-- Conditions that columns answer need no marks, however they are written, so readers go on.
+create table mail (id int, is_due bool, is_sent bool, state varchar(9), tries int);
+insert into mail select g, g % 100 = 1, case when g > 2 then g % 100 > 2 end, case g % 100 when 3 then 'a' when 4 then 'b' else 'c' end, nullif(g % 100 / 99, 0)
+from generate_series(1, 3000) g;
+--> 3000 rows
+begin;
+create index on mail (id) where is_due is true;
+create index on mail (id) where is_sent is false and 'c' = state;
+create index on mail (id) where not (is_due or is_sent);
+create index on mail (id) where state = 'a' or (state = 'b' or 'd' = state);
+create index on mail (id) where not (tries is null) and 0 < tries;
+select count(*) from pg_locks where relation = 'mail'::regclass and pid = pg_backend_pid() and mode = 'AccessExclusiveLock';
+--> (count int8)
+--> 0
+commit;
+select count(*), sum(id) from mail where is_due is true;
+--> (count int8, sum int8)
+--> 30 | 43530
+select count(*), sum(id) from mail where is_sent is false and 'c' = state;
+--> (count int8, sum int8)
+--> 88 | 133587
+select count(*), sum(id) from mail where not (is_due or is_sent);
+--> (count int8, sum int8)
+--> 59 | 90058
+select count(*), sum(id) from mail where state = 'a' or state = 'b';
+--> (count int8, sum int8)
+--> 60 | 87210
+select count(*), sum(id) from mail where not (tries is null) and 0 < tries;
+--> (count int8, sum int8)
+--> 30 | 46470

@@ -165,20 +165,64 @@ public final class IndexLookups {
     return columns;
   }
 
+  /** The parts that must all hold, without IS TRUE or IS FALSE and with NOT moved inside of OR. */
   private static List<Expression> conjuncts(Expression condition) {
-    return condition instanceof Expression.And and
-        ? and.operands().stream().flatMap(each -> conjuncts(each).stream()).toList()
-        : List.of(condition);
+    return switch (condition) {
+      case Expression.And and ->
+          and.operands().stream().flatMap(each -> conjuncts(each).stream()).toList();
+      case Expression.BooleanTest(var operand, var value, boolean negated, int at)
+          when !negated && value != Expression.TruthValue.UNKNOWN ->
+          conjuncts(
+              value == Expression.TruthValue.TRUE ? operand : new Expression.Not(operand, at));
+      case Expression.Not(Expression.Or or, int at) ->
+          or.operands().stream()
+              .flatMap(each -> conjuncts(new Expression.Not(each, at)).stream())
+              .toList();
+      case Expression.Not(Expression.NullTest test, int at) ->
+          List.of(new Expression.NullTest(test.operand(), !test.negated(), at));
+      default -> List.of(condition);
+    };
+  }
+
+  private static Expression uncast(Expression operand) {
+    return operand instanceof Expression.TypeCast cast ? cast.operand() : operand;
+  }
+
+  /** The side of a comparison that is a column, the left one if both are; else the right one. */
+  private static Expression compared(Expression.OperatorCall call) {
+    Expression left = call.left();
+    return left != null && uncast(left) instanceof Expression.ColumnRef ? left : call.right();
+  }
+
+  /** The column that each branch of an OR sets equal to something, as IN does; else null. */
+  private static @Nullable Expression listed(Expression.Or or) {
+    Expression column = null;
+    for (Expression branch : or.operands()) {
+      Expression each =
+          switch (branch) {
+            case Expression.Or inner -> listed(inner);
+            case Expression.OperatorCall call when call.operator().symbol().equals("=") ->
+                compared(call);
+            default -> null;
+          };
+      if (each == null
+          || !(uncast(each) instanceof Expression.ColumnRef name)
+          || (column instanceof Expression.ColumnRef first
+              && !first.names().equals(name.names()))) {
+        return null;
+      }
+      column = name;
+    }
+    return column;
   }
 
   private static @Nullable ColumnEntry columnOf(TableEntry table, @Nullable Expression operand) {
-    return (operand instanceof Expression.TypeCast cast ? cast.operand() : operand)
-            instanceof Expression.ColumnRef name
+    return operand != null && uncast(operand) instanceof Expression.ColumnRef name
         ? table.column(name.names().getLast())
         : null;
   }
 
-  /** The operand of [NOT] IN, ANY, ALL, BETWEEN, IS NOT NULL or a comparison; else null. */
+  /** The operand of a list, ANY, ALL, BETWEEN, IS NOT NULL or a comparison; else null. */
   private static @Nullable Expression narrowed(Expression condition) {
     return switch (condition) {
       case Expression.InList in -> in.operand();
@@ -186,7 +230,8 @@ public final class IndexLookups {
       case Expression.Between between -> between.operand();
       case Expression.NullTest test when test.negated() -> test.operand();
       case Expression.OperatorCall call when RANGES.contains(call.operator().symbol()) ->
-          call.left();
+          compared(call);
+      case Expression.Or or -> listed(or);
       default -> null;
     };
   }
@@ -199,11 +244,11 @@ public final class IndexLookups {
     return switch (condition) {
       case Expression.Not not -> not.operand();
       case Expression.NullTest test when !test.negated() -> test.operand();
-      case Expression.OperatorCall(var operator, Expression left, Expression right, int _)
-          when left != null
-              && operator.symbol().equals("=")
-              && !(right instanceof Expression.ColumnRef) ->
-          left;
+      case Expression.OperatorCall call
+          when call.operator().symbol().equals("=")
+              && !(call.left() instanceof Expression.ColumnRef
+                  && call.right() instanceof Expression.ColumnRef) ->
+          compared(call);
       default -> condition;
     };
   }
