@@ -244,7 +244,7 @@ final class ColumnTypeChange {
       session.apply(change.put(after));
     } else {
       EventTriggers.of(session).rewriting(table, EventTriggers.TYPE_CHANGED);
-      indexes.forEach(index -> change.put(new StoredKeyChoice(session).storedAnew(after, index)));
+      indexes.forEach(index -> change.put(new StoredKeyChoice(session).keyedAnew(after, index)));
       rewrite(table, after, changes, change);
     }
     StorageSettingsEntry settings = session.catalog().storageSettings(table.oid());

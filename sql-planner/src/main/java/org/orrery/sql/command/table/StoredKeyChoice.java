@@ -105,14 +105,24 @@ final class StoredKeyChoice {
    * @param mayRewrite whether a table without chunks may be rewritten for look-ups
    */
   IndexEntry stored(TableEntry table, IndexEntry index, boolean mayRewrite) {
-    return withColumns(
-        table,
-        index,
-        mayRewrite && lacksValues(table, index) && ChunkLayout.of(session, table).isEmpty());
+    return mayRewrite && lacksValues(table, index) && ChunkLayout.of(session, table).isEmpty()
+        ? storedAnew(table, index)
+        : withColumns(table, index, false);
   }
 
-  /** The same for a table whose rows are rewritten anyway. */
+  /** The same for a table whose rows are rewritten for this index. */
   IndexEntry storedAnew(TableEntry table, IndexEntry index) {
+    IndexEntry keyed = keyedAnew(table, index);
+    return !index.isInvalid() && lacksCondition(table, index)
+        ? keyed.withConditionStoredAs(newColumn())
+        : keyed;
+  }
+
+  /**
+   * The same for a table that is rewritten for another reason. An index without marks gets none,
+   * since its table may have rows for which its condition fails.
+   */
+  IndexEntry keyedAnew(TableEntry table, IndexEntry index) {
     return withColumns(table, index, true);
   }
 
@@ -177,10 +187,7 @@ final class StoredKeyChoice {
         keys.set(i, key.withStoredAs(isKept ? newColumn() : 0));
       }
     }
-    IndexEntry keyed = index.withKeys(keys, index.predicateSql());
-    return mayRewrite && lacksCondition(table, index)
-        ? keyed.withConditionStoredAs(newColumn())
-        : keyed;
+    return index.withKeys(keys, index.predicateSql());
   }
 
   private int newColumn() {
