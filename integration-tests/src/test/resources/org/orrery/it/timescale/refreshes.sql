@@ -160,3 +160,17 @@ CALL refresh_continuous_aggregate('outliers_hourly', NULL, NULL, options => '{"b
 SELECT sum(sum) FROM outliers_hourly;
 --> (sum numeric)
 --> 5
+
+-- Time without chunks takes no batch, so a row from a wrong clock does not hold up the others.
+CREATE TABLE wrong_clock (at timestamptz NOT NULL, value int) WITH (tsdb.hypertable, tsdb.partition_column = 'at', tsdb.chunk_interval = '1 day');
+INSERT INTO wrong_clock VALUES ('1970-01-01 00:00+00', 1), ('2020-01-01 12:00+00', 2), ('2020-01-02 12:00+00', 4), ('2099-01-01 00:00+00', 8);
+--> 4 rows
+CREATE MATERIALIZED VIEW wrong_clock_hourly WITH (timescaledb.continuous) AS SELECT time_bucket('1 hour', at) AS b, sum(value) FROM wrong_clock GROUP BY 1 WITH NO DATA;
+CALL refresh_continuous_aggregate('wrong_clock_hourly', NULL, NULL, options => '{"buckets_per_batch": 24, "max_batches_per_execution": 2, "refresh_newest_first": false}');
+SELECT sum(sum) FROM wrong_clock_hourly;
+--> (sum numeric)
+--> 3
+CALL refresh_continuous_aggregate('wrong_clock_hourly', NULL, NULL, options => '{"buckets_per_batch": 24, "max_batches_per_execution": 2}');
+SELECT sum(sum) FROM wrong_clock_hourly;
+--> (sum numeric)
+--> 15

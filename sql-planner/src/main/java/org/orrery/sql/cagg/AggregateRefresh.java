@@ -290,13 +290,19 @@ public final class AggregateRefresh {
         after(InternalTime.physical(time, logged.high())));
   }
 
-  /** The times that the source has rows of; empty when it has none. */
-  private Window filled(ContinuousAggregate aggregate) {
+  /** The times of the source's chunks, from its first row to its last. */
+  private List<Window> filled(ContinuousAggregate aggregate) {
     Object first = statements.value(edgeTime("min", aggregate), session.snapshot());
     Object last = statements.value(edgeTime("max", aggregate), session.snapshot());
-    return first instanceof Long start && last instanceof Long end
-        ? new Window(start, after(end))
-        : new Window(InternalTime.MAX, InternalTime.MAX);
+    if (!(first instanceof Long start && last instanceof Long end)) {
+      return List.of();
+    }
+    var rows = new Window(start, after(end));
+    return Window.merged(
+        session.tables().chunks(aggregate.query().source().storageId(), session.snapshot()).stream()
+            .map(chunk -> new Window(chunk.rangeStart(), chunk.rangeEnd()).intersect(rows))
+            .filter(each -> !each.isEmpty())
+            .toList());
   }
 
   private static long after(long time) {

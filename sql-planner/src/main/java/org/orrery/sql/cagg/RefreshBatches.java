@@ -27,9 +27,9 @@ final class RefreshBatches {
    * Cuts the work. Ranges that are near each other share a batch.
    *
    * @param ranges what is to be computed, by time
-   * @param filled the times that there are rows of
+   * @param filled where rows may be, by time; only buckets there count for the size of a batch
    */
-  void split(ContinuousAggregate aggregate, List<Window> ranges, Window filled) {
+  void split(ContinuousAggregate aggregate, List<Window> ranges, List<Window> filled) {
     Buckets buckets = aggregate.query().buckets();
     var all = new ArrayList<Window>();
     for (Window range : ranges) {
@@ -44,26 +44,33 @@ final class RefreshBatches {
     batches = isCut ? all.subList(0, (int) most) : all;
   }
 
-  private void cut(Window range, Buckets buckets, Window filled, List<Window> target) {
+  private void cut(Window range, Buckets buckets, List<Window> filled, List<Window> target) {
     long start = range.start();
     if (start < reach) {
       start = Math.min(reach, range.end());
       target.add(new Window(target.removeLast().start(), start));
     }
-    // Before the first row and behind the last there is nothing to cut.
-    long first = buckets.start(Math.max(filled.start(), buckets.earlyTime()));
-    long next = Math.max(start, Math.min(range.end(), first));
-    long last = Math.min(range.end(), filled.end());
-    long most = options.bucketsPerBatch();
-    if (next < last) {
-      most = Math.max(most, Long.divideUnsigned(last - next, buckets.leastWidth()) / COUNT_MAX);
+    var rest = new Window(start, range.end());
+    List<Window> parts = filled.stream().map(rest::intersect).filter(it -> !it.isEmpty()).toList();
+    long most = Math.max(options.bucketsPerBatch(), leastPerBatch(parts, buckets));
+    for (Window part : parts) {
+      long first = buckets.start(Math.max(part.start(), buckets.earlyTime()));
+      for (long next = Math.max(reach, first); next < part.end(); next = reach) {
+        if (reach > start) {
+          target.add(new Window(start, next));
+          start = next;
+        }
+        reach = buckets.after(next, most);
+      }
     }
-    while (start < range.end()) {
-      reach = buckets.after(next, most);
-      next = reach >= last ? range.end() : reach;
-      target.add(new Window(start, next));
-      start = next;
+    if (start < range.end()) {
+      target.add(new Window(start, range.end()));
     }
+  }
+
+  private static long leastPerBatch(List<Window> parts, Buckets buckets) {
+    long length = parts.stream().mapToLong(part -> part.end() - part.start()).sum();
+    return Long.divideUnsigned(Long.divideUnsigned(length, buckets.leastWidth()), COUNT_MAX);
   }
 
   /** The batches, in their order. */
