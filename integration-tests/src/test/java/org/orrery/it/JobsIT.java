@@ -287,8 +287,8 @@ class JobsIT extends HypertableSession {
     String idles =
         "CREATE OR REPLACE PROCEDURE idles(job_id int, config jsonb) LANGUAGE plpgsql AS 'BEGIN"
             + " END'";
-    execute("CREATE DATABASE busy");
-    try (Connection busy = DriverManager.getConnection(subject().url("busy"));
+    execute("CREATE DATABASE busy_jobs");
+    try (Connection busy = DriverManager.getConnection(subject().url("busy_jobs"));
         Statement statement = busy.createStatement()) {
       statement.execute(idles);
       statement.execute("SELECT add_job('idles', interval '30 milliseconds')");
@@ -298,7 +298,7 @@ class JobsIT extends HypertableSession {
           "SELECT total_successes > 2 FROM timescaledb_information.job_stats WHERE job_id >= 1000",
           "t");
     } finally {
-      execute("DROP DATABASE busy WITH (FORCE)");
+      execute("DROP DATABASE busy_jobs WITH (FORCE)");
     }
   }
 

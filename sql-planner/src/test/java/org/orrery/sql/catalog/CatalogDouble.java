@@ -12,6 +12,14 @@ import org.orrery.storage.api.ChunkInfo;
 public abstract class CatalogDouble implements Catalog {
 
   @Override
+  public List<TableEntry> hypertables() {
+    return relations().stream()
+        .filter(relation -> relation instanceof TableEntry table && table.hypertable() != null)
+        .map(TableEntry.class::cast)
+        .toList();
+  }
+
+  @Override
   public List<ForeignKeyEntry> foreignKeys(int tableOid) {
     return List.of();
   }
