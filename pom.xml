@@ -40,12 +40,12 @@
     <format.phase>verify</format.phase>
     <format.mode>--dry-run --set-exit-if-changed</format.mode>
     <!-- How often the crash tests kill the server. -->
-    <it.kills>5</it.kills>
+    <it.kills>2</it.kills>
     <it.big.rows>1000000</it.big.rows>
-    <it.mixed.seconds>15</it.mixed.seconds>
+    <it.mixed.seconds>8</it.mixed.seconds>
     <fuzz.seconds>0</fuzz.seconds>
-    <crash.points>400</crash.points>
-    <fault.points>210</fault.points>
+    <crash.points>100</crash.points>
+    <fault.points>56</fault.points>
     <it.queries>400</it.queries>
     <it.flights.step>6</it.flights.step>
     <!-- Whether PostgreSQL checks again the recorded scripts that it has confirmed. -->
@@ -56,6 +56,8 @@
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders</jvm.flags>
+    <!-- How far javac's JVM compiles javac. For a run of a minute the optimizing compiler costs more than it saves. -->
+    <javac.tier>1</javac.tier>
     <!-- How JVMs of tests and their servers compile: fast, since most of their code runs a few times only. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- How many test classes run side by side, each in a JVM of its own. -->
@@ -413,8 +415,10 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
-              <!-- As fast as with the optimizing compiler, and leaves a processor to another module. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:TieredStopAtLevel=${javac.tier}</arg>
+              <arg>-J-XX:InlineSmallCode=1000</arg>
+              <arg>-J-XX:MaxInlineLevel=6</arg>
+              <arg>-J-XX:FreqInlineSize=150</arg>
               <arg>-J-XX:+UseParallelGC</arg>
             </compilerArgs>
           </configuration>
@@ -587,7 +591,7 @@
                 </goals>
                 <configuration>
                   <executable>java</executable>
-                  <commandlineArgs>-jar target/format/google-java-format-all-deps.jar ${format.mode} @target/format/files</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xms1g -jar target/format/google-java-format-all-deps.jar ${format.mode} @target/format/files</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
@@ -649,10 +653,9 @@
         </plugins>
       </build>
     </profile>
-    <!-- `./mvnw -Psoak verify`: fifty times as many crash points and I/O faults, Jazzer five
-         minutes for each fuzz test, fifty times as many random queries, all flights, ten times as
-         many kills, twenty times as many rows in one transaction, ten minutes of mixed ingest, a
-         thousand interleavings for each model check. -->
+    <!-- `./mvnw -Psoak verify`: far more crash points, I/O faults, kills, random queries and
+         interleavings, Jazzer five minutes for each fuzz test, all flights, busier clients of
+         clusters, and all tests through a follower. -->
     <profile>
       <id>soak</id>
       <properties>
@@ -668,7 +671,7 @@
         <it.flights.step>1</it.flights.step>
         <it.confirm>true</it.confirm>
         <it.follower>*IT</it.follower>
-        <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000</model.flags>
+        <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000 -Dorrery.keeping.seeds=200 -Dorrery.replica.points=2000 -Dorrery.chunk.seeds=50 -Dorrery.it.histories=20 -Dorrery.it.rest.millis=20</model.flags>
       </properties>
     </profile>
     <!-- `./mvnw -N -Pformat validate` formats every Java file in place. -->

@@ -101,7 +101,6 @@
             </goals>
             <configuration>
               <includes>${it.follower}</includes>
-              <forkCount>1</forkCount>
               <reportsDirectory>${project.build.directory}/follower-reports</reportsDirectory>
               <summaryFile>${project.build.directory}/follower-reports/summary.xml</summaryFile>
               <systemPropertyVariables>
@@ -111,7 +110,7 @@
           </execution>
         </executions>
         <configuration>
-          <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC</argLine>
+          <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC ${model.flags}</argLine>
           <forkCount>${test.jvms}</forkCount>
           <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>

@@ -10,6 +10,11 @@
   <artifactId>sql-planner</artifactId>
   <description>SQL: from text to operators over batches.</description>
 
+  <properties>
+    <!-- Error Prone needs minutes for this module, so the optimizing compiler pays. -->
+    <javac.tier>4</javac.tier>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.orrery</groupId>

@@ -27,7 +27,7 @@ import org.orrery.base.seam.sim.SimFileStore;
 class LocalNodeCrashTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int POINTS = Integer.getInteger("orrery.node.points", 400);
+  private static final int POINTS = Integer.getInteger("orrery.node.points", 100);
   private static final int ROUNDS = 30;
 
   /** One in so many changes of a run is looked at; every run begins at another. */

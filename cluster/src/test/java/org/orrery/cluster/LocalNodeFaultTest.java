@@ -25,7 +25,7 @@ import org.orrery.base.seam.sim.SimFileStore;
 class LocalNodeFaultTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int POINTS = Integer.getInteger("orrery.fault.points", 210);
+  private static final int POINTS = Integer.getInteger("orrery.fault.points", 56);
   private static final int REPORTED = 500;
   private static final int ROUNDS = 8;
   private static final int STARTS = 2;

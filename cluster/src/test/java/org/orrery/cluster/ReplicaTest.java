@@ -18,7 +18,11 @@ import org.orrery.cluster.replica.SimReplicas;
 class ReplicaTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int POINTS = Integer.getInteger("orrery.replica.points", 120);
+  private static final int POINTS = Integer.getInteger("orrery.replica.points", 30);
+
+  /** Within so many points a planted fault must show. */
+  private static final int NOTICED_POINTS = 120;
+
   private static final int ROUNDS = 30;
   private static final String SEGMENTS = "segments/.*\\.oseg.*";
   private static final String MANIFESTS = "manifest/.*\\.manifest";
@@ -36,7 +40,7 @@ class ReplicaTest {
 
   @Test
   void whicheverChangeIsTheLastAnotherNodeGoesOn() {
-    loseAll(ReplicaTest::honestReplica);
+    loseAll(POINTS, ReplicaTest::honestReplica);
   }
 
   /** Every other replica had a power cut of its own before. */
@@ -48,7 +52,8 @@ class ReplicaTest {
   }
 
   private static void assertNoticed(Heir heir) {
-    assertThatThrownBy(() -> loseAll(heir)).hasMessageContaining("lost after change");
+    assertThatThrownBy(() -> loseAll(NOTICED_POINTS, heir))
+        .hasMessageContaining("lost after change");
   }
 
   @Test
@@ -66,10 +71,10 @@ class ReplicaTest {
     assertNoticed((replicas, last, _) -> replicas.replicaWithLate(MANIFESTS, last, last));
   }
 
-  private static void loseAll(Heir heir) {
+  private static void loseAll(int pointsMax, Heir heir) {
     int points = 0;
-    for (long seed = SEED; points < POINTS; seed++) {
-      points += lose(seed, POINTS - points, heir);
+    for (long seed = SEED; points < pointsMax; seed++) {
+      points += lose(seed, pointsMax - points, heir);
     }
   }
 

@@ -28,7 +28,7 @@ import org.orrery.it.harness.RowSet;
 @Timeout(600)
 class AggregateHistoryIT {
 
-  private static final int HISTORIES = Integer.getInteger("orrery.it.histories", 3);
+  private static final int HISTORIES = Integer.getInteger("orrery.it.histories", 1);
   private static final long SEED = Long.getLong("orrery.seed", 20260101);
   private static final int STEPS = 60;
   private static final int WRITERS = 3;

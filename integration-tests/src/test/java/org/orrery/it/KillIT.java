@@ -31,7 +31,7 @@ import org.postgresql.copy.CopyIn;
 @Timeout(1800)
 class KillIT {
 
-  private static final int KILLS = Integer.getInteger("orrery.it.kills", 5);
+  private static final int KILLS = Integer.getInteger("orrery.it.kills", 2);
   private static final long SEED = Long.getLong("orrery.seed", 20260101);
 
   /** Processor time: the promise is 5 s by the clock, but the machines that run tests are busy. */

@@ -41,7 +41,7 @@ import org.postgresql.copy.CopyManager;
 @Timeout(1200)
 class MixedIngestIT {
 
-  private static final int SECONDS = Integer.getInteger("orrery.it.mixed.seconds", 15);
+  private static final int SECONDS = Integer.getInteger("orrery.it.mixed.seconds", 8);
   private static final int[] LATE_PERCENT = {0, 10, 50};
   private static final int READERS = 4;
   private static final int BATCH_ROWS = 1000;

@@ -28,8 +28,7 @@ import org.orrery.cluster.replica.SimCluster.World;
 class CopiesSimulationTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int SEEDS =
-      Math.max(1, Integer.getInteger("orrery.cluster.seeds", 200) / 50);
+  private static final int SEEDS = Math.max(1, Integer.getInteger("orrery.cluster.seeds", 50) / 50);
 
   /** Why node c copies. */
   enum Cause {

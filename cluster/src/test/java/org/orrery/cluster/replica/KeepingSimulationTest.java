@@ -34,7 +34,7 @@ import org.orrery.storage.api.cluster.ChunkPlacement.Rule;
 class KeepingSimulationTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int SEEDS = Integer.getInteger("orrery.keeping.seeds", 12);
+  private static final int SEEDS = Integer.getInteger("orrery.keeping.seeds", 4);
   private static final int FAULTS = 14;
 
   private interface Story {

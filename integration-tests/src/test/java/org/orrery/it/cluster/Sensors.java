@@ -36,7 +36,7 @@ final class Sensors implements AutoCloseable {
   private static final int DAYS = 4;
   private static final int BATCH_ROWS = 20_000;
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
-  private static final long REST_NANOS = 200_000_000;
+  private static final long REST_NANOS = 10 * Workloads.REST_NANOS;
 
   private final OrreryCluster cluster;
   private final List<Thread> clients = new ArrayList<>();

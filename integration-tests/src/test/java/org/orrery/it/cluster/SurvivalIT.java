@@ -23,7 +23,7 @@ import org.orrery.it.harness.OrreryCluster;
 class SurvivalIT {
 
   /** Each fault once; more often if the other tests kill more often. */
-  private static final int ROUNDS = Math.max(1, Integer.getInteger("orrery.it.kills", 5) / 5);
+  private static final int ROUNDS = Math.max(1, Integer.getInteger("orrery.it.kills", 2) / 5);
 
   @Test
   void acknowledgedRowsSurviveEveryFaultOfOneNode() throws SQLException {

@@ -29,8 +29,10 @@ final class Workloads implements AutoCloseable {
   private static final int ACCOUNTS = 11;
   private static final int BATCH_ROWS = 10_000;
 
-  /** Clients leave the nodes most of the processors. */
-  private static final long REST_NANOS = 20_000_000;
+  /** Between two steps of a client. Busier clients slow down every start and copy of a node. */
+  static final long REST_NANOS = Long.getLong("orrery.it.rest.millis", 100) * 1_000_000;
+
+  private static final long RECONNECT_NANOS = 100_000_000;
 
   /** What a client may meet while nodes come and go. */
   static final String EXPECTED_STATES = "08...|57P0.|58030|53[01]00";
@@ -94,7 +96,7 @@ final class Workloads implements AutoCloseable {
       } catch (AssertionError | RuntimeException e) {
         surprises.add(e);
       }
-      LockSupport.parkNanos(5 * REST_NANOS);
+      LockSupport.parkNanos(RECONNECT_NANOS);
     }
   }
 

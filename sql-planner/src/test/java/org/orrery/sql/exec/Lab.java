@@ -12,6 +12,7 @@ import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
+import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.builtin.BuiltinFunctions;
@@ -91,7 +92,7 @@ public final class Lab {
       return NULL;
     }
     var sink = new ByteSink(32);
-    type.codec().formatText(vector, row, new FakeSession().format(), sink);
+    type.codec().formatText(vector, row, FormatSettings.DEFAULT, sink);
     return sink.toString();
   }
 
@@ -102,7 +103,7 @@ public final class Lab {
     }
     Vector vector = Vector.allocate(type.kind(), 1);
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    type.codec().parseText(bytes, 0, bytes.length, -1, new FakeSession().format(), vector, 0);
+    type.codec().parseText(bytes, 0, bytes.length, -1, FormatSettings.DEFAULT, vector, 0);
     return vector.get(0);
   }
 

@@ -12,10 +12,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -87,8 +88,13 @@ class ChunkModelTest {
   private long nextTransaction = 100;
   private int nextValue;
 
+  static LongStream seeds() {
+    return LongStream.iterate(Long.getLong("orrery.seed", 1), seed -> seed + 1)
+        .limit(Integer.getInteger("orrery.chunk.seeds", 2));
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @MethodSource("seeds")
   void scansEqualTheModelUnderRandomOperations(long seed) {
     var random = new Random(seed);
     for (int step = 0; step < 400; step++) {
@@ -109,7 +115,7 @@ class ChunkModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {11, 12, 13, 14, 15, 16})
+  @MethodSource("seeds")
   void manifestAndReplayGiveTheStateThatWasThereBeforeARestart(long seed) {
     var random = new Random(seed);
     for (int step = 0; step < 400; step++) {

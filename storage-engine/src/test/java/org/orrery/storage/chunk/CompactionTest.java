@@ -103,7 +103,7 @@ class CompactionTest {
     assertThat(shard.compact(LIMITS, csn)).isTrue();
 
     List<Row> rows = Tables.rows(shard.chunk, NOW);
-    assertThat(rows).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(byValue(rows)).isEqualTo(byValue(expected));
     assertThat(rows)
         .isSortedAccordingTo(
             Comparator.comparing(Row::tag, Comparator.nullsLast(Comparator.<String>naturalOrder()))
