@@ -101,6 +101,8 @@
             </goals>
             <configuration>
               <includes>${it.follower}</includes>
+              <!-- A second JVM would start a second cluster, which costs what it saves. -->
+              <forkCount>1</forkCount>
               <reportsDirectory>${project.build.directory}/follower-reports</reportsDirectory>
               <summaryFile>${project.build.directory}/follower-reports/summary.xml</summaryFile>
               <systemPropertyVariables>
