@@ -40,6 +40,7 @@ import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.FirstRowsScan;
 import org.orrery.storage.chunk.LastingIds;
 import org.orrery.storage.chunk.container.Quarantine;
+import org.orrery.storage.chunk.container.UnsyncedNames;
 import org.orrery.storage.chunk.scan.HeldSegments;
 import org.orrery.storage.kernel.PartitionHash;
 
@@ -375,10 +376,11 @@ final class LocalTables implements TableAccess {
 
   @Override
   public void buildIndexes(TableSchema schema) {
+    var names = new UnsyncedNames();
     List<Chunk> sealing = new ArrayList<>();
     for (Chunk chunk : chunksOf(schema.storageId())) {
       boolean wasSealing = chunk.version().isSealing();
-      chunk.buildIndexes(schema);
+      chunk.buildIndexes(schema, names);
       if (wasSealing || chunk.version().isSealing()) {
         sealing.add(chunk);
       }
@@ -387,8 +389,9 @@ final class LocalTables implements TableAccess {
       // A segment that is being written, as after a load, was begun without the index.
       boolean _ = maintenance.exclusively(() -> true);
       sealing.forEach(this::finishSealing);
-      sealing.forEach(chunk -> chunk.buildIndexes(schema));
+      sealing.forEach(chunk -> chunk.buildIndexes(schema, names));
     }
+    names.sync();
   }
 
   /** A segment that another node writes outlasts a round of housekeeping. */

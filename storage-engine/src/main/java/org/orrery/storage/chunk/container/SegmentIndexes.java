@@ -222,15 +222,15 @@ public final class SegmentIndexes {
   }
 
   /**
-   * Builds the missing indexes of segments, durably.
+   * Builds the missing indexes of segments; they are durable once {@code names} is synced.
    *
    * @throws OrreryException {@code 53100} or {@code 58030} when a file cannot be written, {@code
    *     XX001} when a segment is damaged and nobody knew
    */
-  static void build(SegmentView[] segments, TableSchema schema) {
+  static void build(SegmentView[] segments, TableSchema schema, UnsyncedNames names) {
     for (SegmentView segment : segments) {
       if (!segment.rows().isDamaged()) {
-        build(segment.rows(), schema);
+        build(segment.rows(), schema, names);
       }
     }
   }
@@ -251,11 +251,17 @@ public final class SegmentIndexes {
    *     XX001} when the segment is damaged
    */
   public static void build(SealedRows rows, TableSchema schema) {
+    var names = new UnsyncedNames();
+    build(rows, schema, names);
+    names.sync();
+  }
+
+  private static void build(SealedRows rows, TableSchema schema, UnsyncedNames names) {
     // Nothing may be asked of a segment that was let go.
     SealedRows.Reader reader = schema.indexes().isEmpty() ? null : rows.open();
     if (reader != null) {
       try (reader) {
-        rows.indexes().buildMissing(rows, schema);
+        rows.indexes().buildMissing(rows, schema, names);
       }
     }
   }
@@ -283,12 +289,13 @@ public final class SegmentIndexes {
     }
   }
 
-  private void buildMissing(SealedRows rows, TableSchema schema) {
+  private void buildMissing(SealedRows rows, TableSchema schema, UnsyncedNames names) {
     building.lock();
     try {
       for (List<Integer> columns : wanted(rows, schema)) {
         if (by(columns) == null) {
           installed(columns, write(rows, schema, columns));
+          names.add(files);
         }
       }
     } finally {
@@ -319,9 +326,7 @@ public final class SegmentIndexes {
         var entries = new TermIndexWriter(reader, rows.rowCount(), columnIds.getFirst(), terms);
         create(temporary, meta, columns, entries::write);
       }
-      SegmentIndex index = place(temporary, path, columnIds);
-      files.syncNames();
-      return index;
+      return place(temporary, path, columnIds);
     }
   }
 
