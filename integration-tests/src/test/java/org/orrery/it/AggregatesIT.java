@@ -82,6 +82,25 @@ class AggregatesIT extends HypertableSession {
   }
 
   @Test
+  void laterBatchesOfARefreshFollowAChangeOfTheCatalog() throws SQLException {
+    String factor = "CREATE OR REPLACE FUNCTION factor() RETURNS int IMMUTABLE RETURN ";
+    execute(
+        factor + 1,
+        "CREATE FUNCTION change() RETURNS int LANGUAGE plpgsql AS 'BEGIN %s; RETURN 0; END'"
+            .formatted(factor + 100),
+        "CREATE FUNCTION changing(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS"
+            + " 'BEGIN RETURN CASE n WHEN 2 THEN n + change() ELSE n END; END'",
+        DAYS.formatted("true", "WITH NO DATA")
+            .replace("sum(value)", "sum(changing(value)) * factor()"));
+
+    execute(
+        "CALL refresh_continuous_aggregate('days', NULL, NULL, options =>"
+            + " '{\"buckets_per_batch\": 1, \"refresh_newest_first\": false}')");
+
+    assertRows("SELECT s FROM days ORDER BY day", "1", "5", "900", "1300", "1700");
+  }
+
+  @Test
   void aRefreshWaitsForAnotherOfTheSameAggregate() throws SQLException {
     execute(DAYS.formatted("true", "WITH NO DATA"));
     String refresh = "CALL refresh_continuous_aggregate('days', NULL, NULL)";

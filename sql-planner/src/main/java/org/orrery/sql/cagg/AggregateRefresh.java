@@ -1,10 +1,8 @@
 package org.orrery.sql.cagg;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -13,11 +11,8 @@ import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.kernel.Timestamps;
-import org.orrery.sql.parser.PgParser;
-import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.ViewText;
-import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
@@ -41,12 +36,14 @@ public final class AggregateRefresh {
 
   private final SessionAccess session;
   private final InternalStatements statements;
+  private final RefreshPlans plans;
   private final int viewOid;
 
   /** For a view, which is to be a continuous aggregate. */
   public AggregateRefresh(SessionAccess session, int viewOid) {
     this.session = session;
     this.statements = new InternalStatements(session);
+    this.plans = new RefreshPlans(session);
     this.viewOid = viewOid;
   }
 
@@ -74,7 +71,7 @@ public final class AggregateRefresh {
     var batches = new RefreshBatches(writable, options);
     if (!writable.isEmpty() && options.bucketsPerBatch() > 0) {
       // It may be another one by now.
-      aggregate = ContinuousAggregate.of(session, viewOid).withSourcesLocked(session);
+      aggregate = aggregate.current(session).withSourcesLocked(session);
       batches.split(aggregate, invalid(aggregate, writable, options.isForced()), filled(aggregate));
     }
     boolean isAny = false;
@@ -82,18 +79,18 @@ public final class AggregateRefresh {
       if (isAny) {
         nextTransaction();
       }
-      aggregate = ContinuousAggregate.of(session, viewOid);
+      aggregate = aggregate.current(session);
       session.lock(aggregate.view(), LockMode.SHARE_UPDATE_EXCLUSIVE);
       session.lock(aggregate.table(), LockMode.ROW_EXCLUSIVE);
       aggregate = aggregate.withSourcesLocked(session);
-      var plans = new HashMap<Window, Plans>();
-      List<Window> ranges = Window.fewer(take(aggregate, batch, options.isForced(), plans));
+      plans.beginBatch();
+      List<Window> ranges = Window.fewer(take(aggregate, batch, options.isForced()));
       if (!ranges.isEmpty() && !isAny) {
         isAny = true;
         tellFirst(aggregate, isFirst);
       }
       for (Window range : ranges) {
-        compute(aggregate, range, plans);
+        compute(aggregate, range);
       }
       if (!ranges.isEmpty()) {
         DirectConversion.afterRefresh(session, aggregate.table());
@@ -117,17 +114,9 @@ public final class AggregateRefresh {
             instanceof ViewEntry direct) {
       // The query is planned as it is stored, so the owner needs no right to use its schemas.
       PlannedStatement query =
-          session.planStored(ViewText.parse(direct.sql()), List.of(), reader(aggregate));
+          session.planStored(ViewText.parse(direct.sql()), List.of(), aggregate.reader());
       session.authorize(query);
     }
-  }
-
-  /**
-   * An aggregate keeps what its owner may see. That is all rows of the owner's own tables: it could
-   * lift FORCE anyway, and a job has none of the settings that such policies ask for.
-   */
-  private static RowReader reader(ContinuousAggregate aggregate) {
-    return new RowReader(aggregate.view().ownerOid(), false, false, true);
   }
 
   private void nextTransaction() {
@@ -225,10 +214,9 @@ public final class AggregateRefresh {
   }
 
   /** What of a window is to be computed anew, by time, which it then is not any more. */
-  private List<Window> take(
-      ContinuousAggregate aggregate, Window window, boolean isForced, Map<Window, Plans> plans) {
+  private List<Window> take(ContinuousAggregate aggregate, Window window, boolean isForced) {
     // Locks all tables before the snapshot is taken, so that it is of the storage that is read.
-    session.maintain(aggregate.view(), () -> plans(aggregate, window, plans));
+    session.maintain(aggregate.view(), () -> plans.of(aggregate, window));
     SqlType time = aggregate.time();
     StateTable log = StateTable.invalidations(session);
     Snapshot snapshot = session.snapshot();
@@ -309,40 +297,17 @@ public final class AggregateRefresh {
     return time == InternalTime.MAX ? time : time + 1;
   }
 
-  private record Plans(PlannedStatement delete, PlannedStatement insert) {}
-
-  /** The statements for all ranges that are limited on the same sides; made as the owner. */
-  private Plans plans(ContinuousAggregate aggregate, Window range, Map<Window, Plans> made) {
-    return made.computeIfAbsent(range.sides(), sides -> plans(aggregate, sides));
+  private void compute(ContinuousAggregate aggregate, Window range) {
+    session.maintain(aggregate.view(), () -> computeAsOwner(aggregate, range));
   }
 
-  private Plans plans(ContinuousAggregate aggregate, Window range) {
-    SqlType time = aggregate.time();
-    String bucket = aggregate.bucket().name();
-    String insert =
-        AggregateSql.insert(
-            aggregate.qualifiedQuery(session), aggregate.table(), aggregate.hiddenBucket(), range);
-    return new Plans(
-        statements.plan(
-            AggregateSql.delete(session.catalog(), aggregate.table(), bucket, range), time, time),
-        session.planStored(
-            (PreparableStatement) PgParser.parse(insert).getFirst().statement(),
-            List.of(time, time),
-            reader(aggregate)));
-  }
-
-  private void compute(ContinuousAggregate aggregate, Window range, Map<Window, Plans> made) {
-    session.maintain(aggregate.view(), () -> computeAsOwner(aggregate, range, made));
-  }
-
-  private void computeAsOwner(
-      ContinuousAggregate aggregate, Window range, Map<Window, Plans> made) {
+  private void computeAsOwner(ContinuousAggregate aggregate, Window range) {
     Window computed = aggregate.query().buckets().computable(range);
-    Plans plans = plans(aggregate, computed, made);
+    RefreshPlans.Plans both = plans.of(aggregate, computed);
     List<Object> limits = List.of(computed.start(), computed.end());
     Snapshot snapshot = session.snapshot();
-    statements.run(plans.delete(), new ArrayList<>(limits), snapshot);
-    statements.run(plans.insert(), new ArrayList<>(limits), snapshot);
+    statements.run(both.delete(), new ArrayList<>(limits), snapshot);
+    statements.run(both.insert(), new ArrayList<>(limits), snapshot);
     if (!aggregate.entry().isMaterializedOnly()) {
       // Aggregates above may have stored what the view showed live, also where no row is now. That
       // holds below the watermark too, which may have passed the range before it was computed.

@@ -14,6 +14,7 @@ import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
+import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -23,9 +24,14 @@ import org.orrery.storage.api.lock.LockMode;
  * @param view what users read
  * @param table what keeps its rows
  * @param query its query
+ * @param catalog the version that these parts are of
  */
 record ContinuousAggregate(
-    ContinuousAggregateEntry entry, ViewEntry view, TableEntry table, AggregateQuery query) {
+    ContinuousAggregateEntry entry,
+    ViewEntry view,
+    TableEntry table,
+    AggregateQuery query,
+    CatalogValue catalog) {
 
   /**
    * The aggregate of a view.
@@ -54,7 +60,8 @@ record ContinuousAggregate(
           entry,
           view,
           table,
-          AggregateQuery.ofStored(session, session.searchPath(), direct.sql(), entry.sourceOid()));
+          AggregateQuery.ofStored(session, session.searchPath(), direct.sql(), entry.sourceOid()),
+          catalog);
     }
     throw Invariant.broken("a continuous aggregate in pieces: " + viewOid);
   }
@@ -67,7 +74,21 @@ record ContinuousAggregate(
   ContinuousAggregate withSourcesLocked(SessionAccess session) {
     query.relations().forEach(each -> session.lock(each, LockMode.ACCESS_SHARE));
     session.lock(query.source(), LockMode.ACCESS_SHARE);
-    return of(session, view.oid());
+    return current(session);
+  }
+
+  /** The aggregate as the session's catalog has it now. */
+  @SuppressWarnings("ReferenceEquality") // Versions of the catalog are told apart by identity.
+  ContinuousAggregate current(SessionAccess session) {
+    return catalog == session.catalog() ? this : of(session, view.oid());
+  }
+
+  /**
+   * An aggregate keeps what its owner may see. That is all rows of the owner's own tables: it could
+   * lift FORCE anyway, and a job has none of the settings that such policies ask for.
+   */
+  RowReader reader() {
+    return new RowReader(view.ownerOid(), false, false, true);
   }
 
   /** The number of the hypertable that keeps its rows. */
