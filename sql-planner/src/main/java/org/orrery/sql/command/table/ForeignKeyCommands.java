@@ -45,6 +45,7 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.table.RowChecks;
+import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.hypertable.HypertableKeys;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -109,9 +110,12 @@ public final class ForeignKeyCommands {
 
   /** While a dump is loaded, the rows of a referenced hypertable are in tables that inherit it. */
   private void checkRows(ForeignKeyEntry key) {
+    TableEntry table = TableTree.table(session.catalog(), key.tableOid());
+    if (!TableRows.exist(session, table)) {
+      return;
+    }
     boolean areInChunks =
         DumpedCatalog.isLoading(session.catalog())
-            && session.catalog().relation(key.tableOid()) instanceof TableEntry table
             && session.catalog().relation(key.referencedOid()) instanceof TableEntry referenced
             && TableTree.isRoot(session.catalog(), referenced)
             && new RowChecks(session).findsKeysWithChildren(table, key, referenced);

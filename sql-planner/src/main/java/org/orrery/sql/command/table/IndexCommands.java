@@ -41,6 +41,7 @@ import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableCounts;
 import org.orrery.sql.table.TableRewrite;
+import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.hypertable.HypertableKeys;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
@@ -307,7 +308,7 @@ public final class IndexCommands {
                 IndexLookups.of(table, index)
                     .forEach(each -> session.tables().dropIndex(table.storageId(), each)));
     session.tables().buildIndexes(session.catalog().storageSchema(changed));
-    if (index.isUnique()) {
+    if (index.isUnique() && TableRows.exist(session, changed)) {
       new RowChecks(session).unique(table, index);
     }
   }
