@@ -139,3 +139,118 @@ insert into spans(k, a[1]) values (2, '2') returning a;
 update spans set c.i = '3' where k = 1 returning c;
 --> (c with_years)
 --> ("3 years",)
+-- Literals as drivers write them.
+CREATE TYPE mood AS ENUM ('sad', 'ok');
+CREATE TABLE w (id int, r float4, d float8, n numeric, s text, m mood, b bytea, i inet, v varchar(2));
+INSERT INTO w (id, r, d, n) VALUES (1, -0.1, -0.1, -0.10) RETURNING r, d, n;
+--> (r float4, d float8, n numeric)
+--> -0.1 | -0.1 | -0.10
+INSERT INTO w (id, r, d, n) VALUES (2, -0.0, -0.0, -0.00) RETURNING r, d, n;
+--> (r float4, d float8, n numeric)
+--> 0 | 0 | 0.00
+INSERT INTO w (id, r, d, n) VALUES (3, 16777217, -3000000000, -1e2) RETURNING r, d, n;
+--> (r float4, d float8, n numeric)
+--> 1.6777216e+07 | -3000000000 | -100
+INSERT INTO w (id, r) VALUES (4, 1e39);
+--> ERROR | 22003 | "1000000000000000000000000000000000000000" is out of range for type real
+INSERT INTO w (id, r) VALUES (4, -1e-50);
+--> ERROR | 22003 | "-0.00000000000000000000000000000000000000000000000001" is out of range for type real
+INSERT INTO w (id, r) VALUES (-4.5, 1.00000005960464477539062501) RETURNING id, r;
+--> (id int4, r float4)
+--> -5 | 1.0000001
+SELECT id FROM w WHERE r = -0.1;
+--> (id int4)
+SELECT id FROM w WHERE d = -0.1;
+--> (id int4)
+--> 1
+SELECT id FROM w WHERE r = 16777217;
+--> (id int4)
+UPDATE w SET r = r + 0.100000001 WHERE id = 1 RETURNING r;
+--> (r float4)
+--> -4.901161e-10
+UPDATE w SET r = 0.100000001, id = id + -0.5 WHERE id = 1 RETURNING id, r;
+--> (id int4, r float4)
+--> 1 | 0.1
+INSERT INTO w (id, s, m) VALUES (5, 'it''s $1', 'ok'), (6, E'a\\''\'\n$', 'sad') RETURNING to_json(s), m;
+--> (to_json json, m mood)
+--> "it's $1" | ok
+--> "a\\''\n$" | sad
+INSERT INTO w (id, s, m) VALUES (7, '', 'glad');
+--> ERROR | 22P02 | invalid input value for enum mood: "glad"
+--> position: 41
+INSERT INTO w (id, s) VALUES (7, E'a'
+  'b') RETURNING s;
+--> (s text)
+--> ab
+INSERT INTO w (id, s) VALUES (7, E'a'
+  'c') RETURNING s;
+--> (s text)
+--> ac
+SELECT id FROM w WHERE m < 'ok';
+--> (id int4)
+--> 6
+ALTER TYPE mood ADD VALUE 'glad' BEFORE 'sad';
+ALTER TYPE mood RENAME VALUE 'ok' TO 'fine';
+SELECT id FROM w WHERE m < 'ok';
+--> ERROR | 22P02 | invalid input value for enum mood: "ok"
+--> position: 28
+SELECT id FROM w WHERE m < 'glad';
+--> (id int4)
+SELECT count(*) FROM (SELECT id FROM w WHERE m IN ('fine', 'sad')) q WHERE id > 5;
+--> (count int8)
+--> 1
+INSERT INTO w (b, i, v) VALUES ('\x01'::bytea, '::1'::inet, 'ab'::varchar) RETURNING b, i, v;
+--> (b bytea, i inet, v varchar)
+--> \x01 | ::1 | ab
+INSERT INTO w (b, i, v) VALUES ('\x01'::bytea, '::1'::inet, 'abc'::varchar) RETURNING b, i, v;
+--> ERROR | 22001 | value too long for type character varying(2)
+INSERT INTO w (id) VALUES (40000::int2);
+--> ERROR | 22003 | smallint out of range
+SELECT id FROM w WHERE id IN (5::int8, '6'::int2) ORDER BY 1;
+--> (id int4)
+--> 5
+--> 6
+CREATE FUNCTION sort_of(text) RETURNS text LANGUAGE sql RETURN 'text ' || $1;
+CREATE FUNCTION sort_of(numeric) RETURNS text LANGUAGE sql RETURN 'numeric ' || $1;
+SELECT sort_of('1'), sort_of(1.50), sort_of(-1.5), sort_of(-1), sort_of(3000000000), sort_of(-2147483648);
+--> (sort_of text, sort_of text, sort_of text, sort_of text, sort_of text, sort_of text)
+--> text 1 | numeric 1.50 | numeric -1.5 | numeric -1 | numeric 3000000000 | numeric -2147483648
+CREATE FUNCTION wide(a int8, b float8, c mood DEFAULT 'sad', VARIADIC d date[] DEFAULT '{}') RETURNS text
+  LANGUAGE plpgsql AS $$ BEGIN RETURN concat_ws(' ', a, b, c, d); END $$;
+SELECT wide(1, 2.5, 'fine', '2026-01-01', '2026-01-02');
+--> (wide text)
+--> 1 2.5 fine {2026-01-01,2026-01-02}
+SELECT wide(1, 2.5, 'fine', '2026-01-01', 'never');
+--> ERROR | 22007 | invalid input syntax for type date: "never"
+--> position: 43
+SELECT wide('1', '2', 'glad', VARIADIC '{2026-01-03}');
+--> (wide text)
+--> 1 2 glad {2026-01-03}
+CREATE FUNCTION same(anyelement) RETURNS text LANGUAGE sql AS 'SELECT pg_typeof($1)::text';
+SELECT same(1.5), same('1'::uuid IS NULL);
+--> ERROR | 22P02 | invalid input syntax for type uuid: "1"
+--> position: 24
+SELECT same(1.5), same('1'::int2);
+--> (same text, same text)
+--> numeric | smallint
+SELECT same('a');
+--> ERROR | 42804 | could not determine polymorphic type because input has type unknown
+CREATE DOMAIN short AS text CHECK (length(VALUE) < 2);
+CREATE FUNCTION brief(short) RETURNS text LANGUAGE plpgsql AS $$ BEGIN RETURN 'called'; END $$;
+SELECT brief('a');
+--> (brief text)
+--> called
+SELECT brief('ab');
+--> ERROR | 23514 | value for domain short violates check constraint "short_check"
+--> schema: shared_literals
+--> type: short
+--> constraint: short_check
+SELECT mood('sad');
+--> (mood mood)
+--> sad
+SELECT set_config('app.tenant', '1', false), current_setting('app.tenant');
+--> (set_config text, current_setting text)
+--> 1 | 1
+SELECT set_config('app.tenant', '2', false), current_setting('app.tenant');
+--> (set_config text, current_setting text)
+--> 2 | 2

@@ -9,6 +9,8 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.function.CastDef;
+import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.session.PlanningAccess;
 
 /**
@@ -52,6 +54,24 @@ final class ConstantCalls {
         });
     found.removeIf(call -> Exprs.isConstant(call, false));
     return found;
+  }
+
+  /** Whether calls do no more than bring parameters to the types that a function takes. */
+  static boolean areCasts(List<Expr> calls, FunctionRegistry builtins) {
+    for (Expr each : calls) {
+      if (!(each instanceof Expr.Call(var function, var arguments, var type)
+          && arguments.size() == 1
+          && arguments.getFirst() instanceof Expr.Parameter parameter)) {
+        return false;
+      }
+      CastDef cast = builtins.cast(parameter.type(), type);
+      if (cast == null
+          || cast.context() != CastDef.Context.IMPLICIT
+          || !function.equals(cast.function())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   static boolean fitsInterval(Expr expression) {

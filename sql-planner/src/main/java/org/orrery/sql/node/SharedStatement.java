@@ -1,6 +1,7 @@
 package org.orrery.sql.node;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -10,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.parser.ast.Assignment;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
@@ -30,8 +32,10 @@ import org.orrery.sql.parser.ast.WithClause.CommonTableExpression;
  * assigned to one: there a parameter gets the column's type, and nothing else of the statement
  * depends on the value. Strings and integers with a type count too, and so does arithmetic of such
  * literals and integers in a row that is inserted, also inside a call that makes a time or a range.
- * So do the integer arguments of a function that a query without tables calls, and a string that a
- * column's JSON field, or its lower or upper case, is to equal.
+ * So does a string that a column's JSON field, or its lower or upper case, is to equal.
+ *
+ * <p>In a query without tables, a function's integer arguments are taken out. Its strings and
+ * decimals are too, unless it is built in: planning reads the arguments of many built-in functions.
  */
 final class SharedStatement {
 
@@ -53,18 +57,28 @@ final class SharedStatement {
           BuiltinTypes.FLOAT8,
           BuiltinTypes.NUMERIC);
 
-  /** Types whose literals mean the same in a cast and as a parameter of the type. */
-  private static final Set<String> CAST_TYPES =
+  /** Types whose integers and strings mean the same in a cast and as a parameter of the type. */
+  private static final Set<String> NUMBER_CASTS =
+      Set.of("int2", "int4", "int8", "float8", "numeric", "oid");
+
+  /** Further types whose strings mean the same in a cast and as a parameter of the type. */
+  private static final Set<String> STRING_CASTS =
       Set.of(
           "timestamptz",
           "timestamp",
           "date",
+          "time",
           "interval",
           "uuid",
+          "json",
           "jsonb",
-          "float8",
-          "numeric",
-          "oid");
+          "text",
+          "varchar",
+          "bytea",
+          "inet");
+
+  /** Built-in functions that applications call with ever new strings, which planning ignores. */
+  private static final Set<String> STRING_TAKERS = Set.of("set_config", "pg_notify");
 
   /** Functions that make a value of a row that is inserted; planning reads no argument of them. */
   private static final Set<String> CONSTRUCTORS =
@@ -96,13 +110,20 @@ final class SharedStatement {
   private final StringBuilder text;
   private final List<Literal> literals;
   private final List<Span> spans;
+  private final FunctionRegistry builtins;
+
+  /** The literals that are by themselves the value of a column that is written. */
+  private final BitSet assigned;
+
   private String sharedText = "";
   private int copied;
   private boolean isOfJoin;
   private boolean isOfCall;
   private @Nullable PreparableStatement statement;
 
-  private SharedStatement(String written, int start) {
+  private SharedStatement(String written, int start, FunctionRegistry builtins) {
+    this.builtins = builtins;
+    this.assigned = new BitSet();
     this.written = written;
     this.start = start;
     this.text = new StringBuilder();
@@ -111,6 +132,8 @@ final class SharedStatement {
   }
 
   private SharedStatement(SharedStatement like, List<Literal> literals) {
+    this.builtins = like.builtins;
+    this.assigned = like.assigned;
     this.written = like.written;
     this.start = like.start;
     this.text = like.text;
@@ -128,17 +151,30 @@ final class SharedStatement {
    * @param written its text
    * @param start where in the query string the text begins, from which positions count
    */
-  static @Nullable SharedStatement of(PreparableStatement statement, String written, int start) {
-    if (written.length() > Statements.PLAN_CHARACTERS_MAX || written.indexOf('$') >= 0) {
+  static @Nullable SharedStatement of(
+      PreparableStatement statement, String written, int start, FunctionRegistry builtins) {
+    if (written.length() > Statements.PLAN_CHARACTERS_MAX) {
       return null;
     }
-    var shared = new SharedStatement(written, start);
+    var shared = new SharedStatement(written, start, builtins);
     shared.statement = shared.replaced(statement);
-    if (shared.literals.isEmpty()) {
+    if (shared.literals.isEmpty() || shared.mayHaveOwnParameters()) {
       return null;
     }
     shared.sharedText = shared.text.append(written, shared.copied, written.length()).toString();
     return shared;
+  }
+
+  /** Whether a dollar sign stands outside the literals that were taken out. */
+  private boolean mayHaveOwnParameters() {
+    int from = 0;
+    for (Span span : spans) {
+      if (written.indexOf('$', from, span.from - start) >= 0) {
+        return true;
+      }
+      from = span.to - start;
+    }
+    return written.indexOf('$', from) >= 0;
   }
 
   /** The same statement with other literals, each of the same sort as the one in its place. */
@@ -182,7 +218,7 @@ final class SharedStatement {
   @Nullable List<@Nullable Object> values(List<SqlType> types, FormatSettings settings) {
     var values = new ArrayList<@Nullable Object>(literals.size());
     for (int i = 0; i < literals.size(); i++) {
-      Object value = value(literals.get(i), types.get(i), settings);
+      Object value = value(literals.get(i), types.get(i), assigned.get(i), settings);
       if (value == null) {
         return null;
       }
@@ -197,11 +233,17 @@ final class SharedStatement {
    */
   static @Nullable Object value(Expression written, SqlType type, FormatSettings settings) {
     Literal literal = literal(written);
-    return literal == null ? null : value(literal, type, settings);
+    return literal == null ? null : value(literal, type, true, settings);
   }
 
-  private static @Nullable Object value(Literal literal, SqlType type, FormatSettings settings) {
-    if (literal.isNumber ? !NUMBERS.contains(type) : type.isDefined()) {
+  private static @Nullable Object value(
+      Literal literal, SqlType type, boolean isAssigned, FormatSettings settings) {
+    // A number is rounded to float4 when it is assigned, but not when it is compared or added.
+    boolean fits =
+        literal.isNumber
+            ? NUMBERS.contains(type) || (isAssigned && type.equals(BuiltinTypes.FLOAT4))
+            : !type.isDefined() || type.variety() == SqlType.Variety.ENUM;
+    if (!fits) {
       return null;
     }
     try {
@@ -256,6 +298,14 @@ final class SharedStatement {
         select.isBare() && body.isOnlyTargets()
             ? body.targets().stream().map(this::target).toList()
             : body.targets();
+    List<TableRef> from =
+        with == null
+                && body.from().size() == 1
+                && body.from().getFirst() instanceof TableRef.Subquery only
+            ? List.of(
+                new TableRef.Subquery(
+                    inner(only.query()), only.lateral(), only.alias(), only.position()))
+            : body.from();
     int before = literals.size();
     Expression where = with == null || isOfOneTable(body) ? condition(body.where()) : body.where();
     isOfJoin |= literals.size() > before && !isOfOneTable(body);
@@ -266,7 +316,7 @@ final class SharedStatement {
             body.distinct(),
             targets,
             null,
-            body.from(),
+            from,
             where,
             body.groupBy(),
             body.having(),
@@ -285,7 +335,7 @@ final class SharedStatement {
           case Expression.FunctionCall call when call.orderBy().isEmpty() && call.over() == null ->
               new Expression.FunctionCall(
                   call.name(),
-                  call.arguments().stream().map(this::argument).toList(),
+                  call.arguments().stream().map(each -> argument(call, each)).toList(),
                   call.star(),
                   call.distinct(),
                   call.orderBy(),
@@ -298,12 +348,23 @@ final class SharedStatement {
     return new TargetItem(shared, item.alias(), item.position());
   }
 
-  private Expression.Argument argument(Expression.Argument given) {
-    if (!(given.value() instanceof Expression.IntegerLiteral)) {
+  private Expression.Argument argument(Expression.FunctionCall call, Expression.Argument given) {
+    String name = call.name().getLast();
+    Expression value = given.value();
+    int before = literals.size();
+    Expression shared;
+    if (isInteger(value)) {
+      shared = typed(value, "int4");
+    } else if (!builtins.functions(name).isEmpty() && !STRING_TAKERS.contains(name)) {
       return given;
+    } else if (literal(value) instanceof Literal(String digits, boolean isNumber) && isNumber) {
+      // The type of a long integer depends on its size.
+      shared = digits.contains(".") ? typed(value, "numeric") : value;
+    } else {
+      shared = value(value);
     }
-    isOfCall = true;
-    return termArgument(given);
+    isOfCall |= literals.size() > before;
+    return new Expression.Argument(given.name(), shared, given.variadic(), given.position());
   }
 
   private static boolean isOfOneTable(QueryBody.Select body) {
@@ -381,7 +442,7 @@ final class SharedStatement {
         given.value() instanceof Expression.OperatorCall call
             ? operands(call, SUMS, this::summand)
             : given.value();
-    return new Assignment(given.targets(), false, value(value), given.position());
+    return new Assignment(given.targets(), false, assigned(value), given.position());
   }
 
   private @Nullable Expression condition(@Nullable Expression expression) {
@@ -410,7 +471,7 @@ final class SharedStatement {
               between.position());
       case Expression.InList(Expression.ColumnRef column, var values, boolean negated, int position)
           when values.size() <= LISTED_MAX
-              && values.stream().allMatch(each -> literal(each) != null) ->
+              && values.stream().allMatch(each -> literal(each) != null || isTyped(each)) ->
           new Expression.InList(
               column, values.stream().map(this::value).toList(), negated, position);
       case Expression.InSubquery(Expression operand, var query, boolean negated, int position) ->
@@ -446,23 +507,34 @@ final class SharedStatement {
 
   /** An integer stays one: as a smallint beside a smallint column, it could overflow the sum. */
   private Expression summand(Expression expression) {
-    Literal literal = literal(expression);
-    return literal != null && literal.isNumber && !(expression instanceof Expression.NumericLiteral)
-        ? integer(expression)
-        : value(expression);
+    return isInteger(expression) ? typed(expression, "int4") : value(expression);
   }
 
-  private Expression integer(Expression literal) {
+  private static boolean isInteger(Expression expression) {
+    return expression instanceof Expression.OperatorCall call
+        ? call.right() instanceof Expression.IntegerLiteral && literal(call) != null
+        : expression instanceof Expression.IntegerLiteral;
+  }
+
+  /** A parameter of the built-in type that a literal has by itself. */
+  private Expression typed(Expression literal, String type) {
     if (!(value(literal) instanceof Expression.Parameter parameter)) {
       return literal;
     }
-    text.append("::pg_catalog.int4");
+    text.append("::pg_catalog.").append(type);
     int position = literal.position();
-    return new Expression.TypeCast(parameter, TypeName.system("int4", position), position);
+    return new Expression.TypeCast(parameter, TypeName.system(type, position), position);
   }
 
   private Expression insertedValue(Expression expression) {
-    return literal(expression) == null ? term(expression) : value(expression);
+    return literal(expression) == null ? term(expression) : assigned(expression);
+  }
+
+  private Expression assigned(Expression expression) {
+    int before = literals.size();
+    Expression shared = value(expression);
+    assigned.set(before, literals.size());
+    return shared;
   }
 
   /** Within arithmetic a literal keeps the type that it has by itself. */
@@ -471,7 +543,7 @@ final class SharedStatement {
       case Expression.OperatorCall(var operator, var left, Expression right, int position)
           when left != null ->
           new Expression.OperatorCall(operator, term(left), term(right), position);
-      case Expression.IntegerLiteral _ -> integer(expression);
+      case Expression.IntegerLiteral _ -> typed(expression, "int4");
       case Expression.TypeCast _ -> value(expression);
       case Expression.FunctionCall call when CONSTRUCTORS.contains(call.name().getLast()) ->
           call.withArguments(call.arguments().stream().map(this::termArgument).toList());
@@ -484,18 +556,23 @@ final class SharedStatement {
         given.name(), term(given.value()), given.variadic(), given.position());
   }
 
-  private static boolean isPlain(TypeName type) {
-    return CAST_TYPES.contains(type.name())
+  /**
+   * Whether an expression is a literal with a type, for which a parameter of that type can stand.
+   */
+  private static boolean isTyped(Expression expression) {
+    if (!(expression instanceof Expression.TypeCast(Expression operand, TypeName type, int _))) {
+      return false;
+    }
+    boolean isString = operand instanceof Expression.StringLiteral;
+    return (isString || operand instanceof Expression.IntegerLiteral)
+        && (NUMBER_CASTS.contains(type.name()) || (isString && STRING_CASTS.contains(type.name())))
         && type.modifiers().isEmpty()
         && type.arrayBounds().isEmpty()
         && type.intervalFields() == null;
   }
 
   private Expression value(Expression expression) {
-    if (expression instanceof Expression.TypeCast cast
-        && (cast.operand() instanceof Expression.StringLiteral
-            || cast.operand() instanceof Expression.IntegerLiteral)
-        && isPlain(cast.type())) {
+    if (expression instanceof Expression.TypeCast cast && isTyped(cast)) {
       return new Expression.TypeCast(value(cast.operand()), cast.type(), cast.position());
     }
     Literal literal = literal(expression);
@@ -508,30 +585,25 @@ final class SharedStatement {
           new Literal(Integer.toString(value), true);
       case Expression.NumericLiteral(String value, int _) -> new Literal(value, true);
       case Expression.StringLiteral(String value, int _) -> new Literal(value, false);
-      // The integer -0 is 0, but the text is another value of float8.
+      // The number -0 is 0, but the text is another value of float8.
       case Expression.OperatorCall(var operator, var left, Expression right, int _)
           when left == null
               && operator.symbol().equals("-")
-              && right instanceof Expression.IntegerLiteral(int value, int _)
-              && value != 0 ->
-          new Literal("-" + value, true);
+              && !(right instanceof Expression.OperatorCall)
+              && literal(right) instanceof Literal(String digits, boolean isNumber)
+              && isNumber
+              && !TextPattern.isZero(digits, 0, digits.length()) ->
+          new Literal("-" + digits, true);
       default -> null;
     };
   }
 
   /** A parameter for a literal, unless it is written in another way than the plain one. */
   private Expression parameter(Expression expression, Literal literal) {
-    String value = literal.text;
-    boolean isNumber = literal.isNumber;
     int position = expression.position();
     int from = position - start;
-    String plain = isNumber ? value : "'" + value + "'";
-    int end = from + plain.length();
-    boolean isPlain =
-        from >= copied
-            && written.startsWith(plain, from)
-            && (isNumber || (value.indexOf('\'') < 0 && !written.startsWith("'", end)));
-    if (!isPlain) {
+    int end = from < copied ? -1 : end(literal, from);
+    if (end < 0) {
       return expression;
     }
     literals.add(literal);
@@ -539,5 +611,22 @@ final class SharedStatement {
     text.append(written, copied, from).append('$').append(literals.size());
     copied = end;
     return new Expression.Parameter(literals.size(), position);
+  }
+
+  /** Where the literal that begins at {@code from} ends; -1 unless it is written plainly. */
+  private int end(Literal literal, int from) {
+    if (literal.isNumber) {
+      return written.startsWith(literal.text, from) ? from + literal.text.length() : -1;
+    }
+    if (written.startsWith("E'", from)) {
+      int at = from + 2;
+      while (written.charAt(at) != '\'' || written.startsWith("'", at + 1)) {
+        at += written.charAt(at) == '\'' || written.charAt(at) == '\\' ? 2 : 1;
+      }
+      return at + 1;
+    }
+    String plain = "'" + literal.text.replace("'", "''") + "'";
+    int end = from + plain.length();
+    return written.startsWith(plain, from) && !written.startsWith("'", end) ? end : -1;
   }
 }

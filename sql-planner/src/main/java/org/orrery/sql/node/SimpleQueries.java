@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.pgwire.spi.ClientChannel;
+import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.packing.RelayedValues;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ParsedStatement;
@@ -77,6 +78,12 @@ final class SimpleQueries {
         }
       };
 
+  private final FunctionRegistry builtins;
+
+  SimpleQueries(FunctionRegistry builtins) {
+    this.builtins = builtins;
+  }
+
   /** The statements of a query string. */
   List<Part> read(String query, Dialect dialect, ClientChannel client) {
     if (query.length() > Statements.PLAN_CHARACTERS_MAX) {
@@ -110,7 +117,7 @@ final class SimpleQueries {
     known.put(TextPattern.hash(query), new Known(dialect, pattern, query.length(), parsed, shared));
   }
 
-  private static List<Part> parts(String query, List<ParsedStatement> parsed) {
+  private List<Part> parts(String query, List<ParsedStatement> parsed) {
     var parts = new ArrayList<Part>(parsed.size());
     for (ParsedStatement each : parsed) {
       Statement statement = each.statement();
@@ -121,7 +128,7 @@ final class SimpleQueries {
       Supplier<@Nullable SharedStatement> shared =
           () ->
               statement instanceof PreparableStatement preparable && !preparable.isSelectInto()
-                  ? SharedStatement.of(preparable, text, each.start())
+                  ? SharedStatement.of(preparable, text, each.start(), builtins)
                   : null;
       parts.add(new Part(statement, text, each.notices(), shared, () -> statement));
     }

@@ -58,7 +58,7 @@ public final class SqlSession implements BackendSession {
   private final SessionSettings settings;
   private final int userOid;
   private final SessionTransaction transaction;
-  private final SimpleQueries simpleQueries = new SimpleQueries();
+  private final SimpleQueries simpleQueries;
   private final ListedJson listedJson = new ListedJson();
   private final Statements statements;
   private final Portals portals;
@@ -117,7 +117,8 @@ public final class SqlSession implements BackendSession {
     this.access = new RunningSession(this, transaction);
     this.largeObjects = new LargeObjects(access);
     initial.applyRole(access);
-    this.statements = new Statements(this);
+    this.statements = new Statements(this, node.catalog().builtins());
+    this.simpleQueries = new SimpleQueries(node.catalog().builtins());
     this.portals = new Portals(access);
     this.cursorPlaces = new CursorPlaces(portals, transaction);
     this.router = new StatementRouter(this, statements, portals, transaction);

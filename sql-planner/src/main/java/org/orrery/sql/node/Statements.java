@@ -24,6 +24,7 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.node.transaction.PlanLocks.Run;
 import org.orrery.sql.packing.RelayedValues;
 import org.orrery.sql.parser.Dialect;
@@ -87,6 +88,7 @@ final class Statements {
   private record CachedPlan(PlannedStatement plan, Catalog catalog) {}
 
   private final SqlSession session;
+  private final FunctionRegistry builtins;
   private final Map<String, PreparedStatement> byName = new LinkedHashMap<>();
   private final Map<PlanKey, CachedPlan> plans =
       new LinkedHashMap<>(16, 0.75f, true) {
@@ -106,7 +108,7 @@ final class Statements {
       };
 
   /** Texts of unnamed statements whose literals have become parameters. */
-  private final SimpleQueries unnamed = new SimpleQueries();
+  private final SimpleQueries unnamed;
 
   /** Remembered plans whose {@link ConstantCalls} are known to give no error. */
   private final Set<PlannedStatement> checked = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -122,8 +124,10 @@ final class Statements {
   /** The {@link RunningSession#planBasis} of {@link #reading}. */
   private @Nullable Object readingBasis;
 
-  Statements(SqlSession session) {
+  Statements(SqlSession session, FunctionRegistry builtins) {
     this.session = session;
+    this.builtins = builtins;
+    this.unnamed = new SimpleQueries(builtins);
   }
 
   Collection<PreparedStatement> all() {
@@ -294,7 +298,7 @@ final class Statements {
 
   /** Drivers send each text without parameters as the unnamed statement. */
   private @Nullable SharedPlan share(PreparableStatement statement, String sql) {
-    SharedStatement shared = SharedStatement.of(statement, sql, 0);
+    SharedStatement shared = SharedStatement.of(statement, sql, 0, builtins);
     return shared == null || shared.isOfJoin() ? null : share(shared);
   }
 
@@ -317,7 +321,8 @@ final class Statements {
       PlannedStatement plan = planning.get();
       List<@Nullable Object> values =
           shared.values(plan.parameterTypes(), session.access().statement().format());
-      if (values == null || (shared.isOfCall() && !literalCalls(plan).isEmpty())) {
+      if (values == null
+          || (shared.isOfCall() && !ConstantCalls.areCasts(literalCalls(plan), builtins))) {
         return null;
       }
       return plan.isWriting() && !fit(literalCalls(plan), values)
@@ -423,7 +428,7 @@ final class Statements {
   /** See {@link StatementRunner#plan}. */
   StatementRunner.Kept planComposed(
       PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
-    SharedStatement shared = SharedStatement.of(statement, sql, 0);
+    SharedStatement shared = SharedStatement.of(statement, sql, 0, builtins);
     SharedPlan plan =
         shared == null
             ? null

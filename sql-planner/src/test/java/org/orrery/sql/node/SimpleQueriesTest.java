@@ -6,13 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.builtin.BuiltinFunctions;
+import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.parser.Dialect;
 
 class SimpleQueriesTest {
+
+  private static final FunctionRegistry BUILTINS = BuiltinFunctions.create();
 
   private static final List<String> SHAPES =
       List.of(
@@ -22,6 +28,7 @@ class SimpleQueriesTest {
           "SELECT a FROM t ORDER BY %s",
           "INSERT INTO t VALUES (%1$s, 1 + %1$s)",
           "SELECT abs(%s)",
+          "SELECT own(%s)",
           "SELECT a FROM t WHERE lower(b ->> %1$s) = %1$s",
           "DELETE FROM t WHERE a = 1 /* %s */",
           "DELETE FROM t%s",
@@ -31,7 +38,7 @@ class SimpleQueriesTest {
       List.of(
           """
           1 25 0 -0 007 -1 -25 --1 2147483647 2147483648 -2147483648 99999999999999999999 1.5 \
-          22.75 -1.5 1. .5 1e5 2e5 1.5.5 1x '1' '22' '' '1''2' '1\\' '1\\2' '1 1;2 NULL\
+          22.75 -1.5 -0.0 1. .5 1e5 2e5 1.5.5 1x '1' '22' '' '1''2' '1\\' '1\\2' '$1' $1 '1 1;2 NULL\
           """
               .split(" ", -1));
 
@@ -41,12 +48,12 @@ class SimpleQueriesTest {
       for (String shape : SHAPES) {
         for (String first : LITERALS) {
           for (String second : LITERALS) {
-            var queries = new SimpleQueries();
+            var queries = new SimpleQueries(BUILTINS);
             var _ = meaning(queries, shape.formatted(first), dialect);
 
             assertThat(meaning(queries, shape.formatted(second), dialect))
                 .as("%s with %s after %s", shape, second, first)
-                .isEqualTo(meaning(new SimpleQueries(), shape.formatted(second), dialect));
+                .isEqualTo(meaning(new SimpleQueries(BUILTINS), shape.formatted(second), dialect));
           }
         }
       }
@@ -55,7 +62,7 @@ class SimpleQueriesTest {
 
   @Test
   void aStringWithOtherLiteralsIsNotParsed() {
-    var queries = new SimpleQueries();
+    var queries = new SimpleQueries(BUILTINS);
     var first =
         queries.read("UPDATE t2 SET a = -1 WHERE b = 'x';", Dialect.STANDARD, new SilentClient());
 
@@ -71,11 +78,33 @@ class SimpleQueriesTest {
   void aStringThatAFieldOrACaseOfAColumnEqualsIsTakenOut() {
     String query = "SELECT a FROM t WHERE d -> 'k' ->> 'l' = 'x' AND lower(b) = 'y' AND f(b) = 'z'";
 
-    var part = new SimpleQueries().read(query, Dialect.STANDARD, new SilentClient()).getFirst();
+    var part =
+        new SimpleQueries(BUILTINS).read(query, Dialect.STANDARD, new SilentClient()).getFirst();
 
     assertThat(part.shared().get())
         .extracting(SharedStatement::text)
         .isEqualTo("SELECT a FROM t WHERE d -> 'k' ->> 'l' = $1 AND lower(b) = $2 AND f(b) = 'z'");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          INSERT INTO t VALUES (-1.5, -0.0) | INSERT INTO t VALUES ($1, -0.0)
+          INSERT INTO t VALUES ('it''s', '$2a$', E'\\' ''\\\\') | INSERT INTO t VALUES ($1, $2, $3)
+          UPDATE t SET a = '1'::bytea, b = 1::text | UPDATE t SET a = $1::bytea, b = 1::text
+          DELETE FROM t WHERE a IN ('1'::uuid) | DELETE FROM t WHERE a IN ($1::uuid)
+          SELECT FROM (SELECT FROM t WHERE a = 1) s | SELECT FROM (SELECT FROM t WHERE a = $1) s
+          SELECT own('a', 1.5), length('s') | SELECT own($1, $2::pg_catalog.numeric), length('s')
+          SELECT set_config('a.b', 'c', true) | SELECT set_config($1, $2, true)
+          """)
+  void theLiteralsThatDriversWriteAreTakenOut(String query, String shared) {
+    var part =
+        new SimpleQueries(BUILTINS).read(query, Dialect.STANDARD, new SilentClient()).getFirst();
+
+    assertThat(part.shared().get()).extracting(SharedStatement::text).isEqualTo(shared);
   }
 
   private static List<Object> meaning(SimpleQueries queries, String query, Dialect dialect) {
