@@ -212,8 +212,7 @@ public final class KeptFiles implements FileStore {
         throw new FileAlreadyExistsException(path.toString());
       }
       StoredFile file = disk.open(path, mode);
-      note(path, null);
-      return file;
+      return new WrittenSegment(file, note(path, null)::foundDamaged);
     } finally {
       lock.unlock();
     }

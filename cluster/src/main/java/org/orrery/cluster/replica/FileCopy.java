@@ -37,6 +37,8 @@ import org.slf4j.LoggerFactory;
  * Makes the local files equal to the files of another replica's {@link FileSource}. Only pieces
  * that differ are sent, so a copy that broke off loses little. The source reads, the network
  * carries, this thread writes and others sync, all at the same time. One thread.
+ *
+ * <p>Equal pieces are written again: after a failed sync they may be in the cache only.
  */
 final class FileCopy implements AutoCloseable {
 
@@ -217,7 +219,8 @@ final class FileCopy implements AutoCloseable {
     boolean isHandedOver = false;
     try {
       var target = new Target(copy, path, file, file.length());
-      Piece first = take(asked != null ? asked : ask(target, 0));
+      Request request = asked != null ? new Request(asked, Piece.room(0)) : ask(target, 0);
+      Piece first = take(request);
       if (first.length() >= 0 && first.length() < target.ownLength()) {
         return false;
       }
@@ -240,8 +243,11 @@ final class FileCopy implements AutoCloseable {
   /** A file here, as it was before its copy began. */
   private record Target(long copy, Path path, StoredFile file, long ownLength) {}
 
+  /** A piece that was asked for, with the bytes that the file here had in its place. */
+  private record Request(CompletableFuture<byte[]> answer, ByteBuffer own) {}
+
   private void writeAll(Target target, Piece first, CopySyncs syncs) throws IOException {
-    Deque<CompletableFuture<byte[]>> asked = new ArrayDeque<>();
+    Deque<Request> asked = new ArrayDeque<>();
     long askedEnd = PIECE_BYTES;
     if (first.length() >= PIECE_BYTES) {
       target.file().passCache();
@@ -269,24 +275,33 @@ final class FileCopy implements AutoCloseable {
   }
 
   /** What cannot be read is written anew, which is how a disk replaces a bad sector. */
-  private static byte[] ownDigest(Target target, long offset) {
+  private static ByteBuffer ownPiece(Target target, long offset) {
     try {
-      ByteBuffer own = FileSource.piece(target.file(), offset, target.ownLength());
-      return !own.hasRemaining() ? NOTHING : CopyMessages.digest(own);
+      return FileSource.piece(target.file(), offset, target.ownLength());
     } catch (IOException e) {
       LOG.warn("cluster.piece_unreadable file={} offset={}", target.path(), offset, e);
-      return NOTHING;
+      return Piece.room(0);
     }
   }
 
-  private CompletableFuture<byte[]> ask(Target target, long offset) {
-    return ask(target.copy(), target.path(), offset, ownDigest(target, offset));
+  private Request ask(Target target, long offset) {
+    ByteBuffer own = ownPiece(target, offset);
+    byte[] digest = own.hasRemaining() ? CopyMessages.digest(own) : NOTHING;
+    return new Request(ask(target.copy(), target.path(), offset, digest), own);
   }
 
   private CompletableFuture<byte[]> ask(long copy, Path file, long offset, byte[] digest) {
     askedNanos = clock.nanos();
     byte[] request = new Wanted(cluster, copy, file, offset, digest).encode();
     return pieces.call(request);
+  }
+
+  /** The source sends no bytes where they equal the own ones. */
+  private Piece take(Request request) throws IOException {
+    Piece piece = take(request.answer());
+    return piece.bytes().hasRemaining() || piece.length() < 0
+        ? piece
+        : new Piece(piece.length(), piece.reachedIndex(), request.own());
   }
 
   /** Waits for a piece, whose bytes last until the next is taken. */

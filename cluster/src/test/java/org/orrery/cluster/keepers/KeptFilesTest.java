@@ -1,6 +1,7 @@
 package org.orrery.cluster.keepers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -50,6 +51,20 @@ class KeptFilesTest {
     int count = Math.min(target.remaining(), bytes.length - (int) offset);
     target.put(bytes, (int) offset, count);
     return count;
+  }
+
+  @Test
+  void aSegmentWhoseSyncHasFailedIsDamagedThoughItReadsWell() throws IOException {
+    KeptFiles files = start();
+    Path path = DIRECTORY.resolve("1-1.oseg");
+    try (StoredFile file = files.open(path, FileStore.Mode.CREATE)) {
+      file.write(0, ByteBuffer.wrap(CONTENTS.getFirst()));
+      faulty.setPlan(FaultPlan.of(1, FaultPlan.Kind.FAIL, FaultPlan.Operation.SYNC));
+      assertThatThrownBy(file::sync).hasMessage("simulated I/O error");
+    }
+
+    assertThat(Fingerprint.isSound(disk, path)).isTrue();
+    assertThat(Objects.requireNonNull(files.find(path)).isDamaged()).isTrue();
   }
 
   @RepeatedTest(20)

@@ -144,6 +144,20 @@ class FileCopyTest {
   }
 
   @Test
+  void equalPiecesThatAFailedSyncHasKeptFromTheDiskAreWrittenAgain() throws IOException {
+    write(here, FILE, content);
+    var faulty = new FaultyFileStore(here, FaultPlan.of(1, Kind.FAIL, Operation.SYNC));
+    try (StoredFile file = faulty.open(FILE, FileStore.Mode.WRITE)) {
+      assertThatThrownBy(file::sync).hasMessage("simulated I/O error");
+    }
+
+    var _ = copy.copy(list(), SHARED, this::lengths);
+
+    assertCopied();
+    assertThat(copy.sentBytes()).isZero();
+  }
+
+  @Test
   void aFileThatIsLongerHereIsMadeAnew() throws IOException {
     write(here, FILE, Arrays.copyOf(content, content.length + 1));
 
