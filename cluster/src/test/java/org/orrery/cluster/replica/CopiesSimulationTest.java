@@ -186,6 +186,37 @@ class CopiesSimulationTest {
     }
   }
 
+  /**
+   * A follower's disk may fail or be lost whenever all three vote, also while the other follower
+   * copies. The leader's may when both could follow it.
+   */
+  @Test
+  void disksThatAreLostOneAfterAnotherStopNobodyForGood() {
+    simulate(
+        2 * SEEDS,
+        (cluster, pieces, time) -> {
+          pieces.pieceNanos = time.rng().nextInt(150) * MILLI;
+          for (int fault = 0; fault < 8; fault++) {
+            Node victim = cluster.nodes().get(time.rng().nextInt(3));
+            cluster.await(
+                "a disk to spare",
+                () -> victim.equals(cluster.leader()) ? cluster.isWhole() : cluster.doAllVote());
+            if (time.rng().nextInt(2) == 0) {
+              victim.empty();
+              victim.start();
+            } else {
+              victim.spoil(Kind.FAIL, Operation.SYNC);
+              cluster.await("a failed sync", victim::hasMetFault);
+            }
+            time.sleep(200 * MILLI);
+          }
+          cluster.recover();
+          // Files must be equal on the disks, too.
+          cluster.stop();
+          cluster.resume();
+        });
+  }
+
   @Test
   void aNodeThatIsBackAfterTheLeadersEndCopiesFromTheNext() {
     simulate(

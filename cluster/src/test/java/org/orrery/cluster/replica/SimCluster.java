@@ -202,6 +202,10 @@ final class SimCluster {
         run.faulty.setPlan(FaultPlan.of(run.faulty.calls() + rng.nextInt(20), kind, operation));
       }
     }
+
+    boolean hasMetFault() {
+      return run != null && run.faulty.hasStruck();
+    }
   }
 
   /** A process, which starts its member again when that has failed. */
@@ -362,15 +366,21 @@ final class SimCluster {
     return found;
   }
 
-  /** Whether all nodes vote and keep up, and the leader knows that this is committed. */
+  /** Whether all nodes vote and keep up. */
   boolean isWhole() {
     Node leader = leader();
     List<NodeStatus> statuses = leader == null ? List.of() : leader.raft().statuses();
+    return doAllVote()
+        && statuses.stream().allMatch(node -> node.state() == NodeStatus.State.STREAMING);
+  }
+
+  /** Whether all nodes vote, and the leader knows that this is committed. */
+  boolean doAllVote() {
+    Node leader = leader();
     return leader != null
         && leader.view().members().peers().equals(peers())
         && leader.raft().areMembersSettled(leader.view().term())
-        && nodes.values().stream().allMatch(node -> votes(node, leader))
-        && statuses.stream().allMatch(node -> node.state() == NodeStatus.State.STREAMING);
+        && nodes.values().stream().allMatch(node -> votes(node, leader));
   }
 
   private boolean votes(Node node, Node leader) {
