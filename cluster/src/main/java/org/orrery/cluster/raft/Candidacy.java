@@ -1,7 +1,11 @@
 package org.orrery.cluster.raft;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.raft.RaftMessage.Voted;
 
 /**
@@ -12,7 +16,13 @@ final class Candidacy {
   private final Seat seat;
   private final boolean isTrial;
   private final Set<String> supporters = new HashSet<>();
+
+  /** What the latest answers say of the voters that are no supporters. */
+  private final Map<String, String> objections = new HashMap<>();
+
+  private final long beginNanos;
   private long predecessorNanos;
+  private String told = "";
 
   /**
    * Begins with the node's own vote.
@@ -23,6 +33,7 @@ final class Candidacy {
     this.seat = seat;
     this.isTrial = isTrial;
     this.predecessorNanos = predecessorNanos;
+    this.beginNanos = seat.now();
     supporters.add(seat.name());
   }
 
@@ -45,13 +56,33 @@ final class Candidacy {
   }
 
   void answered(String node, long incarnation, Voted answer) {
-    if (answer.isGranted()
-        && answer.isTrial() == isTrial
-        && answer.askedTerm() == seat.term()
-        && seat.journal().members().votes(node, incarnation)) {
+    if (answer.isTrial() != isTrial || answer.askedTerm() != seat.term()) {
+      return;
+    }
+    if (!seat.journal().members().votes(node, incarnation)) {
+      objections.put(node, "has lost its data and its vote");
+    } else if (!answer.isGranted()) {
+      objections.put(node, "has later changes or hears a leader");
+    } else {
       supporters.add(node);
       predecessorNanos = Math.max(predecessorNanos, seat.now() + answer.leaseNanos());
     }
+  }
+
+  /** Why a long candidacy is not won; null while it is young, or when that was told already. */
+  @Nullable String news() {
+    if (seat.now() - beginNanos < Timing.ALONE_NANOS) {
+      return null;
+    }
+    String reasons =
+        seat.journal().members().all().stream()
+            .filter(member -> member.votes() && !supporters.contains(member.name()))
+            .map(Member::name)
+            .map(name -> "\"" + name + "\" " + objections.getOrDefault(name, "does not answer"))
+            .collect(Collectors.joining(", "));
+    boolean isNew = !reasons.equals(told);
+    told = reasons;
+    return isNew ? reasons : null;
   }
 
   boolean isWon() {

@@ -229,6 +229,10 @@ final class Consensus {
     if (!isTrial || candidacy == null || !candidacy.isTrial()) {
       candidacy = new Candidacy(seat, isTrial, heardNanos + Timing.PROMISE_NANOS);
     }
+    String news = candidacy.news();
+    if (news != null) {
+      LOG.warn("cluster.no_majority: {}", news);
+    }
     candidacy.ask();
     count(candidacy);
   }

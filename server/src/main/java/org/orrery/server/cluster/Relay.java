@@ -211,7 +211,7 @@ final class Relay implements ClientPort.Receiver {
     RaftView view = views.get();
     if (view.leader() == null) {
       return OrreryException.of(SqlState.CANNOT_CONNECT_NOW, "the cluster has no leader")
-          .withDetail("Most of its nodes must run and reach each other.");
+          .withDetail("Most of its nodes must run, reach each other and have kept their data.");
     }
     var error =
         OrreryException.of(SqlState.CANNOT_CONNECT_NOW, "the database system is starting up");
