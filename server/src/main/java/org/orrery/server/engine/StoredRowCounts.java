@@ -27,4 +27,9 @@ public final class StoredRowCounts implements TableStatistics {
   public double valueCount(TableSchema table, int column, SqlType type) {
     return values.of(table, column, type);
   }
+
+  @Override
+  public double nullShare(TableSchema table, int column, SqlType type) {
+    return values.nullShare(table, column, type);
+  }
 }

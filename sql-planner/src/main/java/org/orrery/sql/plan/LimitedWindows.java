@@ -59,7 +59,8 @@ final class LimitedWindows {
       if (conjunct instanceof Expr.Call(FunctionDef function, List<Expr> sides, var _)
           && sides.size() == 2
           && isCounter(window, sides.getFirst())
-          && (sides.getLast() instanceof Expr.Constant || sides.getLast() instanceof Expr.Parameter)
+          && Exprs.isKnownAtStart(sides.getLast())
+          && isGiven(sides.getLast())
           && ScanOrder.isSame(BuiltinTypes.INT8, sides.getLast().type())
           && isUpperBound(context.ordering(function))) {
         Expr last = new Expr.Relabel(sides.getLast(), BuiltinTypes.INT8);

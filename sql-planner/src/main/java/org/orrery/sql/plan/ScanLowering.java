@@ -47,6 +47,7 @@ import org.orrery.sql.plan.bounds.ExcludedValues;
 import org.orrery.sql.plan.bounds.ImpliedBounds;
 import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.sql.plan.bounds.PartialIndexes;
+import org.orrery.sql.plan.bounds.PathBounds;
 import org.orrery.sql.plan.bounds.TermPaths;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.storage.api.schema.TableSchema;
@@ -229,6 +230,7 @@ final class ScanLowering {
     for (Expr conjunct : Exprs.conjuncts(condition)) {
       derived.addBounds(conjunct, bounds);
       bounds.addAll(ImpliedBounds.ofNotNull(scan, conjunct));
+      bounds.addAll(PathBounds.ofAncestors(scan, conjunct));
       derived.addOptional(conjunct, optional);
     }
     var terms = new ArrayList<TermBound>(scan.indexes().asked().terms());
@@ -311,11 +313,11 @@ final class ScanLowering {
       if (isLookup(others.isEmpty() ? scan : bounded(scan, new Expr.And(others)))) {
         return null;
       }
-      if (branches.stream().allMatch(branch -> isLookup(bounded(scan, branch)))) {
+      if (branches.stream().allMatch(branch -> isLookup(bounded(scan, with(others, branch))))) {
         var parts = new ArrayList<PhysicalPlan>();
         var before = new ArrayList<>(others);
         for (Expr branch : branches) {
-          parts.add(bounded(scan, before.isEmpty() ? branch : and(new Expr.And(before), branch)));
+          parts.add(bounded(scan, with(before, branch)));
           before.add(new Expr.IsBoolean(branch, true, true));
         }
         return new PhysicalPlan.Append(parts, scan.types(), null);
@@ -376,6 +378,10 @@ final class ScanLowering {
   /** A correlated subquery in a filter is better run after everything cheap. */
   private static boolean isForScan(Expr condition) {
     return !Exprs.hasSubquery(condition);
+  }
+
+  private static Expr with(List<Expr> conjuncts, Expr last) {
+    return conjuncts.isEmpty() ? last : and(new Expr.And(conjuncts), last);
   }
 
   private static Expr and(Expr a, Expr b) {

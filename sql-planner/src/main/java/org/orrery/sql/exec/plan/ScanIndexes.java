@@ -12,8 +12,8 @@ import org.orrery.storage.api.ScanRequest.FirstOf;
  * row of another.
  *
  * @param ofBounds OID of the one that the scan's own bounds are looked up in; 0 for none
- * @param ofPartial else of a partial one. The bounds may say no more than its condition, so they
- *     promise no few rows
+ * @param ofPartial else of a partial one whose keys have no bounds. Its condition alone promises no
+ *     few rows
  * @param byFirstColumn OIDs of those over all rows, by the position of their first column in the
  *     schema
  * @param asked what they are asked beside the bounds

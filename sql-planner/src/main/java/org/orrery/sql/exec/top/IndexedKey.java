@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -56,17 +57,31 @@ public record IndexedKey(PhysicalPlan.TableScan scan, KeptExpression kept) {
         || with(input, scan, scan) == null) {
       return null;
     }
-    List<KeptExpression> all = scan.indexes().kept();
-    for (KeptExpression kept : all) {
-      // The key of a partial index is a CASE, which lacks rows.
-      if (kept.is(key, i -> inSchema.getOrDefault(i, -1))
-          && all.stream()
-              .noneMatch(
-                  each -> each.column() == kept.column() && each.value() instanceof Expr.Case)) {
+    for (KeptExpression kept : scan.indexes().kept()) {
+      if (kept.is(key, i -> inSchema.getOrDefault(i, -1)) && hasAllRows(scan, kept.column())) {
         return new IndexedKey(scan, kept);
       }
     }
     return null;
+  }
+
+  /**
+   * Whether a kept column has a value for each row of a scan. The key of a partial index is a CASE,
+   * whose condition the scan itself must test.
+   */
+  private static boolean hasAllRows(PhysicalPlan.TableScan scan, int column) {
+    List<Expr> tested = scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter());
+    IntUnaryOperator inSchema = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
+    for (KeptExpression kept : scan.indexes().kept()) {
+      if (kept.column() == column && kept.value() instanceof Expr.Case partial) {
+        for (Expr needed : Exprs.conjuncts(partial.whens().getFirst().condition())) {
+          if (tested.stream().noneMatch(each -> KeptExpression.isSame(each, needed, inSchema))) {
+            return false;
+          }
+        }
+      }
+    }
+    return true;
   }
 
   /** The key's value for each row of the scan. */

@@ -2,15 +2,12 @@ package org.orrery.sql.plan.bounds;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -177,7 +174,9 @@ public final class ConditionBounds {
 
   /** Adds the bounds that a conjunct implies. */
   public void addBounds(Expr conjunct, List<Bound> bounds) {
-    switch (opened(conjunct)) {
+    Expr opened = opened(conjunct);
+    addFlag(opened, bounds);
+    switch (opened) {
       case Expr.And(List<Expr> operands) -> operands.forEach(each -> addBounds(each, bounds));
       case Expr.Call(FunctionDef function, List<Expr> operands, var _)
           when operands.size() == 2 -> {
@@ -186,6 +185,7 @@ public final class ConditionBounds {
           addPrefix(function, operands, bounds);
           addBetween(implied().ofNetwork(function, operands), bounds);
           addBetween(implied().ofRange(function, operands), bounds);
+          addBetween(PathBounds.ofDescendants(function, operands), bounds);
           return;
         }
         addBound(operands.get(0), comparison, operands.get(1), bounds);
@@ -218,10 +218,6 @@ public final class ConditionBounds {
         }
         bounds.addAll(new BranchBounds(context).around(branches));
       }
-      case Expr.Input flag ->
-          addBound(flag, Comparison.EQUAL, new Expr.Constant(1L, BuiltinTypes.BOOL), bounds);
-      case Expr.Not(Expr.Input flag) ->
-          addBound(flag, Comparison.EQUAL, new Expr.Constant(0L, BuiltinTypes.BOOL), bounds);
       case Expr.Not(Expr.Call(FunctionDef function, List<Expr> operands, var _))
           when operands.size() == 2 -> {
         Comparison opposite = opposite(function);
@@ -233,6 +229,15 @@ public final class ConditionBounds {
       default -> {
         // Other conditions say nothing about a range.
       }
+    }
+  }
+
+  /** A condition gives a value to the column or indexed expression that it is, or negates. */
+  private void addFlag(Expr condition, List<Bound> bounds) {
+    Expr flag = condition instanceof Expr.Not(Expr operand) ? operand : condition;
+    Expr value = new Expr.Constant(condition instanceof Expr.Not ? 0L : 1L, BuiltinTypes.BOOL);
+    if (flag instanceof Expr.Input || !keptAs(flag).isEmpty()) {
+      addBound(flag, Comparison.EQUAL, value, bounds);
     }
   }
 
@@ -269,17 +274,6 @@ public final class ConditionBounds {
         addBound(operands.getFirst(), Comparison.EQUAL, value, bounds);
       }
     }
-    if (function.name().equals("ltree_risparent") && type == BuiltinTypes.LTREE) {
-      addBelow(operands.getFirst(), pattern, bounds);
-    }
-    if (function.name().equals("ltq_regex") && Oids.isBuiltIn(function.oid())) {
-      String path =
-          Arrays.stream(pattern.split("\\."))
-              .takeWhile(
-                  item -> item.chars().allMatch(c -> c == '_' || Character.isLetterOrDigit(c)))
-              .collect(Collectors.joining("."));
-      addBelow(operands.getFirst(), path, bounds);
-    }
     PrefixCondition prefix = PrefixCondition.of(function);
     String start =
         prefix == null || prefix == PrefixCondition.JSONB_EQUALS ? "" : prefix.in(pattern);
@@ -291,17 +285,6 @@ public final class ConditionBounds {
         Expr above = new Expr.Constant(PrefixCondition.utf8(high), type);
         addBound(operands.getFirst(), Comparison.LESS, above, bounds);
       }
-    }
-  }
-
-  /** Bounds an {@code ltree} to a path and its descendants. */
-  private void addBelow(Expr column, String path, List<Bound> bounds) {
-    if (!path.isEmpty()) {
-      // A path's descendants follow it with a dot, and the slash follows the dot.
-      Expr first = new Expr.Constant(PrefixCondition.utf8(path), BuiltinTypes.LTREE);
-      Expr above = new Expr.Constant(PrefixCondition.utf8(path + "/"), BuiltinTypes.LTREE);
-      addBound(column, Comparison.GREATER_OR_EQUAL, first, bounds);
-      addBound(column, Comparison.LESS, above, bounds);
     }
   }
 

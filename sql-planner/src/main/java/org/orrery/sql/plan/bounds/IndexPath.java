@@ -93,8 +93,7 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
       return isClosed(bounds.stream().filter(bound -> bound.column() == time).toList());
     }
     for (IndexEntry index : catalog.indexes(scan.table().tableOid())) {
-      List<Bound> used = index.predicateSql() == null ? boundsOf(scan, index) : List.of();
-      List<Bound> own = used.stream().filter(bounds::contains).toList();
+      List<Bound> own = boundsOf(scan, index).stream().filter(bounds::contains).toList();
       if (isList(own) || isClosed(own)) {
         return true;
       }
@@ -141,7 +140,7 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
     }
     IndexPath path = of(scan, catalog);
     int oid = path == null ? 0 : path.index.oid();
-    return path != null && path.index.predicateSql() != null && path.terms.isEmpty()
+    return path != null && path.terms.isEmpty() && boundsOf(scan, path.index).isEmpty()
         ? scan.indexes().by(0, oid, byFirstColumn)
         : scan.indexes().by(oid, 0, byFirstColumn);
   }

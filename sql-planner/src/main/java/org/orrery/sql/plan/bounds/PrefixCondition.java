@@ -92,12 +92,28 @@ enum PrefixCondition {
             && only == null
             && edge.length > 0
             && (prefix != JSONB_EQUALS || Ascii.isDigit((char) edge[edge.length - 1]))) {
-          // UTF-8 has no such byte.
           edge = Arrays.copyOf(edge, edge.length + 1);
-          edge[edge.length - 1] = (byte) 0xff;
+          edge[edge.length - 1] = behind(operand);
         }
         result.set(row, edge.length == 0 ? null : edge);
       }
+    }
+
+    /** A byte above all that may follow the beginning. */
+    private byte behind(String operand) {
+      if (prefix == JSONB_EQUALS) {
+        int end = ofJsonb(operand).length();
+        while (end < operand.length()
+            && (operand.charAt(end) == '.' || Ascii.isDigit(operand.charAt(end)))) {
+          end++;
+        }
+        // The point and the comma come before the digits, so 10 is not in the range of 1.
+        if (end == operand.length() || operand.charAt(end) == ',') {
+          return '/';
+        }
+      }
+      // UTF-8 has no such byte.
+      return (byte) 0xff;
     }
   }
 

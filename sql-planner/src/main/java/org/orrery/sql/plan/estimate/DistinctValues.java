@@ -50,7 +50,7 @@ public final class DistinctValues {
 
   private record Column(long storageId, int columnId) {}
 
-  private record Count(double values, double rows) {}
+  private record Count(double values, double nullShare, double rows) {}
 
   /** Counts in these tables. */
   public DistinctValues(TableAccess tables) {
@@ -59,23 +59,32 @@ public final class DistinctValues {
 
   /** The values of a column, given by its position in the schema; 0 when they are not known. */
   public double of(TableSchema table, int column, SqlType type) {
+    return count(table, column, type).values;
+  }
+
+  /** The share of a column's rows that are NULL; 0 when it is not known. */
+  public double nullShare(TableSchema table, int column, SqlType type) {
+    return count(table, column, type).nullShare;
+  }
+
+  private Count count(TableSchema table, int column, SqlType type) {
     double rows = tables.rowsEstimate(table.storageId());
     if (rows < ROWS_MIN) {
-      return 0;
+      return new Count(0, 0, rows);
     }
     var key = new Column(table.storageId(), table.columns().get(column).columnId());
     Count known = kept.get(key);
     if (known == null || rows > 2 * known.rows || 2 * rows < known.rows) {
-      known = new Count(sampled(table, column, type, rows), rows);
+      known = sampled(table, column, type, rows);
       if (kept.size() >= KEPT_MAX) {
         kept.clear();
       }
       kept.put(key, known);
     }
-    return known.values;
+    return known;
   }
 
-  private double sampled(TableSchema table, int column, SqlType type, double rows) {
+  private Count sampled(TableSchema table, int column, SqlType type, double rows) {
     try (Transaction transaction = tables.begin(Transaction.Isolation.READ_COMMITTED)) {
       var request =
           new ScanRequest(table, new int[] {column}, transaction.snapshot(), List.of(), null);
@@ -90,12 +99,12 @@ public final class DistinctValues {
           sample.read(cursor, (i * PHASE_STEP % 1) * (stride - 1), stride);
         }
       }
-      return sample.estimate(rows);
+      return new Count(sample.estimate(rows), sample.nullShare(), rows);
     } catch (OrreryException e) {
       // A damaged block must not fail a query that does not read it. A query that reads it reports
       // the damage.
       LOG.debug("sample.failed table={} sqlstate={}", table.tableOid(), e.code(), e);
-      return 0;
+      return new Count(0, 0, rows);
     }
   }
 
@@ -109,6 +118,7 @@ public final class DistinctValues {
     private int[] blockCounts = new int[0];
     private int blockCount;
     private long rowCount;
+    private long nullCount;
 
     Sample(SqlType type) {
       values = new KeyTable(List.of(type));
@@ -125,7 +135,9 @@ public final class DistinctValues {
     }
 
     private void add(ScanCursor block) {
-      values.assign(new Vector[] {block.column(0)}, block.visible(), block.visibleCount(), numbers);
+      Vector column = block.column(0);
+      int[] visible = block.visible();
+      values.assign(new Vector[] {column}, visible, block.visibleCount(), numbers);
       if (lastBlock.length < values.count()) {
         lastBlock = Arrays.copyOf(lastBlock, 2 * values.count());
         blockCounts = Arrays.copyOf(blockCounts, 2 * values.count());
@@ -135,7 +147,12 @@ public final class DistinctValues {
       for (int i = 0; i < block.visibleCount(); i++) {
         blockCounts[numbers[i]] += lastBlock[numbers[i]] == blockCount ? 0 : 1;
         lastBlock[numbers[i]] = blockCount;
+        nullCount += column.isNull(visible == null ? i : visible[i]) ? 1 : 0;
       }
+    }
+
+    double nullShare() {
+      return (double) nullCount / Math.max(1, rowCount);
     }
 
     double estimate(double rows) {

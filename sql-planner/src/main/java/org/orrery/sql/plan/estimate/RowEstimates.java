@@ -163,6 +163,15 @@ public final class RowEstimates {
     return Math.min(rows, values);
   }
 
+  /** The share of a table's rows in which a column is NULL; 0 when it is not known. */
+  double nullShare(ColumnSource column) {
+    return column.plan() instanceof PhysicalPlan.TableScan scan
+            && column.column() < scan.columns().size()
+        ? statistics.nullShare(
+            scan.table(), scan.columns().get(column.column()), scan.types().get(column.column()))
+        : 0;
+  }
+
   @SuppressWarnings("ReferenceEquality") // two equal scans are different sources
   private static boolean isKey(List<ColumnSource> columns) {
     return columns.getFirst().plan() instanceof PhysicalPlan.TableScan scan

@@ -14,8 +14,8 @@ import org.orrery.sql.function.FunctionRegistry;
 
 /**
  * The share of a plan's rows that a condition holds for. Equalities go by the number of values in a
- * column. Other conditions get fixed shares, because their constants are mostly parameters of a
- * plan that is kept.
+ * column, and IS NULL by its share of NULLs. Other conditions get fixed shares, because their
+ * constants are mostly parameters of a plan that is kept.
  */
 final class Selectivity {
 
@@ -48,7 +48,7 @@ final class Selectivity {
       case Expr.Or(var operands) ->
           1 - operands.stream().mapToDouble(each -> 1 - of(each)).reduce(1, (a, b) -> a * b);
       case Expr.Not(Expr operand) -> Math.max(EQUAL, 1 - of(operand));
-      case Expr.IsNull test -> test.isNegated() ? 1 - NULLS : NULLS;
+      case Expr.IsNull test -> test.isNegated() ? 1 - nulls(test.operand()) : nulls(test.operand());
       case Expr.In in -> Math.min(1, in.values().size() * equal(in.operand()));
       case Expr.Quantified any when !any.isAll() && "=".equals(functions.symbol(any.operator())) ->
           any.array() instanceof Expr.Constant(byte[] array, SqlType _)
@@ -91,6 +91,12 @@ final class Selectivity {
       return operands.getFirst();
     }
     return Exprs.isSameForAllRows(operands.getFirst()) ? operands.getLast() : null;
+  }
+
+  /** A sample may be old, so neither answer of IS NULL is taken to be very rare. */
+  private double nulls(Expr operand) {
+    ColumnSource source = ColumnSource.of(rows, operand);
+    return source == null ? NULLS : Math.clamp(estimates.nullShare(source), NULLS, 1 - NULLS);
   }
 
   private double equal(Expr operand) {

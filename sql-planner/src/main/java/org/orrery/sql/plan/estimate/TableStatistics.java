@@ -19,4 +19,9 @@ public interface TableStatistics {
   default double valueCount(TableSchema table, int column, SqlType type) {
     return 0;
   }
+
+  /** The share of such a column's rows that are NULL, roughly; 0 when that is not known. */
+  default double nullShare(TableSchema table, int column, SqlType type) {
+    return 0;
+  }
 }
