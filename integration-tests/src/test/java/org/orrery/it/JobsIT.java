@@ -323,6 +323,9 @@ class JobsIT extends HypertableSession {
         "SELECT pg_sleep(0.2)",
         "COMMIT");
     await(successes, "2");
+
+    execute("TRUNCATE _timescaledb_internal.bgw_job_stat");
+    await(successes, "1");
   }
 
   @Test

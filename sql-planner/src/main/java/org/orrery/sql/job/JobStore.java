@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,6 @@ import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.session.JobControl;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.SystemTable;
-import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.lock.LockMode;
@@ -219,8 +219,8 @@ public final class JobStore {
   }
 
   /** Has a commit wake the scheduler if SQL statements have written the tables that it reads. */
-  public static void announceWrites(SessionAccess session, TransactionCounters counters) {
-    if (counters.hasWritten(JobTables.JOB) || counters.hasWritten(JobTables.STATISTICS)) {
+  public static void announceWrites(SessionAccess session, IntPredicate isWritten) {
+    if (isWritten.test(JobTables.JOB) || isWritten.test(JobTables.STATISTICS)) {
       new JobStore(session).announce();
     }
   }

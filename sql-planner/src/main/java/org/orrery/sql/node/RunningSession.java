@@ -332,7 +332,7 @@ final class RunningSession implements SessionAccess {
         table -> new Drops(this).dropSilently(ObjectAddress.of(table)),
         table -> new TruncateCommand(this).empty(table));
     logChanges();
-    JobStore.announceWrites(this, counters());
+    JobStore.announceWrites(this, counters()::hasWritten);
   }
 
   @Override

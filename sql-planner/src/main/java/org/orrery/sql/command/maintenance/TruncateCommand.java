@@ -25,6 +25,7 @@ import org.orrery.sql.command.table.ReindexCommand;
 import org.orrery.sql.command.table.SequenceCommands;
 import org.orrery.sql.dump.LoadedChanges;
 import org.orrery.sql.inheritance.TableTree;
+import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.ast.DdlStatement.Truncate;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TableRef;
@@ -112,6 +113,7 @@ public final class TruncateCommand {
       }
     }
     session.apply(change);
+    JobStore.announceWrites(session, oids::contains);
     oids.forEach(new ReindexCommand(session)::repairInvalid);
     for (ChunkRelation chunk : chunks) {
       TableRows.delete(session, chunk);
