@@ -121,6 +121,27 @@ class AggregatesIT extends HypertableSession {
   }
 
   @Test
+  void anOpenRefreshLetsWritersOfOtherHypertablesCommit() throws SQLException {
+    execute(
+        DAYS.formatted("true", ""),
+        "CREATE TABLE renamed (LIKE readings) WITH (tsdb.hypertable)",
+        DAYS.formatted("true", "").replace("days", "others").replace("readings", "renamed"));
+    try (Connection other = subject().connect();
+        Statement refreshing = other.createStatement()) {
+      other.setAutoCommit(false);
+      refreshing.execute("CALL refresh_continuous_aggregate('others', NULL, NULL)");
+
+      execute("SET lock_timeout = '5s'", "INSERT INTO readings VALUES ('2026-01-01', 'a', 100)");
+
+      other.commit();
+    } finally {
+      execute("RESET lock_timeout");
+    }
+    execute("CALL refresh_continuous_aggregate('days', NULL, NULL)");
+    assertRows("SELECT sum(s) FROM days", "145");
+  }
+
+  @Test
   void aColumnAddedIsFilledByRefreshes() throws SQLException {
     execute(
         DAYS.formatted("false", ""),

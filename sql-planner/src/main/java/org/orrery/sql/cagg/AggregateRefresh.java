@@ -174,7 +174,7 @@ public final class AggregateRefresh {
     Buckets buckets = aggregate.query().buckets();
     PlannedStatement last = window.hasEnd() ? null : edgeTime("max", aggregate);
     // Not before the source is locked: TRUNCATE holds that lock and then asks for this lock.
-    InvalidationLog.lockThresholds(session, LockMode.EXCLUSIVE);
+    InvalidationLog.lockThreshold(session, source);
     session.logChanges();
     Snapshot newest = session.transaction().newest();
     long wanted = window.end();

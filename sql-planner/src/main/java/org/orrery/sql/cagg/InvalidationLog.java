@@ -7,6 +7,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateTables;
 import org.orrery.sql.catalog.BucketFunction;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
+import org.orrery.sql.catalog.DefinitionLocks;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.job.JobConfig;
@@ -17,12 +18,13 @@ import org.orrery.sql.timeseries.chunk.ChunkRemoval;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.lock.LockMode;
+import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /**
  * The log of changes to hypertables that continuous aggregates read. A transaction writes its
- * ranges when it commits, under a lock that conflicts with moving a threshold. So either the writer
- * sees the moved threshold, or the refresh sees the writer's commit.
+ * ranges when it commits, under a lock that conflicts with moving that table's threshold. So either
+ * the writer sees the moved threshold, or the refresh sees the writer's commit.
  */
 public final class InvalidationLog implements RangeListener, ChunkRemoval.Listener {
 
@@ -49,7 +51,9 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
     if (ranges.isEmpty()) {
       return;
     }
-    lockThresholds(session, LockMode.ROW_SHARE);
+    for (int oid : ranges.tables()) {
+      lock(session, DefinitionLocks.threshold(session.catalog(), oid), LockMode.ROW_SHARE);
+    }
     StateTable thresholds = StateTable.thresholds(session);
     // The transaction's rows stay in its buffers, so that they can commit in one entry.
     Snapshot newest = thresholds.newest();
@@ -78,16 +82,23 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
     }
   }
 
-  /** Locks the thresholds until the transaction ends. */
-  static void lockThresholds(SessionAccess session, LockMode mode) {
-    session
-        .locks()
-        .acquire(session.lockTag(AggregateTables.THRESHOLD), mode, Scope.TRANSACTION, true);
+  /**
+   * Keeps the commits of a source's writers out until the transaction ends. Writers of other tables
+   * go on; other refreshes wait, since a refresh also reads the threshold of its own table.
+   */
+  static void lockThreshold(SessionAccess session, TableEntry source) {
+    // In this order: a refresh that waits for another one must not keep its own writers waiting.
+    lock(session, session.lockTag(AggregateTables.THRESHOLD), LockMode.EXCLUSIVE);
+    lock(session, DefinitionLocks.threshold(session.catalog(), source.oid()), LockMode.EXCLUSIVE);
+  }
+
+  private static void lock(SessionAccess session, LockTag tag, LockMode mode) {
+    session.locks().acquire(tag, mode, Scope.TRANSACTION, true);
   }
 
   /**
    * Raises a source's threshold, and gives what is logged of it to the aggregates that read it. The
-   * thresholds must be locked against writers.
+   * threshold must be locked.
    */
   static void advance(SessionAccess session, TableEntry source, int id, long threshold) {
     Snapshot newest = session.transaction().newest();

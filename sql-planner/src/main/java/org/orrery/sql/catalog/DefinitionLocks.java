@@ -83,6 +83,11 @@ public final class DefinitionLocks {
     return tag(catalog, name.kind(), name.namespace(), name.name());
   }
 
+  /** The lock of the time below which a hypertable's writers log their changes. */
+  public static LockTag threshold(Catalog catalog, int tableOid) {
+    return tag(catalog, CatalogKeys.RELATION, tableOid, "\0threshold");
+  }
+
   private static LockTag tag(Catalog catalog, int kind, int oid, String name) {
     long hash = DatabaseKeys.isShared(kind) ? 1 : catalog.database().oid();
     hash = ((hash * PRIME) ^ kind) * PRIME;
