@@ -37,9 +37,14 @@ public final class VariableBinder {
     }
     Bound column;
     try {
-      // Most variables have single names, which need no error to be told from columns.
-      column =
-          reference.names().size() == 1 ? scope.unqualified(reference) : scope.column(reference);
+      // Most variables and their fields need no error to be told from columns.
+      List<String> names = reference.names();
+      if (names.size() == 1) {
+        column = scope.unqualified(reference);
+      } else {
+        boolean isOfNoTable = names.size() == 2 && scope.itemOrNull(names.subList(0, 1)) == null;
+        column = isOfNoTable ? null : scope.column(reference);
+      }
     } catch (OrreryException e) {
       boolean isMissing =
           e.state() == SqlState.UNDEFINED_COLUMN || e.state() == SqlState.UNDEFINED_TABLE;
