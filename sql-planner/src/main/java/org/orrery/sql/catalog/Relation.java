@@ -3,6 +3,7 @@ package org.orrery.sql.catalog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.storage.api.schema.ColumnSchema;
 
 /** What can stand in FROM: a table, a chunk of one, a view, or a built-in relation. */
 public sealed interface Relation
@@ -32,7 +33,9 @@ public sealed interface Relation
 
   /** The column of an attribute number; null when there is none. */
   default @Nullable ColumnEntry columnNumbered(int number) {
-    for (ColumnEntry column : columns()) {
+    List<ColumnEntry> all = columns();
+    for (int attempt = 0; attempt < all.size(); attempt++) {
+      ColumnEntry column = all.get(ColumnSchema.likelyPlace(number, all.size(), attempt));
       if (column.number() == number) {
         return column;
       }

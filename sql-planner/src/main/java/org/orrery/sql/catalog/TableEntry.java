@@ -367,12 +367,11 @@ public record TableEntry(
 
   /** A live column by its number, which must be one of a live column. */
   public ColumnEntry column(int number) {
-    for (ColumnEntry column : columns) {
-      if (column.number() == number) {
-        return column;
-      }
+    ColumnEntry column = columnNumbered(number);
+    if (column == null) {
+      throw Invariant.broken("no column " + number + " in " + name);
     }
-    throw Invariant.broken("no column " + number + " in " + name);
+    return column;
   }
 
   /** The components, of which a method changes some before it builds the copy. */

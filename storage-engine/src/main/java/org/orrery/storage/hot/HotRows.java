@@ -87,7 +87,8 @@ public final class HotRows {
   private @Nullable HotColumn known(int columnId) {
     HotColumn[] all = columns;
     if (all != null) {
-      for (HotColumn column : all) {
+      for (int attempt = 0; attempt < all.length; attempt++) {
+        HotColumn column = all[ColumnSchema.likelyPlace(columnId, all.length, attempt)];
         if (column.columnId() == columnId) {
           return column;
         }

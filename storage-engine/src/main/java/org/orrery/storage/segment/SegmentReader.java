@@ -17,6 +17,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.codec.ColumnDecoder;
 
 /**
@@ -112,12 +113,10 @@ public final class SegmentReader implements AutoCloseable {
 
   /** The index of the column with an id, or -1. */
   public int columnIndex(int columnId) {
-    if (columnId <= columnIds.length && columnId > 0 && columnIds[columnId - 1] == columnId) {
-      return columnId - 1;
-    }
-    for (int i = 0; i < columnIds.length; i++) {
-      if (columnIds[i] == columnId) {
-        return i;
+    for (int attempt = 0; attempt < columnIds.length; attempt++) {
+      int index = ColumnSchema.likelyPlace(columnId, columnIds.length, attempt);
+      if (columnIds[index] == columnId) {
+        return index;
       }
     }
     return -1;

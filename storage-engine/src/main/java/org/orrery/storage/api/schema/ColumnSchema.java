@@ -18,4 +18,16 @@ public record ColumnSchema(
     String name,
     PhysicalKind kind,
     boolean isNotNull,
-    @Nullable Object missingValue) {}
+    @Nullable Object missingValue) {
+
+  /**
+   * Where to look for a column among others. Columns are numbered from 1 and keep their order, so a
+   * column is at most as many places before its number as the table has lost columns.
+   *
+   * @param attempt how many places were tried; {@code count} attempts give each place once
+   */
+  public static int likelyPlace(int columnId, int count, int attempt) {
+    int place = Math.clamp(columnId, 0, count) - 1 - attempt;
+    return place < 0 ? place + count : place;
+  }
+}

@@ -189,13 +189,8 @@ public record TableSchema(
 
   /** Position of a column in {@link #columns()}, or -1. */
   public int indexOf(int columnId) {
-    // Columns are numbered from 1, and most tables have never lost one.
-    if (columnId > 0
-        && columnId <= columns.size()
-        && columns.get(columnId - 1).columnId() == columnId) {
-      return columnId - 1;
-    }
-    for (int index = 0; index < columns.size(); index++) {
+    for (int attempt = 0; attempt < columns.size(); attempt++) {
+      int index = ColumnSchema.likelyPlace(columnId, columns.size(), attempt);
       if (columns.get(index).columnId() == columnId) {
         return index;
       }
