@@ -15,9 +15,9 @@ import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.exec.ChunkTables;
 import org.orrery.sql.exec.CursorPositions;
 import org.orrery.sql.exec.KeyListener;
-import org.orrery.sql.exec.LatePartitions;
 import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.exec.ReadableColumns;
+import org.orrery.sql.exec.WrittenParts;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.exec.write.StatementTriggers;
@@ -25,7 +25,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RandomNumbers;
 import org.orrery.sql.function.search.SearchObjects;
 import org.orrery.sql.largeobject.LargeObjects;
-import org.orrery.sql.node.transaction.PartitionLocks;
+import org.orrery.sql.node.transaction.PartOpening;
 import org.orrery.sql.notify.SessionChannels;
 import org.orrery.sql.pgcatalog.LargeObjectSource;
 import org.orrery.sql.pgcatalog.SequenceValues;
@@ -81,7 +81,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(SessionChannels.class, session.channels()),
             Map.entry(LargeObjects.class, session.largeObjects()),
             Map.entry(LargeObjectSource.class, session.largeObjects()),
-            Map.entry(LatePartitions.class, new PartitionLocks(access)),
+            Map.entry(WrittenParts.class, new PartOpening(access)),
             Map.entry(KeyListener.class, access.integrity()),
             Map.entry(StatementTriggers.Source.class, new SessionTriggers(access)),
             Map.entry(RandomNumbers.class, access.randomNumbers()),

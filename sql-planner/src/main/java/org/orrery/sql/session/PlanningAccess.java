@@ -166,7 +166,8 @@ public interface PlanningAccess extends SessionInfo {
     authorizeCalls(functions);
   }
 
-  private void authorizeCalls(Set<Integer> functions) {
+  /** Checks the right to call functions, given by their OIDs. */
+  default void authorizeCalls(Set<Integer> functions) {
     permissions().check(new RequiredPrivileges(List.of(), List.of(), functions));
   }
 

@@ -40,7 +40,7 @@ public final class Accesses {
 
   private Map<Key, Access> relations = new LinkedHashMap<>();
   private final List<RequiredPrivileges.SchemaUse> schemas = new ArrayList<>();
-  private final Set<Integer> functions = new LinkedHashSet<>();
+  private Set<Integer> functions = new LinkedHashSet<>();
 
   /** The owner of the view whose query is being bound; 0 outside of views. */
   private int roleOid;
@@ -114,6 +114,17 @@ public final class Accesses {
     }
     return () ->
         own.forEach((key, access) -> relations.computeIfAbsent(key, _ -> new Access()).add(access));
+  }
+
+  /** Binds what may never run. Its calls go to {@code called}, to be checked before it does. */
+  public <T> T callsApart(Set<Integer> called, Supplier<T> binding) {
+    Set<Integer> around = functions;
+    functions = called;
+    try {
+      return binding.get();
+    } finally {
+      functions = around;
+    }
   }
 
   /** It names a schema. */

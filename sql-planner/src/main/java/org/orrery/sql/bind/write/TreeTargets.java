@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -195,14 +196,15 @@ public final class TreeTargets {
       boolean losesRows,
       TreeTarget.@Nullable Late late) {
     List<Integer> places = TreeBinder.columns(table, root);
+    boolean checksBounds = mayLeave || WriteTarget.hasBefore(analysis, table, Event.INSERT);
+    var functions = new LinkedHashSet<Integer>();
     TableTarget target =
-        WriteTarget.part(
-                analysis,
-                table,
-                changed.stream().map(places::get),
-                mayLeave || WriteTarget.hasBefore(analysis, table, Event.INSERT),
-                losesRows)
-            .tableTarget(kind);
+        analysis.accesses.callsApart(
+            functions,
+            () ->
+                WriteTarget.part(
+                        analysis, table, changed.stream().map(places::get), checksBounds, losesRows)
+                    .tableTarget(kind));
     return new TreeTarget.Part(
         target,
         TreeBinder.columns(root, table),
@@ -211,6 +213,7 @@ public final class TreeTargets {
             .filter(index -> index.exclusion() != null && decides(index.oid()))
             .map(IndexEntry::oid)
             .toList(),
+        functions,
         late);
   }
 

@@ -46,6 +46,7 @@ public record TreeTarget(
    * @param columns for each of its columns the named table's column, or -1
    * @param arbiters its keys that decide ON CONFLICT
    * @param exclusions OIDs of the indexes of its exclusion constraints that do
+   * @param functions OIDs of what its own expressions call; only its writers need EXECUTE on them
    * @param late set if the table is locked only when a row goes to it
    */
   public record Part(
@@ -53,6 +54,7 @@ public record TreeTarget(
       List<Integer> columns,
       List<UniqueKey> arbiters,
       List<Integer> exclusions,
+      Set<Integer> functions,
       @Nullable Late late) {}
 
   /**

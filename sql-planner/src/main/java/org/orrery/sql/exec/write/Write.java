@@ -17,8 +17,8 @@ import org.orrery.data.Vector;
 import org.orrery.sql.exec.ChunkTables;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.KeyChanges;
-import org.orrery.sql.exec.LatePartitions;
 import org.orrery.sql.exec.RowMoves;
+import org.orrery.sql.exec.WrittenParts;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
@@ -417,14 +417,12 @@ public final class Write implements AutoCloseable {
     if (tree == null) {
       return new TableWriter(this, target, new RowLayout(target, width, null), conflict);
     }
-    TreeTarget.Part part = tree.parts().get(number);
-    if (part.late() != null) {
-      part = context.session(LatePartitions.class).locked(part, part.late());
-      if (part.target().triggered() != null) {
-        hasLateTriggers = true;
-        runsStatements = true;
-        settle();
-      }
+    TreeTarget.Part planned = tree.parts().get(number);
+    TreeTarget.Part part = context.session(WrittenParts.class).open(planned);
+    if (planned.late() != null && part.target().triggered() != null) {
+      hasLateTriggers = true;
+      runsStatements = true;
+      settle();
     }
     note(part.target());
     return new TableWriter(
