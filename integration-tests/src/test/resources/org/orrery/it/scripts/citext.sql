@@ -136,3 +136,6 @@ SELECT citext_larger('a', 'B'), citext_smaller('a', 'B'), citext_hash('a') = cit
 --> ERROR | 42883 | function citext_larger(unknown, unknown) does not exist
 --> position: 8
 --> hint: No function matches the given name and argument types. You might need to add explicit type casts.
+SELECT public.replace('aBcb'::public.citext, 'b'::public.citext, '[\&\1\\&\0$1]'::public.citext);
+--> (replace text)
+--> a[B\&\0$1]c[b\&\0$1]

@@ -40,6 +40,8 @@ final class CiText {
 
   private static final int CASELESS = Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
 
+  private static final Pattern ESCAPE = Pattern.compile("\\\\([&1-9\\\\])");
+
   private CiText() {}
 
   static void declare(FunctionList list) {
@@ -139,8 +141,10 @@ final class CiText {
         TEXT,
         Kernels.toText(
             (_, a, row) -> {
-              String with = Matcher.quoteReplacement(textAt(a, 2, row));
-              return literal(a, row).matcher(textAt(a, 0, row)).replaceAll(with);
+              String with = textAt(a, 2, row);
+              return literal(a, row)
+                  .matcher(textAt(a, 0, row))
+                  .replaceAll(match -> Matcher.quoteReplacement(replacement(with, match.group())));
             }),
         CITEXT,
         CITEXT,
@@ -173,6 +177,22 @@ final class CiText {
 
   private static Pattern literal(Vector[] a, int row) {
     return Pattern.compile(Pattern.quote(textAt(a, 1, row)), CASELESS);
+  }
+
+  /** As in {@code regexp_replace}: {@code \&} is the match, and the groups are empty. */
+  private static String replacement(String with, String match) {
+    return with.indexOf('\\') < 0
+        ? with
+        : ESCAPE
+            .matcher(with)
+            .replaceAll(
+                escape ->
+                    Matcher.quoteReplacement(
+                        switch (escape.group(1)) {
+                          case "&" -> match;
+                          case "\\" -> "\\";
+                          default -> "";
+                        }));
   }
 
   /** The functions of regular expressions, each with flags and without. */
