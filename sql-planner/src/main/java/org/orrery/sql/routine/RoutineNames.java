@@ -10,7 +10,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
-import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.Catalog;
@@ -40,19 +39,19 @@ public final class RoutineNames {
   }
 
   /** {@code f(integer,text)}. */
-  public static String signature(RoutineEntry routine) {
-    return routine.name() + "(" + types(routine.inputTypes()) + ")";
+  public String signature(RoutineEntry routine) {
+    return routine.name() + types(routine.inputTypes(), ",");
   }
 
-  private static String types(List<SqlType> types) {
-    return types.stream().map(type -> TypeNames.format(type, -1)).collect(Collectors.joining(","));
+  /** {@code f(integer, text)}, as PostgreSQL names a routine by its arguments. */
+  public String call(String name, List<SqlType> types) {
+    return name + types(types, ", ");
   }
 
-  private static String types(ObjectReference reference, List<SqlType> types) {
-    return reference.name().display()
-        + types.stream()
-            .map(type -> TypeNames.format(type, -1))
-            .collect(Collectors.joining(", ", "(", ")"));
+  private String types(List<SqlType> types, String separator) {
+    return types.stream()
+        .map(type -> SqlNames.type(session.catalog(), session.searchPath(), type))
+        .collect(Collectors.joining(separator, "(", ")"));
   }
 
   /**
@@ -123,7 +122,7 @@ public final class RoutineNames {
                   + " "
                   + (kind == ObjectKind.AGGREGATE && types.isEmpty()
                       ? name.display() + "(*)"
-                      : types(reference, types))
+                      : call(reference.name().display(), types))
                   + " does not exist";
       if (isOptional) {
         String shown = name.display() + "(" + written(reference) + ")";
@@ -144,19 +143,18 @@ public final class RoutineNames {
   }
 
   /** Refuses a routine of another kind than a command says. */
-  private static RoutineEntry ofKind(
-      ObjectKind kind, ObjectReference reference, RoutineEntry routine) {
+  private RoutineEntry ofKind(ObjectKind kind, ObjectReference reference, RoutineEntry routine) {
     if (kind == ObjectKind.AGGREGATE && routine.aggregate() == null) {
       throw OrreryException.of(
           SqlState.WRONG_OBJECT_TYPE,
           "function %s is not an aggregate",
-          types(reference, routine.inputTypes()));
+          call(reference.name().display(), routine.inputTypes()));
     }
     if (kind != ObjectKind.ROUTINE && routine.isProcedure() != isProcedure(kind)) {
       throw OrreryException.of(
           SqlState.WRONG_OBJECT_TYPE,
           "%s is not a %s",
-          types(reference, routine.inputTypes()),
+          call(reference.name().display(), routine.inputTypes()),
           kind.display());
     }
     return routine;
@@ -223,13 +221,13 @@ public final class RoutineNames {
   }
 
   /** The error of a command that would drop or change a function that every database has. */
-  private static OrreryException required(String verb, String name, List<SqlType> types) {
+  private OrreryException required(String verb, String name, List<SqlType> types) {
     return OrreryException.of(
         SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-        "cannot %s function %s(%s) because it is required by the database system",
+        "cannot %s function %s%s because it is required by the database system",
         verb,
         name,
-        types(types));
+        types(types, ","));
   }
 
   /**

@@ -254,7 +254,7 @@ public final class RoutineCommands {
             + (old.isProcedure()
                 ? "PROCEDURE "
                 : old.aggregate() == null ? "FUNCTION " : "AGGREGATE ")
-            + RoutineNames.signature(old)
+            + names.signature(old)
             + " first.";
     if (old.returnType() != routine.returnType() || old.returnsSet() != routine.returnsSet()) {
       throw invalid(
@@ -393,7 +393,7 @@ public final class RoutineCommands {
         throw OrreryException.of(
             SqlState.DUPLICATE_FUNCTION,
             "function %s already exists in schema \"%s\"",
-            RoutineNames.signature(namesake),
+            names.call(name, namesake.inputTypes()),
             schema.name());
       }
       new JobStore(session).move(routine, schema.name(), name);

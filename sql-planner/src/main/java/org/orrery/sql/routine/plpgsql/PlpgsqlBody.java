@@ -147,7 +147,7 @@ public final class PlpgsqlBody implements RoutineBody {
 
   /** {@code f(integer,text)}, with its schema when the search path does not lead to it. */
   private static String name(SessionAccess session, RoutineEntry routine) {
-    String signature = RoutineNames.signature(routine);
+    String signature = new RoutineNames(session).signature(routine);
     SchemaEntry schema = session.catalog().schema(routine.schemaOid());
     return schema == null || session.searchPath().schemaOids().contains(schema.oid())
         ? signature
