@@ -91,3 +91,54 @@ ALTER DOMAIN tally RENAME TO score;
 SELECT tallied();
 --> (tallied text)
 --> 123
+
+-- Rules and bodies follow their collations and the operators that they sort by.
+CREATE SCHEMA sorting_before;
+CREATE COLLATION sorting_before.bytes FROM "C";
+CREATE OPERATOR sorting_before.<<< (FUNCTION = int4lt, LEFTARG = int, RIGHTARG = int);
+CREATE OPERATOR CLASS sorting_before.ints FOR TYPE int USING btree
+  AS OPERATOR 1 sorting_before.<<<, OPERATOR 3 =, FUNCTION 1 btint4cmp(int, int);
+CREATE TABLE sorted_words (word text, n int);
+CREATE UNIQUE INDEX ON sorted_words (word COLLATE sorting_before.bytes);
+CREATE TABLE new_words (word text, n int);
+CREATE RULE keep AS ON INSERT TO new_words WHERE new.word COLLATE sorting_before.bytes > 'A'
+  DO ALSO INSERT INTO sorted_words VALUES (new.word, new.n);
+CREATE FUNCTION count_word() RETURNS void BEGIN ATOMIC
+  INSERT INTO sorted_words SELECT word, n FROM new_words ORDER BY n USING OPERATOR(sorting_before.<<<) LIMIT 1
+    ON CONFLICT (word COLLATE sorting_before.bytes) DO UPDATE SET n = sorted_words.n + 1; END;
+CREATE COLLATION sorting_before.listed FROM "C";
+CREATE VIEW listed_words AS SELECT count(*) FROM json_to_record('{"word": "a"}') AS j (word text COLLATE sorting_before.listed);
+DROP COLLATION sorting_before.listed;
+--> ERROR | 2BP01 | cannot drop collation sorting_before.listed because other objects depend on it
+--> detail: view listed_words depends on collation sorting_before.listed
+--> hint: Use DROP ... CASCADE to drop the dependent objects too.
+ALTER COLLATION sorting_before.bytes RENAME TO octets;
+ALTER SCHEMA sorting_before RENAME TO sorting_after;
+INSERT INTO new_words VALUES ('b', 2), ('a', 1);
+--> 2 rows
+SELECT count_word();
+--> (count_word void)
+--> NULL
+SELECT * FROM sorted_words, listed_words ORDER BY word;
+--> (word text, n int4, count int8)
+--> a | 2 | 1
+--> b | 2 | 1
+DROP FUNCTION count_word;
+DROP VIEW listed_words;
+DROP TABLE new_words, sorted_words;
+
+-- Messages name the types of arguments with their schemas.
+CREATE TYPE sorting_after.pair AS (a int);
+CREATE FUNCTION first_name(sorting_after.pair, int) RETURNS int RETURN 1;
+CREATE FUNCTION second_name(sorting_after.pair, int) RETURNS int RETURN 1;
+ALTER FUNCTION first_name RENAME TO second_name;
+--> ERROR | 42723 | function second_name(sorting_after.pair, integer) already exists in schema "renamed_under_bodies"
+CREATE OR REPLACE FUNCTION first_name(sorting_after.pair, int) RETURNS text RETURN 'a';
+--> ERROR | 42P13 | cannot change return type of existing function
+--> hint: Use DROP FUNCTION first_name(sorting_after.pair,integer) first.
+DROP PROCEDURE first_name(sorting_after.pair, int);
+--> ERROR | 42809 | first_name(sorting_after.pair, integer) is not a procedure
+DROP FUNCTION first_name(sorting_after.pair);
+--> ERROR | 42883 | function first_name(sorting_after.pair) does not exist
+SET client_min_messages = warning;
+DROP SCHEMA sorting_after CASCADE;

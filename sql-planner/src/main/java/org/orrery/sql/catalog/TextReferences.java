@@ -430,6 +430,9 @@ public final class TextReferences {
     for (TableElement.ColumnDefinition each : definitions) {
       TypeName type = Objects.requireNonNull(each.type());
       objects.type(type);
+      if (each.collation() != null) {
+        found.add(TextObjects.COLLATIONS.address(StoredFunction.oid(each.collation().parts())));
+      }
       columns.add(new TextColumn(each.name(), typeNamed(catalog, type)));
     }
     return columns;

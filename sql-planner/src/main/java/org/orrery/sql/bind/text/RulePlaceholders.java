@@ -27,6 +27,7 @@ import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.MergeStatement;
 import org.orrery.sql.parser.ast.MergeStatement.MergeAction;
 import org.orrery.sql.parser.ast.MergeStatement.MergeWhen;
+import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -401,6 +402,16 @@ public final class RulePlaceholders implements NamesInQuery {
   @Override
   public List<String> function(Expression.FunctionCall written) {
     return noted.function(written);
+  }
+
+  @Override
+  public List<String> collation(List<String> written) {
+    return noted.collation(written);
+  }
+
+  @Override
+  public OperatorName operator(OperatorName written) {
+    return noted.operator(written);
   }
 
   @Override

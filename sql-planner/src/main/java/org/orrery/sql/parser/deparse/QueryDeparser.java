@@ -422,7 +422,9 @@ final class QueryDeparser {
         out.append(' ').append(Deparser.typeName(expressions.names.type(column.type())));
       }
       if (column.collation() != null) {
-        out.append(" COLLATE ").append(Deparser.qualifiedName(column.collation().parts()));
+        out.append(" COLLATE ")
+            .append(
+                Deparser.qualifiedName(expressions.names.collation(column.collation().parts())));
       }
     }
     out.append(')');

@@ -191,7 +191,9 @@ final class WriteDeparser {
       out.append(isCall ? "" : ")");
     }
     if (element.collation() != null) {
-      out.append(" COLLATE " + Deparser.qualifiedName(element.collation().parts()));
+      out.append(
+          " COLLATE "
+              + Deparser.qualifiedName(expressions.names.collation(element.collation().parts())));
     }
     if (element.operatorClass() != null) {
       out.append(" " + Deparser.qualifiedName(element.operatorClass().parts()));
