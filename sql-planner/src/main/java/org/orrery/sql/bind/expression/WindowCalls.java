@@ -15,6 +15,7 @@ import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -106,11 +107,17 @@ public final class WindowCalls {
 
   /**
    * An entry of the select list over the node of {@link #build}: a volatile key is not computed
-   * again.
+   * again. Nor is a key of partitions, so that a condition on it can go below the window.
    */
   public RexNode shown(RelNode rel, RexNode expression) {
-    int key = volatileKey(expression);
+    int key =
+        RexUtil.isDeterministic(expression) ? partitionKey(expression) : volatileKey(expression);
     return key < 0 ? expression : analysis.rex.makeInputRef(rel, places[key]);
+  }
+
+  private int partitionKey(RexNode expression) {
+    int key = expression instanceof RexCall ? inputs.indexOf(expression) : -1;
+    return calls.stream().anyMatch(call -> call.spec().partition().contains(key)) ? key : -1;
   }
 
   /** Adds a call; equal ones are computed once. */

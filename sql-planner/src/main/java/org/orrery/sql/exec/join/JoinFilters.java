@@ -3,6 +3,7 @@ package org.orrery.sql.exec.join;
 import java.util.ArrayList;
 import java.util.List;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
@@ -72,14 +73,23 @@ public record JoinFilters(List<KeyFilter> left, List<KeyFilter> right) {
     return tables.size() > 1
         && join.kind() != JoinKind.SEMI
         && isNarrowing(join)
-        && Pipelines.scan(join.left()) != null
         && Plans.isRepeatable(join.left())
         && tables.stream()
             .allMatch(
                 table ->
                     table.keyCount() <= KeyFilter.LISTED_MAX
                         && table.columns().left().stream()
-                            .anyMatch(column -> Pipelines.scanColumn(join.left(), column) >= 0));
+                            .anyMatch(column -> isStored(join.left(), column)));
+  }
+
+  /** Whether a plan only reads a table or its partitions, and storage has one of its columns. */
+  private static boolean isStored(PhysicalPlan plan, int column) {
+    PhysicalPlan below = plan instanceof PhysicalPlan.Project project ? project.input() : plan;
+    if (below instanceof PhysicalPlan.Append union) {
+      return union.inputs().stream().allMatch(part -> isStored(Pipelines.with(plan, part), column));
+    }
+    return Pipelines.scan(plan) != null
+        && (Pipelines.scanColumn(plan, column) >= 0 || Pipelines.keptColumn(plan, column) >= 0);
   }
 
   /** Whether left rows without a partner are of no use. */

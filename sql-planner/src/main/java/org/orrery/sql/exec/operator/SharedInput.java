@@ -287,6 +287,10 @@ final class SharedInput implements AutoCloseable {
 
   private Chain project(
       PhysicalPlan.Project project, List<KeyFilter> filters, List<ColumnRange> above) {
+    PhysicalPlan.Append parts = inParts(project, filters);
+    if (parts != null) {
+      return new Chain(() -> new AppendOperator(parts, factory, filters), null);
+    }
     List<Expr> outputs = project.expressions();
     boolean isParallelSafe = outputs.stream().allMatch(Pipelines::isParallelSafe);
     BitSet wanted = null;
@@ -300,6 +304,25 @@ final class SharedInput implements AutoCloseable {
         filters.isEmpty() || !above.isEmpty() ? above : KeyFilter.keptRanges(filters, project);
     return chain(project.input(), KeyFilter.below(filters, outputs), wanted, kept)
         .below(isParallelSafe, rows -> new ProjectOperator(rows, outputs, factory.expressions()));
+  }
+
+  /**
+   * A projection of partitions as one for each, where an index of the first has an expression that
+   * a filter is about; else null.
+   */
+  private static PhysicalPlan.@Nullable Append inParts(
+      PhysicalPlan.Project project, List<KeyFilter> filters) {
+    if (filters.isEmpty()
+        || !(project.input() instanceof PhysicalPlan.Append union)
+        || union.inputs().isEmpty()) {
+      return null;
+    }
+    UnaryOperator<PhysicalPlan> over =
+        part -> new PhysicalPlan.Project(part, project.expressions());
+    return KeyFilter.keptRanges(filters, over.apply(union.inputs().getFirst())).isEmpty()
+        ? null
+        : new PhysicalPlan.Append(
+            union.inputs().stream().map(over).toList(), project.types(), union.choice());
   }
 
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {

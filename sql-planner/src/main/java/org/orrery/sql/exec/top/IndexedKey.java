@@ -17,7 +17,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.scan.KeySources;
 
 /**
- * A column that is computed above joins, while an index of one of the joined tables has its
+ * A column that is computed above joins or for groups, while an index of one of the tables has its
  * expression.
  *
  * @param scan of that table
@@ -26,21 +26,29 @@ public record IndexedKey(PhysicalPlan.TableScan scan, KeptExpression kept) {
 
   /** What a column of a plan is; null for other columns. */
   public static @Nullable IndexedKey of(PhysicalPlan plan, int column) {
-    if (plan instanceof PhysicalPlan.Filter filter) {
-      return of(filter.input(), column);
-    }
-    if (!(plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs))) {
+    if (column < 0) {
       return null;
     }
-    return outputs.get(column) instanceof Expr.Input(int index, var _)
-        ? of(input, index)
-        : of(input, outputs.get(column));
+    return switch (plan) {
+      case PhysicalPlan.Filter filter -> of(filter.input(), column);
+      case PhysicalPlan.Sort sort -> of(sort.input(), column);
+      case PhysicalPlan.HashAggregate groups -> of(groups.input(), KeySources.key(groups, column));
+      case PhysicalPlan.DistinctOn first -> of(first.input(), KeySources.key(first, column));
+      case PhysicalPlan.Window window -> of(window.input(), KeySources.key(window, column));
+      case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) ->
+          outputs.get(column) instanceof Expr.Input(int index, var _)
+              ? of(input, index)
+              : of(input, outputs.get(column));
+      default -> null;
+    };
   }
 
   @SuppressWarnings("ReferenceEquality") // A table that is joined with itself has equal scans.
   private static @Nullable IndexedKey of(PhysicalPlan input, Expr key) {
     PhysicalPlan.TableScan scan = null;
     var inSchema = new HashMap<Integer, Integer>();
+    // Equal values of other types, such as 1.0 and 1.00, may give different keys within a group.
+    boolean areTexts = true;
     for (int column : Exprs.inputs(key)) {
       List<KeySources.Source> sources = KeySources.of(input, column);
       if (sources.size() != 1
@@ -49,12 +57,13 @@ public record IndexedKey(PhysicalPlan.TableScan scan, KeptExpression kept) {
         return null;
       }
       scan = source;
+      areTexts &= ScanOrder.isSame(input.types().get(column), BuiltinTypes.TEXT);
       inSchema.put(column, source.columns().get(sources.getFirst().column()));
     }
     if (scan == null
         || scan.table().partitioning() != null
         || !ScanOrder.isKept(key.type())
-        || with(input, scan, scan) == null) {
+        || with(input, scan, scan, areTexts) == null) {
       return null;
     }
     for (KeptExpression kept : scan.indexes().kept()) {
@@ -86,6 +95,11 @@ public record IndexedKey(PhysicalPlan.TableScan scan, KeptExpression kept) {
 
   /** The key's value for each row of the scan. */
   public PhysicalPlan values() {
+    return new PhysicalPlan.Project(new PhysicalPlan.Project(scan, row()), List.of(kept.value()));
+  }
+
+  /** The scan's columns in the places at which the kept expression reads them. */
+  private List<Expr> row() {
     var row = new ArrayList<Expr>();
     for (int column = 0; column < kept.column(); column++) {
       int place = scan.columns().indexOf(column);
@@ -94,7 +108,7 @@ public record IndexedKey(PhysicalPlan.TableScan scan, KeptExpression kept) {
               ? new Expr.Constant(null, BuiltinTypes.BOOL)
               : new Expr.Input(place, scan.columnTypes().get(place)));
     }
-    return new PhysicalPlan.Project(new PhysicalPlan.Project(scan, row), List.of(kept.value()));
+    return row;
   }
 
   /** The plan, which may now leave out the rows that have none of some values. */
@@ -111,20 +125,39 @@ public record IndexedKey(PhysicalPlan.TableScan scan, KeptExpression kept) {
             kept.column(),
             PhysicalPlan.TableScan.Comparison.ANY,
             new Expr.ArrayOf(listed, false, array)));
-    return Objects.requireNonNull(with(plan, scan, scan.withBounds(bounds)));
+    PhysicalPlan found = scan.withBounds(bounds);
+    // Storage may give further rows, and what is computed of a part of a group may fail.
+    boolean hasGroups = with(plan, scan, scan, false) == null;
+    return Objects.requireNonNull(with(plan, scan, hasGroups ? only(found, values) : found, true));
   }
 
-  /** A plan with another scan; null unless only filters, projections and joins are above that. */
+  /** Just those of the scan's rows that have one of some values. */
+  private PhysicalPlan only(PhysicalPlan found, List<Object> values) {
+    List<Expr> wide = row();
+    var outputs = new ArrayList<Expr>();
+    for (SqlType type : scan.types()) {
+      wide.add(new Expr.Input(outputs.size(), type));
+      outputs.add(new Expr.Input(wide.size() - 1, type));
+    }
+    var isListed = new Expr.In(kept.value(), values, false);
+    return new PhysicalPlan.Project(
+        new PhysicalPlan.Filter(new PhysicalPlan.Project(found, wide), isListed), outputs);
+  }
+
+  /**
+   * A plan with another scan; null unless only filters, projections and joins are above that, and
+   * perhaps nodes that take rows together.
+   */
   @SuppressWarnings("ReferenceEquality")
   private static @Nullable PhysicalPlan with(
-      PhysicalPlan plan, PhysicalPlan scan, PhysicalPlan other) {
+      PhysicalPlan plan, PhysicalPlan scan, PhysicalPlan other, boolean mayGroup) {
     if (plan == scan) {
       return other;
     }
     List<PhysicalPlan> inputs = Plans.inputs(plan);
-    PhysicalPlan first = inputs.isEmpty() ? null : with(inputs.getFirst(), scan, other);
+    PhysicalPlan first = inputs.isEmpty() ? null : with(inputs.getFirst(), scan, other, mayGroup);
     if (plan instanceof PhysicalPlan.HashJoin join) {
-      PhysicalPlan right = first == null ? with(join.right(), scan, other) : join.right();
+      PhysicalPlan right = first == null ? with(join.right(), scan, other, mayGroup) : join.right();
       return right == null
           ? null
           : new PhysicalPlan.HashJoin(
@@ -144,7 +177,20 @@ public record IndexedKey(PhysicalPlan.TableScan scan, KeptExpression kept) {
           case PhysicalPlan.NestedLoop join ->
               new PhysicalPlan.NestedLoop(
                   join.kind(), first, join.right(), join.correlation(), join.condition());
-          default -> null;
+          default -> mayGroup ? grouping(plan, first) : null;
         };
+  }
+
+  private static @Nullable PhysicalPlan grouping(PhysicalPlan plan, PhysicalPlan input) {
+    return switch (plan) {
+      case PhysicalPlan.Sort sort -> new PhysicalPlan.Sort(input, sort.keys());
+      case PhysicalPlan.HashAggregate groups ->
+          new PhysicalPlan.HashAggregate(
+              input, groups.keys(), groups.groupingSets(), groups.calls());
+      case PhysicalPlan.DistinctOn first -> new PhysicalPlan.DistinctOn(input, first.keys());
+      case PhysicalPlan.Window window ->
+          new PhysicalPlan.Window(input, window.partition(), window.order(), window.calls());
+      default -> null;
+    };
   }
 }

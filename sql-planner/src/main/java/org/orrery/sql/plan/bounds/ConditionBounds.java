@@ -19,6 +19,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.CanonicalValue;
 import org.orrery.sql.function.time.ComparedTimes;
 import org.orrery.sql.rule.PlanContext;
@@ -216,6 +217,7 @@ public final class ConditionBounds {
           }
           branches.add(ofBranch);
         }
+        addSortKeys(branches);
         bounds.addAll(new BranchBounds(context).around(branches));
       }
       case Expr.Not(Expr.Call(FunctionDef function, List<Expr> operands, var _))
@@ -228,6 +230,30 @@ public final class ConditionBounds {
       }
       default -> {
         // Other conditions say nothing about a range.
+      }
+    }
+  }
+
+  /**
+   * Where a branch bounds a column's sort key, gives that key to the branches that have one value
+   * of the column. So {@code (name, id) > ($1, $2)} is a range of the index under any collation.
+   */
+  private void addSortKeys(List<List<Bound>> branches) {
+    for (KeptExpression kept : expressions) {
+      if (!(kept.value() instanceof Expr.Call key)
+          || SortKeys.collationOf(key.function()) == null
+          || !(key.arguments().getFirst() instanceof Expr.Input(int column, SqlType type))
+          || !ScanOrder.isSame(type, BuiltinTypes.TEXT)
+          || branches.stream().flatMap(List::stream).noneMatch(b -> b.column() == kept.column())) {
+        continue;
+      }
+      for (List<Bound> branch : branches) {
+        for (Bound bound : List.copyOf(branch)) {
+          if (bound.column() == column && bound.comparison() == Comparison.EQUAL) {
+            Expr value = new Expr.Call(key.function(), List.of(bound.value()), key.type());
+            branch.add(new Bound(kept.column(), Comparison.EQUAL, value));
+          }
+        }
       }
     }
   }
