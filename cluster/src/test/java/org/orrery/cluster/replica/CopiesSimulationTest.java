@@ -218,6 +218,27 @@ class CopiesSimulationTest {
   }
 
   @Test
+  void whenTheFilesOfAllHaveFailedOneRestartIsEnough() {
+    simulate(
+        1,
+        (cluster, _, time) -> {
+          Path path = Ledger.DIRECTORY.resolve("stray");
+          cluster.node("a").member().files(1).open(path, FileStore.Mode.CREATE).close();
+          cluster.rest();
+          time.sleep(200 * MILLI);
+          cluster.nodes().forEach(node -> node.spoilNext(Kind.FAIL, Operation.DELETE));
+          var _ = cluster.node("a").raft().propose(1, new Change.Delete(path).encode());
+          cluster.resume();
+          time.sleep(5_000 * MILLI);
+          assertThat(cluster.nodes()).allMatch(node -> node.member().appliedIndex() < 0);
+
+          cluster.node("b").restart();
+
+          awaitNumbers(cluster, 5);
+        });
+  }
+
+  @Test
   void aNodeThatIsBackAfterTheLeadersEndCopiesFromTheNext() {
     simulate(
         1,

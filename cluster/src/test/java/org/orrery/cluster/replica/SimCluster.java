@@ -203,6 +203,10 @@ final class SimCluster {
       }
     }
 
+    void spoilNext(FaultPlan.Kind kind, FaultPlan.Operation operation) {
+      Objects.requireNonNull(run).faulty.setPlan(FaultPlan.of(0, kind, operation));
+    }
+
     boolean hasMetFault() {
       return run != null && run.faulty.hasStruck();
     }
