@@ -99,7 +99,7 @@ public final class HypertableSizes {
     Catalog catalog = SessionAccess.of(context).catalog();
     return catalog.relation(((Long) oid).intValue()) instanceof TableEntry table
         ? TableTree.all(catalog, table).stream()
-            .mapToLong(each -> RelationSize.of(context, each).rowCount())
+            .mapToLong(each -> RelationSize.rowCount(context, each))
             .sum()
         : RelationSize.of(context, oid).rowCount();
   }

@@ -42,6 +42,14 @@ public record RelationSize(long rowCount, long tableBytes, long indexBytes) {
     return of(context, table, session.tables().chunks(table.storageId(), session.snapshot()));
   }
 
+  /** The rows of a table, without a look at the files of its indexes. */
+  static long rowCount(EvaluationContext context, TableEntry table) {
+    SessionAccess session = SessionAccess.of(context);
+    return session.tables().chunks(table.storageId(), session.snapshot()).stream()
+        .mapToLong(chunk -> session.tables().size(chunk.chunkId()).rowCount())
+        .sum();
+  }
+
   /** The size of some chunks of a table. */
   static RelationSize of(EvaluationContext context, TableEntry table, List<ChunkInfo> chunks) {
     SessionAccess session = SessionAccess.of(context);
