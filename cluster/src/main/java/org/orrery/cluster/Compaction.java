@@ -11,6 +11,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.shard.ShardCompactor;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.chunk.seal.MergedSegments;
 import org.orrery.storage.resource.DiskWatch;
 import org.slf4j.Logger;
@@ -123,15 +124,14 @@ final class Compaction implements AutoCloseable {
   }
 
   /**
-   * Seals a chunk and merges its segments into as few as the limits allow, in the table's order.
-   * Waits for the merge at hand.
+   * Seals a chunk and merges its segments, in the table's order. Waits for the merge at hand.
    *
    * @param shard its shard, from 0
    * @param isStopped asked now and then whether to give up
    * @return whether there was anything to do
    * @throws OrreryException {@code 53100} when the disk is too full, {@code XX001}
    */
-  boolean compactFully(int shard, long chunkId, BooleanSupplier isStopped) {
+  boolean compactNow(int shard, long chunkId, MergeScope scope, BooleanSupplier isStopped) {
     ShardCompactor compactor = compactors.get(shard);
     round.lock();
     try {
@@ -139,11 +139,11 @@ final class Compaction implements AutoCloseable {
         throw OrreryException.of(SqlState.DISK_FULL, "too little disk space to merge segments");
       }
       boolean isAny = maintenance.seal(shard, chunkId);
-      ShardCompactor.Merge merge = maintenance.exclusively(() -> compactor.planFull(chunkId));
+      ShardCompactor.Merge merge = maintenance.exclusively(() -> compactor.planNow(chunkId, scope));
       while (merge != null
           && publish(compactor, merge, () -> rounds.isClosed() || isStopped.getAsBoolean())) {
         isAny = true;
-        merge = maintenance.exclusively(() -> compactor.planFull(chunkId));
+        merge = maintenance.exclusively(() -> compactor.planNow(chunkId, scope));
       }
       compactor.requireSound(chunkId);
       return isAny;

@@ -22,6 +22,7 @@ import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.IndexOrder;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.PreparedTransactions;
 import org.orrery.storage.api.ReadWatch;
@@ -74,14 +75,15 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
-  public boolean compact(TableSchema schema, long chunkId, BooleanSupplier isStopped) {
+  public boolean compact(
+      TableSchema schema, long chunkId, MergeScope scope, BooleanSupplier isStopped) {
     ChunkPlace place = context.meta().place(chunkId);
     if (place == null) {
       return false;
     }
     // Nobody may have written to it since the order of its rows was changed.
     var _ = Proposals.await(context.shard(place.shard()).prepare(schema, List.of(place)));
-    return compaction.compactFully(place.shard() - 1, chunkId, isStopped);
+    return compaction.compactNow(place.shard() - 1, chunkId, scope, isStopped);
   }
 
   @Override

@@ -33,6 +33,7 @@ import org.orrery.cluster.shard.ShardCheckpoint;
 import org.orrery.cluster.shard.ShardSealer;
 import org.orrery.cluster.tso.TimestampOracle;
 import org.orrery.storage.api.CatalogEdit;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Snapshot;
@@ -87,7 +88,7 @@ class ReplayTest {
                       .chunks(TestTables.SERIES.storageId(), transaction.snapshot())
                       .getFirst()
                       .chunkId();
-              tables.compact(TestTables.SERIES, chunkId, () -> false);
+              tables.compact(TestTables.SERIES, chunkId, MergeScope.ALL, () -> false);
               TestTables.delete(tables, TestTables.SERIES, transaction, 7);
               transaction.commit();
               drop(tables, chunkId);

@@ -21,6 +21,7 @@ import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.KeyConflicts;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.Snapshot;
@@ -484,7 +485,7 @@ final class Writer {
         tables,
         transaction -> {
           for (ChunkInfo chunk : tables.chunks(schema.storageId(), transaction.snapshot())) {
-            tables.compact(schema, chunk.chunkId(), () -> false);
+            tables.compact(schema, chunk.chunkId(), MergeScope.ALL, () -> false);
           }
         });
   }

@@ -7,6 +7,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.cluster.tso.TimestampOracle;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.remote.OrderedSegment;
@@ -99,17 +100,17 @@ public final class ShardCompactor {
   }
 
   /**
-   * What to merge next so that a chunk becomes as few segments as the limits allow; null when there
-   * is nothing left to do, or a segment is known to be damaged.
+   * What to merge next of a chunk that a statement waits for; null when there is nothing left to
+   * do, or a segment is known to be damaged.
    */
-  public @Nullable Merge planFull(long chunkId) {
+  public @Nullable Merge planNow(long chunkId, MergeScope scope) {
     shard.lock.lock();
     try {
       ShardChunk entry = shard.entry(chunkId);
       MergeInput input =
           entry == null || !canMerge(entry)
               ? null
-              : entry.chunk.upkeep().planFullMerge(limitsOf(entry, limits.segmentsMax()));
+              : entry.chunk.upkeep().planMergeNow(limitsOf(entry, limits.segmentsMax()), scope);
       return entry == null || input == null ? null : new Merge(entry, input, clock.nanos());
     } finally {
       shard.lock.unlock();

@@ -7,6 +7,7 @@ import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.IndexOrder;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.PreparedTransactions;
 import org.orrery.storage.api.ScanCursor;
@@ -105,7 +106,8 @@ public abstract class TablesDouble implements TableAccess {
   }
 
   @Override
-  public boolean compact(TableSchema schema, long chunkId, BooleanSupplier isStopped) {
+  public boolean compact(
+      TableSchema schema, long chunkId, MergeScope scope, BooleanSupplier isStopped) {
     return false;
   }
 

@@ -100,16 +100,15 @@ public interface TableAccess extends ChunkLookup {
   void checkpoint();
 
   /**
-   * Seals a chunk's committed rows and merges its sealed files into as few as may be, sorted as the
-   * schema says. Blocks until done. Rows that an older open snapshot tells apart stay where they
-   * are.
+   * Seals a chunk's committed rows and merges its sealed files, sorted as the schema says. Blocks
+   * until done. Rows that an older open snapshot tells apart stay where they are.
    *
    * @param schema the table's, which the chunk has from now on if its own is older
    * @param isStopped asked now and then whether to give up
    * @return whether there was anything to do
    * @throws org.orrery.base.error.OrreryException {@code 53100}, {@code XX001}
    */
-  boolean compact(TableSchema schema, long chunkId, BooleanSupplier isStopped);
+  boolean compact(TableSchema schema, long chunkId, MergeScope scope, BooleanSupplier isStopped);
 
   /** The position up to which the log is durable, in bytes since its first entry. */
   default long durableLsn() {

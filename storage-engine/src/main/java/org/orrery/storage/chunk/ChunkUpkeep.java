@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotView;
@@ -280,15 +281,15 @@ public final class ChunkUpkeep {
   }
 
   /**
-   * Chooses segments to merge on the way to as few as the limits allow, in order throughout.
+   * Chooses segments to merge for a statement that waits until all are in order.
    *
    * @return null when there is nothing left to do, or snapshots are in the way
    */
-  public @Nullable MergeInput planFullMerge(CompactionLimits limits) {
+  public @Nullable MergeInput planMergeNow(CompactionLimits limits, MergeScope scope) {
     long timestamp = horizon.timestamp();
     chunk.publish(chunk.version().fold(horizon.timestamp()));
     return mergeOf(
-        new CompactionPolicy(limits, true).chooseAny(chunk.version(), timestamp), timestamp);
+        new CompactionPolicy(limits, true).chooseNow(chunk.version(), timestamp, scope), timestamp);
   }
 
   private @Nullable MergeInput mergeOf(List<SegmentView> sources, long timestamp) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.data.Batch;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.schema.TableSchema;
@@ -448,7 +449,7 @@ class ChunkModelTest {
       MergeInput input =
           random.nextBoolean()
               ? shard.chunk.upkeep().planMerge(LIMITS, true)
-              : shard.chunk.upkeep().planFullMerge(LIMITS);
+              : shard.chunk.upkeep().planMergeNow(LIMITS, MergeScope.ALL);
       merged = input == null ? null : shard.merge(input);
     }
   }

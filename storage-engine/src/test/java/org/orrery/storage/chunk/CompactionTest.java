@@ -21,6 +21,7 @@ import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.sim.FaultPlan;
 import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.schema.TableSchema;
@@ -310,6 +311,20 @@ class CompactionTest {
     assertThat(Tables.rows(again.chunk, NOW)).hasSize(5993);
     again.apply((chunk, index) -> chunk.applyResolve(index, 5, 60));
     assertThat(Tables.rows(again.chunk, NOW)).hasSize(5986);
+  }
+
+  @Test
+  void aStatementMayMergeLateRowsAndLeaveALargeSegmentAlone() {
+    addSegment(0, 200_000);
+    addSegment(200_000, 10);
+    assertThat(shard.compactNow(LIMITS, MergeScope.LIKE_SIZE, csn)).isFalse();
+
+    addSegment(200_010, 10);
+    assertThat(shard.compactNow(LIMITS, MergeScope.LIKE_SIZE, csn)).isTrue();
+
+    assertThat(files(store)).contains("42-1.oseg", "42-4.oseg").doesNotContain("42-2.oseg");
+    assertThat(shard.compactFully(LIMITS, csn)).isTrue();
+    assertThat(segments()).isOne();
   }
 
   @Test

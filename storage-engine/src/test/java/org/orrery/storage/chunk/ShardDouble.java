@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.FileStore;
 import org.orrery.storage.api.ChunkInfo;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.check.OrphanSweeper;
 import org.orrery.storage.chunk.container.OpenSegments;
@@ -159,12 +160,16 @@ public final class ShardDouble {
 
   /** Merges all there is; false when there is nothing to do. */
   boolean compactFully(CompactionLimits limits, long now) {
+    return compactNow(limits, MergeScope.ALL, now);
+  }
+
+  boolean compactNow(CompactionLimits limits, MergeScope scope, long now) {
     boolean isAny = false;
-    MergeInput input = chunk.upkeep().planFullMerge(limits);
+    MergeInput input = chunk.upkeep().planMergeNow(limits, scope);
     while (input != null) {
       publish(merge(input), now);
       isAny = true;
-      input = chunk.upkeep().planFullMerge(limits);
+      input = chunk.upkeep().planMergeNow(limits, scope);
     }
     return isAny;
   }

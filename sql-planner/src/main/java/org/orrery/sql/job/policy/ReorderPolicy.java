@@ -23,6 +23,7 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.lock.SessionLocks.Scope;
@@ -133,6 +134,7 @@ final class ReorderPolicy {
             .compact(
                 session.catalog().storageSchema(chunk.table()),
                 chunk.info().chunkId(),
+                MergeScope.ALL,
                 () -> {
                   context.checkCancelled();
                   return false;

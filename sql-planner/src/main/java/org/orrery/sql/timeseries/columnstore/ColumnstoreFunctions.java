@@ -26,6 +26,7 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
 import org.orrery.sql.timeseries.hypertable.DimensionFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.SessionLocks.Scope;
 
@@ -158,11 +159,12 @@ public final class ColumnstoreFunctions {
     boolean isPartial = Hypertables.lateRows(session).needConversion(chunk);
     // In a table that the transaction has altered, the background seals and sorts the rows later.
     boolean sealsNow = CommittedSchemas.isAsCommitted(session, chunk.table());
+    MergeScope scope = before == null || recompress ? MergeScope.ALL : MergeScope.LIKE_SIZE;
     boolean isAny =
         sealsNow
             && session
                 .tables()
-                .compact(order.schema(), chunk.info().chunkId(), cancellation(context));
+                .compact(order.schema(), chunk.info().chunkId(), scope, cancellation(context));
     if (before != null && !isPartial && !recompress && (!isAny || before.hadOpenRows())) {
       report(
           context,

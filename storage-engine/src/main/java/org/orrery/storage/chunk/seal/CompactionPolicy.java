@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import org.orrery.data.Batch;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.chunk.container.SegmentView;
@@ -92,17 +93,26 @@ public final class CompactionPolicy {
     if (!unsorted.isEmpty()) {
       return inOrder(version, together(unsorted));
     }
+    List<Candidate> like = firstOfLikeSize(version, candidates);
+    return like.isEmpty()
+        ? alone(
+            candidates,
+            each -> each.isWorn(goneShare) || (isQuiet && each.isKnownOutOfOrder(version)))
+        : inOrder(version, like);
+  }
+
+  /** The smallest segments of like size that are enough for a merge; none when there are none. */
+  private List<Candidate> firstOfLikeSize(ChunkVersion version, List<Candidate> candidates) {
     List<Candidate> open = withOpenBlocks(candidates);
     for (int first = 0; first < open.size(); first++) {
       int end = endOfLike(open, first);
       List<Candidate> like = open.subList(first, end);
       // A plain table may grow without ever becoming quiet.
       if (like.size() >= segmentsMin || (version.schema().partitioning() == null && isFull(like))) {
-        return inOrder(version, like);
+        return like;
       }
     }
-    return alone(
-        candidates, each -> each.isWorn(goneShare) || (isQuiet && each.isKnownOutOfOrder(version)));
+    return List.of();
   }
 
   /** Whether it is no use to wait for more segments like these, since not one more would fit. */
@@ -122,12 +132,13 @@ public final class CompactionPolicy {
   }
 
   /**
-   * The segments to merge next on the way to as few as the limits allow, all of them in order and
+   * The segments to merge next on the way to as few as the scope asks for, all of them in order and
    * none with many deleted rows; none when there is nothing left to do.
    */
-  public List<SegmentView> chooseAny(ChunkVersion version, long horizon) {
+  public List<SegmentView> chooseNow(ChunkVersion version, long horizon, MergeScope scope) {
     List<Candidate> candidates = candidates(version, horizon);
-    List<Candidate> together = together(candidates);
+    List<Candidate> together =
+        scope == MergeScope.ALL ? together(candidates) : firstOfLikeSize(version, candidates);
     return together.size() > 1
         ? inOrder(version, together)
         : alone(candidates, each -> each.isWorn(goneShare) || each.isOutOfOrder(version));
