@@ -23,6 +23,26 @@ class KeptPlansTest {
     assertThat(plan("SELECT '/* a' -- */")).isNotSameAs(plan("SELECT '/* b' -- */"));
   }
 
+  @Test
+  void onlySettingsThatPlanningReadsEndTheBasisOfPlans() {
+    client.run("BEGIN; SELECT 1");
+    Object first = basis();
+
+    client.run("SET application_name = 'a'; SET LOCAL statement_timeout = '1h'; SET a.b = 1");
+
+    assertThat(basis()).isSameAs(first);
+    for (String change :
+        List.of("search_path = s", "TimeZone = 'CET'", "DateStyle = DMY", "row_security = off")) {
+      Object before = basis();
+      client.run("SET " + change);
+      assertThat(basis()).as(change).isNotEqualTo(before);
+    }
+  }
+
+  private Object basis() {
+    return client.session().access().planBasis();
+  }
+
   private PlannedStatement plan(String sql) {
     var statement = (PreparableStatement) PgParser.parse(sql).getFirst().statement();
     return client.session().access().runner().plan(statement, sql, List.of(), 0).plan();

@@ -275,17 +275,6 @@ public final class SessionSettings implements SettingView {
     return state;
   }
 
-  /** What SET has changed, without the settings that applications make up; compared by value. */
-  public Object declaredChanges() {
-    return new State(declared(state.session), declared(state.local));
-  }
-
-  private Map<String, SettingValue> declared(Map<String, SettingValue> values) {
-    Map<String, SettingValue> declared = new HashMap<>(values);
-    declared.keySet().removeIf(key -> server.registry().find(key) == null);
-    return declared;
-  }
-
   /**
    * Sets a value until the action given back has run. A SET in between outlasts that, a SET LOCAL
    * does not.
