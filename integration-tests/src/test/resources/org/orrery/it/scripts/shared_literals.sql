@@ -254,3 +254,32 @@ SELECT set_config('app.tenant', '1', false), current_setting('app.tenant');
 SELECT set_config('app.tenant', '2', false), current_setting('app.tenant');
 --> (set_config text, current_setting text)
 --> 2 | 2
+-- Writes beside and inside of WITH.
+CREATE TABLE jobs (id serial, queue varchar(2), state text, tries int2);
+WITH n AS (INSERT INTO jobs (queue, state, tries) VALUES ('a', 'new', 0), ('b', 'new', 32767) RETURNING id)
+  SELECT id FROM n WHERE id > 1;
+--> (id serial)
+--> 2
+WITH n AS (INSERT INTO jobs (queue) VALUES ('abc') RETURNING id) SELECT id FROM n WHERE id > 1;
+--> ERROR | 22001 | value too long for type character varying(2)
+WITH n AS (INSERT INTO jobs (queue) VALUES ('c') RETURNING id) SELECT id FROM n WHERE id > 1;
+--> (id serial)
+--> 3
+WITH j AS (SELECT id FROM jobs WHERE queue = 'a' LIMIT 1 FOR UPDATE SKIP LOCKED)
+  UPDATE jobs SET state = 'run', tries = tries + 1 FROM j WHERE jobs.id = j.id RETURNING jobs.*;
+--> (id serial, queue varchar, state text, tries int2)
+--> 1 | a | run | 1
+WITH j AS (SELECT id FROM jobs WHERE queue = 'b' LIMIT 1 FOR UPDATE SKIP LOCKED)
+  UPDATE jobs SET state = 'run', tries = tries + 1 FROM j WHERE jobs.id = j.id RETURNING jobs.*;
+--> ERROR | 22003 | smallint out of range
+WITH d AS (DELETE FROM jobs WHERE state = 'run' RETURNING queue)
+  INSERT INTO jobs (queue, state) VALUES ((SELECT queue FROM d), 'again') RETURNING *;
+--> (id serial, queue varchar, state text, tries int2)
+--> 4 | a | again | NULL
+WITH d AS (DELETE FROM jobs WHERE tries = 40000 RETURNING id) DELETE FROM jobs WHERE queue = 'c' RETURNING id;
+--> (id serial)
+--> 3
+SELECT * FROM jobs ORDER BY id;
+--> (id serial, queue varchar, state text, tries int2)
+--> 2 | b | new | 32767
+--> 4 | a | again | NULL

@@ -257,26 +257,26 @@ final class SharedStatement {
   private PreparableStatement replaced(PreparableStatement whole) {
     return switch (whole) {
       case SelectStatement select -> select(select);
-      case UpdateStatement update when update.with() == null ->
+      case UpdateStatement update ->
           new UpdateStatement(
-              null,
+              with(update.with()),
               update.table(),
               update.assignments().stream().map(this::assignment).toList(),
               update.from(),
-              condition(update.where()),
+              isJoined(update.with(), update.from()) ? update.where() : condition(update.where()),
               update.returning(),
               update.position());
-      case DeleteStatement delete when delete.with() == null ->
+      case DeleteStatement delete ->
           new DeleteStatement(
-              null,
+              with(delete.with()),
               delete.table(),
               delete.using(),
-              condition(delete.where()),
+              isJoined(delete.with(), delete.using()) ? delete.where() : condition(delete.where()),
               delete.returning(),
               delete.position());
-      case InsertStatement insert when insert.with() == null && insert.source() != null ->
+      case InsertStatement insert when insert.source() != null ->
           new InsertStatement(
-              null,
+              with(insert.with()),
               insert.table(),
               insert.alias(),
               insert.columns(),
@@ -293,7 +293,7 @@ final class SharedStatement {
     if (!(select.body() instanceof QueryBody.Select body) || body.into() != null) {
       return select;
     }
-    WithClause with = select.with() == null ? null : with(select.with());
+    WithClause with = with(select.with());
     List<TargetItem> targets =
         select.isBare() && body.isOnlyTargets()
             ? body.targets().stream().map(this::target).toList()
@@ -381,8 +381,13 @@ final class SharedStatement {
         : query;
   }
 
-  private WithClause with(WithClause with) {
-    return with.recursive()
+  /** Whether a write joins its table to others, among which may be WITH queries. */
+  private static boolean isJoined(@Nullable WithClause with, List<TableRef> others) {
+    return with != null && !others.isEmpty();
+  }
+
+  private @Nullable WithClause with(@Nullable WithClause with) {
+    return with == null || with.recursive()
         ? with
         : new WithClause(false, with.ctes().stream().map(this::common).toList(), with.position());
   }
@@ -392,7 +397,9 @@ final class SharedStatement {
         table.name(),
         table.columns(),
         table.materialized(),
-        table.statement() instanceof SelectStatement query ? inner(query) : table.statement(),
+        table.statement() instanceof SelectStatement query
+            ? inner(query)
+            : replaced(table.statement()),
         table.search(),
         table.cycle(),
         table.position());

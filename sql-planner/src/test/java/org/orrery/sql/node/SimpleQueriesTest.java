@@ -98,6 +98,8 @@ class SimpleQueriesTest {
           DELETE FROM t WHERE a IN ('1'::uuid) | DELETE FROM t WHERE a IN ($1::uuid)
           SELECT FROM (SELECT FROM t WHERE a = 1) s | SELECT FROM (SELECT FROM t WHERE a = $1) s
           SELECT own('a', 1.5), length('s') | SELECT own($1, $2::pg_catalog.numeric), length('s')
+          WITH w AS (UPDATE t SET a = 1) SELECT | WITH w AS (UPDATE t SET a = $1) SELECT
+          WITH w AS (TABLE t) UPDATE t SET a = 1 | WITH w AS (TABLE t) UPDATE t SET a = $1
           SELECT set_config('a.b', 'c', true) | SELECT set_config($1, $2, true)
           """)
   void theLiteralsThatDriversWriteAreTakenOut(String query, String shared) {
