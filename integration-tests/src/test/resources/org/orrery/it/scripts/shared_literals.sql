@@ -283,3 +283,34 @@ SELECT * FROM jobs ORDER BY id;
 --> (id serial, queue varchar, state text, tries int2)
 --> 2 | b | new | 32767
 --> 4 | a | again | NULL
+-- A user's function in FROM.
+CREATE FUNCTION pairs(a int8, b text) RETURNS TABLE (n int8, s text) LANGUAGE plpgsql
+  AS $$ BEGIN RETURN QUERY SELECT g, b FROM generate_series(1, a) g; END $$;
+SELECT * FROM pairs(1, 'a');
+--> (n int8, s text)
+--> 1 | a
+SELECT s, count(*) FROM pairs(b => 'b', a => 2) WITH ORDINALITY GROUP BY 1;
+--> (s text, count int8)
+--> b | 2
+SELECT * FROM pairs('x', 'a');
+--> ERROR | 22P02 | invalid input syntax for type bigint: "x"
+--> position: 21
+SELECT * FROM pairs(1.5, 'a');
+--> ERROR | 42883 | function pairs(numeric, unknown) does not exist
+--> position: 15
+--> hint: No function matches the given name and argument types. You might need to add explicit type casts.
+CREATE FUNCTION numbered(a int) RETURNS SETOF int LANGUAGE sql STABLE AS 'SELECT generate_series(1, a) LIMIT a';
+SELECT * FROM numbered(1);
+--> (numbered int4)
+--> 1
+SELECT * FROM numbered(2);
+--> (numbered int4)
+--> 1
+--> 2
+CREATE FUNCTION jobs_in(q text) RETURNS SETOF jobs LANGUAGE sql STABLE AS 'SELECT * FROM jobs WHERE queue = q';
+SELECT queue FROM jobs_in('a');
+--> (queue varchar)
+--> a
+SELECT queue FROM jobs_in('b');
+--> (queue varchar)
+--> b

@@ -119,6 +119,7 @@ final class SharedStatement {
   private int copied;
   private boolean isOfJoin;
   private boolean isOfCall;
+  private boolean isOfSource;
   private @Nullable PreparableStatement statement;
 
   private SharedStatement(String written, int start, FunctionRegistry builtins) {
@@ -142,6 +143,7 @@ final class SharedStatement {
     this.sharedText = like.sharedText;
     this.isOfJoin = like.isOfJoin;
     this.isOfCall = like.isOfCall;
+    this.isOfSource = like.isOfSource;
     this.statement = like.statement;
   }
 
@@ -204,6 +206,14 @@ final class SharedStatement {
     return isOfCall;
   }
 
+  /**
+   * Whether literals were taken out of the function in FROM. If planning puts the function's query
+   * in its place, they may decide how that is run.
+   */
+  boolean isOfSource() {
+    return isOfSource;
+  }
+
   /** Its text with parameters. */
   String text() {
     return sharedText;
@@ -256,7 +266,7 @@ final class SharedStatement {
 
   private PreparableStatement replaced(PreparableStatement whole) {
     return switch (whole) {
-      case SelectStatement select -> select(select);
+      case SelectStatement select -> select(fromCall(select));
       case UpdateStatement update ->
           new UpdateStatement(
               with(update.with()),
@@ -309,19 +319,51 @@ final class SharedStatement {
     int before = literals.size();
     Expression where = with == null || isOfOneTable(body) ? condition(body.where()) : body.where();
     isOfJoin |= literals.size() > before && !isOfOneTable(body);
+    return withBody(select, with, selecting(body, targets, from, where));
+  }
+
+  /** A query that takes all rows of a user's function, as drivers call one. */
+  private SelectStatement fromCall(SelectStatement select) {
+    if (!(select.with() == null
+        && select.body() instanceof QueryBody.Select body
+        && body.into() == null
+        && body.where() == null
+        && body.from().size() == 1
+        && body.from().getFirst() instanceof TableRef.Function source
+        && source.functions().size() == 1
+        && source.functions().getFirst()
+            instanceof
+            TableRef.TableFunction(Expression.FunctionCall call, var columns, int position)
+        && builtins.functions(call.name().getLast()).isEmpty())) {
+      return select;
+    }
+    var function = new TableRef.TableFunction(call(call), columns, position);
+    isOfSource = isOfCall;
     return withBody(
         select,
-        with,
-        new QueryBody.Select(
-            body.distinct(),
-            targets,
-            null,
-            from,
-            where,
-            body.groupBy(),
-            body.having(),
-            body.windows(),
-            body.position()));
+        null,
+        selecting(body, body.targets(), List.of(source.with(List.of(function))), null));
+  }
+
+  private static QueryBody.Select selecting(
+      QueryBody.Select body,
+      List<TargetItem> targets,
+      List<TableRef> from,
+      @Nullable Expression where) {
+    return new QueryBody.Select(
+        body.distinct(),
+        targets,
+        null,
+        from,
+        where,
+        body.groupBy(),
+        body.having(),
+        body.windows(),
+        body.position());
+  }
+
+  private Expression call(Expression.FunctionCall call) {
+    return call.withArguments(call.arguments().stream().map(each -> argument(call, each)).toList());
   }
 
   /** A column of a query that reads no table itself. Its name stays. */
@@ -333,16 +375,7 @@ final class SharedStatement {
           case Expression.ScalarSubquery(var query, int position) ->
               new Expression.ScalarSubquery(inner(query), position);
           case Expression.FunctionCall call when call.orderBy().isEmpty() && call.over() == null ->
-              new Expression.FunctionCall(
-                  call.name(),
-                  call.arguments().stream().map(each -> argument(call, each)).toList(),
-                  call.star(),
-                  call.distinct(),
-                  call.orderBy(),
-                  call.withinGroup(),
-                  call.filter(),
-                  null,
-                  call.position());
+              call(call);
           default -> item.expression();
         };
     return new TargetItem(shared, item.alias(), item.position());

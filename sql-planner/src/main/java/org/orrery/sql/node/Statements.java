@@ -322,6 +322,7 @@ final class Statements {
       List<@Nullable Object> values =
           shared.values(plan.parameterTypes(), session.access().statement().format());
       if (values == null
+          || (shared.isOfSource() && !plan.dependencies().isEmpty())
           || (shared.isOfCall() && !ConstantCalls.areCasts(literalCalls(plan), builtins))) {
         return null;
       }

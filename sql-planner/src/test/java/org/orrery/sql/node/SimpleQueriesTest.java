@@ -100,6 +100,7 @@ class SimpleQueriesTest {
           SELECT own('a', 1.5), length('s') | SELECT own($1, $2::pg_catalog.numeric), length('s')
           WITH w AS (UPDATE t SET a = 1) SELECT | WITH w AS (UPDATE t SET a = $1) SELECT
           WITH w AS (TABLE t) UPDATE t SET a = 1 | WITH w AS (TABLE t) UPDATE t SET a = $1
+          SELECT * FROM own('a') AS t | SELECT * FROM own($1) AS t
           SELECT set_config('a.b', 'c', true) | SELECT set_config($1, $2, true)
           """)
   void theLiteralsThatDriversWriteAreTakenOut(String query, String shared) {
