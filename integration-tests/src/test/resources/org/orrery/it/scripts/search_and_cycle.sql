@@ -64,3 +64,8 @@ select * from nums;
 --> 3
 --> 4
 --> 5
+-- The mark has the common type of its two values.
+WITH RECURSIVE r (i) AS (SELECT 1 UNION ALL SELECT i FROM r) CYCLE i SET mark TO 1.5 DEFAULT 0 USING path SELECT mark FROM r ORDER BY 1;
+--> (mark numeric)
+--> 0
+--> 1.5

@@ -143,6 +143,14 @@ final class SearchAndCycle {
     return OrreryException.of(SqlState.SYNTAX_ERROR, "%s", message).at(position);
   }
 
+  /** The cycle mark, which has the common type of its two values in both terms. */
+  private static TargetItem mark(CycleClause cycle, Expression isSeen) {
+    var when = new Expression.When(isSeen, cycle.markValue(), NO_POSITION);
+    return target(
+        new Expression.Case(null, List.of(when), cycle.markDefault(), NO_POSITION),
+        cycle.markColumn());
+  }
+
   private QueryBody initial(QueryBody term) {
     List<TargetItem> targets = own();
     if (search != null) {
@@ -153,7 +161,7 @@ final class SearchAndCycle {
               search.sequenceColumn()));
     }
     if (cycle != null) {
-      targets.add(target(cycle.markDefault(), cycle.markColumn()));
+      targets.add(mark(cycle, new Expression.BooleanLiteral(false, NO_POSITION)));
       targets.add(target(array(row(cycle.columns())), cycle.pathColumn()));
     }
     return select(targets, term, names, null);
@@ -196,14 +204,7 @@ final class SearchAndCycle {
       Expression isSeen =
           new Expression.QuantifiedArray(
               row(cycle.columns()), OperatorName.of("="), false, column(path), NO_POSITION);
-      targets.add(
-          target(
-              new Expression.Case(
-                  null,
-                  List.of(new Expression.When(isSeen, cycle.markValue(), NO_POSITION)),
-                  cycle.markDefault(),
-                  NO_POSITION),
-              cycle.markColumn()));
+      targets.add(mark(cycle, isSeen));
       targets.add(target(call("||", column(path), row(cycle.columns())), path));
     }
     var extended =
