@@ -17,7 +17,6 @@ import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.pgcatalog.text.IndexText;
-import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.policy.RowPolicies;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.privilege.RowReader;
@@ -62,7 +61,7 @@ record ReadableRows(SessionAccess session) implements ReadableColumns.Source {
     String key = duplicate.key(context.format(), (part, row) -> value(index, part, row, context));
     String columns = IndexText.columns(session.catalog(), index);
     return key != null && key.startsWith(columns)
-        ? StoredText.shown(session.catalog(), session.searchPath(), columns)
+        ? IndexText.shownColumns(session.catalog(), session.searchPath(), index)
             + key.substring(columns.length())
         : key;
   }

@@ -509,8 +509,8 @@ final class ExcludingRows {
     return isThere[0];
   }
 
-  private static String shown(Constraint constraint, List<String> values) {
-    return IndexText.columns(constraint.catalog, constraint.index)
+  private String shown(Constraint constraint, List<String> values) {
+    return IndexText.shownColumns(constraint.catalog, session.searchPath(), constraint.index)
         + "=("
         + String.join(", ", values)
         + ")";

@@ -34,7 +34,6 @@ import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.pgcatalog.text.SqlNames;
-import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.SessionAccess;
 
@@ -181,8 +180,10 @@ public final class RowChecks {
                       .session(ReadableColumns.Source.class)
                       .of(table.oid())
                       .areReadable(index.columns())
-                  ? "Key (%s)=(%s) is duplicated."
-                      .formatted(shown(names), String.join(", ", values.subList(0, names.size())))
+                  ? "Key %s=(%s) is duplicated."
+                      .formatted(
+                          IndexText.shownColumns(session.catalog(), session.searchPath(), index),
+                          String.join(", ", values.subList(0, names.size())))
                   : "Duplicate keys exist.")
           .about(ErrorSubject.constraint(schemaName(holder), holder.name(), name));
     }
@@ -197,10 +198,6 @@ public final class RowChecks {
   private TableEntry holder(TableEntry table, List<String> row) {
     ChunkRelation chunk = session.catalog().chunkOf((int) Long.parseLong(row.getLast()));
     return chunk == null ? table : chunk.described();
-  }
-
-  private String shown(List<String> keys) {
-    return StoredText.shown(session.catalog(), session.searchPath(), String.join(", ", keys));
   }
 
   /**

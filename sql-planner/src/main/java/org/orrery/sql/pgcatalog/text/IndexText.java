@@ -200,6 +200,13 @@ public final class IndexText {
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
+  /** The columns of an index as errors show them: in parentheses, with few of their own. */
+  public static String shownColumns(Catalog catalog, SearchPath path, IndexEntry index) {
+    return index.keys().stream()
+        .map(key -> StoredText.shown(catalog, path, key(catalog, index, key, true)))
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+
   /** A key without its order: a column, a call, or an expression in parentheses. */
   public static String column(Catalog catalog, IndexEntry index, IndexEntry.Key key) {
     String expression = key.expressionSql();
