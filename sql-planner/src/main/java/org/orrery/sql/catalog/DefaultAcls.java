@@ -61,6 +61,7 @@ final class DefaultAcls {
         list = list.grant(owner, item.grantee(), item.grantor(), item.privileges(), item.options());
       }
     }
+    list = list.sorted();
     return list.equals(builtIn)
         ? null
         : new AclEntry(SystemClasses.of(entry), entry.oid(), Map.of(0, list));

@@ -1,6 +1,7 @@
 package org.orrery.sql.privilege;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.orrery.base.error.OrreryException;
@@ -61,11 +62,14 @@ public record Acl(List<AclItem> items) {
    * With more granted.
    *
    * @param options which of the privileges the grantee may grant on
-   * @throws OrreryException {@code 0LP01} when options would go back to whom the grantor has them
-   *     from
+   * @throws OrreryException {@code 0LP01} when options would go back to the grantor, or to whom it
+   *     has them from
    */
   public Acl grant(int owner, int grantee, int grantor, int privileges, int options) {
-    if (options != 0 && grantor != owner && grantee != owner && isFrom(grantee, grantor, options)) {
+    if (options != 0
+        && grantor != owner
+        && grantee != owner
+        && sources(owner, grantor, options).contains(grantee)) {
       throw OrreryException.of(
           SqlState.INVALID_GRANT_OPERATION,
           "grant options cannot be granted back to your own grantor");
@@ -75,17 +79,20 @@ public record Acl(List<AclItem> items) {
         new AclItem(grantee, grantor, old.privileges() | privileges, old.options() | options));
   }
 
-  /** Whether a role has options from another, at first or second hand. */
-  private boolean isFrom(int grantor, int grantee, int options) {
-    for (AclItem item : items) {
-      if (item.grantee() == grantee
-          && (item.options() & options) != 0
-          && item.grantor() != grantee
-          && (item.grantor() == grantor || isFrom(grantor, item.grantor(), options))) {
-        return true;
+  /** A role, and the roles from which it has options at first or second hand. */
+  private List<Integer> sources(int owner, int role, int options) {
+    var found = new ArrayList<>(List.of(role));
+    for (int i = 0; i < found.size(); i++) {
+      for (AclItem item : items) {
+        if (item.grantee() == found.get(i)
+            && (item.options() & options) != 0
+            && item.grantor() != owner
+            && !found.contains(item.grantor())) {
+          found.add(item.grantor());
+        }
       }
     }
-    return false;
+    return found;
   }
 
   /**
@@ -111,7 +118,13 @@ public record Acl(List<AclItem> items) {
             isOptionOnly ? old.privileges() : old.privileges() & ~privileges,
             old.options() & ~privileges);
     Acl next = with(changed);
-    int lost = old.options() & privileges & ~next.options(Set.of(grantee));
+    int lost = old.options() & privileges;
+    for (AclItem item : next.items) {
+      // Earlier builds let a role grant options to itself, which must not keep them alive.
+      if (item.grantee() == grantee && item.grantor() != grantee) {
+        lost &= ~item.options();
+      }
+    }
     return lost == 0 || grantee == owner
         ? next
         : next.withoutGrantsOf(owner, grantee, lost, isCascade);
@@ -155,6 +168,14 @@ public record Acl(List<AclItem> items) {
     }
     next.removeIf(item -> item.privileges() == 0 && item.options() == 0);
     return new Acl(next);
+  }
+
+  /** This list in the order of default privileges: by grantee. */
+  public Acl sorted() {
+    return new Acl(
+        items.stream()
+            .sorted(Comparator.comparing(AclItem::grantee, Integer::compareUnsigned))
+            .toList());
   }
 
   /** This list with a new owner in the place of the old owner. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.system.AclItem;
 
 /** Grants that are passed on, and taken back. */
 class AclTest {
@@ -38,6 +39,16 @@ class AclTest {
             OrreryException.class, e -> assertThat(e.state().code()).isEqualTo("2BP01"));
     assertThat(readers(chain.revoke(OWNER, ANN, OWNER, SELECT, false, true)))
         .containsExactly(OWNER);
+  }
+
+  @Test
+  void aStoredGrantToOneselfGoesWithItsSource() {
+    var stored =
+        new Acl(
+            List.of(
+                new AclItem(ANN, OWNER, SELECT, SELECT), new AclItem(ANN, ANN, SELECT, SELECT)));
+
+    assertThat(readers(stored.revoke(OWNER, ANN, OWNER, SELECT, false, true))).isEmpty();
   }
 
   @Test

@@ -89,6 +89,7 @@ final class DefaultPrivilegesCommand {
               ? list.grant(role, grantee, role, privileges, grant.grantOption() ? privileges : 0)
               : list.revoke(role, grantee, role, privileges, grant.grantOption(), grant.cascade());
     }
+    list = list.sorted();
     var change = new CatalogChange(session.catalog());
     if (present == null) {
       if (!list.equals(builtIn)) {

@@ -165,7 +165,7 @@ final class GrantCommand {
       return;
     }
     CatalogValue catalog = session.catalog();
-    Grantor grantor = grantor(object, null);
+    Grantor grantor = grantor(object, null, privileges);
     int allowed = allowed(grant, object, null, 0, privileges, grantor.options());
     for (SecuredObject part : parts(object)) {
       Acl before = part.list(catalog);
@@ -229,8 +229,11 @@ final class GrantCommand {
     return list;
   }
 
-  /** The owner where one has the owner's rights; else the role among one's own that may most. */
-  private Grantor grantor(SecuredObject object, @Nullable Acl ofColumn) {
+  /**
+   * The owner where one has the owner's rights; else the first of one's roles that may grant most
+   * of what is wanted.
+   */
+  private Grantor grantor(SecuredObject object, @Nullable Acl ofColumn, int wanted) {
     Permissions permissions = session.permissions();
     if (permissions.owns(object)) {
       return new Grantor(object.owner(), ~0);
@@ -240,7 +243,9 @@ final class GrantCommand {
     for (int role : new RoleGraph(catalog).inherited(permissions.role().oid())) {
       var alone = Set.of(role);
       int options =
-          object.list(catalog).options(alone) | (ofColumn == null ? 0 : ofColumn.options(alone));
+          wanted
+              & (object.list(catalog).options(alone)
+                  | (ofColumn == null ? 0 : ofColumn.options(alone)));
       if (Integer.bitCount(options) > Integer.bitCount(best.options())) {
         best = new Grantor(role, options);
       }
@@ -263,7 +268,7 @@ final class GrantCommand {
     String part =
         column == null ? null : "column \"%s\" of relation \"%s\"".formatted(column, object.name());
     int allowed = wanted & options;
-    if (allowed == 0 && options == 0 && (held | session.permissions().privileges(object)) == 0) {
+    if (allowed == 0 && (held | session.permissions().privileges(object)) == 0) {
       throw Roles.denied(
           "permission denied for "
               + (part == null ? noun(object.kind()) + " " + object.name() : part));
@@ -317,7 +322,7 @@ final class GrantCommand {
     wanted.forEach(
         (column, privileges) -> {
           Acl before = present == null ? null : present.lists().get(column);
-          Grantor grantor = grantor(object, before);
+          Grantor grantor = grantor(object, before, privileges);
           boolean isNamed = (privileges & ~ofTable) != 0;
           int allowed =
               isNamed
