@@ -314,3 +314,39 @@ SELECT queue FROM jobs_in('a');
 SELECT queue FROM jobs_in('b');
 --> (queue varchar)
 --> b
+-- Changes of a value's parts.
+CREATE TABLE docs (j jsonb, s text, a int[], n int);
+INSERT INTO docs VALUES ('{}', 's', '{1}', 1);
+--> 1 row
+UPDATE docs SET j = j || '{"a": 1}', s = s || 'a', a = a || '{2}' RETURNING *;
+--> (j jsonb, s text, a _int4, n int4)
+--> {"a": 1} | sa | {1,2} | 1
+UPDATE docs SET s = s || 1.50, a = a || 3 RETURNING s, a;
+--> (s text, a _int4)
+--> sa1.50 | {1,2,3}
+UPDATE docs SET s = s || 1, a = a || '4' RETURNING s, a;
+--> ERROR | 22P02 | malformed array literal: "4"
+--> position: 38
+--> detail: Array value must start with "{" or dimension information.
+UPDATE docs SET s = n || 'x' RETURNING s;
+--> (s text)
+--> 1x
+UPDATE docs SET s = n || 1.5 RETURNING s;
+--> ERROR | 42883 | operator does not exist: integer || numeric
+--> position: 23
+--> hint: No operator matches the given name and argument types. You might need to add explicit type casts.
+UPDATE docs SET j = jsonb_set(j, '{b}', '2') RETURNING j;
+--> (j jsonb)
+--> {"a": 1, "b": 2}
+UPDATE docs SET j = jsonb_set(j, '{c}', '"x"'::jsonb, 'false') RETURNING j;
+--> (j jsonb)
+--> {"a": 1, "b": 2}
+UPDATE docs SET j = jsonb_set(j, '{b}', '{') WHERE n = 0;
+--> ERROR | 22P02 | invalid input syntax for type json
+--> position: 41
+--> detail: The input string ended unexpectedly.
+--> context: JSON data, line 1: {
+UPDATE docs SET j = jsonb_set(j, '{b}', 2);
+--> ERROR | 42883 | function jsonb_set(jsonb, unknown, integer) does not exist
+--> position: 21
+--> hint: No function matches the given name and argument types. You might need to add explicit type casts.

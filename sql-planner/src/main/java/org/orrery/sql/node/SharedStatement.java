@@ -41,7 +41,8 @@ final class SharedStatement {
 
   private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
 
-  private static final Set<String> SUMS = Set.of("+", "-");
+  /** Operators by which UPDATE adds to a column's value, or takes from it. */
+  private static final Set<String> SUMS = Set.of("+", "-", "||");
 
   private static final Set<String> JSON_STEPS = Set.of("->", "->>", "#>", "#>>");
 
@@ -78,7 +79,7 @@ final class SharedStatement {
           "inet");
 
   /** Built-in functions that applications call with ever new strings, which planning ignores. */
-  private static final Set<String> STRING_TAKERS = Set.of("set_config", "pg_notify");
+  private static final Set<String> STRING_TAKERS = Set.of("set_config", "pg_notify", "jsonb_set");
 
   /** Functions that make a value of a row that is inserted; planning reads no argument of them. */
   private static final Set<String> CONSTRUCTORS =
@@ -479,9 +480,12 @@ final class SharedStatement {
       return given;
     }
     Expression value =
-        given.value() instanceof Expression.OperatorCall call
-            ? operands(call, SUMS, this::summand)
-            : given.value();
+        switch (given.value()) {
+          case Expression.OperatorCall call -> operands(call, SUMS, this::summand);
+          case Expression.FunctionCall call when STRING_TAKERS.contains(call.name().getLast()) ->
+              call.withArguments(call.arguments().stream().map(this::stringArgument).toList());
+          default -> given.value();
+        };
     return new Assignment(given.targets(), false, assigned(value), given.position());
   }
 
@@ -589,6 +593,13 @@ final class SharedStatement {
           call.withArguments(call.arguments().stream().map(this::termArgument).toList());
       default -> expression;
     };
+  }
+
+  private Expression.Argument stringArgument(Expression.Argument given) {
+    boolean isNumber =
+        literal(given.value()) instanceof Literal(String _, boolean number) && number;
+    Expression shared = isNumber ? given.value() : value(given.value());
+    return new Expression.Argument(given.name(), shared, given.variadic(), given.position());
   }
 
   private Expression.Argument termArgument(Expression.Argument given) {

@@ -101,6 +101,7 @@ class SimpleQueriesTest {
           WITH w AS (UPDATE t SET a = 1) SELECT | WITH w AS (UPDATE t SET a = $1) SELECT
           WITH w AS (TABLE t) UPDATE t SET a = 1 | WITH w AS (TABLE t) UPDATE t SET a = $1
           SELECT * FROM own('a') AS t | SELECT * FROM own($1) AS t
+          UPDATE t SET j = jsonb_set(j, '{a}', '1') | UPDATE t SET j = jsonb_set(j, $1, $2)
           SELECT set_config('a.b', 'c', true) | SELECT set_config($1, $2, true)
           """)
   void theLiteralsThatDriversWriteAreTakenOut(String query, String shared) {
