@@ -27,7 +27,8 @@ set enable_seqscan = off;
 select c, answer(c), removed(c) < 100 as is_looked_up from unnest(array[
   $$path @> 'a.b5.c105.d'$$, $$'a.b5.c105' <@ path$$, $$path @> ''$$, $$'a.b5' @> path$$, $$path <@ (select 'a.b5'::ltree)$$,
   $$path ~ (select 'a.b5.*{1}'::lquery)$$, $$(doc ->> 'on')::bool$$, $$not (doc ->> 'off')::bool$$, $$(doc ->> 'off')::bool is false$$,
-  $$doc -> 'n' = '1'$$, $$doc -> 'n' = '1.0'$$, $$doc -> 'n' = '1.50'$$, $$doc -> 'n' = '-1'$$, $$doc -> 'l' = '[1, 1]'$$]) c;
+  $$doc -> 'n' = '1'$$, $$doc -> 'n' = '1.0'$$, $$doc -> 'n' = '1.50'$$, $$doc -> 'n' = '-1'$$, $$doc -> 'l' = '[1, 1]'$$,
+  $$doc -> 'n' in ('1', '1.5', '"x"', null, '20.0')$$, $$doc -> 'n' = '1' or doc -> 'n' = '2'$$, $$doc -> 'n' in (to_jsonb(1), to_jsonb(nullif(2, 2)))$$]) c;
 --> (c text, answer text, is_looked_up bool)
 --> path @> 'a.b5.c105.d' | (4,105) | t
 --> 'a.b5.c105' <@ path | (4,105) | t
@@ -43,12 +44,16 @@ select c, answer(c), removed(c) < 100 as is_looked_up from unnest(array[
 --> doc -> 'n' = '1.50' | (1,-3) | t
 --> doc -> 'n' = '-1' | (1,-4) | t
 --> doc -> 'l' = '[1, 1]' | (2,-1) | t
+--> doc -> 'n' in ('1', '1.5', '"x"', null, '20.0') | (4,16) | t
+--> doc -> 'n' = '1' or doc -> 'n' = '2' | (3,1) | t
+--> doc -> 'n' in (to_jsonb(1), to_jsonb(nullif(2, 2))) | (2,-1) | t
 reset enable_seqscan;
 select c, answer(c) from unnest(array[
   $$path <@ (select ''::ltree)$$, $$path <@ ''$$, $$path <@ (select null::ltree)$$, $$path @> (select null::ltree)$$, $$not path @> 'a.b5'$$,
   $$path ~ (select '*.c105'::lquery)$$, $$path ~ (select 'a.b5*.*'::lquery)$$, $$path <@ (select 'a.b5'::ltree) or path <@ (select 'a.b7'::ltree)$$,
   $$path <@ (select 'a.b5'::ltree) or path <@ (select ''::ltree)$$, $$(doc ->> 'on')::bool is not true$$, $$not (doc ->> 'on')::bool$$,
-  $$(doc ->> 'on')::bool or not (doc ->> 'off')::bool$$, $$doc -> 'o' = '{"x": 1}'$$, $$doc -> 'o' = '{"x": 1.000}'$$]) c;
+  $$(doc ->> 'on')::bool or not (doc ->> 'off')::bool$$, $$doc -> 'o' = '{"x": 1}'$$, $$doc -> 'o' = '{"x": 1.000}'$$,
+  $$doc -> 'n' not in ('1', '2')$$, $$doc -> 'n' in ('1', doc -> 'l' -> 0)$$, $$doc -> 'o' in ('{"x": 1}', '{"x": 10}', '{}')$$]) c;
 --> (c text, answer text)
 --> path <@ (select ''::ltree) | (3004,4501486)
 --> path <@ '' | (3004,4501486)
@@ -64,6 +69,9 @@ select c, answer(c) from unnest(array[
 --> (doc ->> 'on')::bool or not (doc ->> 'off')::bool | (12,19700)
 --> doc -> 'o' = '{"x": 1}' | (2,-1)
 --> doc -> 'o' = '{"x": 1.000}' | (2,-1)
+--> doc -> 'n' not in ('1', '2') | (3000,4501490)
+--> doc -> 'n' in ('1', doc -> 'l' -> 0) | (3001,4501498)
+--> doc -> 'o' in ('{"x": 1}', '{"x": 10}', '{}') | (3,9)
 select c.id, array(select a.id from node a where a.path @> c.path order by 1), (select count(*) from node d where d.path <@ c.path)
   from node c where c.id in (-5, -4, -3, -2, -1, 5, 105) order by 1;
 --> (id int4, array _int4, count int8)

@@ -35,6 +35,14 @@ public final class Alternatives {
       return List.of();
     }
     for (Expr conjunct : Exprs.conjuncts(filter)) {
+      List<List<Bound>> listed = derived.ofJsonbList(conjunct);
+      if (!listed.isEmpty()
+          && listed.size() <= BRANCHES_MAX
+          && listed.stream()
+              .allMatch(
+                  each -> !each.isEmpty() && isIndexed(scan.table(), each.getFirst().column()))) {
+        return listed.stream().map(each -> new Branch(List.of(), each, List.of())).toList();
+      }
       if (ConditionBounds.opened(conjunct) instanceof Expr.Or or
           && !Exprs.has(or, Alternatives::waitsForOuterRow)
           && !Exprs.isVolatile(or)) {

@@ -85,14 +85,38 @@ public final class ConditionBounds {
 
   private void addEdges(
       PrefixCondition prefix, List<Expr> sides, List<ScanIndexes.OptionalBounds> optional) {
-    Expr least = prefix.edge(sides.getLast(), false);
-    Expr greatest = prefix.edge(sides.getLast(), true);
-    var bounds = new ArrayList<Bound>();
-    addBound(sides.getFirst(), Comparison.GREATER_OR_EQUAL, least, bounds);
-    addBound(sides.getFirst(), Comparison.LESS_OR_EQUAL, greatest, bounds);
+    List<Bound> bounds = edges(prefix, sides.getFirst(), sides.getLast());
     if (!bounds.isEmpty()) {
+      Expr least = prefix.edge(sides.getLast(), false);
       optional.add(new ScanIndexes.OptionalBounds(new Expr.IsNull(least, false), bounds));
     }
+  }
+
+  private List<Bound> edges(PrefixCondition prefix, Expr column, Expr operand) {
+    var bounds = new ArrayList<Bound>();
+    addBound(column, Comparison.GREATER_OR_EQUAL, prefix.edge(operand, false), bounds);
+    addBound(column, Comparison.LESS_OR_EQUAL, prefix.edge(operand, true), bounds);
+    return bounds;
+  }
+
+  /** For each value of a list of {@code jsonb}, the range of its equals; none for other tests. */
+  List<List<Bound>> ofJsonbList(Expr conjunct) {
+    Expr list =
+        switch (conjunct) {
+          case Expr.In in when in.operand().type() == BuiltinTypes.JSONB -> listed(in);
+          case Expr.Quantified any
+              when !any.isAll()
+                  && PrefixCondition.of(any.operator()) == PrefixCondition.JSONB_EQUALS ->
+              any.array();
+          default -> null;
+        };
+    if (!(list instanceof Expr.ArrayOf array) || array.isNested() || !Exprs.isFixed(array)) {
+      return List.of();
+    }
+    Expr column = Exprs.children(conjunct).getFirst();
+    return array.elements().stream()
+        .map(value -> edges(PrefixCondition.JSONB_EQUALS, column, value))
+        .toList();
   }
 
   /**
