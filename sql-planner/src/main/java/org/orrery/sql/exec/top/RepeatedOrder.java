@@ -91,6 +91,9 @@ public final class RepeatedOrder {
   /** The same for {@link #readSkipped}. */
   private long startOfSkipping = STARTS_MIN;
 
+  /** The same for {@link #hasFewRows}. */
+  private long startOfCounting = STARTS_MIN;
+
   private @Nullable AskedFirstRows firsts;
   private @Nullable Run current;
   private @Nullable Groups groups;
@@ -218,7 +221,7 @@ public final class RepeatedOrder {
         startsMin = Math.min(startsMin, STARTS_MIN + STARTS_A_CHUNK * chunks.size());
       }
     }
-    if (groups == null && startsMin >= 0 && starts >= startsMin) {
+    if (groups == null && startsMin >= 0 && (starts >= startsMin || hasFewRows())) {
       groups = read(TableScanOperator.splits(alone(), factory), Long.MAX_VALUE);
       isHopeless = groups == null;
     }
@@ -228,6 +231,24 @@ public final class RepeatedOrder {
     groups.begin();
     current = new Run(groups);
     return current;
+  }
+
+  /**
+   * Whether the scan's own bounds, such as one device, leave rows that cost less than the starts so
+   * far. It asks storage ever more seldom.
+   */
+  private boolean hasFewRows() {
+    if (starts < startOfCounting) {
+      return false;
+    }
+    startOfCounting = 2 * starts;
+    PhysicalPlan.TableScan alone = alone();
+    if (alone.bounds().isEmpty()) {
+      return false;
+    }
+    ScanSplits splits = TableScanOperator.splits(alone, factory);
+    return splits.all().size() <= starts
+        && new FewRows(factory.context().access()).hasAtMost(splits, starts * ROWS_PER_LOOKUP);
   }
 
   /** Whether neither the order nor the row around spares a start any chunk of a hypertable. */
