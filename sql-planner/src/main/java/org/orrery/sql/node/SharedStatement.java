@@ -227,6 +227,10 @@ final class SharedStatement {
    * @return null when one of them does not take the literal as it is meant
    */
   @Nullable List<@Nullable Object> values(List<SqlType> types, FormatSettings settings) {
+    if (types.size() < literals.size()) {
+      // A rule has replaced the part of the statement that the last literals are in.
+      return null;
+    }
     var values = new ArrayList<@Nullable Object>(literals.size());
     for (int i = 0; i < literals.size(); i++) {
       Object value = value(literals.get(i), types.get(i), assigned.get(i), settings);
