@@ -130,3 +130,23 @@ drop table twice, before_it;
 select count(*) from pg_class where relname ~ '^(twice|before_it|not_made)';
 --> (count int8)
 --> 0
+
+-- A rule may leave out the last literals of a statement.
+CREATE TABLE swallowed (k int PRIMARY KEY, a int);
+CREATE VIEW over_swallowed AS SELECT * FROM swallowed;
+CREATE RULE ignored AS ON INSERT TO swallowed DO INSTEAD NOTHING;
+INSERT INTO swallowed (k) VALUES (2) ON CONFLICT (k) DO UPDATE SET a = 2;
+INSERT INTO over_swallowed (k) VALUES (2) ON CONFLICT (k) DO UPDATE SET a = 2;
+
+-- The limits of a sequence's type follow the type, whichever way the sequence runs.
+CREATE SEQUENCE whole_up AS smallint MINVALUE -32768;
+CREATE SEQUENCE whole_down AS smallint INCREMENT -1 MAXVALUE 32767;
+CREATE SEQUENCE whole_reset AS smallint MINVALUE -32768 START 1;
+ALTER SEQUENCE whole_up AS int;
+ALTER SEQUENCE whole_down AS int;
+ALTER SEQUENCE whole_reset AS int NO MINVALUE;
+SELECT sequencename, min_value, max_value FROM pg_sequences WHERE sequencename LIKE 'whole\_%' ORDER BY 1;
+--> (sequencename name, min_value int8, max_value int8)
+--> whole_down | -2147483648 | 2147483647
+--> whole_reset | -2147483648 | 2147483647
+--> whole_up | -2147483648 | 2147483647

@@ -182,17 +182,13 @@ public final class SequenceCommands {
       throw Errors.invalidParameter("INCREMENT must not be zero");
     }
     boolean isUp = increment > 0;
-    boolean wasTypeMax = old.max() == old.type().integerMax();
-    boolean wasTypeMin = old.min() == -old.type().integerMax() - 1;
-    boolean setsType = type != old.type();
-    long max =
-        options.noMaxValue() || isNew || (setsType && wasTypeMax)
-            ? isUp ? type.integerMax() : -1
-            : old.max();
-    long min =
-        options.noMinValue() || isNew || (setsType && wasTypeMin)
-            ? isUp ? 1 : -type.integerMax() - 1
-            : old.min();
+    long max = options.noMaxValue() || isNew ? (isUp ? type.integerMax() : -1) : old.max();
+    long min = options.noMinValue() || isNew ? (isUp ? 1 : -type.integerMax() - 1) : old.min();
+    // A limit of the old type becomes the limit of the new one, whichever way the sequence runs.
+    if (!isNew && type != old.type()) {
+      max = old.max() == old.type().integerMax() ? type.integerMax() : max;
+      min = old.min() == -old.type().integerMax() - 1 ? -type.integerMax() - 1 : min;
+    }
     max = number(options.maxValue(), max);
     min = number(options.minValue(), min);
     checkRange(type, min, max);
