@@ -95,14 +95,7 @@ public final class TruncateCommand {
               LockMode.ACCESS_EXCLUSIVE);
     }
     chunks.removeIf(chunk -> oids.contains(chunk.table().oid()));
-    var triggers = new ArrayList<FiringTriggers>();
-    for (int oid : oids) {
-      FiringTriggers fired = FiringTriggers.ofTruncate(session, oid);
-      if (fired != null) {
-        triggers.add(fired);
-        fired.truncate(true);
-      }
-    }
+    List<FiringTriggers> triggers = fireBefore(oids);
     var change = new CatalogChange(session.catalog());
     for (int oid : oids) {
       if (session.catalog().relation(oid) instanceof TableEntry table) {
@@ -121,6 +114,19 @@ public final class TruncateCommand {
     }
     triggers.forEach(fired -> fired.truncate(false));
     return "TRUNCATE TABLE";
+  }
+
+  /** Fires the tables' BEFORE triggers, and gives the triggers that are to fire afterwards. */
+  private List<FiringTriggers> fireBefore(Set<Integer> oids) {
+    var triggers = new ArrayList<FiringTriggers>();
+    for (int oid : oids) {
+      FiringTriggers fired = FiringTriggers.ofTruncate(session, oid);
+      if (fired != null) {
+        triggers.add(fired);
+        fired.truncate(true);
+      }
+    }
+    return triggers;
   }
 
   private void requireTruncate(Relation relation) {
