@@ -41,7 +41,6 @@ import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.FirstRowsScan;
 import org.orrery.storage.chunk.LastingIds;
 import org.orrery.storage.chunk.container.Quarantine;
-import org.orrery.storage.chunk.container.UnsyncedNames;
 import org.orrery.storage.chunk.scan.HeldSegments;
 import org.orrery.storage.kernel.PartitionHash;
 
@@ -378,11 +377,10 @@ final class LocalTables implements TableAccess {
 
   @Override
   public void buildIndexes(TableSchema schema) {
-    var names = new UnsyncedNames();
     List<Chunk> sealing = new ArrayList<>();
     for (Chunk chunk : chunksOf(schema.storageId())) {
       boolean wasSealing = chunk.version().isSealing();
-      chunk.buildIndexes(schema, names);
+      chunk.buildIndexes(schema);
       if (wasSealing || chunk.version().isSealing()) {
         sealing.add(chunk);
       }
@@ -391,9 +389,8 @@ final class LocalTables implements TableAccess {
       // A segment that is being written, as after a load, was begun without the index.
       boolean _ = maintenance.exclusively(() -> true);
       sealing.forEach(this::finishSealing);
-      sealing.forEach(chunk -> chunk.buildIndexes(schema, names));
+      sealing.forEach(chunk -> chunk.buildIndexes(schema));
     }
-    names.sync();
   }
 
   /** A segment that another node writes outlasts a round of housekeeping. */

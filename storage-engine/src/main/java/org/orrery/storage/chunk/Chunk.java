@@ -22,7 +22,6 @@ import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentOpener;
-import org.orrery.storage.chunk.container.UnsyncedNames;
 import org.orrery.storage.chunk.scan.ChunkScan;
 import org.orrery.storage.chunk.scan.OrderedCursor;
 import org.orrery.storage.chunk.scan.RowFetch;
@@ -231,13 +230,12 @@ public final class Chunk implements AutoCloseable {
   // ---------------------------------------------------------------- indexes
 
   /**
-   * Builds the indexes of {@code schema} that the segments lack; they are durable once {@code
-   * names} is synced.
+   * Builds the indexes of {@code schema} that the segments lack, and makes them durable.
    *
    * @throws OrreryException {@code 53100}, {@code 58030}; {@code XX001} when a segment is damaged
    */
-  public void buildIndexes(TableSchema schema, UnsyncedNames names) {
-    indexes.build(version, schema, names);
+  public void buildIndexes(TableSchema schema) {
+    indexes.build(version, schema);
   }
 
   /** Notes that segments lack an index of {@code schema} that is needed. */

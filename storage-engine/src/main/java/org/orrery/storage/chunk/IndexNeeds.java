@@ -7,7 +7,6 @@ import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
-import org.orrery.storage.chunk.container.UnsyncedNames;
 
 /**
  * Which indexes the segments of a chunk should have. A chunk learns of a new schema when a
@@ -21,10 +20,10 @@ final class IndexNeeds {
 
   private volatile @Nullable TableSchema missed;
 
-  /** Builds the indexes that a schema wants and the segments lack. */
-  void build(ChunkVersion version, TableSchema schema, UnsyncedNames names) {
+  /** Builds the indexes that a schema wants and the segments lack, durably. */
+  void build(ChunkVersion version, TableSchema schema) {
     learn(schema);
-    version.buildIndexes(schema, names);
+    version.buildIndexes(schema);
   }
 
   private void learn(TableSchema schema) {
@@ -45,9 +44,7 @@ final class IndexNeeds {
     TableSchema schema = missed;
     if (schema != null) {
       missed = null;
-      var names = new UnsyncedNames();
-      build(version, schema, names);
-      names.sync();
+      build(version, schema);
     }
   }
 

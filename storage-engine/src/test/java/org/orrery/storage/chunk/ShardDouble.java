@@ -10,13 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.FileStore;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.MergeScope;
-import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.check.OrphanSweeper;
 import org.orrery.storage.chunk.container.OpenSegments;
 import org.orrery.storage.chunk.container.Quarantine;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentFiles;
-import org.orrery.storage.chunk.container.UnsyncedNames;
 import org.orrery.storage.chunk.seal.CompactionLimits;
 import org.orrery.storage.chunk.seal.Compactor;
 import org.orrery.storage.chunk.seal.FrozenHot;
@@ -106,12 +104,6 @@ public final class ShardDouble {
   /** A log entry. */
   public interface Entry {
     void apply(Chunk chunk, long index);
-  }
-
-  public void buildIndexes(TableSchema schema) {
-    var names = new UnsyncedNames();
-    chunk.buildIndexes(schema, names);
-    names.sync();
   }
 
   public void seal(long now) {

@@ -72,8 +72,8 @@ public record ChunkVersion(
   }
 
   /** Builds the indexes of {@code schema} that the rows lack. */
-  public void buildIndexes(TableSchema schema, UnsyncedNames names) {
-    SegmentIndexes.build(segments, schema, names);
+  public void buildIndexes(TableSchema schema) {
+    SegmentIndexes.build(segments, schema);
     HotIndexes.build(hot, schema);
   }
 

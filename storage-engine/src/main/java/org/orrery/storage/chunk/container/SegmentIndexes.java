@@ -222,15 +222,15 @@ public final class SegmentIndexes {
   }
 
   /**
-   * Builds the missing indexes of segments; they are durable once {@code names} is synced.
+   * Builds the missing indexes of segments, durably.
    *
    * @throws OrreryException {@code 53100} or {@code 58030} when a file cannot be written, {@code
    *     XX001} when a segment is damaged and nobody knew
    */
-  static void build(SegmentView[] segments, TableSchema schema, UnsyncedNames names) {
+  static void build(SegmentView[] segments, TableSchema schema) {
     for (SegmentView segment : segments) {
       if (!segment.rows().isDamaged()) {
-        build(segment.rows(), schema, names);
+        build(segment.rows(), schema);
       }
     }
   }
@@ -251,17 +251,11 @@ public final class SegmentIndexes {
    *     XX001} when the segment is damaged
    */
   public static void build(SealedRows rows, TableSchema schema) {
-    var names = new UnsyncedNames();
-    build(rows, schema, names);
-    names.sync();
-  }
-
-  private static void build(SealedRows rows, TableSchema schema, UnsyncedNames names) {
     // Nothing may be asked of a segment that was let go.
     SealedRows.Reader reader = schema.indexes().isEmpty() ? null : rows.open();
     if (reader != null) {
       try (reader) {
-        rows.indexes().buildMissing(rows, schema, names);
+        rows.indexes().buildMissing(rows, schema);
       }
     }
   }
@@ -289,13 +283,12 @@ public final class SegmentIndexes {
     }
   }
 
-  private void buildMissing(SealedRows rows, TableSchema schema, UnsyncedNames names) {
+  private void buildMissing(SealedRows rows, TableSchema schema) {
     building.lock();
     try {
       for (List<Integer> columns : wanted(rows, schema)) {
         if (by(columns) == null) {
           installed(columns, write(rows, schema, columns));
-          names.add(files);
         }
       }
     } finally {
@@ -326,7 +319,9 @@ public final class SegmentIndexes {
         var entries = new TermIndexWriter(reader, rows.rowCount(), columnIds.getFirst(), terms);
         create(temporary, meta, columns, entries::write);
       }
-      return place(temporary, path, columnIds);
+      SegmentIndex index = place(temporary, path, columnIds);
+      files.syncNames();
+      return index;
     }
   }
 

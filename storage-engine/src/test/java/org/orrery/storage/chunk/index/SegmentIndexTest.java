@@ -229,7 +229,7 @@ class SegmentIndexTest {
       assertThat(isGone || store.content(index()).length == damaged.length).isTrue();
       if (isGone) {
         var repaired = new ShardDouble(store, shard.log);
-        repaired.buildIndexes(Tables.CPU);
+        repaired.chunk.buildIndexes(Tables.CPU);
         repaired.chunk.close();
         repaired.manifest.close();
       } else {
@@ -283,31 +283,10 @@ class SegmentIndexTest {
     interrupted.chunk.dropIndex(List.of(3, 1));
     dropping.set(interrupted.chunk::drop);
 
-    interrupted.buildIndexes(interrupted.chunk.schema());
+    interrupted.chunk.buildIndexes(interrupted.chunk.schema());
 
     assertThat(dropping.get()).isNull();
     assertThat(store.list(ShardDouble.SEGMENTS)).isEmpty();
-  }
-
-  @Test
-  void oneSyncMakesTheIndexesOfManySegmentsDurable() throws IOException {
-    var atSync = new AtomicReference<@Nullable Runnable>();
-    var watched = new ShardDouble(before("syncDirectory", atSync), new TreeMap<>());
-    for (long csn : List.of(10L, 11L, 12L)) {
-      var batch = Tables.batch(List.of(new Row(csn, "tag", 1.0), new Row(20 + csn, "tag", 0.0)));
-      watched.apply((chunk, index) -> chunk.applyAppend(index, csn, batch));
-      watched.seal(csn);
-    }
-    List<Path> all = store.list(ShardDouble.SEGMENTS);
-    watched.chunk.dropIndex(List.of(3, 1));
-    store.syncDirectory(ShardDouble.SEGMENTS);
-    var atFirstSync = new ArrayList<Path>();
-    atSync.set(() -> atFirstSync.addAll(store.list(ShardDouble.SEGMENTS)));
-
-    watched.buildIndexes(watched.chunk.schema());
-
-    assertThat(atFirstSync).isEqualTo(all);
-    assertThat(store.crash(1).list(ShardDouble.SEGMENTS)).isEqualTo(all);
   }
 
   /** The store, which runs something once before it does what it is asked for. */
