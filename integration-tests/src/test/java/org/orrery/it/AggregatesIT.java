@@ -101,6 +101,30 @@ class AggregatesIT extends HypertableSession {
   }
 
   @Test
+  void laterBatchesOfARefreshNoticeThatAJoinedChunkIsGone() throws SQLException {
+    execute(
+        "CREATE TABLE renamed (LIKE readings) WITH (tsdb.hypertable)",
+        "INSERT INTO renamed VALUES ('2020-01-01', 'a', 1)");
+    String chunk = rows("SELECT show_chunks('renamed')").getFirst().getFirst();
+    execute(
+        "CREATE FUNCTION devices() RETURNS TABLE (name text) STABLE LANGUAGE sql AS"
+            + " 'SELECT device FROM %s'".formatted(chunk),
+        "CREATE FUNCTION drop_old() RETURNS int LANGUAGE plpgsql AS"
+            + " $$BEGIN PERFORM drop_chunks('renamed', now()); RETURN 0; END$$",
+        "CREATE FUNCTION dropping(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS"
+            + " 'BEGIN RETURN CASE n WHEN 9 THEN n + drop_old() ELSE n END; END'",
+        DAYS.formatted("true", "WITH NO DATA")
+            .replace("sum(value)", "sum(dropping(value))")
+            .replace("FROM readings", "FROM readings JOIN devices() ON name = device"));
+
+    assertFails(
+        "42P01",
+        "relation \"%s\" does not exist".formatted(chunk),
+        "CALL refresh_continuous_aggregate('days', NULL, NULL, options =>"
+            + " '{\"buckets_per_batch\": 1}')");
+  }
+
+  @Test
   void aRefreshWaitsForAnotherOfTheSameAggregate() throws SQLException {
     execute(DAYS.formatted("true", "WITH NO DATA"));
     String refresh = "CALL refresh_continuous_aggregate('days', NULL, NULL)";

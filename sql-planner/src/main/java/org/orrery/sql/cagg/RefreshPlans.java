@@ -14,8 +14,8 @@ import org.orrery.sql.session.SessionAccess;
 
 /**
  * The statements that compute a range of a continuous aggregate anew. One plan serves all ranges
- * that are limited on the same sides, in all batches of a refresh, until the catalog changes. To be
- * called in the name of the aggregate's owner.
+ * that are limited on the same sides, in all batches of a refresh, until the catalog changes or a
+ * chunk that it names is gone. To be called in the name of the aggregate's owner.
  */
 final class RefreshPlans {
 
@@ -60,7 +60,7 @@ final class RefreshPlans {
       Map<Window, Kept> plans, Window sides, Supplier<PlannedStatement> planner) {
     CatalogValue now = session.catalog();
     Kept kept = plans.get(sides);
-    if (kept == null || kept.catalog() != now) {
+    if (kept == null || kept.catalog() != now || !kept.plan().isValidIn(now, now)) {
       kept = new Kept(planner.get(), now);
       plans.put(sides, kept);
     }
