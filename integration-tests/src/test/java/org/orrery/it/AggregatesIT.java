@@ -125,6 +125,23 @@ class AggregatesIT extends HypertableSession {
   }
 
   @Test
+  void anAggregateMayJoinAFunctionThatReturnsRowsOfATable() throws SQLException {
+    execute(
+        "CREATE TABLE renamed AS SELECT 'a' AS name, 2 AS factor",
+        "CREATE FUNCTION factors() RETURNS SETOF renamed STABLE LANGUAGE sql AS 'TABLE renamed'",
+        DAYS.formatted("false", "")
+            .replace("sum(value)", "sum(value * factor)")
+            .replace("FROM readings", "FROM readings JOIN factors() AS f ON name = device"),
+        "ALTER TABLE renamed ADD device text",
+        "INSERT INTO readings VALUES ('2026-01-01', 'a', 100), ('2026-02-01', 'a', 1000)");
+    assertRows("SELECT sum(s) FROM days", "2090");
+
+    execute("CALL refresh_continuous_aggregate('days', NULL, NULL)");
+
+    assertRows("SELECT sum(s) FROM days", "2290");
+  }
+
+  @Test
   void aRefreshWaitsForAnotherOfTheSameAggregate() throws SQLException {
     execute(DAYS.formatted("true", "WITH NO DATA"));
     String refresh = "CALL refresh_continuous_aggregate('days', NULL, NULL)";

@@ -80,7 +80,7 @@ final class RefreshPlans {
         AggregateSql.insert(
             aggregate.qualifiedQuery(session), aggregate.table(), aggregate.hiddenBucket(), sides);
     return session.planStored(
-        (PreparableStatement) PgParser.parse(sql).getFirst().statement(),
+        (PreparableStatement) PgParser.parseStored(sql).getFirst().statement(),
         List.of(time, time),
         aggregate.reader());
   }
