@@ -350,3 +350,24 @@ UPDATE docs SET j = jsonb_set(j, '{b}', 2);
 --> ERROR | 42883 | function jsonb_set(jsonb, unknown, integer) does not exist
 --> position: 21
 --> hint: No function matches the given name and argument types. You might need to add explicit type casts.
+-- A string is read as the type that a call names, where a parameter would go to the function.
+CREATE FUNCTION mood(text) RETURNS mood LANGUAGE plpgsql AS $$ BEGIN RETURN 'glad'; END $$;
+SELECT mood('sad');
+--> (mood mood)
+--> sad
+SELECT mood('fine');
+--> (mood mood)
+--> fine
+SELECT * FROM shared_literals.mood('sad');
+--> (mood mood)
+--> sad
+SELECT mood('sad'::text);
+--> (mood mood)
+--> glad
+-- The fields of a domain say how its literal is read, whatever its name.
+CREATE DOMAIN shared_literals.time AS interval hour;
+CREATE TABLE shifts AS SELECT interval '5 hours' AS length;
+--> 1 row
+SELECT length FROM shifts WHERE length = '5'::shared_literals.time;
+--> (length interval)
+--> 05:00:00

@@ -92,6 +92,15 @@ public record SearchPath(
     return null;
   }
 
+  /** The type of a possibly qualified name, or null. */
+  public @Nullable SqlType type(Catalog catalog, List<String> names) {
+    if (names.size() == 1) {
+      return type(catalog, names.getFirst());
+    }
+    SchemaEntry schema = schema(catalog, names.get(names.size() - 2));
+    return schema == null ? null : catalog.type(schema.name(), names.getLast());
+  }
+
   /**
    * The type that a name without a schema means; null for none. An extension's types are found from
    * every path, but a type that the path leads to comes first.

@@ -116,6 +116,7 @@ final class SharedStatement {
   /** The literals that are by themselves the value of a column that is written. */
   private final BitSet assigned;
 
+  private List<List<String>> callsOfOneString = new ArrayList<>();
   private String sharedText = "";
   private int copied;
   private boolean isOfJoin;
@@ -141,6 +142,7 @@ final class SharedStatement {
     this.text = like.text;
     this.literals = literals;
     this.spans = like.spans;
+    this.callsOfOneString = like.callsOfOneString;
     this.sharedText = like.sharedText;
     this.isOfJoin = like.isOfJoin;
     this.isOfCall = like.isOfCall;
@@ -213,6 +215,11 @@ final class SharedStatement {
    */
   boolean isOfSource() {
     return isOfSource;
+  }
+
+  /** The names of the calls whose only argument, a string without a type, was taken out. */
+  List<List<String>> callsOfOneString() {
+    return callsOfOneString;
   }
 
   /** Its text with parameters. */
@@ -400,6 +407,9 @@ final class SharedStatement {
       shared = digits.contains(".") ? typed(value, "numeric") : value;
     } else {
       shared = value(value);
+    }
+    if (shared instanceof Expression.Parameter && call.arguments().size() == 1) {
+      callsOfOneString.add(call.name());
     }
     isOfCall |= literals.size() > before;
     return new Expression.Argument(given.name(), shared, given.variadic(), given.position());

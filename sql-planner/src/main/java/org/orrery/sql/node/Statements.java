@@ -322,19 +322,23 @@ final class Statements {
       List<@Nullable Object> values =
           shared.values(plan.parameterTypes(), session.access().statement().format());
       if (values == null
+          || shared.callsOfOneString().stream().anyMatch(this::namesType)
           || (shared.isOfSource() && !plan.dependencies().isEmpty())
           || (shared.isOfCall() && !ConstantCalls.areCasts(literalCalls(plan), builtins))) {
         return null;
       }
-      return plan.isWriting() && !fit(literalCalls(plan), values)
-          ? null
-          : new SharedPlan(shared, plan, values);
+      return fit(plan, values) ? new SharedPlan(shared, plan, values) : null;
     } catch (OrreryException e) {
       if (isOfStatement(e)) {
         return null;
       }
       throw e;
     }
+  }
+
+  /** Such a call converts a string, but passes a parameter to a function of that name. */
+  private boolean namesType(List<String> call) {
+    return session.access().searchPath().type(session.access().catalog(), call) != null;
   }
 
   private static boolean isOfStatement(OrreryException error) {
@@ -349,20 +353,20 @@ final class Statements {
   }
 
   /**
-   * Whether the literals of a write may be parameters. Throws for a literal that is too long for
-   * its column, which must fail before the statement draws a serial number.
+   * Whether the literals of a statement may be parameters. Throws for a literal that is too long
+   * for its column, which must fail before the statement draws a serial number.
    */
-  private boolean fit(List<Expr> calls, List<@Nullable Object> values) {
-    if (calls.isEmpty()) {
-      return true;
-    }
+  private boolean fit(PlannedStatement plan, List<@Nullable Object> values) {
+    List<Expr> calls = literalCalls(plan);
     for (Expr each : calls) {
       if (ConstantCalls.fitsInterval(each)) {
-        // The column's fields say what a literal such as '1' means.
+        // The fields of a column or a domain say what a literal such as '1' means.
         return false;
       }
     }
-    ConstantCalls.compute(calls, session.access().executionOfValues(values));
+    if (plan.isWriting() && !calls.isEmpty()) {
+      ConstantCalls.compute(calls, session.access().executionOfValues(values));
+    }
     return true;
   }
 

@@ -145,11 +145,7 @@ public final class TypeResolver {
         && last.chars().skip(1).allMatch(c -> c >= '0' && c <= '9')) {
       return catalog.type(Integer.parseUnsignedInt(last.substring(1)));
     }
-    if (names.size() > 1) {
-      SchemaEntry schema = searchPath.schema(catalog, names.get(names.size() - 2));
-      return schema == null ? null : catalog.type(schema.name(), last);
-    }
-    return searchPath.type(catalog, last);
+    return searchPath.type(catalog, names);
   }
 
   private int typmod(SqlType type, TypeName name) {
