@@ -39,9 +39,3 @@ SELECT v FROM sorted_documents ORDER BY v DESC LIMIT 2;
 --> (v tsvector)
 --> 'bc':1,2 'é':1,3
 --> 'bc':1,3 'é':1,3
--- Inside arrays and rows documents have the same order.
-SELECT array_agg(v ORDER BY ARRAY[v]) = array_agg(v ORDER BY v) AS in_arrays,
-    array_agg(v ORDER BY ROW(v, 1)) = array_agg(v ORDER BY v) AS in_rows, min(ARRAY[v])
-  FROM sorted_documents;
---> (in_arrays bool, in_rows bool, min _tsvector)
---> t | t | {"'a' 'b'"}

@@ -19,3 +19,9 @@ CREATE TABLE marked AS SELECT marks('(1)', NULL) AS r;
 --> 1 rows
 ALTER TYPE mark ADD ATTRIBUTE b int;
 --> ERROR | 0A000 | changing the fields or labels of bounds in stored ranges is not supported
+
+-- Stored ranges and partitions rely on this order of documents, which is not PostgreSQL's.
+CREATE TYPE document_range AS RANGE (subtype = tsvector);
+SELECT document_range('aaa', 'b')::text AS span, ARRAY['aaa'::tsvector] < ARRAY['b'::tsvector] AS is_less;
+--> (span text, is_less bool)
+--> ['aaa','b') | t

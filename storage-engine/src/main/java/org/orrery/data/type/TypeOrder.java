@@ -13,7 +13,6 @@ import org.orrery.data.cube.Cube;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.hstore.Hstore;
 import org.orrery.data.json.JsonOrder;
-import org.orrery.data.search.TsVectorOrder;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.FoldedText;
 
@@ -59,9 +58,6 @@ public final class TypeOrder {
     }
     if (type == BuiltinTypes.JSONB) {
       return JsonOrder.compare(left, rowA, right, rowB);
-    }
-    if (type == BuiltinTypes.TSVECTOR) {
-      return TsVectorOrder.compare(left, rowA, right, rowB);
     }
     if (type == BuiltinTypes.HSTORE) {
       return hstore(left, rowA).compareTo(hstore(right, rowB));

@@ -14,7 +14,6 @@ import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.json.JsonOrder;
-import org.orrery.data.search.TsVectorOrder;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -22,6 +21,7 @@ import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.search.SearchOrder;
 
 /**
  * A sort key of stored rows as ranks: longs that ascend in the key's order. A string has a rank for
@@ -95,7 +95,7 @@ final class RankedColumn {
           if (type.isArray()) {
             ArrayOrder.writeSortKey(type, (BytesVector) pages[page], at, key);
           } else if (type == BuiltinTypes.TSVECTOR) {
-            TsVectorOrder.writeSortKey(pages[page], at, key);
+            SearchOrder.writeSortKey(pages[page], at, key);
           } else {
             JsonOrder.writeSortKey((BytesVector) pages[page], at, key);
           }

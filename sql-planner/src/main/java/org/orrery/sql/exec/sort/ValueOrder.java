@@ -8,7 +8,6 @@ import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
-import org.orrery.data.search.TsVectorOrder;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.FoldedText;
 import org.orrery.data.type.BuiltinTypes;
@@ -18,6 +17,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.search.SearchOrder;
 
 /** PostgreSQL's order of a type's values. Neither row is NULL. */
 @FunctionalInterface
@@ -54,7 +54,7 @@ public interface ValueOrder {
       return (a, i, b, j) -> TypeOrder.compare(type, a, i, b, j);
     }
     if (type == BuiltinTypes.TSVECTOR) {
-      return TsVectorOrder::compare;
+      return SearchOrder::compareDocuments;
     }
     if (type == BuiltinTypes.BPCHAR) {
       return (a, i, b, j) -> CharacterTypes.comparePadded((BytesVector) a, i, (BytesVector) b, j);

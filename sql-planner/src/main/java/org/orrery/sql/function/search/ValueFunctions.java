@@ -26,7 +26,6 @@ import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsQuery.Node;
 import org.orrery.data.search.TsQuery.Operator;
 import org.orrery.data.search.TsVector;
-import org.orrery.data.search.TsVectorOrder;
 import org.orrery.data.search.TsVectors;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -64,7 +63,7 @@ final class ValueFunctions {
   private static int compare(String type, Vector[] a, int row) {
     return type.equals("tsquery")
         ? SearchOrder.compare(queryAt(a, 0, row), queryAt(a, 1, row))
-        : TsVectorOrder.compare(a[0], row, a[1], row);
+        : SearchOrder.compare(vectorAt(a, 0, row), vectorAt(a, 1, row));
   }
 
   /** Makes a document of a function's first argument, which is a document, and its others. */
