@@ -150,3 +150,37 @@ SELECT sequencename, min_value, max_value FROM pg_sequences WHERE sequencename L
 --> whole_down | -2147483648 | 2147483647
 --> whole_reset | -2147483648 | 2147483647
 --> whole_up | -2147483648 | 2147483647
+
+-- A rule's action gets no row that a policy for SELECT hides.
+CREATE ROLE ruled_writer;
+CREATE TABLE half_hidden AS SELECT k, 0 AS a FROM generate_series(1, 4) k;
+--> 4 rows
+CREATE TABLE told (what text, k int);
+CREATE VIEW over_half_hidden WITH (security_invoker) AS SELECT * FROM half_hidden;
+ALTER TABLE half_hidden ENABLE ROW LEVEL SECURITY;
+CREATE POLICY seen ON half_hidden FOR SELECT USING (k < 3);
+CREATE POLICY changed ON half_hidden FOR UPDATE USING (k > 1);
+CREATE POLICY removed ON half_hidden FOR DELETE USING (true);
+CREATE RULE updated AS ON UPDATE TO half_hidden DO ALSO INSERT INTO told VALUES ('update ' || new.a, old.k);
+CREATE RULE deleted AS ON DELETE TO half_hidden DO ALSO INSERT INTO told VALUES ('delete', old.k);
+DO $$ BEGIN EXECUTE format('GRANT USAGE ON SCHEMA %I TO ruled_writer', current_schema); END $$;
+GRANT ALL ON half_hidden, over_half_hidden TO ruled_writer;
+SET ROLE ruled_writer;
+UPDATE half_hidden SET a = 1 WHERE k > 0;
+--> 1 row
+UPDATE half_hidden SET a = 2;
+--> 3 rows
+UPDATE over_half_hidden SET a = 3;
+--> 3 rows
+DELETE FROM half_hidden;
+--> 4 rows
+RESET ROLE;
+SELECT * FROM told ORDER BY 1, 2;
+--> (what text, k int4)
+--> delete | 1
+--> delete | 2
+--> update 1 | 2
+--> update 2 | 2
+--> update 3 | 2
+DROP OWNED BY ruled_writer;
+DROP ROLE ruled_writer;

@@ -93,7 +93,7 @@ final class UpdateBinder {
                 where instanceof Expression.CurrentOf current
                     ? currentOf(current, target, all)
                     : all,
-                privilege == Privilege.DELETE ? Command.DELETE : Command.UPDATE);
+                commands(privilege));
     ViewTarget view = target.view();
     var first =
         new Source(
@@ -102,6 +102,16 @@ final class UpdateBinder {
     Source joined = new FromBinder(scope).after(first, others);
     scope.setItems(joined.items(), joined.rel().getRowType());
     return new Rows(target, joined.rel(), scope);
+  }
+
+  /**
+   * Whose policies the rows must pass. A rule's action reads them, even if the statement doesn't.
+   */
+  private Command[] commands(Privilege privilege) {
+    Command own = privilege == Privilege.DELETE ? Command.DELETE : Command.UPDATE;
+    return rules != null && rules.isForAction()
+        ? new Command[] {own, Command.SELECT}
+        : new Command[] {own};
   }
 
   /**
