@@ -83,3 +83,11 @@ select answer(q) from unnest(array[
 --> {"(n7,1,6001)","(n7,2,6001)","(n7,3,6001)","(n7,4,6001)"}
 --> {"(7,2)","(7.0,2)"}
 --> {"(n7,7)","(n7,1507)","(n7,3007)","(n7,4507)","(x,)","(,-1)"}
+-- A condition that tells equal keys apart leaves their partition whole.
+select s, id, n from (values ('7.0'), ('8')) v(s), lateral (
+  select * from (select id, amount + 0 as k, count(*) over (partition by amount + 0) as n from tag) x where k::text = s) y order by 1, 2;
+--> (s text, id int4, n int8)
+--> 7.0 | 7 | 4
+--> 7.0 | 3009 | 4
+--> 8 | 8 | 4
+--> 8 | 3010 | 4

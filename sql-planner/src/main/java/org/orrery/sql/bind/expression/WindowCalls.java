@@ -20,6 +20,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.bind.analysis.Analysis;
@@ -28,6 +29,7 @@ import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.exec.plan.WindowCall;
 import org.orrery.sql.exec.plan.WindowFrame;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.CanonicalValue;
 
 /**
  * The window calls of one SELECT. What they read (arguments, keys, filters) is kept in one list of
@@ -115,8 +117,12 @@ public final class WindowCalls {
     return key < 0 ? expression : analysis.rex.makeInputRef(rel, places[key]);
   }
 
+  /** Leaves out keys whose equal values may differ: a condition could keep half a partition. */
   private int partitionKey(RexNode expression) {
     int key = expression instanceof RexCall ? inputs.indexOf(expression) : -1;
+    if (key < 0 || CanonicalValue.isLoose(PgRelType.typeOf(expression.getType()))) {
+      return -1;
+    }
     return calls.stream().anyMatch(call -> call.spec().partition().contains(key)) ? key : -1;
   }
 

@@ -56,7 +56,8 @@ public final class CanonicalValue {
     };
   }
 
-  private static boolean isLoose(SqlType type) {
+  /** Whether equal values of a type may differ, as 1.0 and 1.00 do. */
+  public static boolean isLoose(SqlType type) {
     return switch (type.kind()) {
       case LONG -> false;
       case DOUBLE, NUMERIC, INTERVAL -> true;
