@@ -53,7 +53,9 @@ select c, answer(c) from unnest(array[
   $$path ~ (select '*.c105'::lquery)$$, $$path ~ (select 'a.b5*.*'::lquery)$$, $$path <@ (select 'a.b5'::ltree) or path <@ (select 'a.b7'::ltree)$$,
   $$path <@ (select 'a.b5'::ltree) or path <@ (select ''::ltree)$$, $$(doc ->> 'on')::bool is not true$$, $$not (doc ->> 'on')::bool$$,
   $$(doc ->> 'on')::bool or not (doc ->> 'off')::bool$$, $$doc -> 'o' = '{"x": 1}'$$, $$doc -> 'o' = '{"x": 1.000}'$$,
-  $$doc -> 'n' not in ('1', '2')$$, $$doc -> 'n' in ('1', doc -> 'l' -> 0)$$, $$doc -> 'o' in ('{"x": 1}', '{"x": 10}', '{}')$$]) c;
+  $$doc -> 'n' not in ('1', '2')$$, $$doc -> 'n' in ('1', doc -> 'l' -> 0)$$, $$doc -> 'o' in ('{"x": 1}', '{"x": 10}', '{}')$$,
+  $$doc -> 'n' = to_jsonb(1.0) or to_jsonb(-1) = doc -> 'n' or path = 'a.b7'$$, $$doc -> 'o' = jsonb_build_object('x', 1.00) or doc -> 'l' = jsonb_build_array(20, 1.0)$$,
+  $$doc -> 'n' = to_jsonb(1.5) or doc -> 'n' = doc -> 'l' -> 1$$, $$(doc -> 'n' = to_jsonb(1) and id < 0) or doc -> 'n' = to_jsonb(''::text) or doc -> 'n' = to_jsonb(0)$$]) c;
 --> (c text, answer text)
 --> path <@ (select ''::ltree) | (3004,4501486)
 --> path <@ '' | (3004,4501486)
@@ -72,6 +74,10 @@ select c, answer(c) from unnest(array[
 --> doc -> 'n' not in ('1', '2') | (3000,4501490)
 --> doc -> 'n' in ('1', doc -> 'l' -> 0) | (3001,4501498)
 --> doc -> 'o' in ('{"x": 1}', '{"x": 10}', '{}') | (3,9)
+--> doc -> 'n' = to_jsonb(1.0) or to_jsonb(-1) = doc -> 'n' or path = 'a.b7' | (4,2)
+--> doc -> 'o' = jsonb_build_object('x', 1.00) or doc -> 'l' = jsonb_build_array(20, 1.0) | (3,19)
+--> doc -> 'n' = to_jsonb(1.5) or doc -> 'n' = doc -> 'l' -> 1 | (3,-4)
+--> (doc -> 'n' = to_jsonb(1) and id < 0) or doc -> 'n' = to_jsonb(''::text) or doc -> 'n' = to_jsonb(0) | (1,-2)
 select c.id, array(select a.id from node a where a.path @> c.path order by 1), (select count(*) from node d where d.path <@ c.path)
   from node c where c.id in (-5, -4, -3, -2, -1, 5, 105) order by 1;
 --> (id int4, array _int4, count int8)

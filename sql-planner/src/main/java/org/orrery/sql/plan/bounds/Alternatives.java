@@ -112,6 +112,7 @@ public final class Alternatives {
       }
       var bounds = new ArrayList<Bound>();
       derived.addBounds(disjunct, bounds);
+      conjuncts.forEach(each -> bounds.addAll(derived.ofJsonbEquality(each)));
       List<Integer> nulls = derived.nullColumns(conjuncts);
       if (switches.size() < conjuncts.size()
           && bounds.stream().noneMatch(bound -> isIndexed(table, bound.column()))

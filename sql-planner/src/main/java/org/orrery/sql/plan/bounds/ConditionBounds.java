@@ -99,6 +99,18 @@ public final class ConditionBounds {
     return bounds;
   }
 
+  /** The range of the equals of a {@code jsonb}; none for other tests. */
+  List<Bound> ofJsonbEquality(Expr conjunct) {
+    if (!(conjunct instanceof Expr.Call(FunctionDef function, List<Expr> sides, var _))
+        || PrefixCondition.of(function) != PrefixCondition.JSONB_EQUALS
+        || !Exprs.isFixed(conjunct)) {
+      return List.of();
+    }
+    List<Bound> bounds = edges(PrefixCondition.JSONB_EQUALS, sides.getFirst(), sides.getLast());
+    bounds.addAll(edges(PrefixCondition.JSONB_EQUALS, sides.getLast(), sides.getFirst()));
+    return bounds;
+  }
+
   /** For each value of a list of {@code jsonb}, the range of its equals; none for other tests. */
   List<List<Bound>> ofJsonbList(Expr conjunct) {
     Expr list =
