@@ -1,75 +1,54 @@
 package org.orrery.sql.node;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.setting.SessionSettings;
+import org.orrery.data.form.FormatSettings;
+import org.orrery.sql.session.PlanBasis;
+import org.orrery.sql.session.PlanSettings;
 
 /**
- * Gives a session's {@link org.orrery.sql.session.SessionAccess#planBasis}: the same object until
- * the role changes, or a setting that says what a text means. Plans read other settings only when
- * they run, and many applications set some in every transaction. Thread: the session's.
+ * Gives a session's {@link PlanBasis}: the same object until the role or one of the {@link
+ * PlanSettings} changes. Thread: the session's.
  */
 final class PlanBases {
 
-  /** The settings that parsing and planning read. */
-  private static final List<String> READ_BY_PLANNING =
-      List.of(
-          // What names mean, and which rules and policies hold.
-          "search_path",
-          "row_security",
-          "session_replication_role",
-          "check_function_bodies",
-          // The parser's dialect.
-          "standard_conforming_strings",
-          "transform_null_equals",
-          "backslash_quote",
-          "escape_string_warning",
-          // The forms of constants; see SessionFormats.
-          "TimeZone",
-          "timezone_abbreviations",
-          "DateStyle",
-          "IntervalStyle",
-          "extra_float_digits",
-          "bytea_output",
-          "array_nulls",
-          "xmloption",
-          "xmlbinary");
-
-  private record Basis(List<String> values, int roleOid) {
-    /** Reads no settings: there are many, and few bases of one role. */
-    @Override
-    public int hashCode() {
-      return roleOid;
-    }
-  }
-
   private final SessionSettings settings;
-  private Basis known = new Basis(List.of(), 0);
+  private final SessionFormats formats;
+  private PlanBasis known;
 
-  /** The versions of the settings that {@link #known} was last compared with. */
+  /** What {@link #known} was last compared with. */
   private @Nullable Object knownVersion;
 
   private @Nullable Object knownServerVersion;
+  private @Nullable FormatSettings knownFormat;
 
-  PlanBases(SessionSettings settings) {
+  PlanBases(SessionSettings settings, SessionFormats formats) {
     this.settings = settings;
+    this.formats = formats;
+    this.known = new PlanBasis(PlanSettings.of(settings, formats.ofNoSession()), 0);
+  }
+
+  /** The settings of plans that are made now. */
+  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
+  PlanSettings settings() {
+    Object version = settings.version();
+    Object serverVersion = settings.server().version();
+    FormatSettings format = formats.ofNoSession();
+    if (version != knownVersion || serverVersion != knownServerVersion || format != knownFormat) {
+      PlanSettings now = PlanSettings.of(settings, format);
+      known = now.equals(known.settings()) ? known : new PlanBasis(now, known.roleOid());
+      knownVersion = version;
+      knownServerVersion = serverVersion;
+      knownFormat = format;
+    }
+    return known.settings();
   }
 
   /** The basis of plans that are made now for a role. */
-  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
-  Object current(int roleOid) {
-    Object version = settings.version();
-    Object serverVersion = settings.server().version();
-    if (version != knownVersion || serverVersion != knownServerVersion) {
-      var values = new ArrayList<String>(READ_BY_PLANNING.size());
-      READ_BY_PLANNING.forEach(name -> values.add(settings.text(name)));
-      known = values.equals(known.values) ? known : new Basis(values, roleOid);
-      knownVersion = version;
-      knownServerVersion = serverVersion;
-    }
-    if (known.roleOid != roleOid) {
-      known = new Basis(known.values, roleOid);
+  PlanBasis current(int roleOid) {
+    PlanSettings now = settings();
+    if (known.roleOid() != roleOid) {
+      known = new PlanBasis(now, roleOid);
     }
     return known;
   }

@@ -57,6 +57,7 @@ import org.orrery.sql.routine.plpgsql.PlpgsqlBody;
 import org.orrery.sql.routine.trigger.TriggerConditions;
 import org.orrery.sql.session.Given;
 import org.orrery.sql.session.JobControl;
+import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.RerunPoint;
@@ -122,7 +123,6 @@ final class RunningSession implements SessionAccess {
   RunningSession(SqlSession session, SessionTransaction transaction) {
     this.session = session;
     this.transaction = transaction;
-    this.planBases = new PlanBases(session.settings());
     this.planLocks = new PlanLocks(this, transaction);
     this.integrity = new ReferentialIntegrity(this, transaction.deferred());
     this.invalidations = new InvalidationLog(this, transaction.changedRanges());
@@ -136,6 +136,7 @@ final class RunningSession implements SessionAccess {
                 this::searchPath,
                 this::permissions,
                 () -> settings().isOn("quote_all_identifiers")));
+    this.planBases = new PlanBases(session.settings(), formats);
     this.randomNumbers = new RandomNumbers(session.node().rng());
     this.files = session.node().memory().files().part();
     session.settings().guardIdentity((name, value) -> RoleSwitch.check(this, name, value));
@@ -255,11 +256,7 @@ final class RunningSession implements SessionAccess {
 
   /** How the session's statements are read. */
   Dialect dialect() {
-    return new Dialect(
-        !settings().isOn("standard_conforming_strings"),
-        settings().isOn("transform_null_equals"),
-        settings().text("backslash_quote").equals("off"),
-        settings().isOn("escape_string_warning"));
+    return planBases.settings().dialect();
   }
 
   /**
@@ -426,7 +423,7 @@ final class RunningSession implements SessionAccess {
   }
 
   private SearchPath resolvedPath(CatalogValue catalog, @Nullable SchemaEntry temporary) {
-    List<String> names = IdentifierList.split(session.settings().text("search_path"));
+    List<String> names = IdentifierList.split(planBases.settings().searchPath());
     Permissions permissions = permissions();
     var oids = new ArrayList<Integer>();
     String creation = null;
@@ -638,12 +635,12 @@ final class RunningSession implements SessionAccess {
     int role = currentOid();
     return new RowReader(
         catalog().role(role) == null ? UNKNOWN_ROLE : role,
-        session.settings().text("row_security").equals("off"),
-        settings().text("session_replication_role").equals("replica"));
+        !planBases.settings().hasRowSecurity(),
+        planBases.settings().isReplica());
   }
 
   @Override
-  public Object planBasis() {
+  public PlanBasis planBasis() {
     return planBases.current(currentOid());
   }
 

@@ -18,6 +18,7 @@ final class SessionFormats {
   private final SessionSettings settings;
   private final ObjectNames names;
   private FormatSettings known = FormatSettings.DEFAULT;
+  private FormatSettings ofNoSession = known.ofNoSession();
 
   /** What {@link #known} was read from. */
   private @Nullable Object knownVersion;
@@ -36,11 +37,17 @@ final class SessionFormats {
     Object serverVersion = settings.server().version();
     if (version != knownVersion || serverVersion != knownServerVersion) {
       known = read();
+      ofNoSession = known.ofNoSession();
       knownVersion = version;
       knownServerVersion = serverVersion;
     }
     known = known.at(transactionMicros);
     return known;
+  }
+
+  /** What {@link #at} gave last, without the session's time and names. */
+  FormatSettings ofNoSession() {
+    return ofNoSession;
   }
 
   private FormatSettings read() {

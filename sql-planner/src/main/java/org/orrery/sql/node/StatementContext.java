@@ -32,6 +32,7 @@ import org.orrery.sql.pgcatalog.SequenceValues;
 import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.routine.trigger.SessionTriggers;
+import org.orrery.sql.session.PlanSettings;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ServerStatistics;
@@ -154,7 +155,9 @@ final class StatementContext implements EvaluationContext {
     if (type == SearchPath.class) {
       return type.cast(access.searchPath());
     }
-
+    if (type == PlanSettings.class) {
+      return type.cast(access.planBasis().settings());
+    }
     if (type == ReadableColumns.Source.class) {
       return type.cast(new ReadableRows(access));
     }

@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
@@ -38,6 +37,7 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.parser.lexer.TokenBuffer;
 import org.orrery.sql.routine.CallCommand;
+import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.StatementRunner;
 
@@ -65,25 +65,9 @@ final class Statements {
 
   private record Parsed(Dialect dialect, List<ParsedStatement> statements) {}
 
-  private record PlanKey(String sql, List<@Nullable SqlType> types, int rowsMax, Reading reading) {}
+  private record PlanKey(String sql, List<@Nullable SqlType> types, int rowsMax, PlanBasis basis) {}
 
   private record NodeKey(int databaseOid, PlanKey key) {}
-
-  /** On what it depends, besides the catalog, what a text means. */
-  private record Reading(
-      String searchPath,
-      int role,
-      FormatSettings format,
-      Dialect dialect,
-      boolean hasRowSecurity,
-      String replicationRole) {
-
-    /** Leaves out what is most often the same. */
-    @Override
-    public int hashCode() {
-      return 31 * searchPath.hashCode() + role;
-    }
-  }
 
   private record CachedPlan(PlannedStatement plan, Catalog catalog) {}
 
@@ -118,11 +102,6 @@ final class Statements {
       new IdentityHashMap<>();
 
   private BiConsumer<String, @Nullable PreparedStatement> watcher = (_, _) -> {};
-
-  private @Nullable Reading reading;
-
-  /** The {@link RunningSession#planBasis} of {@link #reading}. */
-  private @Nullable Object readingBasis;
 
   Statements(SqlSession session, FunctionRegistry builtins) {
     this.session = session;
@@ -481,7 +460,7 @@ final class Statements {
     if (sql.length() > PLAN_CHARACTERS_MAX) {
       return planning.get();
     }
-    var key = new PlanKey(sql, types, rowsMax, reading());
+    var key = new PlanKey(sql, types, rowsMax, access.planBasis());
     CachedPlan cached = plans.get(key);
     Catalog catalog = access.catalog();
     boolean isSame = cached != null && cached.catalog().equals(catalog);
@@ -524,26 +503,6 @@ final class Statements {
             ? query.first(rowsMax)
             : statement;
     return session.node().planner().plan(read, types, session.access().planning());
-  }
-
-  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
-  private Reading reading() {
-    RunningSession access = session.access();
-    Object basis = access.planBasis();
-    Reading known = reading;
-    if (known == null || readingBasis != basis) {
-      known =
-          new Reading(
-              session.settings().text("search_path"),
-              access.currentOid(),
-              access.statement().format().ofNoSession(),
-              access.dialect(),
-              session.settings().isOn("row_security"),
-              session.settings().text("session_replication_role"));
-      reading = known;
-      readingBasis = basis;
-    }
-    return known;
   }
 
   /** Plans a statement that comes with another, without remembering it. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
@@ -145,10 +146,13 @@ public final class PlanGrounds {
       return session.format().names().quotesAll();
     }
 
-    /** Any part of the session but its settings may lead to the catalog. */
+    /** Any part of the session may lead to the catalog. Other settings would outdate the plan. */
     @Override
     public <T> T session(Class<T> type) {
-      if (type != SessionSettings.class) {
+      if (type == SessionSettings.class) {
+        throw Invariant.broken("planning reads a setting that is not one of its PlanSettings");
+      }
+      if (type != PlanSettings.class) {
         var _ = catalog.whole();
       }
       return session.session(type);

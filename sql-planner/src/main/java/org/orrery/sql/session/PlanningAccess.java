@@ -66,11 +66,8 @@ public interface PlanningAccess extends SessionInfo {
   /** The context for a plan that is made now. */
   PlanningContext planning();
 
-  /**
-   * The state beside the catalog that a kept plan depends on: the settings, and the role whose rows
-   * and names count. Plans made under equal values mean the same.
-   */
-  Object planBasis();
+  /** The basis of a plan that is made now. */
+  PlanBasis planBasis();
 
   /** An execution of a plan with the client's parameters of the running utility statement. */
   ExecutionContext execution();

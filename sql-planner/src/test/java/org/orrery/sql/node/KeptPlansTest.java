@@ -1,11 +1,15 @@
 package org.orrery.sql.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.orrery.base.setting.SessionSettings;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
+import org.orrery.sql.session.PlanGrounds;
+import org.orrery.sql.session.PlanSettings;
 import org.orrery.sql.session.PlannedStatement;
 
 class KeptPlansTest {
@@ -37,6 +41,26 @@ class KeptPlansTest {
       client.run("SET " + change);
       assertThat(basis()).as(change).isNotEqualTo(before);
     }
+  }
+
+  @Test
+  void aPlanOfADumpDoesNotServeOtherStatements() {
+    client.run("CREATE TABLE t (a int); BEGIN; SELECT 1");
+    PlannedStatement first = plan("SELECT a FROM t");
+
+    client.run("SET check_function_bodies = off");
+
+    assertThat(plan("SELECT a FROM t")).isNotSameAs(first);
+  }
+
+  @Test
+  void planningCannotReadASettingThatIsNoPartOfTheBasis() {
+    client.run("BEGIN; SELECT 1");
+    var planning = new PlanGrounds.Watch(client.session().access().planning());
+
+    assertThat(planning.session(PlanSettings.class).checksBodies()).isTrue();
+    assertThatThrownBy(() -> planning.session(SessionSettings.class))
+        .hasMessageContaining("PlanSettings");
   }
 
   private Object basis() {

@@ -22,7 +22,6 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
@@ -45,6 +44,7 @@ import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.RowReader;
+import org.orrery.sql.session.PlanSettings;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Locked;
 import org.orrery.sql.session.PlanningContext;
@@ -274,7 +274,7 @@ public final class Analysis {
   /** The same without routines' bodies that are kept as they were written. */
   public boolean isOfCatalogOrDump() {
     return searchPath.isOfCatalog()
-        || !context.evaluation().session(SessionSettings.class).isOn("check_function_bodies");
+        || !context.evaluation().session(PlanSettings.class).checksBodies();
   }
 
   /** Arguments of a function whose expression is bound in the place of its call. */
