@@ -88,6 +88,11 @@ public final class DefinitionLocks {
     return tag(catalog, CatalogKeys.RELATION, tableOid, "\0threshold");
   }
 
+  /** The lock that lets one transaction at a time convert chunks that may then be merged. */
+  public static LockTag conversion(Catalog catalog, int tableOid) {
+    return tag(catalog, CatalogKeys.RELATION, tableOid, "\0conversion");
+  }
+
   private static LockTag tag(Catalog catalog, int kind, int oid, String name) {
     long hash = DatabaseKeys.isShared(kind) ? 1 : catalog.database().oid();
     hash = ((hash * PRIME) ^ kind) * PRIME;

@@ -141,11 +141,6 @@ public final class Names {
         return relation;
       }
       session.lock(relation, mode);
-      if (relation instanceof ChunkRelation chunk) {
-        session.lock(
-            chunk.table(),
-            mode.compareTo(LockMode.ROW_EXCLUSIVE) > 0 ? LockMode.ROW_EXCLUSIVE : mode);
-      }
       Relation now = find(session, name);
       if (now == null || now.oid() == relation.oid()) {
         return now;

@@ -9,6 +9,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.DefinitionLocks;
 import org.orrery.sql.catalog.Relation;
@@ -19,6 +20,7 @@ import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
+import org.orrery.storage.api.lock.LockGroup;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.lock.SessionLocks;
@@ -121,7 +123,21 @@ public interface TransactionAccess extends SessionInfo {
    * @throws org.orrery.base.error.OrreryException {@code 40P01}, {@code 55P03}, {@code 57014}
    */
   default void lock(Relation relation, LockMode mode) {
-    locks().acquire(lockTag(relation.oid()), mode, Scope.TRANSACTION, true);
+    boolean _ = lock(relation, mode, true);
+  }
+
+  /**
+   * Locks a relation as {@link #lock(Relation, LockMode)} does. A chunk's hypertable is locked
+   * first, in a weak mode: commands that merge, split or drop chunks lock in this order too.
+   *
+   * @return false if another session is in the way and the call was not to wait
+   */
+  default boolean lock(Relation relation, LockMode mode, boolean waits) {
+    if (relation instanceof ChunkRelation chunk
+        && !lock(chunk.table(), LockGroup.isWeak(mode) ? mode : LockMode.ROW_EXCLUSIVE, waits)) {
+      return false;
+    }
+    return locks().acquire(lockTag(relation.oid()), mode, Scope.TRANSACTION, waits);
   }
 
   /**

@@ -3,7 +3,6 @@ package org.orrery.sql.table;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.LockMode;
-import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /**
  * A command's way from table to table. PostgreSQL commits after each. Here the command commits only
@@ -20,8 +19,7 @@ public final class TableRound {
 
   /** Commits what is done if the next table cannot be locked at once. The caller then locks it. */
   public void approach(Relation table, LockMode mode) {
-    if (session.isAlone()
-        && !session.locks().acquire(session.lockTag(table.oid()), mode, Scope.TRANSACTION, false)) {
+    if (session.isAlone() && !session.lock(table, mode, false)) {
       session.nextTransaction();
     }
   }

@@ -31,7 +31,6 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.LockMode;
-import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /** LOCK TABLE. */
 public final class LockCommand {
@@ -100,8 +99,7 @@ public final class LockCommand {
   }
 
   private void lockNow(Relation relation, LockMode mode) {
-    var tag = session.lockTag(relation.oid());
-    if (!session.locks().acquire(tag, mode, Scope.TRANSACTION, false)) {
+    if (!session.lock(relation, mode, false)) {
       throw OrreryException.of(
           SqlState.LOCK_NOT_AVAILABLE, "could not obtain lock on relation \"%s\"", relation.name());
     }

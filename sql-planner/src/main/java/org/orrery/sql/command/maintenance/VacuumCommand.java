@@ -25,8 +25,6 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRound;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.storage.api.lock.LockMode;
-import org.orrery.storage.api.lock.LockTag;
-import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /** VACUUM and ANALYZE: which tables they look at. */
 public final class VacuumCommand {
@@ -119,8 +117,7 @@ public final class VacuumCommand {
   }
 
   private boolean lock(Relation relation, LockMode mode, VacuumOptions options) {
-    LockTag tag = session.lockTag(relation.oid());
-    if (session.locks().acquire(tag, mode, Scope.TRANSACTION, !options.skipsLocked())) {
+    if (session.lock(relation, mode, !options.skipsLocked())) {
       return true;
     }
     session.notice(

@@ -74,7 +74,6 @@ public final class ChunkEdits {
     }
     session.permissions().requireOwner(SecuredObject.of(session.catalog(), index));
     session.lock(chunk, LockMode.SHARE_UPDATE_EXCLUSIVE);
-    session.lock(chunk.table(), LockMode.ROW_EXCLUSIVE);
     IndexEntry current = Names.findIndex(session, name);
     return current == null ? null : own(chunk, current);
   }

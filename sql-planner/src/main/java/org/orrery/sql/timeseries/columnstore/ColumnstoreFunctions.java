@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Columnstore;
 import org.orrery.sql.catalog.CompressedChunkEntry;
+import org.orrery.sql.catalog.DefinitionLocks;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
@@ -28,6 +29,7 @@ import org.orrery.sql.timeseries.hypertable.DimensionFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.lock.LockMode;
+import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /**
@@ -261,6 +263,12 @@ public final class ColumnstoreFunctions {
     SessionAccess session = SessionAccess.of(context);
     session.checkWritable(command);
     ChunkRelation chunk = Hypertables.chunk(session, oid);
+    if (chunk.hypertable().columnstore().chunkInterval() != 0) {
+      // A merge raises the lock on the hypertable, so no other conversion may share that lock.
+      session.permissions().requireHypertable(chunk.table());
+      LockTag turn = DefinitionLocks.conversion(session.catalog(), chunk.table().oid());
+      session.locks().acquire(turn, LockMode.EXCLUSIVE, Scope.TRANSACTION, true);
+    }
     Hypertables.locked(session, (long) chunk.table().oid(), LockMode.ACCESS_SHARE);
     session
         .locks()
