@@ -5,14 +5,17 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.exec.KeyChanges;
 import org.orrery.sql.exec.plan.WatchedKey;
+import org.orrery.sql.exec.rows.RowStore;
 
 /**
  * A transaction's pending checks of constraints, and its SET CONSTRAINTS. Thread: the session's.
@@ -150,7 +153,8 @@ public final class DeferredChecks {
       WatchedKey watched = each.changes.watched();
       ForeignKeyEntry key = catalog.foreignKey(watched.constraintOid());
       if (key != null
-          && (watched.isReferenced() ? key.referencedOid() : key.tableOid()) == tableOid) {
+          && (watched.isReferenced() ? key.referencedOid() : key.tableOid()) == tableOid
+          && !isAllNull(each.changes)) {
         return true;
       }
     }
@@ -161,5 +165,13 @@ public final class DeferredChecks {
       }
     }
     return false;
+  }
+
+  /** Whether changes leave nothing to check, as when references are set to NULL. */
+  private static boolean isAllNull(KeyChanges changes) {
+    RowStore keys =
+        Objects.requireNonNull(changes.before() == null ? changes.after() : changes.before());
+    return IntStream.range(0, keys.rowCount())
+        .allMatch(row -> KeySet.nullCount(keys, row) == keys.types().size());
   }
 }

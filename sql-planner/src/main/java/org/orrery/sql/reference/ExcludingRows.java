@@ -241,6 +241,15 @@ final class ExcludingRows {
    */
   void check(IndexEntry index, RowStore written) {
     Checked known = checked(index);
+    refuse(known.constraint, conflicts(known, written));
+  }
+
+  /** Whether {@link #check} would throw. */
+  boolean hasConflict(IndexEntry index, RowStore written) {
+    return !conflicts(checked(index), written).isEmpty();
+  }
+
+  private List<Pair> conflicts(Checked known, RowStore written) {
     Constraint constraint = known.constraint;
     List<Integer> columns = known.columns;
     lock(constraint, columns, written);
@@ -252,15 +261,14 @@ final class ExcludingRows {
       }
     }
     if (others.size() > SINGLE_MAX) {
-      refuse(constraint, lasting(constraint, "", List.of(), List.of()));
-      return;
+      return lasting(constraint, "", List.of(), List.of());
     }
     var pairs = new ArrayList<Pair>();
     for (KeySet part : complete.isEmpty() ? List.<KeySet>of() : complete.parts()) {
       pairs.addAll(ofComplete(known, part));
     }
     others.forEach(row -> pairs.addAll(ofOne(constraint, columns, written, row)));
-    refuse(constraint, pairs);
+    return pairs;
   }
 
   /** The rows in the way of written rows that have no NULL in the constraint's columns. */

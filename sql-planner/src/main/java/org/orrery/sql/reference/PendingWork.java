@@ -32,7 +32,7 @@ public final class PendingWork {
       throw inUse(table, command);
     }
     requireUnwritten(session, table, command);
-    if (ReferentialIntegrity.of(session).deferred().concerns(session.catalog(), table.oid())) {
+    if (ReferentialIntegrity.of(session).isPending(table.oid())) {
       throw OrreryException.of(
           SqlState.OBJECT_IN_USE,
           "cannot %s \"%s\" because it has pending trigger events",

@@ -146,18 +146,22 @@ public final class ReferentialIntegrity implements KeyListener {
    * Merges the checks of many statements as if they were one statement's; they do not look at what
    * updates made of keys.
    */
-  private static List<KeyChanges> merged(List<KeyChanges> changes) {
+  private List<KeyChanges> merged(List<KeyChanges> changes) {
+    CatalogValue catalog = session.catalog();
+    Map<WatchedKey, LaterTypes> types = new HashMap<>();
     Map<WatchedKey, KeyTable> added = new LinkedHashMap<>();
     Map<WatchedKey, RowStore> removed = new LinkedHashMap<>();
     Map<WatchedKey, RowStore> replaced = new LinkedHashMap<>();
     for (KeyChanges each : changes) {
+      WatchedKey key = each.watched();
+      LaterTypes later = types.computeIfAbsent(key, _ -> new LaterTypes(catalog, key.types()));
       RowStore before = each.before();
       RowStore after = each.after();
       if (before != null) {
         var former = after == null ? removed : replaced;
-        append(former.computeIfAbsent(each.watched(), _ -> new RowStore(before.types())), before);
+        append(former.computeIfAbsent(key, _ -> new RowStore(later.types())), later.of(before));
       } else if (after != null) {
-        append(added.computeIfAbsent(each.watched(), _ -> new KeyTable(after.types())), after);
+        append(added.computeIfAbsent(key, _ -> new KeyTable(later.types())), later.of(after));
       }
     }
     var merged = new ArrayList<KeyChanges>();
@@ -415,6 +419,34 @@ public final class ReferentialIntegrity implements KeyListener {
       inverted[i] = !values[i];
     }
     return inverted;
+  }
+
+  /**
+   * Whether checks or triggers of a table's rows still wait for the transaction's end. Keys by
+   * which rows exclude each other are compared now, and wait only if they conflict; PostgreSQL puts
+   * off no others.
+   */
+  boolean isPending(int tableOid) {
+    CatalogValue catalog = session.catalog();
+    if (deferred.isEmpty()) {
+      return false;
+    } else if (deferred.concerns(catalog, tableOid)) {
+      return true;
+    }
+    DeferredChecks.State before = deferred.state();
+    for (KeyChanges each : merged(deferred.take(changes -> isOfIndex(changes, tableOid)))) {
+      IndexEntry index = Objects.requireNonNull(catalog.index(each.watched().constraintOid()));
+      if (excluding.hasConflict(index, Objects.requireNonNull(each.after()))) {
+        deferred.restore(before);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isOfIndex(KeyChanges changes, int tableOid) {
+    IndexEntry index = session.catalog().index(changes.watched().constraintOid());
+    return index != null && index.tableOid() == tableOid;
   }
 
   /** What waits for the end of the transaction. */

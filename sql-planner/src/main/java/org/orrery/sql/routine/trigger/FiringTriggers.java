@@ -37,7 +37,9 @@ import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.exec.write.BatchViews;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.inheritance.TableTree;
+import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.reference.DeferredChecks;
+import org.orrery.sql.reference.LaterTypes;
 import org.orrery.sql.reference.ReferentialIntegrity;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.routine.Routines;
@@ -210,11 +212,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
   }
 
   private @Nullable Row call(
-      TriggerEntry trigger,
-      Event event,
-      @Nullable Row former,
-      @Nullable Row now,
-      boolean isDeferred) {
+      TriggerEntry trigger, Event event, @Nullable Row former, @Nullable Row now) {
     return Routines.of(session)
         .trigger(
             new TriggerCall(
@@ -227,7 +225,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
                 former,
                 now,
                 tables(trigger, event),
-                isDeferred ? null : execution.snapshot()));
+                execution.snapshot()));
   }
 
   // ---- for statements
@@ -249,7 +247,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
   void fireStatement(Timing timing, Event event) {
     for (TriggerEntry trigger : triggers) {
       if (fires(trigger, timing, false, event) && holds(trigger, null, null)) {
-        Row _ = call(trigger, event, null, null, false);
+        Row _ = call(trigger, event, null, null);
       }
     }
   }
@@ -368,7 +366,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
       if (!fires(trigger, rowTiming, true, event) || !holds(trigger, former, row)) {
         continue;
       }
-      Row returned = call(trigger, event, copy(former), copy(row), false);
+      Row returned = call(trigger, event, copy(former), copy(row));
       if (returned == null) {
         return null;
       }
@@ -505,7 +503,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
             // The trigger may have been dropped meanwhile.
             if (session.catalog().triggers(trigger.tableOid()).stream()
                 .anyMatch(each -> each.oid() == trigger.oid())) {
-              Row _ = call(trigger, event, former, now, true);
+              callLate(trigger, event, former, now);
             }
           };
       // A trigger that a SECURITY DEFINER function has caused still runs as the function's owner.
@@ -515,8 +513,31 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
               ? firing
               : () -> session.actingAs(acting.roleOid(), Acting.Reason.ROUTINE, firing));
     } else {
-      Row _ = call(trigger, event, former, now, false);
+      Row _ = call(trigger, event, former, now);
     }
+  }
+
+  /** Calls a deferred trigger. Names and types may have changed since it was put off. */
+  private void callLate(
+      TriggerEntry trigger, Event event, @Nullable Row former, @Nullable Row now) {
+    var later = new LaterTypes(session.catalog(), types);
+    Relation renamed = Objects.requireNonNullElse(session.catalog().relation(table.oid()), table);
+    List<String> newNames = renamed.columns().stream().map(ColumnEntry::name).toList();
+    // Only a DROP with CASCADE takes a column from under pending triggers.
+    Row fields = Row.ofNulls(newNames.size() == names.size() ? newNames : names, later.types());
+    var call =
+        new TriggerCall(
+            session,
+            trigger,
+            event,
+            renamed,
+            SqlNames.schema(session.catalog(), renamed.schemaOid()),
+            fields,
+            former == null ? null : fields.with(later.of(former.values())),
+            now == null ? null : fields.with(later.of(now.values())),
+            Map.of(),
+            null);
+    Row _ = Routines.of(session).trigger(call);
   }
 
   /** The former or the new row of a pair. */
