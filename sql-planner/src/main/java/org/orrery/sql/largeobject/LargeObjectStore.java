@@ -14,6 +14,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.operator.Executor;
 import org.orrery.sql.session.InternalStatements;
+import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 
@@ -34,7 +35,7 @@ final class LargeObjectStore {
   }
 
   /** A plan and what it was made for. */
-  private record Planned(PlannedStatement plan, Catalog catalog, Object basis) {}
+  private record Planned(PlannedStatement plan, Catalog catalog, PlanBasis basis) {}
 
   /** A piece of an object. */
   record Page(long number, byte[] data) {}

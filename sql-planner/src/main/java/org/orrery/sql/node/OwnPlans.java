@@ -8,6 +8,7 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.dump.LoadedChanges;
 import org.orrery.sql.node.transaction.PlanLocks;
 import org.orrery.sql.session.InternalStatements;
+import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 
 /**
@@ -20,7 +21,7 @@ final class OwnPlans {
 
   private static final int USES_MAX = 4096;
 
-  private record Key(String sql, List<SqlType> types, Object basis) {}
+  private record Key(String sql, List<SqlType> types, PlanBasis basis) {}
 
   private static final class Kept {
     final PlannedStatement plan;

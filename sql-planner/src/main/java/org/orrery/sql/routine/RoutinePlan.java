@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.parser.ast.PreparableStatement;
+import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.SessionAccess;
@@ -22,7 +23,7 @@ final class RoutinePlan {
   private final boolean isOfCatalog;
   private @Nullable PlannedStatement plan;
   private @Nullable Catalog catalog;
-  private @Nullable Object basis;
+  private @Nullable PlanBasis basis;
 
   /**
    * No plan yet.

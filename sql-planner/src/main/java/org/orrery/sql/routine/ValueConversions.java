@@ -17,6 +17,7 @@ import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.SessionAccess;
 
 /** Turns values into other types as assignments do. Thread: the session's. */
@@ -26,7 +27,7 @@ public final class ValueConversions {
   private static final int READY_MAX = 256;
 
   /** What a conversion is planned for; {@code basis} is {@link SessionAccess#planBasis}. */
-  private record Key(SqlType source, SqlType target, int typmod, Object basis) {}
+  private record Key(SqlType source, SqlType target, int typmod, PlanBasis basis) {}
 
   private final SessionAccess session;
   private final Map<Key, Conversion> conversions =

@@ -24,6 +24,7 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.routine.Contexts;
+import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.SessionAccess;
@@ -113,7 +114,7 @@ final class SqlFragment {
       PlannedStatement plan,
       FrameNames names,
       Catalog catalog,
-      Object basis,
+      PlanBasis basis,
       @Nullable Expr expression,
       boolean isPure,
       boolean isSimple,
