@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.node.literal.Literal;
 import org.orrery.sql.node.portal.CursorRows;
 import org.orrery.sql.node.portal.Execution;
 import org.orrery.sql.node.portal.Portal;
@@ -119,9 +120,11 @@ final class CursorCommands {
   private List<@Nullable Object> evaluate(List<Expression> arguments, List<SqlType> types) {
     var values = new ArrayList<@Nullable Object>();
     for (int i = 0; i < arguments.size(); i++) {
+      Literal literal = Literal.of(arguments.get(i));
       Object value =
-          SharedStatement.value(
-              arguments.get(i), types.get(i), session.access().statement().format());
+          literal == null
+              ? null
+              : literal.value(types.get(i), true, session.access().statement().format());
       if (value == null) {
         break;
       }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.DatabaseEntry;
+import org.orrery.sql.node.literal.ChangingLiterals;
 import org.orrery.sql.notify.Channels;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.SessionDirectory;
@@ -38,6 +39,12 @@ public final class OpenSessions implements SessionDirectory {
   private final Map<Integer, Channels> channels = new ConcurrentHashMap<>();
 
   private final NodePlans plans = new NodePlans();
+  private final ChangingLiterals changingLiterals = new ChangingLiterals();
+
+  /** The literals that the sessions have changed between statements. */
+  ChangingLiterals changingLiterals() {
+    return changingLiterals;
+  }
 
   /** The plans that the sessions hand on to each other. */
   NodePlans plans() {

@@ -1,6 +1,5 @@
 package org.orrery.sql.node;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,11 +78,6 @@ final class Parameters {
               SqlState.INVALID_PARAMETER_VALUE, "unsupported format code: %d", format);
     }
     return vector.get(0);
-  }
-
-  /** A value written as text. */
-  static @Nullable Object value(SqlType type, String text, FormatSettings settings) {
-    return value(type, text.getBytes(StandardCharsets.UTF_8), (short) 0, settings);
   }
 
   private static short format(short[] formats, int column) {

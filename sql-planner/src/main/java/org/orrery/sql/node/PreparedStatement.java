@@ -42,7 +42,7 @@ record PreparedStatement(
    * plan reads them as other types.
    */
   List<@Nullable Object> valuesFor(PlannedStatement plan, List<@Nullable Object> given) {
-    Statements.SharedPlan shared = latest.shared;
+    SharedPlans.SharedPlan shared = latest.shared;
     List<SqlType> types = shared == null ? parameterTypes : shared.plan().parameterTypes();
     if (!plan.parameterTypes().equals(types)) {
       return List.of();
@@ -148,7 +148,7 @@ record PreparedStatement(
     boolean hasUncheckedConstants;
 
     /** The statement with parameters for its literals, which is planned in its place; else null. */
-    Statements.@Nullable SharedPlan shared;
+    SharedPlans.@Nullable SharedPlan shared;
 
     /** Whether the text was not parsed, so that the statement is {@link #shared}'s. */
     boolean isUnparsed;

@@ -9,11 +9,14 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.pgwire.spi.ClientChannel;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.node.literal.ChangingLiterals;
+import org.orrery.sql.node.literal.Literal;
+import org.orrery.sql.node.literal.SharedStatement;
+import org.orrery.sql.node.literal.TextPattern;
 import org.orrery.sql.packing.RelayedValues;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;
-import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 
@@ -50,7 +53,7 @@ final class SimpleQueries {
 
     /** The statement of another string; null when that does not fit. */
     @Nullable Part in(String query) {
-      List<SharedStatement.Literal> literals = pattern.literalsOf(query);
+      List<Literal> literals = pattern.literalsOf(query);
       if (literals == null) {
         return null;
       }
@@ -79,9 +82,11 @@ final class SimpleQueries {
       };
 
   private final FunctionRegistry builtins;
+  private final ChangingLiterals history;
 
-  SimpleQueries(FunctionRegistry builtins) {
+  SimpleQueries(FunctionRegistry builtins, ChangingLiterals history) {
     this.builtins = builtins;
+    this.history = history;
   }
 
   /** The statements of a query string. */
@@ -113,7 +118,7 @@ final class SimpleQueries {
   /** Remembers a string of one statement, whose parsing gave no notices. */
   void remember(
       String query, Dialect dialect, ParsedStatement parsed, @Nullable SharedStatement shared) {
-    var pattern = new TextPattern(query, shared == null ? List.of() : shared.spans());
+    var pattern = new TextPattern(query, shared);
     known.put(TextPattern.hash(query), new Known(dialect, pattern, query.length(), parsed, shared));
   }
 
@@ -125,14 +130,17 @@ final class SimpleQueries {
           parsed.size() == 1
               ? text(query, statement, each.start(), each.end())
               : query.substring(each.start(), each.end());
-      Supplier<@Nullable SharedStatement> shared =
-          () ->
-              statement instanceof PreparableStatement preparable && !preparable.isSelectInto()
-                  ? SharedStatement.of(preparable, text, each.start(), builtins)
-                  : null;
+      Supplier<@Nullable SharedStatement> shared = () -> shared(statement, text, each.start());
       parts.add(new Part(statement, text, each.notices(), shared, () -> statement));
     }
     return parts;
+  }
+
+  /** See {@link SharedStatement#of}; null also for a text whose plan is not remembered. */
+  @Nullable SharedStatement shared(Statement statement, String text, int start) {
+    return text.length() > Statements.PLAN_CHARACTERS_MAX
+        ? null
+        : SharedStatement.of(statement, text, start, builtins, history);
   }
 
   /** The catalogs show prepared statements and cursors by the text that the client has sent. */

@@ -27,6 +27,7 @@ import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.log.SessionLog;
+import org.orrery.sql.node.literal.SharedStatement;
 import org.orrery.sql.node.portal.Execution;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.transaction.Cancellation;
@@ -118,7 +119,7 @@ public final class SqlSession implements BackendSession {
     this.largeObjects = new LargeObjects(access);
     initial.applyRole(access);
     this.statements = new Statements(this, node.catalog().builtins());
-    this.simpleQueries = new SimpleQueries(node.catalog().builtins());
+    this.simpleQueries = statements.newReader();
     this.portals = new Portals(access);
     this.cursorPlaces = new CursorPlaces(portals, transaction);
     this.router = new StatementRouter(this, statements, portals, transaction);

@@ -109,7 +109,7 @@ final class StatementRouter {
     if (statement instanceof PreparableStatement preparable && !preparable.isSelectInto()) {
       PlannedStatement plan =
           statements.plan(prepared, preparable, each -> prepared.valuesFor(each, parameters));
-      Statements.SharedPlan shared = prepared.latest().shared;
+      SharedPlans.SharedPlan shared = prepared.latest().shared;
       return query(plan, shared == null ? parameters : shared.values());
     }
     if (statement instanceof UtilityStatement.Call call) {
@@ -129,10 +129,12 @@ final class StatementRouter {
    * differ in literals only.
    */
   Execution start(SimpleQueries.Part part, ResultSink receiver) {
-    SharedStatement shared = part.shared().get();
-    Statements.SharedPlan plan = shared == null ? null : statements.share(shared);
-    return plan == null
-        ? start(part.written().get(), part.text(), List.of(), receiver)
+    SharedPlans.SharedPlan plan = statements.share(part);
+    if (plan == null) {
+      return start(part.written().get(), part.text(), List.of(), receiver);
+    }
+    return part.like() instanceof UtilityStatement.Call
+        ? call(plan.plan(), plan.values())
         : query(plan.plan(), plan.values());
   }
 

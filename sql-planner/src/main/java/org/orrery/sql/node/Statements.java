@@ -22,8 +22,9 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
-import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.node.SharedPlans.SharedPlan;
+import org.orrery.sql.node.literal.SharedStatement;
 import org.orrery.sql.node.transaction.PlanLocks.Run;
 import org.orrery.sql.packing.RelayedValues;
 import org.orrery.sql.parser.Dialect;
@@ -55,10 +56,6 @@ final class Statements {
 
   /** Classes of errors that are about what a statement says. */
   private static final Set<String> STATEMENT_ERRORS = Set.of("0A", "22", "42");
-
-  /** A plan for all statements that differ in literals only, and the literals of one of them. */
-  record SharedPlan(
-      SharedStatement statement, PlannedStatement plan, List<@Nullable Object> values) {}
 
   /** Syntax trees that a session remembers. */
   private static final int TREES_MAX = 64;
@@ -97,16 +94,20 @@ final class Statements {
   /** Remembered plans whose {@link ConstantCalls} are known to give no error. */
   private final Set<PlannedStatement> checked = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** The {@link ConstantCalls#ofLiterals} of shared plans. */
-  private final IdentityHashMap<PlannedStatement, List<Expr>> literalCalls =
-      new IdentityHashMap<>();
+  private final SharedPlans sharedPlans;
 
   private BiConsumer<String, @Nullable PreparedStatement> watcher = (_, _) -> {};
 
   Statements(SqlSession session, FunctionRegistry builtins) {
     this.session = session;
     this.builtins = builtins;
-    this.unnamed = new SimpleQueries(builtins);
+    this.unnamed = newReader();
+    this.sharedPlans = new SharedPlans(session, builtins);
+  }
+
+  /** A reader of query strings that knows none yet. */
+  SimpleQueries newReader() {
+    return new SimpleQueries(builtins, session.node().sessions().changingLiterals());
   }
 
   Collection<PreparedStatement> all() {
@@ -165,7 +166,8 @@ final class Statements {
     boolean mayShare = name.isEmpty() && types.isEmpty();
     var latest = new PreparedStatement.LatestPlan();
     if (mayShare && statement instanceof PreparableStatement query && !query.isSelectInto()) {
-      latest.shared = share(query, sql);
+      // Drivers send each text without parameters as the unnamed statement.
+      latest.shared = sharedPlans.of(unnamed.shared(query, sql, 0), () -> query, sql, this::plan);
     }
     prepare(name, sql, statement, types, isFromSql, latest);
   }
@@ -189,7 +191,7 @@ final class Statements {
   boolean prepareRecognized(String sql, SharedStatement statement) {
     requireFree("");
     var latest = new PreparedStatement.LatestPlan();
-    latest.shared = share(statement);
+    latest.shared = sharedPlans.of(statement, this::plan);
     latest.isUnparsed = true;
     if (latest.shared != null) {
       prepare("", sql, statement.statement(), List.of(), false, latest);
@@ -275,78 +277,15 @@ final class Statements {
     byName.put(prepared.name(), prepared);
   }
 
-  /** Drivers send each text without parameters as the unnamed statement. */
-  private @Nullable SharedPlan share(PreparableStatement statement, String sql) {
-    SharedStatement shared = SharedStatement.of(statement, sql, 0, builtins);
-    return shared == null || shared.isOfJoin() ? null : share(shared);
-  }
-
-  /** Null when the statement is to be planned as it is written, if only to say what is wrong. */
-  @Nullable SharedPlan share(SharedStatement shared) {
-    return share(shared, runOf(shared));
-  }
-
-  private @Nullable SharedPlan share(SharedStatement shared, Run run) {
-    return shareOf(shared, () -> plan(shared.statement(), shared.text(), List.of(), run));
-  }
-
-  private Run runOf(SharedStatement shared) {
-    return plan -> shared.values(plan.parameterTypes(), session.access().statement().format());
-  }
-
-  private @Nullable SharedPlan shareOf(
-      SharedStatement shared, Supplier<PlannedStatement> planning) {
-    try {
-      PlannedStatement plan = planning.get();
-      List<@Nullable Object> values =
-          shared.values(plan.parameterTypes(), session.access().statement().format());
-      if (values == null
-          || shared.callsOfOneString().stream().anyMatch(this::namesType)
-          || (shared.isOfSource() && !plan.dependencies().isEmpty())
-          || (shared.isOfCall() && !ConstantCalls.areCasts(literalCalls(plan), builtins))) {
-        return null;
-      }
-      return fit(plan, values) ? new SharedPlan(shared, plan, values) : null;
-    } catch (OrreryException e) {
-      if (isOfStatement(e)) {
-        return null;
-      }
-      throw e;
-    }
-  }
-
-  /** Such a call converts a string, but passes a parameter to a function of that name. */
-  private boolean namesType(List<String> call) {
-    return session.access().searchPath().type(session.access().catalog(), call) != null;
-  }
-
-  private static boolean isOfStatement(OrreryException error) {
-    return STATEMENT_ERRORS.contains(error.state().code().substring(0, 2));
-  }
-
-  private List<Expr> literalCalls(PlannedStatement plan) {
-    if (literalCalls.size() > PLANS_MAX) {
-      literalCalls.clear();
-    }
-    return literalCalls.computeIfAbsent(plan, known -> ConstantCalls.ofLiterals(known.plan()));
-  }
-
   /**
-   * Whether the literals of a statement may be parameters. Throws for a literal that is too long
-   * for its column, which must fail before the statement draws a serial number.
+   * The shared plan of a part of a simple query; null when it is to be planned as it is written.
    */
-  private boolean fit(PlannedStatement plan, List<@Nullable Object> values) {
-    List<Expr> calls = literalCalls(plan);
-    for (Expr each : calls) {
-      if (ConstantCalls.fitsInterval(each)) {
-        // The fields of a column or a domain say what a literal such as '1' means.
-        return false;
-      }
-    }
-    if (plan.isWriting() && !calls.isEmpty()) {
-      ConstantCalls.compute(calls, session.access().executionOfValues(values));
-    }
-    return true;
+  @Nullable SharedPlan share(SimpleQueries.Part part) {
+    return sharedPlans.of(part.shared().get(), part.written(), part.text(), this::plan);
+  }
+
+  static boolean isOfStatement(OrreryException error) {
+    return STATEMENT_ERRORS.contains(error.state().code().substring(0, 2));
   }
 
   private boolean isUnchecked(PlannedStatement plan) {
@@ -393,6 +332,12 @@ final class Statements {
     };
   }
 
+  private PlannedStatement plan(SharedStatement shared, List<@Nullable SqlType> types, Run run) {
+    return shared.statement() instanceof UtilityStatement.Call call
+        ? planCall(call, shared.text(), types)
+        : plan((PreparableStatement) shared.statement(), shared.text(), types, run);
+  }
+
   /** The plan of a statement, remembered or new. */
   PlannedStatement plan(
       PreparableStatement statement, String sql, List<@Nullable SqlType> types, Run run) {
@@ -412,15 +357,18 @@ final class Statements {
   /** See {@link StatementRunner#plan}. */
   StatementRunner.Kept planComposed(
       PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
-    SharedStatement shared = SharedStatement.of(statement, sql, 0, builtins);
     SharedPlan plan =
-        shared == null
-            ? null
-            : shareOf(
-                shared,
-                () ->
-                    planLocked(
-                        shared.statement(), shared.text(), List.of(), rowsMax, runOf(shared)));
+        sharedPlans.of(
+            unnamed.shared(statement, sql, 0),
+            () -> statement,
+            sql,
+            (shared, declared, run) ->
+                planLocked(
+                    (PreparableStatement) shared.statement(),
+                    shared.text(),
+                    declared,
+                    rowsMax,
+                    run));
     return plan == null
         ? new StatementRunner.Kept(planLocked(statement, sql, types, rowsMax, Run.ANY), List.of())
         : new StatementRunner.Kept(plan.plan(), plan.values());
@@ -597,7 +545,8 @@ final class Statements {
       return null;
     }
     // Times were read when the statement was parsed, and stay; so the values are not made anew.
-    SharedPlan now = share(before.statement(), run);
+    SharedPlan now =
+        sharedPlans.of(before.statement(), (shared, types, _) -> plan(shared, types, run));
     if (now != null && now.plan().parameterTypes().equals(before.plan().parameterTypes())) {
       return now.plan();
     }
@@ -638,7 +587,7 @@ final class Statements {
   /** Forgets remembered plans. */
   void forgetPlans() {
     plans.clear();
-    literalCalls.clear();
+    sharedPlans.forget();
     checked.clear();
   }
 }

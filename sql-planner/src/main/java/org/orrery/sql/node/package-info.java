@@ -6,7 +6,7 @@
  *   <li>Start at {@code SqlNode}, which opens a {@code SqlSession} for each client.
  *   <li>{@code StatementRouter} sends a statement to the planner, to {@code sql.command}, or to the
  *       classes here named {@code …Commands}.
- *   <li>Kept plans: {@code SharedStatement} turns literals into parameters; {@code Statements} and
+ *   <li>Kept plans: {@code node.literal} turns literals into parameters; {@code Statements} and
  *       {@code NodePlans} remember the plans.
  *   <li>The session as others see it: {@code RunningSession} for commands, {@code StatementContext}
  *       for functions, {@code RoutineStatements} for routines.

@@ -3,6 +3,7 @@ package org.orrery.sql.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,8 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.node.literal.ChangingLiterals;
+import org.orrery.sql.node.literal.SharedStatement;
 import org.orrery.sql.parser.Dialect;
 
 class SimpleQueriesTest {
@@ -48,12 +51,16 @@ class SimpleQueriesTest {
       for (String shape : SHAPES) {
         for (String first : LITERALS) {
           for (String second : LITERALS) {
-            var queries = new SimpleQueries(BUILTINS);
+            var queries = new SimpleQueries(BUILTINS, new ChangingLiterals());
             var _ = meaning(queries, shape.formatted(first), dialect);
 
             assertThat(meaning(queries, shape.formatted(second), dialect))
                 .as("%s with %s after %s", shape, second, first)
-                .isEqualTo(meaning(new SimpleQueries(BUILTINS), shape.formatted(second), dialect));
+                .isEqualTo(
+                    meaning(
+                        new SimpleQueries(BUILTINS, new ChangingLiterals()),
+                        shape.formatted(second),
+                        dialect));
           }
         }
       }
@@ -62,7 +69,7 @@ class SimpleQueriesTest {
 
   @Test
   void aStringWithOtherLiteralsIsNotParsed() {
-    var queries = new SimpleQueries(BUILTINS);
+    var queries = new SimpleQueries(BUILTINS, new ChangingLiterals());
     var first =
         queries.read("UPDATE t2 SET a = -1 WHERE b = 'x';", Dialect.STANDARD, new SilentClient());
 
@@ -79,7 +86,9 @@ class SimpleQueriesTest {
     String query = "SELECT a FROM t WHERE d -> 'k' ->> 'l' = 'x' AND lower(b) = 'y' AND f(b) = 'z'";
 
     var part =
-        new SimpleQueries(BUILTINS).read(query, Dialect.STANDARD, new SilentClient()).getFirst();
+        new SimpleQueries(BUILTINS, new ChangingLiterals())
+            .read(query, Dialect.STANDARD, new SilentClient())
+            .getFirst();
 
     assertThat(part.shared().get())
         .extracting(SharedStatement::text)
@@ -106,9 +115,39 @@ class SimpleQueriesTest {
           """)
   void theLiteralsThatDriversWriteAreTakenOut(String query, String shared) {
     var part =
-        new SimpleQueries(BUILTINS).read(query, Dialect.STANDARD, new SilentClient()).getFirst();
+        new SimpleQueries(BUILTINS, new ChangingLiterals())
+            .read(query, Dialect.STANDARD, new SilentClient())
+            .getFirst();
 
     assertThat(part.shared().get()).extracting(SharedStatement::text).isEqualTo(shared);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          t WHERE a LIKE '#%' AND b LIKE 'x%' | t WHERE a LIKE $1 AND b LIKE 'x%'
+          t WHERE a LIKE '3%' OR a LIKE '%#' OR a ILIKE '#' | t WHERE a LIKE '3%' OR a LIKE $1 OR a ILIKE $2
+          t WHERE a = 1 LIMIT 5 OFFSET # | t WHERE a = $1 LIMIT 5 OFFSET $2
+          t WHERE a = ANY (ARRAY[#, 1]) | t WHERE a = ANY (ARRAY[$1::pg_catalog.int4, 1])
+          t WHERE a = 1 UNION SELECT FROM t WHERE a = # | t WHERE a = 1 UNION SELECT FROM t WHERE a = $1
+          t JOIN u ON a = # WHERE b = 'x' AND c = # | t JOIN u ON a = $1 WHERE b = 'x' AND c = $2
+          t WHERE EXISTS (SELECT FROM u WHERE a = #) | t WHERE EXISTS (SELECT FROM u WHERE a = $1)
+          """)
+  void furtherLiteralsAreTakenOutOnceTheyChange(String query, String shared) {
+    var history = new ChangingLiterals();
+    SharedStatement last = null;
+
+    for (char digit = '2'; digit <= '3'; digit++) {
+      String text = "SELECT FROM " + query.replace('#', digit);
+      var session = new SimpleQueries(BUILTINS, history);
+      last = session.read(text, Dialect.STANDARD, new SilentClient()).getFirst().shared().get();
+      assertThat(last != null && last.hasOptional()).isEqualTo(digit == '3');
+    }
+
+    assertThat(last).extracting(SharedStatement::text).isEqualTo("SELECT FROM " + shared);
   }
 
   private static List<Object> meaning(SimpleQueries queries, String query, Dialect dialect) {
@@ -120,7 +159,7 @@ class SimpleQueriesTest {
         SharedStatement shared = part.shared().get();
         if (shared != null) {
           meaning.add(shared.text());
-          List<SqlType> types = shared.spans().stream().map(_ -> BuiltinTypes.NUMERIC).toList();
+          List<SqlType> types = Collections.nCopies(3, BuiltinTypes.NUMERIC);
           meaning.add(Objects.toString(shared.values(types, FormatSettings.DEFAULT)));
         }
       }

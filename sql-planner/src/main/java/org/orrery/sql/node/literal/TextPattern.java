@@ -1,25 +1,26 @@
-package org.orrery.sql.node;
+package org.orrery.sql.node.literal;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.form.Ascii;
-import org.orrery.sql.node.SharedStatement.Literal;
-import org.orrery.sql.node.SharedStatement.Span;
+import org.orrery.sql.node.literal.TakenLiterals.Span;
 
 /**
  * A query string with gaps for some of its literals. Another string fits if it has the same
  * characters around the gaps, and in each gap a plainly written literal of the same sort. The
  * parser would then make the same tree of it, but for the values of these literals. Immutable.
  */
-final class TextPattern {
+public final class TextPattern {
 
   /** More digits may pass the range of int4, where a literal becomes another node of the tree. */
   private static final int INTEGER_DIGITS_MAX = 10;
 
-  /** Literals that the lexer and the parser treat alike. */
+  /** Literals that the lexer, the parser and {@link SharedClauses} treat alike. */
   private enum Sort {
     STRING,
+    /** A string that as a pattern has any beginning. */
+    OPEN_STRING,
     INTEGER,
     NEGATIVE_INTEGER,
     LARGE_INTEGER,
@@ -31,10 +32,12 @@ final class TextPattern {
   private final List<Span> gaps;
   private final @Nullable Sort[] sorts;
 
-  /** The pattern of a query string whose literals at {@code gaps}, in their order, may differ. */
-  TextPattern(String query, List<Span> gaps) {
+  /**
+   * The pattern of a query string whose literals may differ where a statement has taken them out.
+   */
+  public TextPattern(String query, @Nullable SharedStatement shared) {
     this.query = query;
-    this.gaps = gaps;
+    this.gaps = shared == null ? List.of() : shared.spans();
     this.sorts = new Sort[gaps.size()];
     for (int i = 0; i < sorts.length; i++) {
       Span gap = gaps.get(i);
@@ -44,7 +47,7 @@ final class TextPattern {
   }
 
   /** A hash that is the same for all strings that fit a pattern. */
-  static int hash(String query) {
+  public static int hash(String query) {
     int hash = 0;
     boolean isInString = false;
     boolean isInName = false;
@@ -60,7 +63,7 @@ final class TextPattern {
   }
 
   /** The literals that another string has in the gaps; null when it does not fit. */
-  @Nullable List<Literal> literalsOf(String other) {
+  public @Nullable List<Literal> literalsOf(String other) {
     var literals = new ArrayList<Literal>(sorts.length);
     int known = 0;
     int at = 0;
@@ -76,7 +79,7 @@ final class TextPattern {
         return null;
       }
       literals.add(
-          sort == Sort.STRING
+          sort == Sort.STRING || sort == Sort.OPEN_STRING
               ? new Literal(other.substring(from + 1, at - 1), false)
               : new Literal(other.substring(from, at), true));
       known = gap.to();
@@ -111,7 +114,7 @@ final class TextPattern {
       return null;
     }
     if (text.charAt(from) == '\'') {
-      return Sort.STRING;
+      return text.charAt(from + 1) == '%' ? Sort.OPEN_STRING : Sort.STRING;
     }
     boolean isNegative = text.charAt(from) == '-';
     int first = isNegative ? from + 1 : from;

@@ -1,0 +1,74 @@
+package org.orrery.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A statement whose literals change reads no more rows than its first plan, which had constants.
+ */
+class ChangingLiteralsIT extends HypertableSession {
+
+  @BeforeAll
+  void load() throws SQLException {
+    execute(
+        "CREATE EXTENSION pg_trgm",
+        "CREATE TABLE u AS SELECT i AS id, 'n' || i AS name, 'a' || i || 'z' AS about, i::real AS"
+            + " f, 'm' || i AS mail FROM generate_series(1000, 5999) i",
+        "CREATE INDEX ON u (id)",
+        "CREATE INDEX ON u (name)",
+        "CREATE INDEX ON u (f)",
+        "CREATE INDEX ON u USING gin (about gin_trgm_ops)",
+        "CREATE TABLE parts (name text) PARTITION BY RANGE (name)",
+        "CREATE TABLE o AS SELECT id AS u, 's' || id % 5 AS state FROM u");
+    for (int i = 1; i <= 5; i++) {
+      execute(
+          "CREATE INDEX ON u (id) WHERE mail LIKE '%%%d000'".formatted(i),
+          "CREATE INDEX ON o (u) WHERE state = 's%d'".formatted(i),
+          "CREATE TABLE p%d PARTITION OF parts FOR VALUES FROM ('n%1$d') TO ('n%d')"
+              .formatted(i, i + 1));
+    }
+    execute("INSERT INTO parts SELECT name FROM u");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "u WHERE name LIKE 'n#00%'",
+        "u WHERE name LIKE 'n#00%' OR id = 1",
+        "u WHERE about ILIKE '%#000z%' OR about LIKE '%#001z%'",
+        "u WHERE mail LIKE '%#000'",
+        "parts WHERE name LIKE 'n#0%'",
+        "u WHERE id = ANY (ARRAY[#000, #001])",
+        "u WHERE f BETWEEN #000.5 AND #002",
+        "u WHERE id = #000 UNION ALL SELECT 1 FROM u WHERE name = 'n#001'",
+        "u a JOIN u b ON b.id = a.id AND a.name = 'n#000'",
+        "u LEFT JOIN o ON o.u = u.id AND o.state = 's#' WHERE u.id = #00#",
+        "u WHERE id = #00# AND EXISTS (SELECT FROM o WHERE o.u = u.id AND state = 's#')"
+      })
+  void aSharedPlanLosesNoIndex(String query) throws SQLException {
+    long first = rowsRead(query.replace('#', '1'));
+
+    assertThat(first).isBetween(1L, 1000L);
+    assertThat(rowsRead(query.replace('#', '2'))).isLessThanOrEqualTo(first);
+    assertThat(rowsRead(query.replace('#', '3'))).isLessThanOrEqualTo(first);
+  }
+
+  private long rowsRead(String query) throws SQLException {
+    execute("BEGIN");
+    long before = rowsRead();
+    assertThat(rows("SELECT 1 FROM " + query)).isNotEmpty();
+    long count = rowsRead() - before;
+    execute("COMMIT");
+    return count;
+  }
+
+  private long rowsRead() throws SQLException {
+    String read =
+        "SELECT sum(seq_tup_read + coalesce(idx_tup_fetch, 0)) FROM pg_stat_xact_user_tables";
+    return Long.parseLong(rows(read).getFirst().getFirst());
+  }
+}

@@ -1,0 +1,284 @@
+package org.orrery.sql.node.literal;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.parser.ast.DeleteStatement;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.InsertStatement;
+import org.orrery.sql.parser.ast.PreparableStatement;
+import org.orrery.sql.parser.ast.QueryBody;
+import org.orrery.sql.parser.ast.SelectStatement;
+import org.orrery.sql.parser.ast.Statement;
+import org.orrery.sql.parser.ast.TableRef;
+import org.orrery.sql.parser.ast.TargetItem;
+import org.orrery.sql.parser.ast.UpdateStatement;
+import org.orrery.sql.parser.ast.UtilityStatement;
+import org.orrery.sql.parser.ast.WithClause;
+import org.orrery.sql.parser.ast.WithClause.CommonTableExpression;
+
+/**
+ * Walks the clauses of a statement in the order of its text. Literals that applications change with
+ * each statement are taken out at once: in WHERE of one table, in SET, in VALUES, and in the calls
+ * of a query without tables. Elsewhere most literals are constants, which may give a better plan;
+ * these are taken out {@link TakenLiterals#ifChanging only if they change}.
+ */
+final class SharedClauses {
+
+  /** More rows of VALUES are seldom as many again, and run faster as constants. */
+  private static final int ROWS_MAX = 16;
+
+  /**
+   * Longer chains of unions or joins keep their first literals, so that the walk takes little
+   * stack.
+   */
+  private static final int CHAIN_MAX = 32;
+
+  private final TakenLiterals taken;
+  private final SharedValues values;
+  private final SharedConditions conditions;
+
+  SharedClauses(TakenLiterals taken, FunctionRegistry builtins) {
+    this.taken = taken;
+    this.values = new SharedValues(taken, builtins);
+    this.conditions = new SharedConditions(taken, values, this::inner);
+  }
+
+  /** A statement with parameters in the places of the literals that are taken out. */
+  Statement of(Statement whole) {
+    return switch (whole) {
+      case PreparableStatement query when !query.isSelectInto() -> replaced(query);
+      case UtilityStatement.Call(var call, int position) when !values.isBuiltIn(call) ->
+          new UtilityStatement.Call(values.call(call), position);
+      default -> whole;
+    };
+  }
+
+  private PreparableStatement replaced(PreparableStatement whole) {
+    return switch (whole) {
+      case SelectStatement select -> select(fromCall(select));
+      case UpdateStatement update ->
+          new UpdateStatement(
+              with(update.with()),
+              update.table(),
+              update.assignments().stream().map(values::assignment).toList(),
+              update.from(),
+              where(update.where(), isJoined(update.with(), update.from())),
+              update.returning(),
+              update.position());
+      case DeleteStatement delete ->
+          new DeleteStatement(
+              with(delete.with()),
+              delete.table(),
+              delete.using(),
+              where(delete.where(), isJoined(delete.with(), delete.using())),
+              delete.returning(),
+              delete.position());
+      case InsertStatement insert when insert.source() != null ->
+          new InsertStatement(
+              with(insert.with()),
+              insert.table(),
+              insert.alias(),
+              insert.columns(),
+              insert.overriding(),
+              inserted(insert.source()),
+              onConflict(insert.onConflict()),
+              insert.returning(),
+              insert.position());
+      default -> whole;
+    };
+  }
+
+  private SelectStatement select(SelectStatement select) {
+    WithClause with = with(select.with());
+    QueryBody body =
+        select.body() instanceof QueryBody.Select plain
+            ? selecting(plain, select.isBare() && plain.isOnlyTargets(), with != null)
+            : taken.ifChanging(() -> branch(select.body(), 0));
+    Expression offset =
+        select.offset() instanceof Expression.IntegerLiteral rows
+            ? taken.ifChanging(() -> taken.parameter(rows))
+            : select.offset();
+    return withBody(select, with, body, offset);
+  }
+
+  private QueryBody branch(QueryBody body, int depth) {
+    return switch (body) {
+      case QueryBody.Select plain -> selecting(plain, false, false);
+      case QueryBody.Nested(var query, int position) ->
+          new QueryBody.Nested(select(query), position);
+      case QueryBody.SetOperation(var operator, boolean all, var left, var right, int position)
+          when depth < CHAIN_MAX ->
+          new QueryBody.SetOperation(
+              operator, all, branch(left, depth + 1), branch(right, depth + 1), position);
+      default -> body;
+    };
+  }
+
+  private QueryBody.Select selecting(
+      QueryBody.Select body, boolean isOnlyTargets, boolean hasWith) {
+    List<TargetItem> targets =
+        body.targets().stream().map(each -> target(each, isOnlyTargets)).toList();
+    List<TableRef> from =
+        !hasWith && body.from().size() == 1 && body.from().getFirst() instanceof TableRef.Subquery
+            ? List.of(table(body.from().getFirst(), 0))
+            : taken.ifChanging(() -> body.from().stream().map(each -> table(each, 0)).toList());
+    return selecting(body, targets, from, where(body.where(), !isOfOneTable(body)));
+  }
+
+  private static QueryBody.Select selecting(
+      QueryBody.Select body,
+      List<TargetItem> targets,
+      List<TableRef> from,
+      @Nullable Expression where) {
+    return new QueryBody.Select(
+        body.distinct(),
+        targets,
+        body.into(),
+        from,
+        where,
+        body.groupBy(),
+        body.having(),
+        body.windows(),
+        body.position());
+  }
+
+  private @Nullable Expression where(@Nullable Expression condition, boolean isOfJoin) {
+    if (condition == null) {
+      return null;
+    }
+    return isOfJoin ? taken.ifChanging(() -> conditions.of(condition)) : conditions.of(condition);
+  }
+
+  private TableRef table(TableRef table, int depth) {
+    return switch (table) {
+      case TableRef.Subquery(var query, boolean lateral, var alias, int position) ->
+          new TableRef.Subquery(inner(query), lateral, alias, position);
+      case TableRef.Join join when depth < CHAIN_MAX ->
+          new TableRef.Join(
+              join.type(),
+              join.natural(),
+              table(join.left(), depth + 1),
+              table(join.right(), depth + 1),
+              join.using(),
+              join.usingAlias(),
+              where(join.condition(), true),
+              join.alias(),
+              join.position());
+      default -> table;
+    };
+  }
+
+  /** A query that takes all rows of a user's function, as drivers call one. */
+  private SelectStatement fromCall(SelectStatement select) {
+    if (!(select.with() == null
+        && select.body() instanceof QueryBody.Select body
+        && body.into() == null
+        && body.where() == null
+        && body.from().size() == 1
+        && body.from().getFirst() instanceof TableRef.Function source
+        && source.functions().size() == 1
+        && source.functions().getFirst()
+            instanceof
+            TableRef.TableFunction(Expression.FunctionCall call, var columns, int position)
+        && !values.isBuiltIn(call))) {
+      return select;
+    }
+    var function = new TableRef.TableFunction(values.call(call), columns, position);
+    taken.isOfSource = taken.isOfCall;
+    return withBody(
+        select,
+        null,
+        selecting(body, body.targets(), List.of(source.with(List.of(function))), null),
+        select.offset());
+  }
+
+  /** A column of a query. Its name stays. */
+  private TargetItem target(TargetItem item, boolean isWithoutTables) {
+    Expression shared =
+        switch (item.expression()) {
+          case Expression any when !isWithoutTables ->
+              taken.ifChanging(() -> conditions.subquery(any));
+          case Expression.FunctionCall call when call.orderBy().isEmpty() && call.over() == null ->
+              values.call(call);
+          default -> conditions.subquery(item.expression());
+        };
+    return new TargetItem(shared, item.alias(), item.position());
+  }
+
+  private static boolean isOfOneTable(QueryBody.Select body) {
+    return body.from().size() <= 1
+        && body.from().stream().noneMatch(TableRef.Join.class::isInstance);
+  }
+
+  /** A query inside of another. */
+  private SelectStatement inner(SelectStatement query) {
+    return query.body() instanceof QueryBody.Select body && isOfOneTable(body)
+        ? select(query)
+        : taken.ifChanging(() -> select(query));
+  }
+
+  /** Whether a write joins its table to others, among which may be WITH queries. */
+  private static boolean isJoined(@Nullable WithClause with, List<TableRef> others) {
+    return with != null && !others.isEmpty();
+  }
+
+  private @Nullable WithClause with(@Nullable WithClause with) {
+    return with == null || with.recursive()
+        ? with
+        : new WithClause(false, with.ctes().stream().map(this::common).toList(), with.position());
+  }
+
+  private CommonTableExpression common(CommonTableExpression table) {
+    return new CommonTableExpression(
+        table.name(),
+        table.columns(),
+        table.materialized(),
+        table.statement() instanceof SelectStatement query
+            ? inner(query)
+            : replaced(table.statement()),
+        table.search(),
+        table.cycle(),
+        table.position());
+  }
+
+  private SelectStatement inserted(SelectStatement source) {
+    if (!(source.body() instanceof QueryBody.Values(var given, int position))) {
+      return taken.ifChanging(() -> select(source));
+    }
+    if (given.size() > ROWS_MAX || !source.isBare()) {
+      return source;
+    }
+    List<List<Expression>> rows =
+        given.stream().map(row -> row.stream().map(values::insertedValue).toList()).toList();
+    return withBody(source, null, new QueryBody.Values(rows, position), null);
+  }
+
+  private InsertStatement.@Nullable OnConflict onConflict(
+      InsertStatement.@Nullable OnConflict rule) {
+    return rule == null
+        ? null
+        : new InsertStatement.OnConflict(
+            rule.target(),
+            rule.update(),
+            rule.assignments().stream().map(values::assignment).toList(),
+            rule.where(),
+            rule.position());
+  }
+
+  private static SelectStatement withBody(
+      SelectStatement select,
+      @Nullable WithClause with,
+      QueryBody body,
+      @Nullable Expression offset) {
+    return new SelectStatement(
+        with,
+        body,
+        select.orderBy(),
+        select.limit(),
+        select.withTies(),
+        offset,
+        select.locking(),
+        select.position());
+  }
+}
