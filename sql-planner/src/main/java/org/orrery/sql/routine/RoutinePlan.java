@@ -12,18 +12,20 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.Variables;
 
 /**
- * The plan of a statement in a routine: made when the statement first runs, and again when the
- * settings, or what it uses of the catalog, are others. Thread: the session's.
+ * The plan of a statement in a routine: made when the statement first runs, and again for another
+ * role, other settings, or a change in what it uses of the catalog. Thread: the session's.
  */
 final class RoutinePlan {
+
+  /** A plan, and the last catalog that it has served. */
+  private record Kept(PlannedStatement plan, Catalog catalog, PlanBasis basis) {}
 
   private final SessionAccess session;
   private final List<SqlType> parameterTypes;
   private final @Nullable Variables variables;
   private final boolean isOfCatalog;
-  private @Nullable PlannedStatement plan;
-  private @Nullable Catalog catalog;
-  private @Nullable PlanBasis basis;
+  private final OtherPlans<Kept> others = new OtherPlans<>();
+  private @Nullable Kept kept;
 
   /**
    * No plan yet.
@@ -49,22 +51,23 @@ final class RoutinePlan {
   }
 
   private PlannedStatement unlocked(PreparableStatement statement) {
-    PlannedStatement known = plan;
+    PlanBasis basis = session.planBasis();
+    if (kept != null && !kept.basis.equals(basis)) {
+      kept = others.exchange(kept.basis, kept, basis);
+    }
+    Kept known = kept;
     if (known != null
-        && session.catalog() == catalog
-        && session.planBasis().equals(basis)
-        && known.isValidIn(catalog, catalog)) {
-      return known;
+        && session.catalog() == known.catalog
+        && known.plan.isValidIn(known.catalog, known.catalog)) {
+      return known.plan;
     }
     PlanningContext own = session.planning().with(variables);
     PlanningContext now = isOfCatalog ? own.ofCatalog() : own;
     PlannedStatement made =
-        known != null && session.planBasis().equals(basis) && known.grounds().holdIn(now)
-            ? known
+        known != null && known.plan.grounds().holdIn(now)
+            ? known.plan
             : session.planner().plan(statement, List.copyOf(parameterTypes), now);
-    plan = made;
-    catalog = now.catalog();
-    basis = session.planBasis();
+    kept = new Kept(made, now.catalog(), basis);
     return made;
   }
 }

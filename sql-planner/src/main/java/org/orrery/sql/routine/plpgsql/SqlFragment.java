@@ -24,6 +24,7 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.routine.Contexts;
+import org.orrery.sql.routine.OtherPlans;
 import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
@@ -63,6 +64,7 @@ final class SqlFragment {
 
   private @Nullable Statement parsed;
   private @Nullable Planned planned;
+  private final OtherPlans<Planned> others = new OtherPlans<>();
 
   /** Whether the role that {@link #planned} was made for may run the plan. */
   private boolean isAllowed;
@@ -264,6 +266,7 @@ final class SqlFragment {
     if (count != rowsMax) {
       rowsMax = count;
       planned = null;
+      others.clear();
       readyIn = null;
     }
   }
@@ -328,7 +331,7 @@ final class SqlFragment {
                 () -> {
                   Planned known = planned;
                   if (known == null || !known.isCurrent(frame)) {
-                    known = known != null && known.serves(frame) ? known.in(frame) : newPlan(frame);
+                    known = keptOrNew(frame);
                     planned = known;
                     isAllowed = false;
                     readyIn = null;
@@ -344,6 +347,15 @@ final class SqlFragment {
     frame.session().authorize(made[0].plan());
     isAllowed = true;
     return made[0];
+  }
+
+  private Planned keptOrNew(Frame frame) {
+    Planned known = planned;
+    PlanBasis basis = frame.session().planBasis();
+    if (known != null && !known.basis().equals(basis)) {
+      known = others.exchange(known.basis(), known, basis);
+    }
+    return known != null && known.serves(frame) ? known.in(frame) : newPlan(frame);
   }
 
   private PlannedStatement newPlan(SessionAccess session, FrameNames names) {
