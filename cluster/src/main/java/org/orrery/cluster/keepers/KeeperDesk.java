@@ -143,7 +143,7 @@ final class KeeperDesk {
     if (file.isDamaged()) {
       return;
     }
-    if (Fingerprint.isSound(files.disk(), file.path()) && isSynced(file.path())) {
+    if (Fingerprint.isSound(files.disk(), file.path()) && isSynced(file)) {
       file.foundSound(clock.nanos());
       return;
     }
@@ -156,8 +156,10 @@ final class KeeperDesk {
   }
 
   /** A second sync would pass and lie, so a copy whose sync fails has to be made anew. */
-  private boolean isSynced(Path path) throws IOException {
-    try (StoredFile file = files.disk().open(path, FileStore.Mode.WRITE)) {
+  private boolean isSynced(KeptFile kept) throws IOException {
+    Path path = kept.path();
+    try (StoredFile file =
+        new WrittenSegment(files.disk().open(path, FileStore.Mode.WRITE), kept::foundDamaged)) {
       try {
         file.sync();
         return true;

@@ -6,11 +6,14 @@ import org.orrery.base.seam.StoredFile;
 
 /**
  * A segment file that is open for writing. After a failed sync the cache shows bytes that the disk
- * never gets, and a second sync passes. So no later check would find the damage.
+ * never gets, and a second sync passes. So no later check would find the damage. A restart forgets
+ * that the file is damaged, so its bytes are also written again: the next sync then covers them.
  *
  * @param damaged told when a sync fails
  */
 record WrittenSegment(StoredFile file, Runnable damaged) implements StoredFile {
+
+  private static final int PIECE_BYTES = 1 << 16;
 
   @Override
   public int read(long offset, ByteBuffer target) throws IOException {
@@ -33,7 +36,19 @@ record WrittenSegment(StoredFile file, Runnable damaged) implements StoredFile {
       file.sync();
     } catch (IOException e) {
       damaged.run();
+      try {
+        writeAgain();
+      } catch (IOException again) {
+        e.addSuppressed(again);
+      }
       throw e;
+    }
+  }
+
+  private void writeAgain() throws IOException {
+    ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+    for (long at = 0; file.read(at, piece.clear()) > 0; at += piece.limit()) {
+      file.write(at, piece.flip());
     }
   }
 

@@ -65,6 +65,14 @@ class KeptFilesTest {
 
     assertThat(Fingerprint.isSound(disk, path)).isTrue();
     assertThat(Objects.requireNonNull(files.find(path)).isDamaged()).isTrue();
+
+    // A restart forgets the damage, and the next check syncs the file.
+    try (StoredFile file = start().open(path, FileStore.Mode.WRITE)) {
+      file.sync();
+    }
+    disk.syncDirectory(DIRECTORY);
+    disk.syncDirectory(Path.of(""));
+    assertThat(Fingerprint.isSound(disk.crash(1), path)).isTrue();
   }
 
   @RepeatedTest(20)
