@@ -273,7 +273,7 @@ public final class LocalNode implements AutoCloseable {
           maintenance,
           compaction,
           scrubbing,
-          new LocalTables(context, maintenance, compaction, quarantine),
+          new LocalTables(context, maintenance, compaction, quarantine, scheduler),
           hasFailed);
     }
 

@@ -5,11 +5,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.owner.OwnerErrors;
 import org.orrery.cluster.placement.ChunkIndex;
@@ -43,6 +46,7 @@ import org.orrery.storage.chunk.LastingIds;
 import org.orrery.storage.chunk.container.Quarantine;
 import org.orrery.storage.chunk.scan.HeldSegments;
 import org.orrery.storage.kernel.PartitionHash;
+import org.orrery.storage.resource.DiskWatch;
 
 /** All tables, when every chunk is on this node. */
 final class LocalTables implements TableAccess {
@@ -56,16 +60,19 @@ final class LocalTables implements TableAccess {
   private final Maintenance maintenance;
   private final Compaction compaction;
   private final Quarantine quarantine;
+  private final Scheduler scheduler;
 
   LocalTables(
       ClusterContext context,
       Maintenance maintenance,
       Compaction compaction,
-      Quarantine quarantine) {
+      Quarantine quarantine,
+      Scheduler scheduler) {
     this.context = context;
     this.maintenance = maintenance;
     this.compaction = compaction;
     this.quarantine = quarantine;
+    this.scheduler = scheduler;
   }
 
   @Override
@@ -376,20 +383,31 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
-  public void buildIndexes(TableSchema schema) {
-    List<Chunk> sealing = new ArrayList<>();
-    for (Chunk chunk : chunksOf(schema.storageId())) {
-      boolean wasSealing = chunk.version().isSealing();
-      chunk.buildIndexes(schema);
-      if (wasSealing || chunk.version().isSealing()) {
-        sealing.add(chunk);
-      }
-    }
+  public void buildIndexes(TableSchema schema, Runnable checkCancelled) {
+    DiskWatch disk = context.disk();
+    Runnable beforeSegment =
+        () -> {
+          checkCancelled.run();
+          if (disk != null) {
+            long _ = disk.requireRoom(0);
+          }
+        };
+    Queue<Chunk> sealing = new ConcurrentLinkedQueue<>();
+    IndexBuilding.run(
+        chunksOf(schema.storageId()),
+        scheduler,
+        chunk -> {
+          boolean wasSealing = chunk.version().isSealing();
+          chunk.buildIndexes(schema, beforeSegment);
+          if (wasSealing || chunk.version().isSealing()) {
+            sealing.add(chunk);
+          }
+        });
     if (!sealing.isEmpty()) {
       // A segment that is being written, as after a load, was begun without the index.
       boolean _ = maintenance.exclusively(() -> true);
       sealing.forEach(this::finishSealing);
-      sealing.forEach(chunk -> chunk.buildIndexes(schema));
+      sealing.forEach(chunk -> chunk.buildIndexes(schema, beforeSegment));
     }
   }
 

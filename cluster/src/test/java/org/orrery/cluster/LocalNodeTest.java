@@ -67,6 +67,23 @@ class LocalNodeTest {
   }
 
   @Test
+  void buildingIndexesStopsWhenItIsCancelled() {
+    insert(tables(), SERIES, range(0, 1000, "a"), range(1000, 1500, "b"));
+    tables().checkpoint();
+    var indexed = SERIES.indexedBy(List.of(List.of(3), List.of(1)));
+    Runnable cancelled =
+        () -> {
+          throw OrreryException.of(SqlState.QUERY_CANCELED, "cancelled");
+        };
+
+    assertThatThrownBy(() -> tables().buildIndexes(indexed, cancelled)).hasMessage("cancelled");
+    assertThat(TestTables.segmentFiles(disk, ".1.oidx")).isEmpty();
+
+    tables().buildIndexes(indexed, () -> {});
+    assertThat(TestTables.segmentFiles(disk, ".1.oidx")).hasSize(2);
+  }
+
+  @Test
   void committedRowsAreThereAtOnceAfterSealingAndAfterARestart() {
     insert(tables(), SERIES, range(0, 1000, "a"), range(1000, 1500, "b"));
     List<TestTables.Row> expected = rows(tables(), SERIES);

@@ -293,7 +293,9 @@ class WorkshopsTest {
           insert(lab.node().tables(), SERIES, range(0, 300, "a"));
           lab.pass(1);
 
-          lab.node().tables().buildIndexes(SERIES.indexedBy(List.of(List.of(3), List.of(1))));
+          lab.node()
+              .tables()
+              .buildIndexes(SERIES.indexedBy(List.of(List.of(3), List.of(1))), () -> {});
 
           assertThat(segmentFiles(lab.disk(), ".oidx")).hasSize(2);
           assertThat(lab.followers().seals()).isOne();

@@ -493,7 +493,7 @@ final class Writer {
   private void rebuildIndexes(TableAccess tables, String name) {
     TableSchema schema = schema(promised, name);
     schema.indexes().forEach(columns -> tables.dropIndex(schema.storageId(), columns));
-    tables.buildIndexes(schema);
+    tables.buildIndexes(schema, () -> {});
   }
 
   private void dropChunk(TableAccess tables, String name) {

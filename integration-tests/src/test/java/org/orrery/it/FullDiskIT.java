@@ -15,6 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +68,8 @@ class FullDiskIT {
       statement.execute("INSERT INTO loads VALUES ('2020-01-01 00:00:00+00', -1, 0, 'old')");
       statement.execute("CREATE TABLE other AS SELECT g FROM generate_series(1, 1000) g");
       load(connection, 0);
+      statement.execute("ALTER TABLE loads SET (timescaledb.compress)");
+      statement.execute("CHECKPOINT");
       volume.fill(FREE_MEGABYTES);
 
       int loads = 1;
@@ -87,6 +90,7 @@ class FullDiskIT {
       assertThatThrownBy(() -> load(connection, before))
           .isInstanceOfSatisfying(
               PSQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("53100"));
+      assertMaintenanceIsRefused(statement);
       statement.execute("SELECT drop_chunks('loads', older_than => timestamptz '2021-01-01')");
       statement.execute("DROP TABLE other");
       statement.execute("CHECKPOINT");
@@ -105,6 +109,20 @@ class FullDiskIT {
       assertThat(rows % ROWS_A_LOAD).isZero();
       load(connection, LOADS_MAX);
       assertThat(count(statement)).isEqualTo(rows + ROWS_A_LOAD);
+    }
+  }
+
+  /** What needs room for new files must leave the last of it to the log and the manifests. */
+  private static void assertMaintenanceIsRefused(Statement statement) {
+    for (String sql :
+        List.of(
+            "CREATE INDEX ON loads (value)",
+            "SELECT compress_chunk(show_chunks('loads'))",
+            "DO $$ DECLARE c regclass := max(s::oid) FROM show_chunks('loads') AS s;"
+                + " BEGIN CALL split_chunk(c); END $$")) {
+      assertThatThrownBy(() -> statement.execute(sql), sql)
+          .isInstanceOfSatisfying(
+              PSQLException.class, e -> assertThat(e.getSQLState()).as(sql).isEqualTo("53100"));
     }
   }
 

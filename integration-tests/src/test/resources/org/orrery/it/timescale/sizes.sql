@@ -56,3 +56,13 @@ SELECT compression_status, sum(uncompressed_total_size) > sum(compressed_total_s
 SELECT sum(numrows_pre_compression) FROM _timescaledb_catalog.compression_chunk_size AS s JOIN _timescaledb_catalog.chunk AS c ON c.id = chunk_id JOIN _timescaledb_catalog.hypertable AS h ON h.id = hypertable_id WHERE h.schema_name = current_schema;
 --> (sum numeric)
 --> 3000
+
+-- Sizes that were asked for follow an index that goes and comes.
+DROP INDEX m_value;
+SELECT index_bytes FROM hypertable_detailed_size('m');
+--> (index_bytes int8)
+--> 0
+CREATE INDEX m_value ON m (value);
+SELECT hypertable_index_size('m_value') > 0 AS has_size;
+--> (has_size bool)
+--> t

@@ -86,7 +86,7 @@ public abstract class TablesDouble implements TableAccess {
   }
 
   @Override
-  public void buildIndexes(TableSchema schema) {}
+  public void buildIndexes(TableSchema schema, Runnable checkCancelled) {}
 
   @Override
   public @Nullable OrderedScan openInOrder(

@@ -76,8 +76,10 @@ public interface TableAccess extends ChunkLookup {
   /**
    * Builds the indexes of a table's schema for the sealed rows. The schema may be uncommitted.
    * Other rows are indexed when they are sealed, or in the background.
+   *
+   * @param checkCancelled throws to stop the work; called before each segment, on any thread
    */
-  void buildIndexes(TableSchema schema);
+  void buildIndexes(TableSchema schema, Runnable checkCancelled);
 
   /**
    * Opens splits to be read together in the order of an index. All rows that the cursor gives are

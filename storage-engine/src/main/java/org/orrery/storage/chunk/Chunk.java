@@ -232,10 +232,11 @@ public final class Chunk implements AutoCloseable {
   /**
    * Builds the indexes of {@code schema} that the segments lack, and makes them durable.
    *
+   * @param beforeSegment may throw to stop the work
    * @throws OrreryException {@code 53100}, {@code 58030}; {@code XX001} when a segment is damaged
    */
-  public void buildIndexes(TableSchema schema) {
-    indexes.build(version, schema);
+  public void buildIndexes(TableSchema schema, Runnable beforeSegment) {
+    indexes.build(version, schema, beforeSegment);
   }
 
   /** Notes that segments lack an index of {@code schema} that is needed. */

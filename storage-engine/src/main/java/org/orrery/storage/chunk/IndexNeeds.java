@@ -21,9 +21,9 @@ final class IndexNeeds {
   private volatile @Nullable TableSchema missed;
 
   /** Builds the indexes that a schema wants and the segments lack, durably. */
-  void build(ChunkVersion version, TableSchema schema) {
+  void build(ChunkVersion version, TableSchema schema, Runnable beforeSegment) {
     learn(schema);
-    version.buildIndexes(schema);
+    version.buildIndexes(schema, beforeSegment);
   }
 
   private void learn(TableSchema schema) {
@@ -44,7 +44,7 @@ final class IndexNeeds {
     TableSchema schema = missed;
     if (schema != null) {
       missed = null;
-      build(version, schema);
+      build(version, schema, () -> {});
     }
   }
 

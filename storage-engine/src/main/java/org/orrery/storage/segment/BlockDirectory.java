@@ -27,6 +27,7 @@ final class BlockDirectory {
 
   private final SegmentBytes source;
   private final SectionEntry section;
+  private final DecoderPool decoders;
 
   /** The section's bytes, until the heap is wanted for something else. */
   private volatile SoftReference<MemorySegment> encoded;
@@ -50,8 +51,9 @@ final class BlockDirectory {
       SegmentBytes source,
       SectionEntry section,
       List<SegmentColumn> columns,
-      ColumnDecoder decoder) {
+      DecoderPool decoders) {
     this.source = source;
+    this.decoders = decoders;
     this.section = section;
     this.columns = columns;
     MemorySegment bytes = source.part(section);
@@ -75,7 +77,7 @@ final class BlockDirectory {
       throw SegmentErrors.notASegment("block directory");
     }
     statistics = new AtomicReferenceArray<>(pages * columns.size());
-    blockStarts = decodeBlockStarts(bytes, perPage, decoder);
+    blockStarts = decoders.lend(decoder -> decodeBlockStarts(bytes, perPage, decoder));
   }
 
   private long[] decodeBlockStarts(MemorySegment bytes, int perPage, ColumnDecoder decoder) {
@@ -149,12 +151,9 @@ final class BlockDirectory {
       int entries =
           Math.min(
               SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - page * SegmentFormat.PAGE_BLOCKS_MAX);
+      MemorySegment at = bytes().asSlice(parts[part], parts[part + 1] - parts[part]);
       ColumnStatistics loaded =
-          ColumnStatistics.decode(
-              columns.get(column),
-              entries,
-              bytes().asSlice(parts[part], parts[part + 1] - parts[part]),
-              new ColumnDecoder());
+          decoders.lend(each -> ColumnStatistics.decode(columns.get(column), entries, at, each));
       statistics.set(index, loaded);
       int before = loadedBlocks;
       loadedBlocks = before + entries;

@@ -1,7 +1,9 @@
 package org.orrery.storage.segment;
 
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.storage.codec.ColumnDecoder;
 
 /**
  * Decoders that nobody uses at the moment, and blocks that lookups have decoded. A decoder is some
@@ -30,6 +32,14 @@ public final class DecoderPool {
   public void giveBack(BlockDecoder decoder) {
     decoder.forget();
     var _ = idle.offer(decoder);
+  }
+
+  /** Has something decoded by a decoder of the pool. */
+  <T> T lend(Function<ColumnDecoder, T> decoding) {
+    BlockDecoder decoder = take();
+    T result = decoding.apply(decoder.columns());
+    giveBack(decoder);
+    return result;
   }
 
   DecodedBlocks decoded() {

@@ -30,9 +30,9 @@ record SegmentContents(
    *
    * @throws OrreryException {@code XX001}
    */
-  static SegmentContents parse(SegmentBytes source) {
+  static SegmentContents parse(SegmentBytes source, DecoderPool decoders) {
     try {
-      return new Parser(source).parse();
+      return new Parser(source, decoders).parse();
     } catch (ArithmeticException | IndexOutOfBoundsException e) {
       throw SegmentErrors.notASegment("value out of range").causedBy(e);
     }
@@ -41,10 +41,12 @@ record SegmentContents(
   private static final class Parser {
 
     private final SegmentBytes source;
+    private final DecoderPool decoders;
     private final DecodeCursor cursor = new DecodeCursor();
     private int minorVersion;
 
-    Parser(SegmentBytes source) {
+    Parser(SegmentBytes source, DecoderPool decoders) {
+      this.decoders = decoders;
       this.source = source;
     }
 
@@ -141,10 +143,9 @@ record SegmentContents(
       cursor.open(columnsAt, 0, columnsAt.byteSize());
       List<SegmentColumn> columns = SegmentCodec.decodeColumns(cursor);
       SegmentMeta meta = SegmentCodec.decodeSortKey(cursor, header);
-      var decoder = new ColumnDecoder();
       var directory =
           new BlockDirectory(
-              source, section(table, SegmentFormat.SECTION_DIRECTORY), columns, decoder);
+              source, section(table, SegmentFormat.SECTION_DIRECTORY), columns, decoders);
       if (directory.rowCount() != rows) {
         throw SegmentErrors.notASegment("row count");
       }
@@ -155,7 +156,7 @@ record SegmentContents(
               directory.blockCount(),
               source.size(),
               meta.timeColumnId(),
-              summaries(at, columns, rows, decoder));
+              decoders.lend(decoder -> summaries(at, columns, rows, decoder)));
       SectionEntry versions = table.get(SegmentFormat.SECTION_VERSIONS);
       List<Integer> doubtful = doubtfulColumnIds(summary);
       if (meta.sortColumns().stream().anyMatch(sort -> doubtful.contains(sort.columnId()))) {

@@ -31,8 +31,8 @@ public final class SegmentHandle {
   }
 
   /** Opens a segment; the caller holds one reference. */
-  public static SegmentHandle open(FileStore files, Path path) {
-    return new SegmentHandle(files, path, SegmentReader.open(files, path));
+  public static SegmentHandle open(FileStore files, Path path, DecoderPool decoders) {
+    return new SegmentHandle(files, path, SegmentReader.open(files, path, decoders));
   }
 
   /** The reader; valid while the caller holds a reference. */

@@ -65,6 +65,11 @@ public final class SegmentReader implements AutoCloseable {
    *     is damaged
    */
   public static SegmentReader open(FileStore files, Path path) {
+    return open(files, path, new DecoderPool(new DecodedBlocks(0)));
+  }
+
+  /** Opens one of many segments, which share the decoders that read their statistics. */
+  static SegmentReader open(FileStore files, Path path, DecoderPool decoders) {
     SegmentBytes source;
     try {
       source = SegmentBytes.of(files.open(path, FileStore.Mode.READ));
@@ -78,7 +83,7 @@ public final class SegmentReader implements AutoCloseable {
       if (source.size() < SegmentFormat.HEADER_BYTES + SegmentFormat.TRAILER_BYTES) {
         throw SegmentErrors.notASegment("too short");
       }
-      var reader = new SegmentReader(source, SegmentContents.parse(source));
+      var reader = new SegmentReader(source, SegmentContents.parse(source, decoders));
       isOpen = true;
       return reader;
     } finally {

@@ -116,7 +116,7 @@ class TermIndexTest {
     checkAll();
 
     shard.seal(10);
-    shard.chunk.buildIndexes(indexed());
+    shard.chunk.buildIndexes(indexed(), () -> {});
     fill(1500);
 
     checkAll();
@@ -146,7 +146,7 @@ class TermIndexTest {
   @Test
   void aSegmentThatIsWrittenAfterAnIndexWasCreatedHasTheIndex() throws IOException {
     fill(ROWS);
-    shard.chunk.buildIndexes(indexed());
+    shard.chunk.buildIndexes(indexed(), () -> {});
 
     shard.seal(10);
 
@@ -164,7 +164,7 @@ class TermIndexTest {
     var batch = Tables.batch(rows);
     shard.apply((chunk, index) -> chunk.applyAppend(index, 10, batch));
     shard.seal(10);
-    shard.chunk.buildIndexes(indexed());
+    shard.chunk.buildIndexes(indexed(), () -> {});
     assertThat(found("word17")).isEmpty();
   }
 }

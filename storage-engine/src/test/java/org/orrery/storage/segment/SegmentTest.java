@@ -478,7 +478,7 @@ class SegmentTest {
   @Test
   void theLastReleaseClosesAndRemovesAnObsoleteSegment() {
     write(rows(10), 10);
-    SegmentHandle handle = SegmentHandle.open(files, PATH);
+    SegmentHandle handle = SegmentHandle.open(files, PATH, new DecoderPool(new DecodedBlocks()));
     assertThat(handle.tryAcquire()).isTrue();
 
     handle.markObsolete();

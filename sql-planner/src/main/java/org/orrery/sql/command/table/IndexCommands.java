@@ -307,7 +307,9 @@ public final class IndexCommands {
             () ->
                 IndexLookups.of(table, index)
                     .forEach(each -> session.tables().dropIndex(table.storageId(), each)));
-    session.tables().buildIndexes(session.catalog().storageSchema(changed));
+    session
+        .tables()
+        .buildIndexes(session.catalog().storageSchema(changed), session.locks()::checkCancelled);
     if (index.isUnique() && TableRows.exist(session, changed)) {
       new RowChecks(session).unique(table, index);
     }

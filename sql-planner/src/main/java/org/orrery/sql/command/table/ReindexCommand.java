@@ -342,7 +342,9 @@ public final class ReindexCommand {
         (indexOid != 0 && !isConcurrent && addValues(table, indexOid))
             || recomputeKeys(table, rebuilt);
     if (!isRewritten) {
-      session.tables().buildIndexes(session.catalog().storageSchema(table));
+      session
+          .tables()
+          .buildIndexes(session.catalog().storageSchema(table), session.locks()::checkCancelled);
     }
 
     for (TableEntry partition :

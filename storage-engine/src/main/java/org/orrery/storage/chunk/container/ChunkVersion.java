@@ -72,8 +72,8 @@ public record ChunkVersion(
   }
 
   /** Builds the indexes of {@code schema} that the rows lack. */
-  public void buildIndexes(TableSchema schema) {
-    SegmentIndexes.build(segments, schema);
+  public void buildIndexes(TableSchema schema, Runnable beforeSegment) {
+    SegmentIndexes.build(segments, schema, beforeSegment);
     HotIndexes.build(hot, schema);
   }
 

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -50,6 +52,9 @@ public final class SegmentFiles implements SegmentOpener {
 
   /** Held while a file is repaired: the readers of one query meet its damage side by side. */
   private final ReentrantLock repairing = new ReentrantLock();
+
+  /** The bytes of index files that were asked for, by segment and columns; 0 for no file. */
+  private final Map<String, Map<List<Integer>, Long>> indexSizes = new ConcurrentHashMap<>();
 
   /** The names of all files while many are removed. */
   private volatile @Nullable NavigableSet<String> listed;
@@ -190,6 +195,17 @@ public final class SegmentFiles implements SegmentOpener {
     for (String name : indexesOf(segmentName)) {
       AtomicFiles.delete(files, path(name));
     }
+    forgetIndexSizes(segmentName);
+  }
+
+  /** The known sizes of a segment's indexes. Take the map before a size is read for it. */
+  Map<List<Integer>, Long> indexSizes(String segmentName) {
+    return indexSizes.computeIfAbsent(segmentName, _ -> new ConcurrentHashMap<>(2));
+  }
+
+  /** To be called after an index file of a segment has come or gone. */
+  void forgetIndexSizes(String segmentName) {
+    indexSizes.remove(segmentName);
   }
 
   /** The names of the indexes of a segment. */

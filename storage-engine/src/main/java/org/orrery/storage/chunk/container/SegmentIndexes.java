@@ -188,14 +188,17 @@ public final class SegmentIndexes {
       }
       LOG.error("index.damaged file={}", path.getFileName(), e);
     }
-    AtomicFiles.delete(files.files(), path);
+    delete(columnIds);
     return null;
   }
 
   private SegmentIndex opened(List<Integer> columnIds, Path path) {
     boolean hasAllRows = TermKind.of(columnIds) == null;
     return SegmentIndex.of(
-        SegmentHandle.open(files.files(), path), segment, hasAllRows, files.decoders());
+        SegmentHandle.open(files.files(), path, files.decoders()),
+        segment,
+        hasAllRows,
+        files.decoders());
   }
 
   private Path path(List<Integer> columnIds) {
@@ -218,7 +221,12 @@ public final class SegmentIndexes {
     } finally {
       lock.unlock();
     }
+    delete(columnIds);
+  }
+
+  private void delete(List<Integer> columnIds) {
     AtomicFiles.delete(files.files(), path(columnIds));
+    files.forgetIndexSizes(segment.fileName());
   }
 
   /**
@@ -227,8 +235,9 @@ public final class SegmentIndexes {
    * @throws OrreryException {@code 53100} or {@code 58030} when a file cannot be written, {@code
    *     XX001} when a segment is damaged and nobody knew
    */
-  static void build(SegmentView[] segments, TableSchema schema) {
+  static void build(SegmentView[] segments, TableSchema schema, Runnable beforeSegment) {
     for (SegmentView segment : segments) {
+      beforeSegment.run();
       if (!segment.rows().isDamaged()) {
         build(segment.rows(), schema);
       }
@@ -271,7 +280,16 @@ public final class SegmentIndexes {
 
   /** Bytes of the file of a segment's index; 0 when there is none. */
   static long bytes(SegmentFiles files, SegmentFile segment, List<Integer> columnIds) {
-    Path path = files.path(nameOf(segment.fileName(), columnIds));
+    Map<List<Integer>, Long> sizes = files.indexSizes(segment.fileName());
+    Long bytes = sizes.get(columnIds);
+    if (bytes == null) {
+      bytes = length(files, files.path(nameOf(segment.fileName(), columnIds)));
+      sizes.put(columnIds, bytes);
+    }
+    return bytes;
+  }
+
+  private static long length(SegmentFiles files, Path path) {
     try (StoredFile file = files.files().open(path, FileStore.Mode.READ)) {
       return file.length();
     } catch (NoSuchFileException e) {
@@ -377,6 +395,7 @@ public final class SegmentIndexes {
         return null;
       }
       AtomicFiles.rename(files.files(), temporary, path);
+      files.forgetIndexSizes(segment.fileName());
       return opened(columnIds, path);
     } finally {
       lock.unlock();

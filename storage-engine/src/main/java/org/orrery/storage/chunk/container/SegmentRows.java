@@ -47,7 +47,7 @@ final class SegmentRows implements SealedRows {
     this.files = files;
     this.file = file;
     indexes = new SegmentIndexes(files, file);
-    handle = SegmentHandle.open(files.files(), files.path(file.fileName()));
+    handle = SegmentHandle.open(files.files(), files.path(file.fileName()), files.decoders());
     segment = handle.reader();
     segment.keepPages(files.openSegments()::keeps);
     if (segment.rowCount() != file.rowCount()) {

@@ -158,7 +158,8 @@ class SegmentIndexTest {
     }
 
     var decoders = new DecoderPool(new DecodedBlocks());
-    var index = SegmentIndex.of(SegmentHandle.open(store, index()), segment, true, decoders);
+    var index =
+        SegmentIndex.of(SegmentHandle.open(store, index(), decoders), segment, true, decoders);
 
     try (var opened = requireNonNull(index.open(_ -> {}))) {
       assertThat(opened.runs(List.of(Tables.CPU.columns().get(1)))).containsExactly(0, 3, 4);
@@ -229,7 +230,7 @@ class SegmentIndexTest {
       assertThat(isGone || store.content(index()).length == damaged.length).isTrue();
       if (isGone) {
         var repaired = new ShardDouble(store, shard.log);
-        repaired.chunk.buildIndexes(Tables.CPU);
+        repaired.chunk.buildIndexes(Tables.CPU, () -> {});
         repaired.chunk.close();
         repaired.manifest.close();
       } else {
@@ -283,7 +284,7 @@ class SegmentIndexTest {
     interrupted.chunk.dropIndex(List.of(3, 1));
     dropping.set(interrupted.chunk::drop);
 
-    interrupted.chunk.buildIndexes(interrupted.chunk.schema());
+    interrupted.chunk.buildIndexes(interrupted.chunk.schema(), () -> {});
 
     assertThat(dropping.get()).isNull();
     assertThat(store.list(ShardDouble.SEGMENTS)).isEmpty();
