@@ -171,3 +171,13 @@ SELECT relname, reloptions FROM pg_class WHERE relnamespace = current_schema::re
 --> (relname name, reloptions _text)
 --> all_checked | {check_option=cascaded}
 --> low | {check_option=local}
+
+-- SET DEFAULT through a view takes the default of the column's domain, not the table's.
+CREATE DOMAIN seven AS int DEFAULT 7;
+CREATE TABLE of_domain (a seven, b seven DEFAULT 8, c int DEFAULT 9);
+CREATE VIEW over_domain AS SELECT * FROM of_domain;
+INSERT INTO of_domain VALUES (1, 1, 1);
+--> 1 row
+UPDATE over_domain SET a = DEFAULT, b = DEFAULT, c = DEFAULT RETURNING *;
+--> (a int4, b int4, c int4)
+--> 7 | 7 | NULL

@@ -11,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.CatalogExpressions;
 import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.analysis.Composites;
 import org.orrery.sql.bind.analysis.Scope;
@@ -194,16 +195,19 @@ final class Assignments {
     return fields;
   }
 
-  /**
-   * A view's column without a default of its own is updated to NULL, not to the table's default.
-   */
+  /** A view's column is updated to its own default or its domain's, never to the table's. */
   private RexNode defaultOf(int index) {
     ViewTarget view = target.view();
-    if (view != null && view.hasDefault(index)) {
-      target.checkUpdatable(index);
+    if (view == null) {
+      return target.defaultOf(index);
     }
-    return view == null || view.hasDefault(index)
+    String sql = view.ownDefaultOf(index);
+    if (sql == null) {
+      return target.assign(index, new Bound.Literal(null, OrreryException.NO_POSITION));
+    }
+    target.checkUpdatable(index);
+    return target.columns().get(index).isGenerated()
         ? target.defaultOf(index)
-        : target.assign(index, new Bound.Literal(null, OrreryException.NO_POSITION));
+        : target.assign(index, CatalogExpressions.bindDefault(analysis, sql));
   }
 }

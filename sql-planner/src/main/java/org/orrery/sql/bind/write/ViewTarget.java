@@ -271,10 +271,15 @@ public final class ViewTarget {
                 InternalFunction.UNAVAILABLE.of(List.of(), type, failure), type, List.of()));
   }
 
-  /** Whether the view itself has a default for a column of the table. */
-  boolean hasDefault(int place) {
-    return IntStream.range(0, view.columns().size())
-        .anyMatch(i -> view.columns().get(i).defaultSql() != null && place(i) == place);
+  /** The default of the view's own column, or of its domain, for a column of the table. */
+  @Nullable String ownDefaultOf(int place) {
+    for (int i = 0; i < view.columns().size(); i++) {
+      String sql = DomainRules.defaultOf(analysis.catalog, view.columns().get(i));
+      if (sql != null && place(i) == place) {
+        return sql;
+      }
+    }
+    return null;
   }
 
   /** Whether the table is read without its children. */
