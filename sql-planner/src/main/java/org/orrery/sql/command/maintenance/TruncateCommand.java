@@ -199,6 +199,7 @@ public final class TruncateCommand {
         session.lockAll(catalog -> referencing(catalog, oids), LockMode.ACCESS_EXCLUSIVE)) {
       session.notice(Notice.notice("truncate cascades to table \"" + table.name() + "\""));
       requireTruncate(table);
+      PendingWork.requireNone(session, table, "TRUNCATE");
       oids.add(table.oid());
     }
   }
