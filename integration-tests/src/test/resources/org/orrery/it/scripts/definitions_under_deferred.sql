@@ -179,3 +179,26 @@ COMMIT;
 SELECT * FROM seen;
 --> (what text)
 --> observed {"p": {"w": 2, "y": "a", "xx": 1}, "kind": "a"}
+
+-- TRUNCATE asks the tables that it cascades to as well.
+BEGIN;
+INSERT INTO child VALUES (1);
+--> 1 row
+TRUNCATE parent CASCADE;
+--> NOTICE | 00000 | truncate cascades to table "child"
+--> ERROR | 55006 | cannot TRUNCATE "child" because it has pending trigger events
+ROLLBACK;
+
+-- Ranges over an enum stay as they are.
+CREATE TYPE phases AS RANGE (subtype = phase);
+CREATE TABLE spans (span phases);
+CREATE CONSTRAINT TRIGGER late AFTER INSERT ON spans INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note();
+BEGIN;
+INSERT INTO spans VALUES ('[a,c)');
+--> 1 row
+ALTER TYPE phase ADD VALUE 'last';
+COMMIT;
+SELECT * FROM seen ORDER BY 1;
+--> (what text)
+--> observed {"p": {"w": 2, "y": "a", "xx": 1}, "kind": "a"}
+--> spans {"span": "[a,c)"}

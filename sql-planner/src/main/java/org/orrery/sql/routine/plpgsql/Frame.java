@@ -1,6 +1,7 @@
 package org.orrery.sql.routine.plpgsql;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -9,9 +10,11 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.exec.eval.ExpandedArray;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.reference.LaterTypes;
 import org.orrery.sql.routine.RoutineCall;
 import org.orrery.sql.routine.Routines;
 import org.orrery.sql.routine.Row;
@@ -47,6 +50,15 @@ final class Frame {
 
   /** What fields a row variable without a value has; null where nobody knows. */
   private final @Nullable Row[] shapes;
+
+  /** The program's variables, with their types as {@link #typesOf} has them. */
+  private List<Variable> variables;
+
+  /**
+   * The catalog whose types the variables have. Null if they keep the types that the call began
+   * with, because the caller expects a value of such a type.
+   */
+  private @Nullable Catalog typesOf;
 
   /** By number: the type of what a variable holds that has no type of its own, as in CASE. */
   private @Nullable SqlType @Nullable [] heldTypes;
@@ -101,6 +113,10 @@ final class Frame {
     for (int i = 0; i < shapes.length; i++) {
       shapes[i] = program.variables().get(i).shape();
     }
+    this.variables = program.variables();
+    SqlType result = call.result().type();
+    boolean keepsTypes = trigger != null || result.isDefined() || result.isRow();
+    this.typesOf = keepsTypes ? null : call.session().catalog();
   }
 
   /** Work follows that may change what plans rest on. */
@@ -109,15 +125,53 @@ final class Frame {
   }
 
   /** A statement begins; throws when the client's statement is cancelled. */
+  @SuppressWarnings("ReferenceEquality") // Versions are told apart by identity.
   void step() {
     if (stretch == null) {
       stretch = new Object();
       checkSoon();
+      if (typesOf != null && typesOf != session().catalog()) {
+        followTypes(session().catalog());
+      }
     }
     if (++uncheckedSteps >= UNCHECKED_STEPS_MAX) {
       session().runner().evaluation().checkCancelled();
       uncheckedSteps = 0;
     }
+  }
+
+  /** Gives the variables and their values the labels and fields that their types have now. */
+  private void followTypes(Catalog catalog) {
+    typesOf = catalog;
+    for (int i = 0; i < values.length; i++) {
+      Variable variable = variable(i);
+      var later = new LaterTypes(catalog, List.of(variable.type()));
+      if (later.isChanged()) {
+        variables = new ArrayList<>(variables);
+        variables.set(i, variable.with(later.types().getFirst()));
+        shapes[i] = variable(i).shape();
+      }
+      Row row = variable.isRow() ? row(i) : null;
+      if (row != null) {
+        values[i] = followed(catalog, row);
+      } else if (later.isChanged()) {
+        values[i] = later.of(new @Nullable Object[] {value(i)})[0];
+      }
+    }
+  }
+
+  private static Row followed(Catalog catalog, Row row) {
+    if (row.type() == BuiltinTypes.RECORD) {
+      var fields = new LaterTypes(catalog, row.types());
+      return new Row(
+          row.names(), fields.types(), fields.of(row.values()), row.type(), row.collations());
+    }
+    var later = new LaterTypes(catalog, List.of(row.type()));
+    if (!later.isChanged() || !later.isCarried(0)) {
+      return row;
+    }
+    Object record = later.of(new @Nullable Object[] {row.toRecord()})[0];
+    return Row.ofRecord((byte[]) Objects.requireNonNull(record), later.types().getFirst());
   }
 
   /**
@@ -159,7 +213,7 @@ final class Frame {
   }
 
   Variable variable(int number) {
-    return program.variables().get(number);
+    return variables.get(number);
   }
 
   /** The rows of a trigger's statement under the name that the trigger gives them, or null. */

@@ -53,6 +53,22 @@ record Variable(
         number, name, type, typmod, collationOid, shape, true, isNotNull, initial, cursor, line);
   }
 
+  /** A copy with a later version of the type. */
+  Variable with(SqlType later) {
+    return new Variable(
+        number,
+        name,
+        later,
+        typmod,
+        collationOid,
+        shape(later),
+        isConstant,
+        isNotNull,
+        initial,
+        cursor,
+        line);
+  }
+
   /** Whether a value needs neither a conversion nor a check to be assigned. */
   boolean takesAsItIs(@Nullable Object value, SqlType from) {
     return value != null && from == type && typmod < 0 && !isRow() && !type.isConstrained();
