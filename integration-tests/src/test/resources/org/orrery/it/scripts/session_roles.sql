@@ -172,3 +172,23 @@ SET search_path = session_roles, public;
 
 DROP OWNED BY seat_ann, seat_group;
 DROP ROLE seat_ann, seat_group;
+
+-- RESET ALL leaves a role that holds only for a while, too.
+BEGIN;
+SET LOCAL ROLE pg_monitor;
+RESET ALL;
+SELECT current_user;
+--> (current_user name)
+--> pg_monitor
+ROLLBACK;
+BEGIN;
+SET LOCAL SESSION AUTHORIZATION pg_monitor;
+RESET ALL;
+SELECT current_user, session_user;
+--> (current_user name, session_user name)
+--> pg_monitor | pg_monitor
+ROLLBACK;
+CREATE FUNCTION after_reset() RETURNS text LANGUAGE plpgsql SET role = pg_monitor AS $$ BEGIN RESET ALL; RETURN current_user; END $$;
+SELECT after_reset();
+--> (after_reset text)
+--> pg_monitor

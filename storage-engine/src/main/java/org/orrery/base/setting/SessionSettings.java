@@ -233,15 +233,20 @@ public final class SessionSettings implements SettingView {
 
   /** {@code RESET ALL}. */
   public void resetAll() {
+    become(new State(neverReset(state.session), neverReset(state.local)));
+  }
+
+  /** The values that RESET ALL leaves, such as the role. */
+  private Map<String, SettingValue> neverReset(Map<String, SettingValue> values) {
     Map<String, SettingValue> kept = new HashMap<>();
-    state.session.forEach(
+    values.forEach(
         (key, value) -> {
           Setting setting = server.registry().find(key);
           if (setting != null && setting.is(Setting.Flag.NO_RESET_ALL)) {
             kept.put(key, value);
           }
         });
-    become(new State(kept, Map.of()));
+    return kept;
   }
 
   /**
