@@ -150,3 +150,15 @@ CREATE TABLE r (LIKE nothing);
 --> position: 22
 CREATE TABLE r (id int, LIKE n);
 --> ERROR | 42701 | column "id" specified more than once
+
+-- A cursor that outlives the transaction lets the commit drop its table.
+BEGIN;
+CREATE TEMP TABLE passing ON COMMIT DROP AS SELECT 1 AS a;
+--> 1 row
+DECLARE held CURSOR WITH HOLD FOR SELECT * FROM passing;
+COMMIT;
+FETCH held;
+--> (a int4)
+--> 1
+CLOSE held;
+DO $$ DECLARE r record; BEGIN CREATE TEMP TABLE passing ON COMMIT DROP AS SELECT generate_series(1, 2) AS a; FOR r IN SELECT * FROM passing LOOP COMMIT; EXIT WHEN r.a = 5; END LOOP; END $$;

@@ -75,7 +75,7 @@ final class CursorPlaces implements CursorPositions {
         reads -> reads.test(relationOid) && ancestorOids.stream().noneMatch(reads::test);
     for (Portal portal : portals.all()) {
       CursorRows rows = portal.rows();
-      if (rows != null && !portal.isFromBefore() && isItself.test(rows::reads)) {
+      if (rows != null && !portal.hasLeftTables() && isItself.test(rows::reads)) {
         return true;
       }
     }

@@ -243,9 +243,14 @@ final class Portals {
   private boolean keepAll(Predicate<Portal> stays) {
     boolean hasKept = false;
     for (Bound bound : bounds()) {
-      if (stays.test(bound.portal()) && !isKept(bound.portal())) {
-        keep(bound.portal());
-        hasKept = true;
+      Portal portal = bound.portal();
+      if (stays.test(portal)) {
+        if (!isKept(portal)) {
+          keep(portal);
+          hasKept = true;
+        }
+        // The commit may drop its table.
+        portal.leaveTables();
       }
     }
     return hasKept;

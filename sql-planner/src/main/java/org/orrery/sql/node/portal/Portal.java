@@ -31,6 +31,7 @@ public final class Portal implements AutoCloseable {
   private int given;
   private boolean isDone;
   private boolean isFromBefore;
+  private boolean isLeaving;
   private boolean isGiving;
   private long spentNanos;
   private long spentRows;
@@ -90,6 +91,16 @@ public final class Portal implements AutoCloseable {
   /** The transaction that declared it has ended. */
   public void outlive() {
     isFromBefore = true;
+  }
+
+  /** Its transaction is ending, and it has all its rows. */
+  public void leaveTables() {
+    isLeaving = true;
+  }
+
+  /** Whether it no longer holds up changes of the tables that it has read. */
+  public boolean hasLeftTables() {
+    return isLeaving || isFromBefore;
   }
 
   /** Whether the transaction that declared it has ended. */
