@@ -14,6 +14,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.group.BlockSummaries;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
@@ -181,7 +182,8 @@ final class PlanDescriber {
       alternatives.add(allOf(equal));
     }
     if (join.alternatives().getFirst().left().isEmpty()) {
-      details.put("Partners", "from an index made for the join");
+      boolean areAll = join.ifFew() instanceof FewOuterRows.Crowded;
+      details.put("Partners", areAll ? "among all pairs" : "from an index made for the join");
     } else {
       details.put("Hash Cond", String.join(" OR ", alternatives));
     }

@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -61,9 +62,10 @@ final class PlanNames {
     if (instead != null) {
       note(instead);
       if (plan instanceof PhysicalPlan.HashJoin join
-          && instead instanceof PhysicalPlan.NestedLoop loop) {
+          && join.ifFew() instanceof FewOuterRows.Paired few) {
         // The nodes above read the looked-up table's columns through the join.
-        qualified.put(join.left(), columns(loop.right(), true));
+        qualified.put(
+            few.isOfLeft() ? join.right() : join.left(), columns(few.loop().right(), true));
       }
       return;
     }

@@ -122,9 +122,26 @@ final class JoinLowering {
   private @Nullable Lowered byElements(
       JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
     JoinCondition.Membership any = condition.others().membership();
-    return any != null && areElementsMany(left, right, any)
-        ? unnested(kind, left, right, condition, any)
-        : null;
+    if (any == null) {
+      return null;
+    }
+    boolean isLikeIn = !kind.givesPairs() && !any.isArrayLeft() && condition.residual().size() == 1;
+    if (isLikeIn && rows(left) >= LookupLoops.JOINED_ROWS_MIN && rows(right) < rows(left)) {
+      // Only the elements count, so they can be kept, and their keys narrow the left rows.
+      PhysicalPlan set = elements(right, any);
+      var element = new Expr.Input(set.types().size() - 1, set.types().getLast());
+      var absent = new int[right.columns().length];
+      Arrays.fill(absent, Lowered.ABSENT);
+      var keys = new Lowered(new PhysicalPlan.Project(set, List.of(element)), absent);
+      return byKeys(kind, left, keys, condition.withKey(any, new Expr.Input(0, element.type())));
+    }
+    return areElementsMany(left, right, any) ? unnested(kind, left, right, condition, any) : null;
+  }
+
+  /** Each row once for each different element of its array, which is a further column. */
+  private static PhysicalPlan elements(Lowered arrays, JoinCondition.Membership any) {
+    Expr.Call each = Expr.Call.of(DistinctElements.function(any.array().type()), any.array());
+    return new PhysicalPlan.ProjectSet(arrays.plan(), List.of(each));
   }
 
   /** A join in which a further condition finds the partners too; null when the keys are enough. */
@@ -221,11 +238,9 @@ final class JoinLowering {
       return null;
     }
     Lowered arrays = any.isArrayLeft() ? left : right;
-    Expr.Call elements = Expr.Call.of(DistinctElements.function(any.array().type()), any.array());
-    Lowered expanded = arrays.over(new PhysicalPlan.ProjectSet(arrays.plan(), List.of(elements)));
-
-    JoinCondition keyed =
-        condition.withKey(any, new Expr.Input(arrays.plan().types().size(), elements.type()));
+    Lowered expanded = arrays.over(elements(arrays, any));
+    List<SqlType> types = expanded.plan().types();
+    JoinCondition keyed = condition.withKey(any, new Expr.Input(types.size() - 1, types.getLast()));
     return any.isArrayLeft()
         ? join(kind, expanded, right, keyed, false)
         : join(kind, left, expanded, keyed, true);
@@ -331,8 +346,10 @@ final class JoinLowering {
    */
   private static boolean mayBeLookedUp(PhysicalPlan.HashJoin join, JoinCondition condition) {
     return join.residual() != null
-        && join.alternatives().size() == 1
-        && join.alternatives().getFirst().left().size() == condition.others().equalities().size()
+        && !join.nullsMatch()
+        && (join.alternatives().size() > 1
+            || join.alternatives().getFirst().left().size()
+                == condition.others().equalities().size())
         && condition.isUnguarded()
         && condition.conjuncts().stream().noneMatch(SubqueryFinder::hasSubquery);
   }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FewOuterRows;
@@ -17,6 +17,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.sql.plan.bounds.PartitionPruning;
@@ -49,6 +50,12 @@ final class LookupLoops {
   /** So many partners are fetched by an index in the time of one more look-up. */
   private static final long PAIRS_A_LOOKUP = 16;
 
+  /** A row is compared with so many rows in less time than one look-up takes. */
+  private static final long COMPARED_ROWS_MAX = 100;
+
+  /** The sides change places to save so many times the look-ups, because sizes are guesses. */
+  private static final double EXCHANGE_GAIN_MIN = 2;
+
   private final PlanContext context;
   private final ScanLowering scans;
 
@@ -64,7 +71,20 @@ final class LookupLoops {
    */
   PhysicalPlan of(PhysicalPlan.NestedLoop join, boolean mayBranch) {
     PhysicalPlan looked = lookedUp(join, mayBranch, (_, _) -> true);
-    return looked == null ? join : looked;
+    if (!(looked instanceof PhysicalPlan.NestedLoop loop)
+        || rows(join.right()) > COMPARED_ROWS_MAX
+        || !isFarSmaller(join.right(), rows(join.left()))) {
+      return looked == null ? join : looked;
+    }
+    // A hash join without keys compares each left row with all right rows.
+    return new PhysicalPlan.HashJoin(
+        join.kind(),
+        join.left(),
+        join.right(),
+        List.of(new PhysicalPlan.HashJoin.Keys(List.of(), List.of())),
+        false,
+        join.condition(),
+        new FewOuterRows.Crowded(loop, COMPARED_ROWS_MAX));
   }
 
   /** The join, with a plain table's rows looked up by the other side's array; else null. */
@@ -91,37 +111,73 @@ final class LookupLoops {
   }
 
   /**
-   * Lets a hash join become look-ups in its left table if its right rows prove to be few. The table
-   * has no condition of its own, so that each row that is looked up is a partner.
+   * Lets a hash join become look-ups in a table if the rows of its other side prove to be few. The
+   * table has no condition of its own, so that each row that is looked up is a partner.
    *
    * @param condition all that the join asks of a pair, its keys too; lowered only if need be
    */
   PhysicalPlan orRowByRow(PhysicalPlan.HashJoin join, Supplier<List<Expr>> condition) {
-    if ((join.kind() != JoinKind.INNER && join.kind() != JoinKind.RIGHT)
-        || !(join.left() instanceof PhysicalPlan.TableScan scan)
+    // Few left rows hand one set of keys to the right scan, and few right rows any number of sets.
+    boolean isByOr = join.alternatives().size() > 1;
+    boolean isRight =
+        (isByOr || join.alternatives().getFirst().left().isEmpty()) && isBounded(join.left());
+    if (isByOr && !isRight) {
+      return join;
+    }
+    PhysicalPlan outer = isRight ? join.left() : join.right();
+    if ((join.kind() != JoinKind.INNER && join.kind() != (isRight ? JoinKind.LEFT : JoinKind.RIGHT))
+        || !((isRight ? join.right() : join.left()) instanceof PhysicalPlan.TableScan scan)
         || scan.filter() != null
         || !scan.bounds().isEmpty()
         || scan.table().partitioning() != null
-        || context.estimates().rows(scan) < JOINED_ROWS_MIN
+        || rows(scan) < JOINED_ROWS_MIN
         || Plans.has(
             join, node -> node instanceof PhysicalPlan.TableScan each && each.withRowIds())) {
       return join;
     }
-    var side = new Side(context.nextCorrelation(), scan.types().size(), false);
+    var side = new Side(context.nextCorrelation(), join.left().types().size(), isRight);
     Expr seen = side.seen(new Expr.And(condition.get()));
-    if (seen == null
-        || !Exprs.isRepeatable(seen)
-        || !(scans.filter(scan, seen) instanceof PhysicalPlan.TableScan looked)
-        || !isAnswered(looked)
-        || !IndexPath.goesBy(looked, looked.bounds(), context.catalog())) {
+    PhysicalPlan looked =
+        seen != null && Exprs.isRepeatable(seen) ? scans.filter(scan, seen) : null;
+    if (looked == null || !findsPartners(looked)) {
       return join;
     }
-    JoinKind kind = join.kind() == JoinKind.RIGHT ? JoinKind.LEFT : JoinKind.INNER;
-    var loop =
-        new PhysicalPlan.NestedLoop(
-            kind, /* left= */ join.right(), /* right= */ looked, side.correlation(), null);
-    long rowsMax = Math.min(PAIRED_ROWS_MAX, lookupsMax(context.estimates().rows(scan)) / 2);
-    return join.with(new FewOuterRows.Paired(loop, rowsMax, rowsMax * PAIRS_A_LOOKUP));
+    JoinKind kind = join.kind() == JoinKind.INNER ? JoinKind.INNER : JoinKind.LEFT;
+    var loop = new PhysicalPlan.NestedLoop(kind, outer, looked, side.correlation(), null);
+    long rowsMax = Math.min(PAIRED_ROWS_MAX, lookupsMax(rows(scan)) / 2);
+    return join.with(new FewOuterRows.Paired(loop, isRight, rowsMax, rowsMax * PAIRS_A_LOOKUP));
+  }
+
+  /** Whether a plan reads a part of one table, and may be read twice. */
+  private static boolean isBounded(PhysicalPlan plan) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
+    return scan != null
+        && !scan.bounds().isEmpty()
+        && Plans.isRepeatable(plan)
+        && !Plans.hasEffects(plan);
+  }
+
+  /** Whether indexes name hardly more rows than a scan gives, or the scans of an OR's branches. */
+  private boolean findsPartners(PhysicalPlan plan) {
+    if (!(plan instanceof PhysicalPlan.TableScan scan)) {
+      return plan instanceof PhysicalPlan.Append branches
+          && branches.inputs().stream().allMatch(this::hasOneRow);
+    }
+    return isAnswered(scan)
+        && (!scan.indexes().asked().terms().isEmpty()
+            || IndexPath.goesBy(scan, scan.bounds(), context.catalog()));
+  }
+
+  private boolean hasOneRow(PhysicalPlan branch) {
+    return branch instanceof PhysicalPlan.TableScan scan
+        && scan.table().uniqueKeys().stream()
+            .anyMatch(key -> key.columnIds().stream().allMatch(id -> hasValue(scan, id)));
+  }
+
+  private static boolean hasValue(PhysicalPlan.TableScan scan, int columnId) {
+    int column = scan.table().indexOf(columnId);
+    return scan.bounds().stream()
+        .anyMatch(bound -> bound.column() == column && bound.comparison() == Comparison.EQUAL);
   }
 
   /** How many look-ups take the time of a hash join with so many rows of a table. */
@@ -138,12 +194,18 @@ final class LookupLoops {
     if (filter == null) {
       return false;
     }
+    List<Expr> ofOuter = Exprs.conjuncts(filter).stream().filter(c -> !Exprs.isFixed(c)).toList();
+    List<Expr> byTerms = scan.indexes().asked().terms().stream().map(TermBound::condition).toList();
+    if (!ofOuter.isEmpty() && byTerms.containsAll(ofOuter)) {
+      return true;
+    }
     var compared = new HashSet<Integer>();
-    for (Expr conjunct : Exprs.conjuncts(filter)) {
-      for (int input : Exprs.isFixed(conjunct) ? Set.<Integer>of() : Exprs.inputs(conjunct)) {
+    for (Expr conjunct : ofOuter) {
+      for (int input : Exprs.inputs(conjunct)) {
         if (input >= scan.columns().size()
-            || !(conjunct instanceof Expr.Call call)
-            || call.arguments().stream().noneMatch(each -> Pipelines.input(each) == input)) {
+            || !(conjunct instanceof Expr.Call || isListed(conjunct, scan))
+            || Exprs.children(conjunct).stream()
+                .noneMatch(each -> Pipelines.input(each) == input)) {
           return false;
         }
         compared.add(scan.columns().get(input));
@@ -159,7 +221,16 @@ final class LookupLoops {
         && indexes.stream().anyMatch(index -> answered(scan, index).containsAll(compared));
   }
 
-  /** The first columns of an index that have one value each, and the next if it has a range. */
+  /** Whether a condition is the ANY that has given a scan a list of values. */
+  private static boolean isListed(Expr condition, PhysicalPlan.TableScan scan) {
+    return condition instanceof Expr.Quantified any
+        && scan.bounds().stream().anyMatch(bound -> bound.value().equals(any.array()));
+  }
+
+  /**
+   * The first columns of an index that have one value each or a list, and the next if it has a
+   * range.
+   */
   private static List<Integer> answered(PhysicalPlan.TableScan scan, List<Integer> index) {
     var columns = new ArrayList<Integer>();
     for (int id : index) {
@@ -167,7 +238,10 @@ final class LookupLoops {
           scan.bounds().stream()
               .filter(bound -> scan.table().columns().get(bound.column()).columnId() == id)
               .toList();
-      boolean isValue = bounds.stream().anyMatch(bound -> bound.comparison() == Comparison.EQUAL);
+      boolean isValue =
+          bounds.stream()
+              .map(Bound::comparison)
+              .anyMatch(each -> each == Comparison.EQUAL || each == Comparison.ANY);
       // An open range of the first column may have most of the table.
       if (isValue || bounds.size() >= (columns.isEmpty() ? 2 : 1)) {
         columns.add(bounds.getFirst().column());
@@ -201,19 +275,42 @@ final class LookupLoops {
     int width = join.left().types().size();
     int correlation = context.nextCorrelation();
     var rightSide = new Side(correlation, width, true);
-    PhysicalPlan right =
-        lookedUp(join.right(), condition, rightSide, isOneRow(join.left()), mayBranch);
-    if (right != null && suits.test(right, rightSide)) {
-      return new PhysicalPlan.NestedLoop(join.kind(), join.left(), right, correlation, condition);
-    }
     var leftSide = new Side(correlation, width, false);
-    PhysicalPlan left =
+    PhysicalPlan right = lookedUp(join, rightSide, mayBranch, suits);
+    boolean triesLeft =
         join.kind() == JoinKind.INNER
-            ? lookedUp(join.left(), condition, leftSide, isOneRow(join.right()), mayBranch)
-            : null;
-    return left != null && suits.test(left, leftSide)
-        ? exchanged(join, left, correlation, width)
-        : null;
+            && (right == null || rows(join.left()) > EXCHANGE_GAIN_MIN * rows(join.right()));
+    PhysicalPlan left = triesLeft ? lookedUp(join, leftSide, mayBranch, suits) : null;
+    if (left != null) {
+      return exchanged(join, left, correlation, width);
+    }
+    return right == null
+        ? null
+        : new PhysicalPlan.NestedLoop(join.kind(), join.left(), right, correlation, condition);
+  }
+
+  /**
+   * One side as it is looked up; null where it cannot be. Null too where it is by far the smaller
+   * side, and the join can index its rows in memory.
+   */
+  private @Nullable PhysicalPlan lookedUp(
+      PhysicalPlan.NestedLoop join,
+      Side side,
+      boolean mayBranch,
+      BiPredicate<PhysicalPlan, Side> suits) {
+    PhysicalPlan own = side.isRight() ? join.right() : join.left();
+    double otherRows = rows(side.isRight() ? join.left() : join.right());
+    Expr condition = Objects.requireNonNull(join.condition());
+    Clue clue = isFarSmaller(own, otherRows) ? Clue.of(condition, side.width()) : null;
+    if (clue != null && clue.isSharp()) {
+      return null;
+    }
+    PhysicalPlan looked = lookedUp(own, condition, side, otherRows <= 1, mayBranch);
+    return looked != null && suits.test(looked, side) ? looked : null;
+  }
+
+  private boolean isFarSmaller(PhysicalPlan plan, double otherRows) {
+    return otherRows > ROWS_A_LOOKUP * Math.max(1, rows(plan));
   }
 
   /** The join with its left side looked up for each row of the right one. */
@@ -259,6 +356,10 @@ final class LookupLoops {
         case Expr.Relabel(Expr operand, var type) -> {
           Expr seen = seen(operand);
           yield seen == null ? null : new Expr.Relabel(seen, type);
+        }
+        case Expr.TextCast(Expr operand, var type, int typmod) -> {
+          Expr seen = seen(operand);
+          yield seen == null ? null : new Expr.TextCast(seen, type, typmod);
         }
         case Expr.Call(var function, List<Expr> arguments, var type) -> {
           List<Expr> seen = seen(arguments);
@@ -354,8 +455,8 @@ final class LookupLoops {
     return null;
   }
 
-  private boolean isOneRow(PhysicalPlan plan) {
-    return context.estimates().rows(plan) <= 1;
+  private double rows(PhysicalPlan plan) {
+    return context.estimates().rows(plan);
   }
 
   /**

@@ -148,6 +148,7 @@ final class SemiJoins {
     double rowCount = context.estimates().rowsTested(rows);
     if (!(joined.plan() instanceof PhysicalPlan.HashJoin join)
         || join.residual() == null
+        || join.ifFew() != null
         || rowCount < LookupLoops.JOINED_ROWS_MIN
         || Pipelines.scan(rows) == null
         || Plans.hasSubqueries(rows)

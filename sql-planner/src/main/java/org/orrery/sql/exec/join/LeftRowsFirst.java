@@ -7,6 +7,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -75,6 +76,11 @@ public final class LeftRowsFirst implements Operator {
       return false;
     }
     FewRows few = FewRows.counted(factory);
+    if (join.ifFew() instanceof FewOuterRows.Tested
+        && join.kind().givesLeft()
+        && hasShortRange(join.left(), KeyFilter.LISTED_MAX, few, factory)) {
+      return true;
+    }
     return BandFilters.mayNarrowRight(join, factory)
         && few.of(join.left(), filters.left())
         && !few.of(join.right(), filters.right());
@@ -94,19 +100,24 @@ public final class LeftRowsFirst implements Operator {
 
   /** Whether storage has few rows for a range of the left scan, and an index for their partners. */
   private static boolean isShortRange(HashJoin join, FewRows few, Operators factory) {
-    PhysicalPlan.TableScan left = Pipelines.scan(join.left());
     PhysicalPlan.TableScan right = Pipelines.scan(join.right());
-    if (left == null
-        || right == null
-        || left.bounds().stream().noneMatch(each -> FewRows.isIndexed(left.table(), each.column()))
-        || !few.finds(join.right(), join.alternatives().getFirst().right())) {
+    if (right == null || !few.finds(join.right(), join.alternatives().getFirst().right())) {
       return false;
     }
     long rowsMax =
         Math.min(
             KeyFilter.LISTED_MAX,
             (long) few.tables().rowsEstimate(right.table().storageId()) / RIGHT_ROWS_A_LOOKUP);
-    if (rowsMax < Batch.ROWS_MAX) {
+    return rowsMax >= Batch.ROWS_MAX && hasShortRange(join.left(), rowsMax, few, factory);
+  }
+
+  private static boolean hasShortRange(
+      PhysicalPlan plan, long rowsMax, FewRows few, Operators factory) {
+    PhysicalPlan.TableScan left =
+        Pipelines.scan(plan instanceof PhysicalPlan.ProjectSet sets ? sets.input() : plan);
+    if (left == null
+        || left.bounds().stream()
+            .noneMatch(each -> FewRows.isIndexed(left.table(), each.column()))) {
       return false;
     }
     ScanSplits splits = TableScanOperator.splits(left, factory);

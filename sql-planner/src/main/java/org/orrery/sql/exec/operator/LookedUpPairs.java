@@ -7,16 +7,20 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.storage.api.TableAccess;
 
 /**
- * The rows of a hash join with few right rows, found by look-ups. All are read before the first is
+ * The rows of a hash join with few outer rows, found by look-ups. All are read before the first is
  * given, so that the hash join can still take over: it is faster where the partners are many.
  */
 final class LookedUpPairs implements AutoCloseable {
@@ -32,12 +36,43 @@ final class LookedUpPairs implements AutoCloseable {
     this.memory = factory.context().memory().share("A hash join");
   }
 
-  /** Looks up the partners of the right rows; false when the hash join has to find them. */
-  boolean read(RowStore right) {
-    try (var loop = new NestedLoopOperator(few.loop(), factory, new StoredRowsOperator(right))) {
-      for (Batch batch = loop.next(); batch != null; batch = loop.next()) {
+  /**
+   * Looks up the partners of a join's left rows if these are few. They are read for that only if
+   * this costs less than to read the right table, since the hash join would read them again.
+   */
+  boolean readForLeft(PhysicalPlan.HashJoin join) {
+    PhysicalPlan.TableScan left = Pipelines.scan(join.left());
+    if (left == null || !(join.right() instanceof PhysicalPlan.TableScan right)) {
+      return false;
+    }
+    TableAccess tables = factory.context().access();
+    long rightRows = (long) tables.rowsEstimate(right.table().storageId());
+    if (!new FewRows(tables).hasAtMost(TableScanOperator.splits(left, factory), rightRows)) {
+      return false;
+    }
+    var outer = new RowStore(join.left().types());
+    try (Operator input = factory.create(join.left())) {
+      return collect(input, outer, few.rowsMax()) && read(outer);
+    }
+  }
+
+  /** Looks up the partners of the outer rows; false when the hash join has to find them. */
+  boolean read(RowStore outer) {
+    try (var loop = new NestedLoopOperator(few.loop(), factory, new StoredRowsOperator(outer))) {
+      if (!collect(loop, rows, few.pairsMax())) {
+        return false;
+      }
+    }
+    memory.set(rows.retainedBytes());
+    return true;
+  }
+
+  /** Reads all rows of an input; false when they are too many, or one of them fails. */
+  private boolean collect(Operator input, RowStore rows, long rowsMax) {
+    try {
+      for (Batch batch = input.next(); batch != null; batch = input.next()) {
         rows.append(batch);
-        if (rows.rowCount() > few.pairsMax() || memory.isLarge(rows.retainedBytes())) {
+        if (rows.rowCount() > rowsMax || memory.isLarge(rows.retainedBytes())) {
           return false;
         }
       }
@@ -48,7 +83,6 @@ final class LookedUpPairs implements AutoCloseable {
       }
       throw e;
     }
-    memory.set(rows.retainedBytes());
     return true;
   }
 
@@ -57,7 +91,7 @@ final class LookedUpPairs implements AutoCloseable {
     PhysicalPlan.NestedLoop loop = few.loop();
     List<Expr> columns = new ArrayList<>();
     loop.types().forEach(type -> columns.add(new Expr.Input(columns.size(), type)));
-    Collections.rotate(columns, loop.right().types().size());
+    Collections.rotate(columns, few.isOfLeft() ? 0 : loop.right().types().size());
     return new ProjectOperator(new StoredRowsOperator(rows), columns, factory.expressions());
   }
 

@@ -328,6 +328,15 @@ final class SharedInput implements AutoCloseable {
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
     JoinFilters handed = JoinFilters.of(join, filters);
     JoinBuild kept = givenRight == null ? factory.builds().of(join) : null;
+    FewOuterRows.Paired paired = join.ifFew() instanceof FewOuterRows.Paired each ? each : null;
+    if (paired != null && paired.isOfLeft() && kept == null && factory.context().hasTables()) {
+      var pairs = new LookedUpPairs(paired, factory);
+      if (pairs.readForLeft(join)) {
+        noteSubstitute(join, paired.loop());
+        lookedUp = pairs;
+        return new Chain(pairs::start, null);
+      }
+    }
     LeftRowsFirst first =
         kept == null && givenRight == null && LeftRowsFirst.isWorth(join, handed, factory)
             ? new LeftRowsFirst(join, factory, alone(join.left(), factory, handed.left()))
@@ -341,6 +350,12 @@ final class SharedInput implements AutoCloseable {
     JoinBuild build = kept != null ? kept : build(join, ofRight);
     builds.add(build);
     PartitionedJoin files = build.partitioned();
+    if (join.ifFew() instanceof FewOuterRows.Crowded(PhysicalPlan.NestedLoop loop, long rowsMax)
+        && (files != null || build.rows().rowCount() > rowsMax)) {
+      noteSubstitute(join, loop);
+      Operator left = first == null ? alone(join.left(), factory, handed.left()) : first;
+      return new Chain(() -> new NestedLoopOperator(loop, factory, left), null);
+    }
     if (files != null) {
       files.withLeft(first == null ? alone(join.left(), factory, handed.left()) : first);
       return new Chain(() -> files, null);
@@ -349,7 +364,8 @@ final class SharedInput implements AutoCloseable {
       return tested(join, join.right(), new StoredRowsOperator(build.rows()), few);
     }
     // Keys from above may leave fewer left rows than the look-ups would find.
-    if (join.ifFew() instanceof FewOuterRows.Paired paired
+    if (paired != null
+        && !paired.isOfLeft()
         && handed.left().isEmpty()
         && build.rows().rowCount() <= paired.rowsMax()) {
       noteSubstitute(join, paired.loop());
@@ -359,9 +375,14 @@ final class SharedInput implements AutoCloseable {
         return new Chain(pairs::start, null);
       }
     }
-    if (first != null) {
-      return new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null);
-    }
+    return first != null
+        ? new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null)
+        : probed(join, build, handed, kept != null, wanted);
+  }
+
+  /** The left rows of a join, narrowed by its right rows and passed through its tables. */
+  private Chain probed(
+      HashJoin join, JoinBuild build, JoinFilters handed, boolean isKept, @Nullable BitSet wanted) {
     List<JoinTable> tables = build.tables();
     if (JoinFilters.isOneByOne(join, tables)) {
       return new Chain(
@@ -377,8 +398,7 @@ final class SharedInput implements AutoCloseable {
     List<KeyFilter> ofLeft = handed.left();
     if (tables.size() == 1) {
       // The rows of a kept build are not gone through again for each run.
-      ofLeft =
-          kept == null ? handed.leftWith(build, factory) : handed.leftWith(join, tables.getFirst());
+      ofLeft = isKept ? handed.leftWith(join, tables.getFirst()) : handed.leftWith(build, factory);
     }
     Chain left = chain(join.left(), ofLeft, null);
     return new Chain(

@@ -16,13 +16,21 @@ public sealed interface FewOuterRows {
   record Tested(Expr test, long rowsMax) implements FewOuterRows {}
 
   /**
-   * For a join that gives pairs, whose outer rows are the right ones.
+   * For a join that gives pairs.
    *
-   * @param loop the join with its sides exchanged, in which an index finds each row's partners
+   * @param loop the join with the outer rows on its left, in which an index finds their partners
+   * @param isOfLeft whether the outer rows are the left ones of the hash join
    * @param pairsMax with more pairs the join costs less
    */
-  record Paired(PhysicalPlan.NestedLoop loop, long rowsMax, long pairsMax)
+  record Paired(PhysicalPlan.NestedLoop loop, boolean isOfLeft, long rowsMax, long pairsMax)
       implements FewOuterRows {}
+
+  /**
+   * The other way round: the join compares all pairs because its right rows were taken to be few.
+   *
+   * @param loop looks them up for each left row, if they are more than {@code rowsMax}
+   */
+  record Crowded(PhysicalPlan.NestedLoop loop, long rowsMax) implements FewOuterRows {}
 
   /**
    * For an inner or semi join by one key, of which each value has many left rows. Few right rows do

@@ -23,6 +23,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.PossibleValues;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TupleId;
@@ -253,7 +254,7 @@ public final class ScanBounds {
                   bound.comparison(),
                   value,
                   ScanOrder.isSame(BuiltinTypes.TEXT, bound.value().type()));
-      if (range == null || !narrow(ranges, range)) {
+      if (range == null ? !PossibleValues.areListedBy(bound.value()) : !narrow(ranges, range)) {
         return null;
       }
     }

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
@@ -18,6 +17,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.PossibleValues;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -25,6 +25,9 @@ import org.orrery.sql.function.ScalarKernel;
 
 /** What the operators of {@code ltree} say of a path: descendants are a range, ancestors a list. */
 public final class PathBounds {
+
+  /** The list of a path's ancestors grows with the square of its length. */
+  private static final int ANCESTORS_BYTES_MAX = 1 << 20;
 
   private PathBounds() {}
 
@@ -59,10 +62,7 @@ public final class PathBounds {
         .collect(Collectors.joining("."));
   }
 
-  /**
-   * The list of a path's ancestors, for a column of an index. The list grows with the square of the
-   * path's length, so a scan does better without.
-   */
+  /** The list of a path's ancestors, for a column of an index. A scan does better without. */
   public static List<Bound> ofAncestors(TableScan scan, Expr conjunct) {
     if (!(conjunct instanceof Expr.Call(FunctionDef function, List<Expr> operands, var _))) {
       return List.of();
@@ -121,7 +121,7 @@ public final class PathBounds {
   }
 
   /** Gives the empty path, a path itself, and all paths between them. */
-  record Ancestors() implements ScalarKernel {
+  record Ancestors() implements ScalarKernel, PossibleValues {
     @Override
     public void evaluate(
         EvaluationContext context,
@@ -136,8 +136,8 @@ public final class PathBounds {
     }
 
     private static ArrayValue of(String path) {
-      int count = 2 + (int) path.chars().filter(c -> c == '.').count();
-      HeapGuard.require((long) count * path.length());
+      int all = 2 + (int) path.chars().filter(c -> c == '.').count();
+      int count = (long) all * path.length() > ANCESTORS_BYTES_MAX ? 0 : all;
       Vector paths = Vector.allocate(BuiltinTypes.LTREE.kind(), count);
       int end = path.length();
       for (int i = 0; i < count; i++) {

@@ -11,6 +11,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.SubqueryFinder;
 
 /**
  * What connects the inputs of a chain of joins, and how many rows a join of two parts of the chain
@@ -43,6 +44,9 @@ public final class JoinGraph {
   private final List<Equal> classes = new ArrayList<>();
   private final List<Condition> others = new ArrayList<>();
 
+  /** The columns of each set of inputs that equalities tie together. */
+  private final List<ImmutableBitSet> islands;
+
   public JoinGraph(List<ImmutableBitSet> inputs, List<RexNode> conjuncts) {
     this.inputs = inputs;
     for (RexNode conjunct : conjuncts) {
@@ -59,6 +63,36 @@ public final class JoinGraph {
         others.add(new Condition(conjunct, read));
       }
     }
+    this.islands = new ArrayList<>(inputs);
+    classes.forEach(each -> tie(each.places));
+    others.stream().filter(each -> each.rex.isA(SqlKind.EQUALS)).forEach(each -> tie(each.read));
+  }
+
+  private void tie(ImmutableBitSet columns) {
+    List<ImmutableBitSet> tied = islands.stream().filter(columns::intersects).toList();
+    islands.removeAll(tied);
+    islands.add(ImmutableBitSet.union(tied));
+  }
+
+  /**
+   * The columns by which two parts meet where no order of joins has an equality for it: in an
+   * array, a range, a pattern or an OR. None for one inequality, which leaves half of all pairs.
+   */
+  private ImmutableBitSet bridge(ImmutableBitSet left, ImmutableBitSet right) {
+    ImmutableBitSet read = ImmutableBitSet.of();
+    int limitCount = 0;
+    for (Condition each : others) {
+      if (each.read.intersects(left)
+          && each.read.intersects(right)
+          && left.union(right).contains(each.read)
+          && !each.rex.isA(List.of(SqlKind.NOT_EQUALS, SqlKind.NOT))
+          && !SubqueryFinder.hasSubquery(each.rex)
+          && islands.stream().noneMatch(island -> island.contains(each.read))) {
+        read = read.union(each.read);
+        limitCount += each.rex.isA(SqlKind.ORDER_COMPARISON) ? 1 : 2;
+      }
+    }
+    return limitCount < 2 ? ImmutableBitSet.of() : read;
   }
 
   private void add(RexCall call, RexInputRef a, RexInputRef b) {
@@ -140,11 +174,12 @@ public final class JoinGraph {
     return read.build();
   }
 
-  /** Whether something of one part must be equal to something of another. */
+  /** Whether something of one part must be equal to something of another, or meet it. */
   public boolean areConnected(ImmutableBitSet left, ImmutableBitSet right) {
     return classes.stream()
             .anyMatch(each -> each.places.intersects(left) && each.places.intersects(right))
-        || others.stream().anyMatch(each -> each.connects(left, right));
+        || others.stream().anyMatch(each -> each.connects(left, right))
+        || !bridge(left, right).isEmpty();
   }
 
   /**
@@ -173,12 +208,22 @@ public final class JoinGraph {
         share *= Selectivity.UNKNOWN;
       }
     }
-    return equal.isEmpty()
-        ? share
-        : share
-            * estimates.equalShare(
-                compared(equal, left, estimates, sources),
-                compared(equal, right, estimates, sources));
+    if (!equal.isEmpty()) {
+      return share
+          * estimates.equalShare(
+              compared(equal, left, estimates, sources),
+              compared(equal, right, estimates, sources));
+    }
+    List<ImmutableBitSet> met = List.of(bridge(left, right));
+    if (met.getFirst().isEmpty()) {
+      return share;
+    }
+    // A value is taken to meet some values of the side that has fewer.
+    double values =
+        Math.min(
+            estimates.values(first(met, left, sources)),
+            estimates.values(first(met, right, sources)));
+    return Math.min(share, Selectivity.ELEMENTS / values);
   }
 
   /**

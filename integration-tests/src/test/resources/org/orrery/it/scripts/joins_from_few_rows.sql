@@ -1,0 +1,117 @@
+-- A join without a key looks up the partners of its few rows, on whichever side they are written.
+create extension if not exists ltree;
+create table item (id int primary key, grp int, path ltree, ids int[], span int4range, words tsvector);
+insert into item select g, g % 1200, ('a.b' || g % 1000 || case when g > 1000 then '.c' || g else '' end)::ltree, array[g, g + 1],
+  int4range(g, g + 2), ('w' || g)::tsvector from generate_series(1, 12000) g;
+--> 12000 rows
+insert into item values (-1, 5, null, null, null, null), (-2, 5, 'z', '{}', 'empty', '');
+--> 2 rows
+create index on item (grp);
+create index on item using gist (path);
+create index on item using gin (ids);
+create index on item using gist (span);
+create index on item using gin (words);
+create table visit (id int primary key, x int, y int);
+insert into visit select g, nullif(g * 7, 21), g % 4 * 7 from generate_series(1, 40000) g;
+--> 40000 rows
+analyze item, visit;
+create function rows_read(plan jsonb) returns numeric language sql as $$
+  select coalesce(sum((greatest((node ->> 'Actual Rows')::numeric, 1) + coalesce((node ->> 'Rows Removed by Filter')::numeric, 0)) * (node ->> 'Actual Loops')::numeric), 0)
+  from jsonb_path_query(plan, 'strict $.** ? (exists (@."Relation Name"))') node $$;
+create function outcome(query text, out answer text, out reads_little bool) language plpgsql as $$
+declare plan jsonb;
+begin
+  execute 'select (count(*), sum(a.id), sum(b.id)) from ' || query into answer;
+  execute 'explain (analyze, format json) select a.id, b.id from ' || query into plan;
+  reads_little := rows_read(plan) < 5000;
+end $$;
+select c, side, o.* from unnest(array['a.path @> b.path', 'a.ids && b.ids', 'a.span && b.span']) c, unnest('{a,b}'::text[]) side,
+  outcome(format('item a join item b on %s where %s.grp = 5', c, side)) o order by c collate "C", side;
+--> (c text, side text, answer text, reads_little bool)
+--> a.ids && b.ids | a | (30,162150,162150) | t
+--> a.ids && b.ids | b | (30,162150,162150) | t
+--> a.path @> b.path | a | (22,54103,120103) | t
+--> a.path @> b.path | b | (20,58093,108093) | t
+--> a.span && b.span | a | (30,162150,162150) | t
+--> a.span && b.span | b | (30,162150,162150) | t
+select * from outcome($$item a join item b on a.words @@ ('w' || b.id)::tsquery where b.grp = 6$$);
+--> (answer text, reads_little bool)
+--> (10,54060,54060) | t
+-- Nothing tells the planner that a range has few rows.
+select q, o.* from unnest(array[
+  'visit a join item b on b.span @> a.x where a.id < 9',
+  'item b join visit a on b.ids @> array[a.x] where a.id between 1 and 8',
+  'visit a left join item b on b.span @> a.x where a.id < 9',
+  'item b right join visit a on b.id between a.x and a.x + 1 where a.id < 9',
+  'visit a join item b on b.id = a.x or b.id = a.y where a.id < 9',
+  'visit a left join item b on b.id = a.x or b.id = a.y where a.id < 9',
+  'visit a join item b on b.span @> a.x where a.id < 0']) q, outcome(q) o;
+--> (q text, answer text, reads_little bool)
+--> visit a join item b on b.span @> a.x where a.id < 9 | (14,66,455) | t
+--> item b join visit a on b.ids @> array[a.x] where a.id between 1 and 8 | (14,66,455) | t
+--> visit a left join item b on b.span @> a.x where a.id < 9 | (15,69,455) | t
+--> item b right join visit a on b.id between a.x and a.x + 1 where a.id < 9 | (15,69,469) | t
+--> visit a join item b on b.id = a.x or b.id = a.y where a.id < 9 | (11,54,294) | t
+--> visit a left join item b on b.id = a.x or b.id = a.y where a.id < 9 | (11,54,294) | t
+--> visit a join item b on b.span @> a.x where a.id < 0 | (0,,) | t
+-- Arrays of keys, and a condition without a key in a chain of joins.
+select q, o.* from unnest(array[
+  'visit a join item b on a.id = any (b.ids) where b.id < 9',
+  'item c join visit a on a.x = c.id join item b on a.id = any (b.ids) where b.id = 2',
+  'item b left join visit a on a.id = any (b.ids) where b.id < 9',
+  'visit a join item b on b.id = 1 where exists (select from item c where a.id = any (c.ids) and c.id = 5)',
+  'visit a join item b on b.id = 1 where a.id < 9 and not exists (select from item c where c.span @> a.x)']) q, outcome(q) o;
+--> (q text, answer text, reads_little bool)
+--> visit a join item b on a.id = any (b.ids) where b.id < 9 | (16,80,72) | t
+--> item c join visit a on a.x = c.id join item b on a.id = any (b.ids) where b.id = 2 | (1,2,2) | t
+--> item b left join visit a on a.id = any (b.ids) where b.id < 9 | (18,80,69) | t
+--> visit a join item b on b.id = 1 where exists (select from item c where a.id = any (c.ids) and c.id = 5) | (2,11,2) | t
+--> visit a join item b on b.id = 1 where a.id < 9 and not exists (select from item c where c.span @> a.x) | (1,3,1) | t
+select count(*), sum(id) from visit a where not exists (select from item c where a.x = any (c.ids || null::int) and c.grp = 5);
+--> (count int8, sum int8)
+--> 39998 | 800018627
+-- Few right rows are compared with each left row; if they prove to be many, they are looked up after all.
+create function most_loops(query text) returns numeric language plpgsql as $$
+declare plan jsonb;
+begin
+  execute 'explain (analyze, format json) ' || query into plan;
+  return (select max(loops::numeric) from jsonb_path_query(plan, 'strict $.** ? (exists (@."Relation Name"))."Actual Loops"') loops);
+end $$;
+select most_loops('select a.id, b.id from item a left join item b on b.path @> a.path and b.id in (5, 6)') < 10 as is_compared;
+--> (is_compared bool)
+--> t
+select count(*), count(b.id) from item a left join item b on b.path @> a.path and b.id in (5, 6);
+--> (count int8, count int8)
+--> 12002 | 24
+select count(*) from item a where not exists (select from item b where b.path @> a.path and b.id in (5, 6, -1));
+--> (count int8)
+--> 11978
+update item set grp = 7 where id between 2000 and 2120;
+--> 121 rows
+select count(*), count(b.id) from item a left join item b on b.path @> a.path and b.grp = 7 and b.id % 9 > 0 where a.id < 4000;
+--> (count int8, count int8)
+--> 4001 | 115
+-- Too many rows, too many partners, and rows without a partner that count.
+select q, (outcome(q)).answer from unnest(array[
+  'visit a join item b on b.span @> a.x where a.id < 500',
+  'visit a join item b on b.id between a.x and a.x + 900 where a.id < 9',
+  'visit a left join item b on b.id = a.x or b.id = a.y where a.id < 500',
+  '(select * from visit where id < 9) a right join item b on b.span @> a.x',
+  '(select * from visit where id < 9) a full join item b on b.id = a.x and b.span @> a.y']) q;
+--> (q text, answer text)
+--> visit a join item b on b.span @> a.x where a.id < 500 | (996,249494,1745960)
+--> visit a join item b on b.id between a.x and a.x + 900 where a.id < 9 | (6307,29733,3046281)
+--> visit a left join item b on b.id = a.x or b.id = a.y where a.id < 500 | (871,218494,878458)
+--> (select * from visit where id < 9) a right join item b on b.span @> a.x | (12002,66,72005997)
+--> (select * from visit where id < 9) a full join item b on b.id = a.x and b.span @> a.y | (12008,36,72005997)
+select count(*) from visit a join item b on b.span @> (10 / a.y) where a.id < 9;
+--> ERROR | 22012 | division by zero
+-- A path with too many ancestors for a list.
+delete from item where id > 1100;
+--> 10900 rows
+drop index item_path_idx;
+create index on item (path);
+select id from item where path @> ('a.b5.c1005' || repeat('.x', 20000))::ltree order by 1;
+--> (id int4)
+--> 5
+--> 1005
