@@ -109,3 +109,16 @@ SELECT lo_get(471100);
 SELECT lo_unlink(471100);
 --> ERROR | 42704 | large object 471100 does not exist
 DROP ROLE blob_owner;
+-- Short reads across pages, in holes and at the end.
+SELECT lo_from_bytea(77001, 'abc'), lo_put(77001, 49150, 'wxyz');
+--> (lo_from_bytea oid, lo_put void)
+--> 77001 | «»
+SELECT lo_get(77001, 1, 2), lo_get(77001, 1, 4), lo_get(77001, 16383, 2), lo_get(77001, 32767, 2), lo_get(77001, 49149, 4);
+--> (lo_get bytea, lo_get bytea, lo_get bytea, lo_get bytea, lo_get bytea)
+--> \x6263 | \x62630000 | \x0000 | \x0000 | \x00777879
+SELECT lo_get(77001, 49152, 2), lo_get(77001, 49152, 3), lo_get(77001, 49154, 1), lo_get(77001, 70000, 1), lo_get(77001, 4000000000000, 1);
+--> (lo_get bytea, lo_get bytea, lo_get bytea, lo_get bytea, lo_get bytea)
+--> \x797a | \x797a | \x | \x | \x
+SELECT lo_unlink(77001);
+--> (lo_unlink int4)
+--> 1

@@ -38,7 +38,12 @@ final class LargeObjectStore {
   private record Planned(PlannedStatement plan, Catalog catalog, PlanBasis basis) {}
 
   /** A piece of an object. */
-  record Page(long number, byte[] data) {}
+  record Page(long number, byte[] data) {
+    /** The offset behind its last byte. */
+    long end() {
+      return number * PAGE_BYTES + data.length;
+    }
+  }
 
   private List<List<@Nullable Object>> run(
       String sql, List<SqlType> types, @Nullable Object... values) {
@@ -154,12 +159,13 @@ final class LargeObjectStore {
         .toList();
   }
 
-  /** Length in bytes. */
+  /** Length in bytes. Only the last page's data is read. */
   long size(int oid) {
     var last =
         run(
             "SELECT page, length(data) FROM pg_toast.large_object_page"
-                + " WHERE loid = $1 ORDER BY page DESC LIMIT 1",
+                + " WHERE loid = $1"
+                + " AND page = (SELECT max(page) FROM pg_toast.large_object_page WHERE loid = $1)",
             List.of(OID),
             Integer.toUnsignedLong(oid));
     return last.isEmpty()
@@ -169,15 +175,22 @@ final class LargeObjectStore {
 
   /** At most {@code length} bytes from an offset on; fewer at the end. */
   byte[] read(int oid, long offset, long length) {
-    long end = Math.min(size(oid), offset + length);
+    // Most reads are short and end inside of a page, so they need not know the object's size.
+    long wanted = offset + length;
+    List<Page> near =
+        length > 0 && length <= PAGE_BYTES
+            ? pages(oid, offset / PAGE_BYTES, (wanted - 1) / PAGE_BYTES)
+            : List.of();
+    boolean isInside = !near.isEmpty() && near.getLast().end() >= wanted;
+    long end = isInside ? wanted : Math.min(size(oid), wanted);
     if (end <= offset) {
       return new byte[0];
     }
     byte[] result = HeapGuard.allocate(end - offset, () -> new byte[(int) (end - offset)]);
-    for (Page page : pages(oid, offset / PAGE_BYTES, (end - 1) / PAGE_BYTES)) {
+    for (Page page : isInside ? near : pages(oid, offset / PAGE_BYTES, (end - 1) / PAGE_BYTES)) {
       long start = page.number() * PAGE_BYTES;
       long from = Math.max(offset, start);
-      long to = Math.min(end, start + page.data().length);
+      long to = Math.min(end, page.end());
       if (from < to) {
         System.arraycopy(
             page.data(), (int) (from - start), result, (int) (from - offset), (int) (to - from));
