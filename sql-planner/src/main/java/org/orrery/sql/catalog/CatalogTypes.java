@@ -111,9 +111,10 @@ final class CatalogTypes {
     return found.equals(rows) ? this : next(entries.values(), found);
   }
 
-  /** Whether this version only adds defined types to another, so that no entry needs new links. */
-  boolean addsTo(CatalogTypes before) {
-    return rows.equals(before.rows) && types.entrySet().containsAll(before.types.entrySet());
+  /** Whether this version only adds and removes defined types, so that no entry needs new links. */
+  boolean replacesNone(CatalogTypes before) {
+    return rows.equals(before.rows)
+        && before.types.values().stream().allMatch(type -> known(type) == type);
   }
 
   /** False when no column and no other type holds values of a row type. */

@@ -316,7 +316,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
                   : removals.contains(key) ? null : relations.get(oid);
             });
     Map<CatalogObject.Key, Stored> changed = new LinkedHashMap<>();
-    if (nextTypes != types && !nextTypes.addsTo(types)) {
+    if (nextTypes != types && !nextTypes.replacesNone(types)) {
       stored.forEach(
           (key, each) -> {
             Stored linked = each.linkedTo(nextTypes);

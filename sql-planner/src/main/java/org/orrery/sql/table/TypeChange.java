@@ -85,7 +85,10 @@ public final class TypeChange {
   public boolean prepare(Supplier<CatalogChange> change) {
     List<TableEntry> tables =
         session.lockAll(
-            _ -> users().isEmpty() ? List.of() : List.copyOf(outdated(change.get())),
+            _ ->
+                users().isEmpty()
+                    ? List.of()
+                    : List.copyOf(outdated(change.get().appliedTo(session.catalog()))),
             LockMode.ACCESS_EXCLUSIVE);
     for (TableEntry table : tables) {
       storeMissingValues(TableTree.table(session.catalog(), table.oid()));
@@ -103,9 +106,9 @@ public final class TypeChange {
       session.apply(change);
       return;
     }
-    Set<TableEntry> outdated = outdated(change);
     CatalogValue before = session.catalog();
     CatalogValue after = change.appliedTo(before);
+    Set<TableEntry> outdated = outdated(after);
     var constants = new ChangedConstants(before, after, session.planning().evaluation().format());
     for (CatalogEntry user : users) {
       CatalogEntry kept = after.entry(CatalogKeys.of(user));
@@ -207,8 +210,7 @@ public final class TypeChange {
   }
 
   /** The tables whose stored values would mean something else after a change. */
-  private Set<TableEntry> outdated(CatalogChange change) {
-    CatalogValue after = change.appliedTo(session.catalog());
+  private Set<TableEntry> outdated(CatalogValue after) {
     var tables = new LinkedHashSet<TableEntry>();
     for (int type : typeOids) {
       for (Dependencies.StoredColumn use : session.catalog().dependencies().columnsOfType(type)) {
