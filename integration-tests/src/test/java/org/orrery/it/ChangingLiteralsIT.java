@@ -31,7 +31,21 @@ class ChangingLiteralsIT extends HypertableSession {
           "CREATE TABLE p%d PARTITION OF parts FOR VALUES FROM ('n%1$d') TO ('n%d')"
               .formatted(i, i + 1));
     }
-    execute("INSERT INTO parts SELECT name FROM u");
+    execute(
+        "INSERT INTO parts SELECT name FROM u",
+        "CREATE EXTENSION ltree",
+        "CREATE TABLE d AS SELECT id / 2 AS a, id AS b, jsonb_build_object(name, id) AS doc,"
+            + " ARRAY[id] AS tags, int4range(id, id + 2) AS span, ('top.' || name)::ltree AS path,"
+            + " to_timestamp(id * 1000) AS at FROM u",
+        "CREATE INDEX ON d (b, a)",
+        "CREATE INDEX ON d USING gin (doc)",
+        "CREATE INDEX ON d USING gin (tags)",
+        "CREATE INDEX ON d USING gist (span)",
+        "CREATE INDEX ON d USING gist (path)",
+        "CREATE INDEX ON d (at)",
+        "CREATE TABLE h (at timestamptz NOT NULL)",
+        "SELECT create_hypertable('h', by_range('at', interval '100000 s'))",
+        "INSERT INTO h SELECT at FROM d");
   }
 
   @ParameterizedTest
@@ -41,6 +55,15 @@ class ChangingLiteralsIT extends HypertableSession {
         "u WHERE name LIKE 'n#00%' OR id = 1",
         "u WHERE about ILIKE '%#000z%' OR about LIKE '%#001z%'",
         "u WHERE mail LIKE '%#000'",
+        "d WHERE (b, a) > (#000, #) ORDER BY b, a LIMIT 5",
+        "d WHERE doc @> '{\"n#000\": #000}' OR doc ? 'n#001'",
+        "d WHERE tags && ARRAY[#000, #001]",
+        "d WHERE tags @> '{#000}'",
+        "d WHERE span @> #005",
+        "d WHERE path <@ 'top.n#000'",
+        "d WHERE path @> 'top.n#000.x'",
+        "d WHERE at BETWEEN to_timestamp(#000000) AND to_timestamp(#000000) + interval '1 hour'",
+        "h WHERE at = to_timestamp(#000000)",
         "parts WHERE name LIKE 'n#0%'",
         "u WHERE id = ANY (ARRAY[#000, #001])",
         "u WHERE f BETWEEN #000.5 AND #002",

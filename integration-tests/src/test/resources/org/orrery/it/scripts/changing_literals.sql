@@ -275,3 +275,96 @@ CALL day('2026-01-32', NULL);
 --> ERROR | 22008 | date/time field value out of range: "2026-01-32"
 --> position: 10
 --> hint: Perhaps you need a different "datestyle" setting.
+-- Pages that begin behind a row.
+SELECT id FROM u WHERE (f, id) > (0.5, 1) ORDER BY 1;
+--> (id int4)
+--> 2
+--> 3
+--> 5
+SELECT id FROM u WHERE (f, id) > (0.1, 2) ORDER BY 1;
+--> (id int4)
+--> 1
+--> 2
+--> 3
+--> 5
+SELECT id FROM u WHERE (f, id) > (0.5, 1.5) ORDER BY 1;
+--> (id int4)
+--> 2
+--> 3
+--> 5
+SELECT id FROM u WHERE (code, id) = ('b', 3);
+--> (id int4)
+--> 3
+SELECT id FROM u WHERE (code, id) = ('ab    ', 1);
+--> (id int4)
+--> 1
+SELECT id FROM u WHERE (code, id) = ('a', 'b');
+--> ERROR | 22P02 | invalid input syntax for type integer: "b"
+--> position: 43
+SELECT id FROM u WHERE (code, id) = ('a', 1, 2);
+--> ERROR | 42601 | unequal number of entries in row expressions
+--> position: 35
+SELECT id FROM u WHERE (code, id) = ('b', 2, 3);
+--> ERROR | 42601 | unequal number of entries in row expressions
+--> position: 35
+-- Containment and times.
+CREATE TABLE d (doc jsonb, tags text[], span int8range, at timestamptz, day date);
+INSERT INTO d VALUES ('{"a": 1}', '{x,y}', '[1,5)', '1970-01-01 00:01+00', '1970-01-02'), ('["b"]', '{}', 'empty', 'infinity', NULL);
+--> 2 rows
+SELECT doc FROM d WHERE doc @> '{"a": 2}' OR doc ? 'b';
+--> (doc jsonb)
+--> ["b"]
+SELECT doc FROM d WHERE doc @> '{"a": 1.0}' OR doc ? 'c';
+--> (doc jsonb)
+--> {"a": 1}
+SELECT doc FROM d WHERE doc @> '{"a"' OR doc ? 'c';
+--> ERROR | 22P02 | invalid input syntax for type json
+--> position: 32
+--> detail: The input string ended unexpectedly.
+--> context: JSON data, line 1: {"a"
+SELECT tags FROM d WHERE tags <@ ARRAY['x', 'y'] ORDER BY 1;
+--> (tags _text)
+--> {}
+--> {x,y}
+SELECT tags FROM d WHERE tags <@ ARRAY['z', 'x'] ORDER BY 1;
+--> (tags _text)
+--> {}
+SELECT span FROM d WHERE span @> 1;
+--> ERROR | 42883 | operator does not exist: int8range @> integer
+--> position: 31
+--> hint: No operator matches the given name and argument types. You might need to add explicit type casts.
+SELECT span FROM d WHERE span @> 2;
+--> ERROR | 42883 | operator does not exist: int8range @> integer
+--> position: 31
+--> hint: No operator matches the given name and argument types. You might need to add explicit type casts.
+SELECT span FROM d WHERE span @> 7::int8;
+--> (span int8range)
+SELECT span FROM d WHERE span @> 2::int8;
+--> (span int8range)
+--> [1,5)
+SELECT span FROM d WHERE span && '[5,6)';
+--> (span int8range)
+SELECT span FROM d WHERE span && '[4,6)';
+--> (span int8range)
+--> [1,5)
+SELECT doc FROM d WHERE at <= to_timestamp(59);
+--> (doc jsonb)
+SELECT doc FROM d WHERE at <= to_timestamp(60);
+--> (doc jsonb)
+--> {"a": 1}
+SELECT doc FROM d WHERE at <= to_timestamp(59.5);
+--> (doc jsonb)
+SELECT doc FROM d WHERE at > now() - interval '1 year';
+--> (doc jsonb)
+--> ["b"]
+SELECT doc FROM d WHERE at > now() - interval '1000 years' ORDER BY 1;
+--> (doc jsonb)
+--> ["b"]
+--> {"a": 1}
+SELECT doc FROM d WHERE at > now() - interval '100000 years' ORDER BY 1;
+--> ERROR | 22008 | timestamp out of range
+SELECT doc FROM d WHERE day = date '1970-01-01' + interval '1 hour';
+--> (doc jsonb)
+SELECT doc FROM d WHERE day = date '1970-01-03' + interval '-24 hours';
+--> (doc jsonb)
+--> {"a": 1}

@@ -130,6 +130,8 @@ class SimpleQueriesTest {
           """
           t WHERE a LIKE '#%' AND b LIKE 'x%' | t WHERE a LIKE $1 AND b LIKE 'x%'
           t WHERE a LIKE '3%' OR a LIKE '%#' OR a ILIKE '#' | t WHERE a LIKE '3%' OR a LIKE $1 OR a ILIKE $2
+          t WHERE (a, b) > (#, '#') AND c @> '[#]' | t WHERE (a, b) > ($1, $2) AND c @> $3
+          t WHERE a > now() - '#h'::interval AND a < b + 3 | t WHERE a > now() - $1::interval AND a < b + 3
           t WHERE a = 1 LIMIT 5 OFFSET # | t WHERE a = $1 LIMIT 5 OFFSET $2
           t WHERE a = ANY (ARRAY[#, 1]) | t WHERE a = ANY (ARRAY[$1::pg_catalog.int4, 1])
           t WHERE a = 1 UNION SELECT FROM t WHERE a = # | t WHERE a = 1 UNION SELECT FROM t WHERE a = $1

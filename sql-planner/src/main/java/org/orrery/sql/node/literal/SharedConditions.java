@@ -17,6 +17,13 @@ final class SharedConditions {
 
   private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
 
+  /** Operators that indexes by terms and by ranges answer. */
+  private static final Set<String> CONTAINMENTS = Set.of("@>", "<@", "&&", "?");
+
+  private static final Set<String> TIME_SUMS = Set.of("+", "-");
+
+  private static final Set<String> TIMES = Set.of("now", "to_timestamp");
+
   private static final Set<String> JSON_STEPS = Set.of("->", "->>", "#>", "#>>");
 
   private static final Set<String> LETTER_CASES = Set.of("lower", "upper");
@@ -51,7 +58,7 @@ final class SharedConditions {
       case Expression.OperatorCall(var operator, var left, Expression.StringLiteral right, int at)
           when operator.schema().isEmpty() && operator.symbol().equals("=") && isOfColumn(left) ->
           new Expression.OperatorCall(operator, left, values.value(right), at);
-      case Expression.OperatorCall call -> SharedValues.operands(call, COMPARISONS, this::compared);
+      case Expression.OperatorCall call -> operator(call);
       case Expression.Between between when between.operand() instanceof Expression.ColumnRef ->
           new Expression.Between(
               between.operand(),
@@ -76,10 +83,51 @@ final class SharedConditions {
     return operands.stream().map(each -> replaced(each, areConjuncts)).toList();
   }
 
+  private Expression operator(Expression.OperatorCall call) {
+    if (call.left() instanceof Expression.Row) {
+      return taken.ifChanging(() -> rows(call));
+    }
+    return CONTAINMENTS.contains(call.operator().symbol())
+        ? taken.ifChanging(() -> SharedValues.operands(call, CONTAINMENTS, this::contained))
+        : SharedValues.operands(call, COMPARISONS, this::compared);
+  }
+
+  /** A comparison of several columns, by which the next page begins behind the last row. */
+  private Expression rows(Expression.OperatorCall call) {
+    if (!(call.left() instanceof Expression.Row columns
+        && call.right() instanceof Expression.Row(var fields, boolean explicit, int position)
+        && call.operator().schema().isEmpty()
+        && COMPARISONS.contains(call.operator().symbol())
+        && columns.fields().stream().allMatch(Expression.ColumnRef.class::isInstance))) {
+      return call;
+    }
+    var shared =
+        new Expression.Row(fields.stream().map(values::operand).toList(), explicit, position);
+    return new Expression.OperatorCall(call.operator(), columns, shared, call.position());
+  }
+
+  private Expression contained(Expression value) {
+    return SharedValues.isLiteral(value) ? values.alone(value) : array(value);
+  }
+
   private Expression compared(Expression value) {
-    return value instanceof Expression.ScalarSubquery
-        ? taken.ifChanging(() -> subquery(value))
-        : values.operand(value);
+    if (SharedValues.isLiteral(value)) {
+      return values.operand(value);
+    }
+    return taken.ifChanging(() -> isTime(value) ? values.term(value) : subquery(value));
+  }
+
+  /** Whether a value is a sum of literals with types, the present time and numbers of seconds. */
+  private static boolean isTime(Expression value) {
+    return switch (value) {
+      case Expression.OperatorCall(var operator, var left, Expression right, int _) ->
+          TIME_SUMS.contains(operator.symbol()) && left != null && isTime(left) && isTime(right);
+      case Expression.FunctionCall call ->
+          TIMES.contains(call.name().getLast())
+              && call.arguments().stream().allMatch(each -> SharedValues.isLiteral(each.value()));
+      case Expression.TypeCast _ -> SharedValues.isLiteral(value);
+      default -> value instanceof Expression.SqlValueFunction;
+    };
   }
 
   /** Of EXISTS or a subquery of one value; any other expression stays. */

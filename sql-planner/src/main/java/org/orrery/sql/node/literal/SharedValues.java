@@ -188,7 +188,7 @@ final class SharedValues {
   }
 
   /** Within arithmetic a literal keeps the type that it has by itself. */
-  private Expression term(Expression expression) {
+  Expression term(Expression expression) {
     return switch (expression) {
       case Expression.OperatorCall(var operator, var left, Expression right, int position)
           when left != null ->
