@@ -58,12 +58,18 @@ select q, o.* from unnest(array[
 select q, o.* from unnest(array[
   'visit a join item b on a.id = any (b.ids) where b.id < 9',
   'item c join visit a on a.x = c.id join item b on a.id = any (b.ids) where b.id = 2',
+  'visit a join visit c on c.id = a.x left join item b on b.span @> c.x where a.id < 9',
+  '(select v.id, i.id as b from visit v left join item i on i.span @> v.x order by v.id limit 5) a join item b on b.id = a.b',
+  '(select i.id, v.id as v from item i join visit v on v.id = any (i.ids) order by i.id, v.id limit 5) a join item b on b.id = a.v',
   'item b left join visit a on a.id = any (b.ids) where b.id < 9',
   'visit a join item b on b.id = 1 where exists (select from item c where a.id = any (c.ids) and c.id = 5)',
   'visit a join item b on b.id = 1 where a.id < 9 and not exists (select from item c where c.span @> a.x)']) q, outcome(q) o;
 --> (q text, answer text, reads_little bool)
 --> visit a join item b on a.id = any (b.ids) where b.id < 9 | (16,80,72) | t
 --> item c join visit a on a.x = c.id join item b on a.id = any (b.ids) where b.id = 2 | (1,2,2) | t
+--> visit a join visit c on c.id = a.x left join item b on b.span @> c.x where a.id < 9 | (14,66,3227) | t
+--> (select v.id, i.id as b from visit v left join item i on i.span @> v.x order by v.id limit 5) a join item b on b.id = a.b | (4,6,40) | t
+--> (select i.id, v.id as v from item i join visit v on v.id = any (i.ids) order by i.id, v.id limit 5) a join item b on b.id = a.v | (5,9,11) | t
 --> item b left join visit a on a.id = any (b.ids) where b.id < 9 | (18,80,69) | t
 --> visit a join item b on b.id = 1 where exists (select from item c where a.id = any (c.ids) and c.id = 5) | (2,11,2) | t
 --> visit a join item b on b.id = 1 where a.id < 9 and not exists (select from item c where c.span @> a.x) | (1,3,1) | t

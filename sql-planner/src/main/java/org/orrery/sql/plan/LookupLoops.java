@@ -73,7 +73,8 @@ final class LookupLoops {
     PhysicalPlan looked = lookedUp(join, mayBranch, (_, _) -> true);
     if (!(looked instanceof PhysicalPlan.NestedLoop loop)
         || rows(join.right()) > COMPARED_ROWS_MAX
-        || !isFarSmaller(join.right(), rows(join.left()))) {
+        || !isFarSmaller(join.right(), rows(join.left()))
+        || namesRows(join)) {
       return looked == null ? join : looked;
     }
     // A hash join without keys compares each left row with all right rows.
@@ -119,11 +120,18 @@ final class LookupLoops {
   PhysicalPlan orRowByRow(PhysicalPlan.HashJoin join, Supplier<List<Expr>> condition) {
     // Few left rows hand one set of keys to the right scan, and few right rows any number of sets.
     boolean isByOr = join.alternatives().size() > 1;
-    boolean isRight =
-        (isByOr || join.alternatives().getFirst().left().isEmpty()) && isBounded(join.left());
-    if (isByOr && !isRight) {
-      return join;
-    }
+    PhysicalPlan.HashJoin found = isByOr ? join : orRowByRow(join, condition, false);
+    return found.ifFew() == null
+            && (isByOr || join.alternatives().getFirst().left().isEmpty())
+            && Plans.isRepeatable(join.left())
+            && !Plans.hasEffects(join.left())
+        ? orRowByRow(join, condition, true)
+        : found;
+  }
+
+  /** The same with the table on the right side, or on the left. */
+  private PhysicalPlan.HashJoin orRowByRow(
+      PhysicalPlan.HashJoin join, Supplier<List<Expr>> condition, boolean isRight) {
     PhysicalPlan outer = isRight ? join.left() : join.right();
     if ((join.kind() != JoinKind.INNER && join.kind() != (isRight ? JoinKind.LEFT : JoinKind.RIGHT))
         || !((isRight ? join.right() : join.left()) instanceof PhysicalPlan.TableScan scan)
@@ -131,8 +139,7 @@ final class LookupLoops {
         || !scan.bounds().isEmpty()
         || scan.table().partitioning() != null
         || rows(scan) < JOINED_ROWS_MIN
-        || Plans.has(
-            join, node -> node instanceof PhysicalPlan.TableScan each && each.withRowIds())) {
+        || namesRows(join)) {
       return join;
     }
     var side = new Side(context.nextCorrelation(), join.left().types().size(), isRight);
@@ -148,13 +155,9 @@ final class LookupLoops {
     return join.with(new FewOuterRows.Paired(loop, isRight, rowsMax, rowsMax * PAIRS_A_LOOKUP));
   }
 
-  /** Whether a plan reads a part of one table, and may be read twice. */
-  private static boolean isBounded(PhysicalPlan plan) {
-    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
-    return scan != null
-        && !scan.bounds().isEmpty()
-        && Plans.isRepeatable(plan)
-        && !Plans.hasEffects(plan);
+  private static boolean namesRows(PhysicalPlan plan) {
+    return Plans.has(
+        plan, node -> node instanceof PhysicalPlan.TableScan scan && scan.withRowIds());
   }
 
   /** Whether indexes name hardly more rows than a scan gives, or the scans of an OR's branches. */

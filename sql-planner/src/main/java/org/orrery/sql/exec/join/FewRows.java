@@ -23,33 +23,42 @@ import org.orrery.storage.api.schema.TableSchema;
  * equalities, or by the keys of {@link KeyFilter}s, which the planner did not know of.
  *
  * @param isRare whether the own equalities of a scan count, or the right keys of a join
+ * @param isShort whether the ranges of a scan leave few rows
  */
-public record FewRows(TableAccess tables, Predicate<PhysicalPlan> isRare) {
+public record FewRows(
+    TableAccess tables, Predicate<PhysicalPlan> isRare, Predicate<PhysicalPlan.TableScan> isShort) {
   /** A table with fewer rows is read as fast as it is asked by an index. */
   static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
 
   /** Takes each value that an index is asked for to be rare. */
   public FewRows(TableAccess tables) {
-    this(tables, _ -> true);
+    this(tables, _ -> true, _ -> false);
   }
 
   /** Asks storage whether a value is rare, which costs a look-up: {@code state = 'done'} is not. */
   public static FewRows counted(Operators factory) {
     return new FewRows(
         factory.context().access(),
-        plan -> !(plan instanceof PhysicalPlan.TableScan scan && factory.findsMany(scan)));
+        plan -> !(plan instanceof PhysicalPlan.TableScan scan && factory.findsMany(scan)),
+        _ -> false);
+  }
+
+  /** The same guesses, and the rows of a scan are few too if it passes a test. */
+  public FewRows or(Predicate<PhysicalPlan.TableScan> test) {
+    return new FewRows(tables, isRare, isShort.or(test));
   }
 
   /** The same guesses, but the own equalities of some scans or joins do not count. */
   public FewRows ignoring(List<PhysicalPlan> plans) {
-    return new FewRows(tables, plan -> !plans.contains(plan) && isRare.test(plan));
+    return new FewRows(tables, plan -> !plans.contains(plan) && isRare.test(plan), isShort);
   }
 
   public boolean of(PhysicalPlan plan, List<KeyFilter> filters) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan ->
           filters.stream().anyMatch(each -> each.listed() != null && finds(scan, each.column()))
-              || isLookup(scan);
+              || isLookup(scan)
+              || isShort.test(scan);
       case PhysicalPlan.SystemScan scan ->
           filters.stream().anyMatch(each -> each.listed() != null)
               || scan.bounds().stream().anyMatch(FewRows::isEquality);
@@ -61,6 +70,8 @@ public record FewRows(TableAccess tables, Predicate<PhysicalPlan> isRare) {
               || of(
                   project.input(),
                   KeyFilter.moved(filters, i -> Pipelines.input(project.expressions().get(i))));
+      case PhysicalPlan.ProjectSet sets ->
+          of(sets.input(), KeyFilter.moved(filters, i -> KeySources.inputColumn(sets, i)));
       case PhysicalPlan.HashAggregate groups ->
           of(groups.input(), KeyFilter.moved(filters, i -> KeySources.key(groups, i)));
       case PhysicalPlan.Window window ->

@@ -13,11 +13,9 @@ import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
-import org.orrery.storage.api.TableAccess;
 
 /**
  * The rows of a hash join with few outer rows, found by look-ups. All are read before the first is
@@ -40,18 +38,17 @@ final class LookedUpPairs implements AutoCloseable {
    * Looks up the partners of a join's left rows if these are few. They are read for that only if
    * this costs less than to read the right table, since the hash join would read them again.
    */
-  boolean readForLeft(PhysicalPlan.HashJoin join) {
-    PhysicalPlan.TableScan left = Pipelines.scan(join.left());
-    if (left == null || !(join.right() instanceof PhysicalPlan.TableScan right)) {
+  boolean readForLeft(PhysicalPlan.HashJoin join, List<KeyFilter> filters) {
+    if (!(join.right() instanceof PhysicalPlan.TableScan right)) {
       return false;
     }
-    TableAccess tables = factory.context().access();
-    long rightRows = (long) tables.rowsEstimate(right.table().storageId());
-    if (!new FewRows(tables).hasAtMost(TableScanOperator.splits(left, factory), rightRows)) {
+    long rightRows = (long) factory.context().access().rowsEstimate(right.table().storageId());
+    FewRows cheap = FewRows.counted(factory).or(scan -> factory.findsAtMost(scan, rightRows));
+    if (!cheap.of(join.left(), filters)) {
       return false;
     }
     var outer = new RowStore(join.left().types());
-    try (Operator input = factory.create(join.left())) {
+    try (Operator input = SharedInput.alone(join.left(), factory, filters)) {
       return collect(input, outer, few.rowsMax()) && read(outer);
     }
   }

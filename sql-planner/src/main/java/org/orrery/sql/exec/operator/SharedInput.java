@@ -331,7 +331,7 @@ final class SharedInput implements AutoCloseable {
     FewOuterRows.Paired paired = join.ifFew() instanceof FewOuterRows.Paired each ? each : null;
     if (paired != null && paired.isOfLeft() && kept == null && factory.context().hasTables()) {
       var pairs = new LookedUpPairs(paired, factory);
-      if (pairs.readForLeft(join)) {
+      if (pairs.readForLeft(join, handed.left())) {
         noteSubstitute(join, paired.loop());
         lookedUp = pairs;
         return new Chain(pairs::start, null);

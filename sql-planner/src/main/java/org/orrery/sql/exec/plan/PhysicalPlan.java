@@ -441,7 +441,8 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
 
     /** The same join of other inputs with the same columns. */
     public HashJoin with(PhysicalPlan newLeft, PhysicalPlan newRight) {
-      return new HashJoin(kind, newLeft, newRight, alternatives, nullsMatch, residual);
+      var kept = ifFew instanceof FewOuterRows.Crowded && newRight.equals(right) ? ifFew : null;
+      return new HashJoin(kind, newLeft, newRight, alternatives, nullsMatch, residual, kept);
     }
 
     /**

@@ -158,15 +158,7 @@ public record IndexedKey(PhysicalPlan.TableScan scan, KeptExpression kept) {
     PhysicalPlan first = inputs.isEmpty() ? null : with(inputs.getFirst(), scan, other, mayGroup);
     if (plan instanceof PhysicalPlan.HashJoin join) {
       PhysicalPlan right = first == null ? with(join.right(), scan, other, mayGroup) : join.right();
-      return right == null
-          ? null
-          : new PhysicalPlan.HashJoin(
-              join.kind(),
-              first == null ? join.left() : first,
-              right,
-              join.alternatives(),
-              join.nullsMatch(),
-              join.residual());
+      return right == null ? null : join.with(first == null ? join.left() : first, right);
     }
     return first == null
         ? null
