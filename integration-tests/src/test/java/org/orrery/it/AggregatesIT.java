@@ -162,7 +162,7 @@ class AggregatesIT extends HypertableSession {
   }
 
   @Test
-  void anOpenRefreshLetsWritersOfOtherHypertablesCommit() throws SQLException {
+  void anOpenRefreshLetsWritersAndRefreshesOfOtherHypertablesCommit() throws SQLException {
     execute(
         DAYS.formatted("true", ""),
         "CREATE TABLE renamed (LIKE readings) WITH (tsdb.hypertable)",
@@ -173,12 +173,12 @@ class AggregatesIT extends HypertableSession {
       refreshing.execute("CALL refresh_continuous_aggregate('others', NULL, NULL)");
 
       execute("SET lock_timeout = '5s'", "INSERT INTO readings VALUES ('2026-01-01', 'a', 100)");
+      execute("CALL refresh_continuous_aggregate('days', NULL, NULL)");
 
       other.commit();
     } finally {
       execute("RESET lock_timeout");
     }
-    execute("CALL refresh_continuous_aggregate('days', NULL, NULL)");
     assertRows("SELECT sum(s) FROM days", "145");
   }
 

@@ -83,12 +83,12 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
   }
 
   /**
-   * Keeps the commits of a source's writers out until the transaction ends. Writers of other tables
-   * go on; other refreshes wait, since a refresh also reads the threshold of its own table.
+   * Keeps the commits of a source's writers out until the transaction ends. Writers and refreshes
+   * of other sources go on.
    */
   static void lockThreshold(SessionAccess session, TableEntry source) {
-    // In this order: a refresh that waits for another one must not keep its own writers waiting.
-    lock(session, session.lockTag(AggregateTables.THRESHOLD), LockMode.EXCLUSIVE);
+    // In this order: a refresh that waits for the table must not keep its writers waiting.
+    lock(session, session.lockTag(AggregateTables.THRESHOLD), LockMode.ROW_EXCLUSIVE);
     lock(session, DefinitionLocks.threshold(session.catalog(), source.oid()), LockMode.EXCLUSIVE);
   }
 
