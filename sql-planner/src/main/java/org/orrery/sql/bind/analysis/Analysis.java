@@ -459,12 +459,12 @@ public final class Analysis {
     locked.merge(relationOid, when, (a, b) -> a == b ? a : Locked.ALWAYS);
   }
 
-  /** Notes that the statement depends on a relation; a chunk needs its table too. */
+  /** Notes that the statement depends on a relation; a chunk's table is locked before it. */
   public void depend(Relation relation, LockMode mode) {
-    depend(relation.oid(), mode);
     if (relation instanceof ChunkRelation chunk) {
       depend(chunk.table().oid(), mode);
     }
+    depend(relation.oid(), mode);
   }
 
   /** The value of a call of an immutable function of constants; else the expression itself. */
