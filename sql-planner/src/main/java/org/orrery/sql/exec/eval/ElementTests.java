@@ -12,7 +12,7 @@ import org.orrery.sql.function.ScalarKernel;
  * Compares many rows with the elements of one array: element by element, each with the rows that
  * none before has decided.
  */
-final class ElementTests {
+final class ElementTests implements QuantifiedEvaluator.ArrayTest {
 
   private final EvaluationContext context;
   private final ScalarKernel kernel;
@@ -32,8 +32,8 @@ final class ElementTests {
     this.isAll = isAll;
   }
 
-  /** The result for the selected rows; valid until the next call. */
-  LongVector test(Vector operands, int @Nullable [] selection, int rowCount) {
+  @Override
+  public LongVector test(Vector operands, int @Nullable [] selection, int rowCount) {
     int extent = Selections.extent(selection, rowCount);
     LongVector result = scratch.longs(extent);
     long[] booleans = result.values();

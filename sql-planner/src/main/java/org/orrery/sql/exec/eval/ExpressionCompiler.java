@@ -122,8 +122,7 @@ public final class ExpressionCompiler {
       case Expr.Relabel(Expr operand, SqlType _) -> compile(operand);
       case Expr.And(var operands) ->
           once(expression, new LogicEvaluator(compileAll(operands), true));
-      case Expr.Or(var operands) ->
-          once(expression, new LogicEvaluator(compileAll(operands), false));
+      case Expr.Or(var operands) -> once(expression, or(operands));
       case Expr.Not(Expr operand) -> once(expression, new TestEvaluators.Not(compile(operand)));
       case Expr.IsNull(Expr operand, boolean isNegated) ->
           once(expression, new TestEvaluators.IsNull(compile(operand), isNegated));
@@ -168,6 +167,12 @@ public final class ExpressionCompiler {
     return variables == null && UniformEvaluator.suits(expression)
         ? new UniformEvaluator(ofRows, expression.type())
         : ofRows;
+  }
+
+  /** A routine's variables change between calls, so an array of its patterns would not be kept. */
+  private Evaluator or(List<Expr> operands) {
+    return new LogicEvaluator(
+        compileAll(variables == null ? PatternTests.gathered(operands) : operands), false);
   }
 
   private Evaluator subquery(Expr.Subquery subquery) {

@@ -12,6 +12,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.ScalarKernel;
 
@@ -21,6 +22,12 @@ import org.orrery.sql.function.ScalarKernel;
  */
 final class QuantifiedEvaluator implements Evaluator {
 
+  /** A comparison with one array, which has been taken apart. */
+  interface ArrayTest {
+    /** The result for the selected rows; valid until the next call. */
+    LongVector test(Vector operands, int @Nullable [] selection, int count);
+  }
+
   /** For fewer rows an array is not worth a hash table. */
   private static final int REPEATS_MIN = 32;
 
@@ -29,6 +36,7 @@ final class QuantifiedEvaluator implements Evaluator {
   private final Evaluator array;
   private final SqlType operandType;
   private final SqlType elementType;
+  private final FunctionDef operator;
   private final ScalarKernel kernel;
   private final boolean isAll;
   private final boolean isStable;
@@ -37,8 +45,7 @@ final class QuantifiedEvaluator implements Evaluator {
   private final Scratch scratch = new Scratch(PhysicalKind.LONG);
   private final int[] first = new int[1];
   private byte @Nullable [] known;
-  private @Nullable ValueSet set;
-  private @Nullable ElementTests tests;
+  private @Nullable ArrayTest test;
 
   /**
    * An evaluator.
@@ -56,9 +63,10 @@ final class QuantifiedEvaluator implements Evaluator {
     this.array = array;
     this.operandType = quantified.operand().type();
     this.elementType = Objects.requireNonNull(quantified.array().type().element());
-    this.kernel = ExpressionCompiler.kernel(quantified.operator(), operandType, elementType);
+    this.operator = quantified.operator();
+    this.kernel = ExpressionCompiler.kernel(operator, operandType, elementType);
     this.isAll = quantified.isAll();
-    this.isStable = quantified.operator().volatility() != Volatility.VOLATILE;
+    this.isStable = operator.volatility() != Volatility.VOLATILE;
     this.isFixed = isSameArray && isStable;
     this.isHashed = quantified.isMembership();
   }
@@ -119,11 +127,10 @@ final class QuantifiedEvaluator implements Evaluator {
       return result;
     }
     if (!isKnown(arrays, first[0])) {
-      takeApart(arrays, first[0]);
+      test = testBy(ArrayValue.read(elementType, arrays, first[0]));
+      known = arrays.getBytes(first[0]);
     }
-    return set != null
-        ? set.test(operands, selection, count, isAll)
-        : Objects.requireNonNull(tests).test(operands, selection, count);
+    return Objects.requireNonNull(test).test(operands, selection, count);
   }
 
   /** An enclosing query may have started this one again with another row. */
@@ -134,13 +141,12 @@ final class QuantifiedEvaluator implements Evaluator {
             known, 0, known.length, arrays.data(), offset, offset + arrays.lengths()[row]);
   }
 
-  private void takeApart(BytesVector arrays, int row) {
-    ArrayValue value = ArrayValue.read(elementType, arrays, row);
+  private ArrayTest testBy(ArrayValue value) {
     if (isHashed) {
-      set = new ValueSet(operandType, value.elements(), value.count());
-    } else {
-      tests = new ElementTests(context, kernel, value, isAll);
+      var set = new ValueSet(operandType, value.elements(), value.count());
+      return (operands, selection, count) -> set.test(operands, selection, count, isAll);
     }
-    known = arrays.getBytes(row);
+    PatternTests patterns = PatternTests.of(context, operator, value, isAll);
+    return patterns != null ? patterns : new ElementTests(context, kernel, value, isAll);
   }
 }

@@ -29,7 +29,7 @@ public final class LikeMatcher {
 
   private int stepsBack;
 
-  private LikeMatcher(EvaluationContext context, boolean isBinary) {
+  LikeMatcher(EvaluationContext context, boolean isBinary) {
     this.isBinary = isBinary;
     this.context = context;
   }
@@ -118,7 +118,7 @@ public final class LikeMatcher {
   }
 
   /** Goes back to the last {@code %} when a character differs, and lets it take one more. */
-  private boolean matches(
+  boolean matches(
       byte[] text, int start, int textEnd, byte[] pattern, int patternStart, int patternEnd) {
     int at = start;
     int next = patternStart;
