@@ -256,10 +256,13 @@ final class StatementRouter {
   }
 
   private String run(Statement statement) {
-    transaction.markRun();
     boolean needsBlock =
         statement instanceof UtilityStatement.Lock
             || statement instanceof UtilityStatement.SetConstraints;
+    if (!needsBlock) {
+      // These two read no rows, so SET TRANSACTION may follow them.
+      transaction.markRun();
+    }
     boolean isBlock =
         (needsBlock ? transaction.outlastsStatement() : transaction.isBlock())
             || session.access().routines().isAtomic();
