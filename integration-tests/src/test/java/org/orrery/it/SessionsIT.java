@@ -147,6 +147,34 @@ class SessionsIT {
   }
 
   @Test
+  void aLaterErrorOfItsPipelineDoesNotUndoDiscardAll() throws SQLException {
+    try (Connection client = subject().connect();
+        Statement pipeline = client.createStatement()) {
+      execute(client, "SET lock_timeout = '7s'");
+      pipeline.addBatch("DISCARD ALL");
+      pipeline.addBatch("DROP TABLE never_made");
+
+      assertThatThrownBy(pipeline::executeBatch).hasMessageContaining("never_made");
+
+      assertThat(RowSet.of(client, "SHOW lock_timeout").rows()).containsExactly(List.of("0"));
+    }
+  }
+
+  @Test
+  void theIsolationLevelCanBeChosenAfterLockAndSetConstraints() throws SQLException {
+    subject().execute("CREATE TABLE locked_first (a int)");
+    try (Connection client = subject().connect()) {
+      execute(
+          client, "BEGIN", "LOCK locked_first IN ROW SHARE MODE", "SET CONSTRAINTS ALL DEFERRED");
+
+      execute(client, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ", "TABLE locked_first");
+      subject().execute("INSERT INTO locked_first VALUES (1)");
+
+      assertThat(RowSet.of(client, "TABLE locked_first").rows()).isEmpty();
+    }
+  }
+
+  @Test
   void anOlderSnapshotNeverTakesARewrittenTableForEmpty() throws SQLException {
     subject()
         .execute(

@@ -314,6 +314,10 @@ final class CursorCommands {
       session.access().temporaryTables().dropAll();
       session.sequenceValues().clear();
       session.channels().unlisten(null);
+      if (session.access().isAlone()) {
+        // An error later in the pipeline must not bring back the former client's role and settings.
+        session.access().runner().endTransaction(true, false);
+      }
     } else if (discard.target() == DiscardTarget.PLANS) {
       statements.forgetPlans();
     } else if (discard.target() == DiscardTarget.TEMP) {
