@@ -2,19 +2,14 @@ package org.orrery.sql.largeobject;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.operator.Executor;
-import org.orrery.sql.session.InternalStatements;
-import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 
@@ -28,14 +23,10 @@ final class LargeObjectStore {
   private static final SqlType INT4 = BuiltinTypes.INT4;
 
   private final SessionAccess session;
-  private final Map<String, Planned> plans = new HashMap<>();
 
   LargeObjectStore(SessionAccess session) {
     this.session = session;
   }
-
-  /** A plan and what it was made for. */
-  private record Planned(PlannedStatement plan, Catalog catalog, PlanBasis basis) {}
 
   /** A piece of an object. */
   record Page(long number, byte[] data) {
@@ -47,29 +38,13 @@ final class LargeObjectStore {
 
   private List<List<@Nullable Object>> run(
       String sql, List<SqlType> types, @Nullable Object... values) {
-    PlannedStatement plan = session.runner().locked(() -> plan(sql, types));
+    PlannedStatement plan = session.planOwn(sql, types);
     var rows = new ArrayList<List<@Nullable Object>>();
     Executor.run(
         plan.plan(),
         session.execution(Arrays.asList(values), session.snapshot()),
         batch -> addRows(batch, rows));
     return rows;
-  }
-
-  /** Clients write in many small pieces, so planning each anew would take most of the time. */
-  private PlannedStatement plan(String sql, List<SqlType> types) {
-    Planned known = plans.get(sql);
-    if (known == null
-        || known.catalog() != session.catalog()
-        || !known.basis().equals(session.planBasis())) {
-      known =
-          new Planned(
-              new InternalStatements(session).plan(sql, types.toArray(SqlType[]::new)),
-              session.catalog(),
-              session.planBasis());
-      plans.put(sql, known);
-    }
-    return known.plan();
   }
 
   private static void addRows(Batch batch, List<List<@Nullable Object>> rows) {
