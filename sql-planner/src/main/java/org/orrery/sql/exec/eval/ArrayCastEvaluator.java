@@ -8,6 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 
 /** Converts arrays element by element; bounds and NULLs stay. */
 final class ArrayCastEvaluator implements Evaluator {
@@ -17,6 +18,7 @@ final class ArrayCastEvaluator implements Evaluator {
   private final SqlType source;
   private final SqlType target;
   private final Scratch scratch;
+  private final boolean isUniform;
 
   ArrayCastEvaluator(Evaluator operand, Evaluator element, Expr.ArrayCast cast) {
     this.operand = operand;
@@ -24,6 +26,11 @@ final class ArrayCastEvaluator implements Evaluator {
     this.source = elementOf(cast.operand().type());
     this.target = elementOf(cast.type());
     this.scratch = new Scratch(cast.type().kind());
+    this.isUniform =
+        operand.isUniform()
+            && Exprs.all(
+                cast.element(),
+                node -> node instanceof Expr.Input || UniformEvaluator.isPlain(node));
   }
 
   private static SqlType elementOf(SqlType array) {
@@ -44,6 +51,10 @@ final class ArrayCastEvaluator implements Evaluator {
         result.setNull(row);
         continue;
       }
+      if (isUniform && i > 0) {
+        ((BytesVector) result).repeat(selection == null ? 0 : selection[0], row);
+        continue;
+      }
       ArrayValue array = ArrayValue.read(source, (BytesVector) values, row);
       var elements = new Batch(new Vector[] {array.elements()}, array.count());
       Vector converted = element.evaluate(elements, null, array.count());
@@ -51,5 +62,10 @@ final class ArrayCastEvaluator implements Evaluator {
           .store((BytesVector) result, row);
     }
     return result;
+  }
+
+  @Override
+  public boolean isUniform() {
+    return isUniform;
   }
 }

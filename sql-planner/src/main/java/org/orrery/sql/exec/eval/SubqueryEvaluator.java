@@ -105,10 +105,15 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   @Override
-  public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
+  public boolean isUniform() {
     boolean isValue =
         subquery.kind() == Expr.Subquery.Kind.SCALAR || subquery.kind() == Expr.Subquery.Kind.ARRAY;
-    if (isValue && subquery.correlation() < 0 && count > 0) {
+    return isValue && subquery.correlation() < 0;
+  }
+
+  @Override
+  public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
+    if (isUniform() && count > 0) {
       return value().evaluate(input, selection, count);
     }
     Vector[] compared = compared(input, selection, count);

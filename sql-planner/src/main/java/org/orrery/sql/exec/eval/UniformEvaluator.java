@@ -24,7 +24,8 @@ final class UniformEvaluator implements Evaluator {
     return Exprs.all(expression, UniformEvaluator::isPlain);
   }
 
-  private static boolean isPlain(Expr node) {
+  /** The same for one node, apart from its operands. */
+  static boolean isPlain(Expr node) {
     return switch (node) {
       case Expr.Constant _, Expr.Parameter _, Expr.Relabel _, Expr.ArrayOf _ -> true;
       case Expr.Case _, Expr.Coalesce _, Expr.IsNull _, Expr.And _, Expr.Or _, Expr.Not _ -> true;
