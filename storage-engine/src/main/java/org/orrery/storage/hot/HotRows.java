@@ -3,7 +3,9 @@ package org.orrery.storage.hot;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -27,6 +29,9 @@ public final class HotRows {
 
   /** What readers have made of the rows so far. */
   private volatile @Nullable Object companion;
+
+  /** The indexes of unique keys, by the key's OID; null while there is none. */
+  private @Nullable Map<Integer, Object> keyIndexes;
 
   /** Ascending by row; most tables have none. */
   private List<Body> bodies = List.of();
@@ -134,6 +139,17 @@ public final class HotRows {
       companion = known;
     }
     return type.cast(known);
+  }
+
+  /** What {@link #keepKeyIndex} was last given for a key. Thread: the chunk's owner. */
+  public @Nullable Object keyIndex(int indexOid) {
+    return keyIndexes == null ? null : keyIndexes.get(indexOid);
+  }
+
+  /** Keeps the index of a unique key for as long as the rows live. Thread: the chunk's owner. */
+  public void keepKeyIndex(int indexOid, Object index) {
+    keyIndexes = keyIndexes == null ? new HashMap<>(2) : keyIndexes;
+    keyIndexes.put(indexOid, index);
   }
 
   /** Appends the selected rows of a batch of the current schema. */

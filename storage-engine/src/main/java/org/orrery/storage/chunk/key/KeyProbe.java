@@ -27,9 +27,19 @@ import org.orrery.storage.mvcc.StagedRows;
  */
 public final class KeyProbe implements AutoCloseable {
 
+  /** An index as its rows keep it. It serves the probe that made it, until that is closed. */
+  private record Kept(Object maker, KeyIndex index) {}
+
   private final Chunk chunk;
   private final UniqueKey key;
-  private Map<HotRows, KeyIndex> indexes = new HashMap<>();
+
+  /**
+   * The indexes of the present search. Between searches only their rows hold them: a chunk may
+   * never be probed again, and rows that are sealed or rolled back must leave the heap.
+   */
+  private final Map<HotRows, KeyIndex> indexes = new HashMap<>();
+
+  private Object maker = new Object();
   private Map<SealedRows, SegmentKeys> segments = new HashMap<>();
   private @Nullable TableSchema schema;
 
@@ -65,6 +75,7 @@ public final class KeyProbe implements AutoCloseable {
     try {
       search = search(batch, transactionId, follow(), isReading);
     } finally {
+      indexes.clear();
       segments.values().forEach(SegmentKeys::close);
     }
     StagedRows named = search.named;
@@ -110,16 +121,15 @@ public final class KeyProbe implements AutoCloseable {
       close();
       schema = version.schema();
     }
-    var nextIndexes = new HashMap<HotRows, KeyIndex>();
+    indexes.clear();
     for (HotView table : version.hot()) {
-      nextIndexes.put(table.rows(), index(table, version));
+      indexes.put(table.rows(), index(table, version));
     }
     for (StagedRows staged : version.staged()) {
       for (StagedRows.Part part : staged.parts()) {
-        nextIndexes.put(part.rows(), index(part.rows(), version, part.count()));
+        indexes.put(part.rows(), index(part.rows(), version, part.count()));
       }
     }
-    indexes = nextIndexes;
     var nextSegments = new HashMap<SealedRows, SegmentKeys>();
     for (SealedRows rows : version.files()) {
       SegmentKeys keys = keysOf(rows, version.schema());
@@ -144,9 +154,9 @@ public final class KeyProbe implements AutoCloseable {
   }
 
   private KeyIndex index(HotView table, ChunkVersion version) {
-    KeyIndex index = indexes.get(table.rows());
+    KeyIndex index = kept(table.rows());
     if (index == null) {
-      index = new KeyIndex(table.rows(), version.schema(), key);
+      index = newIndex(table.rows(), version);
       index.catchUp(table.rowCount(), table.deletes().visible(Long.MAX_VALUE));
     } else {
       index.catchUp(table.rowCount());
@@ -155,11 +165,23 @@ public final class KeyProbe implements AutoCloseable {
   }
 
   private KeyIndex index(HotRows rows, ChunkVersion version, int rowCount) {
-    KeyIndex index = indexes.get(rows);
+    KeyIndex index = kept(rows);
     if (index == null) {
-      index = new KeyIndex(rows, version.schema(), key);
+      index = newIndex(rows, version);
     }
     index.catchUp(rowCount);
+    return index;
+  }
+
+  private @Nullable KeyIndex kept(HotRows rows) {
+    return rows.keyIndex(key.indexOid()) instanceof Kept kept && kept.maker.equals(maker)
+        ? kept.index
+        : null;
+  }
+
+  private KeyIndex newIndex(HotRows rows, ChunkVersion version) {
+    var index = new KeyIndex(rows, version.schema(), key);
+    rows.keepKeyIndex(key.indexOid(), new Kept(maker, index));
     return index;
   }
 
@@ -167,7 +189,7 @@ public final class KeyProbe implements AutoCloseable {
   @Override
   public void close() {
     segments = new HashMap<>();
-    indexes = new HashMap<>();
+    maker = new Object();
   }
 
   /** The search for a batch's keys; for each it stops at the first committed row. */
