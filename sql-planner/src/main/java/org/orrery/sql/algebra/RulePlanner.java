@@ -19,13 +19,17 @@ public final class RulePlanner extends HepPlanner {
   /** Columns of a node that weigh as much as a step. */
   public static final int COLUMNS_A_STEP = 16;
 
-  /** Heap that planning leaves free: an eighth, at most this. More than the steps up to a look. */
+  /** Heap that planning leaves free for each step so far, so that a small plan needs little. */
+  private static final long FREE_BYTES_A_STEP = 16L << 10;
+
+  /** Heap that a large plan leaves free: an eighth, at most this. */
   private static final long FREE_BYTES_MAX = 256L << 20;
 
   private static final long FREE_BYTES = Math.min(FREE_BYTES_MAX, HeapGuard.divisibleBytes() / 8);
 
   private final Runnable cancellation;
-  private int steps;
+  private long steps;
+  private long nextLook = STEPS_A_LOOK;
 
   /**
    * A planner for a statement.
@@ -70,9 +74,9 @@ public final class RulePlanner extends HepPlanner {
   public void checkCancel(int weight) {
     cancellation.run();
     steps += weight;
-    if (steps >= STEPS_A_LOOK) {
-      steps = 0;
-      HeapGuard.requireAgain(FREE_BYTES);
+    if (steps >= nextLook) {
+      nextLook = steps + STEPS_A_LOOK;
+      HeapGuard.requireAgain(Math.min(FREE_BYTES, steps * FREE_BYTES_A_STEP));
     }
   }
 }
