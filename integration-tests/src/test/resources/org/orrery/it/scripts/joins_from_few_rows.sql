@@ -97,6 +97,21 @@ update item set grp = 7 where id between 2000 and 2120;
 select count(*), count(b.id) from item a left join item b on b.path @> a.path and b.grp = 7 and b.id % 9 > 0 where a.id < 4000;
 --> (count int8, count int8)
 --> 4001 | 115
+-- Left rows that prove to be many are not read again for each join, nor for each round of a limit.
+create function visits_read(query text) returns numeric language plpgsql as $$
+declare plan jsonb;
+begin
+  execute 'explain (analyze, format json) ' || query into plan;
+  return (select max(loops::numeric) from jsonb_path_query(plan, 'strict $.** ? (@."Relation Name" == "visit")."Actual Loops"') loops);
+end $$;
+create view chain as select a.id, b.id as b, c.id as c, d.id as d, e.id as e from visit a left join item b on b.span @> a.x
+  left join item c on c.span @> a.x + 1 left join item d on d.id = a.x + 2 or d.id = b.id + 9 left join item e on e.span @> a.x + 3 where a.id between 1700 and 1900;
+select visits_read('table chain') <= 2 as is_read_once, count(*), sum(id), sum(b), sum(c), sum(d), sum(e) from chain;
+--> (is_read_once bool, count int8, sum int8, sum int8, sum int8, sum int8, sum int8)
+--> t | 414 | 725307 | 2723670 | 2723898 | 2724968 | 2724352
+select visits_read('select a.id, b.id from visit a join item b on b.span @> -a.x and b.span @> a.id limit 10');
+--> (visits_read numeric)
+--> 1
 -- Too many rows, too many partners, and rows without a partner that count.
 select q, (outcome(q)).answer from unnest(array[
   'visit a join item b on b.span @> a.x where a.id < 500',

@@ -124,18 +124,23 @@ public final class LeftRowsFirst implements Operator {
     return splits.all().size() <= COUNTED_CHUNKS_MAX && few.hasAtMost(splits, rowsMax);
   }
 
-  /** Reads the rows; returns the filters of the right input, with their keys if they are few. */
-  public List<KeyFilter> narrow(List<KeyFilter> ofRight) {
-    while (!isComplete) {
-      if (rows.rowCount() > KeyFilter.LISTED_MAX || memory.isTight()) {
-        return ofRight;
-      }
+  /** Reads ahead; returns all rows, or null if they are more than these. */
+  public @Nullable RowStore readAtMost(long rowsMax) {
+    while (!isComplete && rows.rowCount() <= rowsMax && !memory.isTight()) {
       Batch batch = input.next();
       isComplete = batch == null;
       if (batch != null) {
         rows.append(batch);
         memory.set(rows.retainedBytes());
       }
+    }
+    return hasAtMost(rowsMax) ? rows : null;
+  }
+
+  /** Reads the rows; returns the filters of the right input, with their keys if they are few. */
+  public List<KeyFilter> narrow(List<KeyFilter> ofRight) {
+    if (readAtMost(KeyFilter.LISTED_MAX) == null) {
+      return ofRight;
     }
     var filters = new ArrayList<>(ofRight);
     HashJoin.Keys keys = join.alternatives().getFirst();

@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 
@@ -35,41 +36,30 @@ final class LookedUpPairs implements AutoCloseable {
   }
 
   /**
-   * Looks up the partners of a join's left rows if these are few. They are read for that only if
-   * this costs less than to read the right table, since the hash join would read them again.
+   * Whether to read a join's left rows first, to see if they are few. If they are not, a scan is
+   * started anew, which must cost less than to read the right table. Any other input goes on in one
+   * thread, since a chain of joins would be read twice as often for each join above it.
    */
-  boolean readForLeft(PhysicalPlan.HashJoin join, List<KeyFilter> filters) {
-    if (!(join.right() instanceof PhysicalPlan.TableScan right)) {
+  static boolean isWorthForLeft(
+      PhysicalPlan.HashJoin join, List<KeyFilter> filters, OperatorFactory factory) {
+    if (!(join.right() instanceof PhysicalPlan.TableScan right) || !factory.context().hasTables()) {
       return false;
     }
-    long rightRows = (long) factory.context().access().rowsEstimate(right.table().storageId());
-    FewRows cheap = FewRows.counted(factory).or(scan -> factory.findsAtMost(scan, rightRows));
-    if (!cheap.of(join.left(), filters)) {
-      return false;
-    }
-    var outer = new RowStore(join.left().types());
-    try (Operator input = SharedInput.alone(join.left(), factory, filters)) {
-      return collect(input, outer, few.rowsMax()) && read(outer);
-    }
+    long rowsMax =
+        Pipelines.scan(join.left()) == null
+            ? KeyFilter.LISTED_MAX
+            : (long) factory.context().access().rowsEstimate(right.table().storageId());
+    return FewRows.counted(factory)
+        .or(scan -> factory.findsAtMost(scan, rowsMax))
+        .of(join.left(), filters);
   }
 
   /** Looks up the partners of the outer rows; false when the hash join has to find them. */
   boolean read(RowStore outer) {
     try (var loop = new NestedLoopOperator(few.loop(), factory, new StoredRowsOperator(outer))) {
-      if (!collect(loop, rows, few.pairsMax())) {
-        return false;
-      }
-    }
-    memory.set(rows.retainedBytes());
-    return true;
-  }
-
-  /** Reads all rows of an input; false when they are too many, or one of them fails. */
-  private boolean collect(Operator input, RowStore rows, long rowsMax) {
-    try {
-      for (Batch batch = input.next(); batch != null; batch = input.next()) {
+      for (Batch batch = loop.next(); batch != null; batch = loop.next()) {
         rows.append(batch);
-        if (rows.rowCount() > rowsMax || memory.isLarge(rows.retainedBytes())) {
+        if (rows.rowCount() > few.pairsMax() || memory.isLarge(rows.retainedBytes())) {
           return false;
         }
       }
@@ -80,6 +70,7 @@ final class LookedUpPairs implements AutoCloseable {
       }
       throw e;
     }
+    memory.set(rows.retainedBytes());
     return true;
   }
 

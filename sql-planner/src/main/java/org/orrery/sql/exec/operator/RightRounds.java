@@ -74,7 +74,8 @@ final class RightRounds implements Operator {
         || !factory.context().hasTables()) {
       return 0;
     }
-    return join.ifFew() instanceof FewOuterRows.Paired || isByIndexedKey(join, scan)
+    return (join.ifFew() instanceof FewOuterRows.Paired few && !few.isOfLeft())
+            || isByIndexedKey(join, scan)
         ? factory.context().access().rowsEstimate(scan.table().storageId())
         : 0;
   }

@@ -329,20 +329,29 @@ final class SharedInput implements AutoCloseable {
     JoinFilters handed = JoinFilters.of(join, filters);
     JoinBuild kept = givenRight == null ? factory.builds().of(join) : null;
     FewOuterRows.Paired paired = join.ifFew() instanceof FewOuterRows.Paired each ? each : null;
-    if (paired != null && paired.isOfLeft() && kept == null && factory.context().hasTables()) {
-      var pairs = new LookedUpPairs(paired, factory);
-      if (pairs.readForLeft(join, handed.left())) {
-        noteSubstitute(join, paired.loop());
-        lookedUp = pairs;
-        return new Chain(pairs::start, null);
+    boolean isFresh = kept == null && givenRight == null;
+    LeftRowsFirst ahead = null;
+    if (isFresh
+        && paired != null
+        && paired.isOfLeft()
+        && LookedUpPairs.isWorthForLeft(join, handed.left(), factory)) {
+      ahead = leftFirst(join, handed);
+      RowStore outer = ahead.readAtMost(paired.rowsMax());
+      Chain pairs = outer == null ? null : pairs(join, paired, outer);
+      if (pairs != null) {
+        return pairs;
+      }
+      if (Pipelines.scan(join.left()) != null) {
+        // Threads can share a scan only from its start.
+        ahead.close();
+        ahead = null;
+        early = null;
       }
     }
-    LeftRowsFirst first =
-        kept == null && givenRight == null && LeftRowsFirst.isWorth(join, handed, factory)
-            ? new LeftRowsFirst(join, factory, alone(join.left(), factory, handed.left()))
-            : null;
-    early = first == null ? early : first;
-    List<KeyFilter> ofRight = first == null ? handed.right() : first.narrow(handed.right());
+    boolean narrows = isFresh && LeftRowsFirst.isWorth(join, handed, factory);
+    LeftRowsFirst first = ahead == null && narrows ? leftFirst(join, handed) : ahead;
+    List<KeyFilter> ofRight =
+        first != null && narrows ? first.narrow(handed.right()) : handed.right();
     FewOuterRows.Tested few = join.ifFew() instanceof FewOuterRows.Tested test ? test : null;
     if (few != null && join.kind().givesLeft() && first != null && first.hasAtMost(few.rowsMax())) {
       return tested(join, join.left(), first, few);
@@ -368,16 +377,30 @@ final class SharedInput implements AutoCloseable {
         && !paired.isOfLeft()
         && handed.left().isEmpty()
         && build.rows().rowCount() <= paired.rowsMax()) {
-      noteSubstitute(join, paired.loop());
-      var pairs = new LookedUpPairs(paired, factory);
-      if (pairs.read(build.rows())) {
-        lookedUp = pairs;
-        return new Chain(pairs::start, null);
+      Chain pairs = pairs(join, paired, build.rows());
+      if (pairs != null) {
+        return pairs;
       }
     }
     return first != null
         ? new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null)
         : probed(join, build, handed, kept != null, wanted);
+  }
+
+  private LeftRowsFirst leftFirst(HashJoin join, JoinFilters handed) {
+    early = new LeftRowsFirst(join, factory, alone(join.left(), factory, handed.left()));
+    return early;
+  }
+
+  /** The rows of a join, by look-ups for its outer rows; null when the hash join must find them. */
+  private @Nullable Chain pairs(HashJoin join, FewOuterRows.Paired paired, RowStore outer) {
+    noteSubstitute(join, paired.loop());
+    var pairs = new LookedUpPairs(paired, factory);
+    if (!pairs.read(outer)) {
+      return null;
+    }
+    lookedUp = pairs;
+    return new Chain(pairs::start, null);
   }
 
   /** The left rows of a join, narrowed by its right rows and passed through its tables. */
