@@ -29,6 +29,9 @@ public interface SessionInfo {
   /** The session's settings. */
   SessionSettings settings();
 
+  /** Says that a function has changed settings within the statement. */
+  void settingsChanged();
+
   /** The role whose rights count; {@code 42704} when it has been dropped. */
   RoleEntry currentRole();
 

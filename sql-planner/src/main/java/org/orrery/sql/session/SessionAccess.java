@@ -45,6 +45,11 @@ public interface SessionAccess extends TransactionAccess, PlanningAccess {
   /** Runs statements of routines. */
   StatementRunner runner();
 
+  @Override
+  default void settingsChanged() {
+    runner().refresh();
+  }
+
   /** Runs a utility statement inside the running statement, in the same transaction. */
   void run(Statement command);
 

@@ -102,6 +102,9 @@ public final class SampleSession implements EvaluationContext, SessionInfo {
   }
 
   @Override
+  public void settingsChanged() {}
+
+  @Override
   public String exportSnapshot() {
     throw new UnsupportedOperationException("no transaction");
   }

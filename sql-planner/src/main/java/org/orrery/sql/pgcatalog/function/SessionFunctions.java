@@ -264,6 +264,10 @@ final class SessionFunctions {
     } else {
       settings.set(name, textAt(arguments, 1, row), isLocal);
     }
+    if (name.indexOf('.') < 0) {
+      // A routine's later statements use the new forms of values. Custom settings change none.
+      SessionInfo.of(context).settingsChanged();
+    }
     Notice warning = SettingWarnings.after(name, settings);
     if (warning != null) {
       context.notice(warning);
