@@ -1,12 +1,16 @@
 package org.orrery.it;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -64,6 +68,38 @@ class ChunkLocksIT extends HypertableSession {
     beside(first, second);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UPDATE parts SET v = 0", "INSERT INTO parts VALUES (2, 0)"})
+  void truncatingAChunkWaitsForItsWriters(String write) throws Exception {
+    String chunk = chunk(0);
+    execute("BEGIN", write);
+
+    beside("TRUNCATE " + chunk, "SELECT 1");
+
+    assertThat(rows("SELECT min(t) FROM parts")).containsExactly(List.of("11"));
+  }
+
+  @Test
+  void aWriteThatIsPlannedDuringAMergeKnowsTheNewRange() throws Exception {
+    planDuringMerge("INSERT INTO " + chunk(0) + " VALUES (17, %s)");
+
+    assertThat(rows("SELECT count(*) FROM " + chunk(0))).containsExactly(List.of("4"));
+  }
+
+  @Test
+  void aQueryThatIsPlannedDuringAMergeMissesTheChunkThatWent() throws Exception {
+    String query = "SELECT %s FROM " + chunk(1);
+
+    assertThatThrownBy(() -> planDuringMerge(query)).hasMessageContaining("does not exist");
+  }
+
+  /** Commits a merge while another session plans a statement, which a long sum makes slow. */
+  private void planDuringMerge(String statement) throws Exception {
+    execute("BEGIN", "CALL merge_chunks('" + chunk(0) + "', '" + chunk(1) + "')");
+    String sum = String.join(" + ", Collections.nCopies(400, "(SELECT 1)"));
+    beside(statement.formatted(sum), "pg_stat_activity WHERE state = 'active'", "SELECT 1");
+  }
+
   private String chunk(int index) throws SQLException {
     return requireNonNull(rows("SELECT show_chunks('parts')").get(index).getFirst());
   }
@@ -71,12 +107,20 @@ class ChunkLocksIT extends HypertableSession {
   /** Lets another session's statement wait, then runs more of the open transaction and commits. */
   private void beside(String waiting, String next)
       throws SQLException, InterruptedException, ExecutionException {
+    beside(waiting, "pg_locks WHERE NOT granted", next);
+  }
+
+  /** The same, going on once the other session shows among some rows of a view. */
+  private void beside(String waiting, String shown, String next)
+      throws SQLException, InterruptedException, ExecutionException {
     try (Connection other = subject().connect();
         Connection watcher = subject().connect();
         Statement statement = other.createStatement();
         ExecutorService thread = Executors.newSingleThreadExecutor()) {
       String waits =
-          "SELECT FROM pg_locks WHERE NOT granted AND pid = "
+          "SELECT FROM "
+              + shown
+              + " AND pid = "
               + RowSet.of(other, "SELECT pg_backend_pid()").rows().getFirst().getFirst();
       Future<Boolean> done = thread.submit(() -> statement.execute(waiting));
       try {

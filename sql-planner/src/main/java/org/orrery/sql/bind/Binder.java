@@ -142,7 +142,6 @@ public final class Binder {
         columns.stream().map(Target::described).toList(),
         analysis.parameters.finish(),
         analysis.dependencies,
-        analysis.locked,
         analysis.accesses.finish(),
         rowIds,
         analysis.namesPresent,

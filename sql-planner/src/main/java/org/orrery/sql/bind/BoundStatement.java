@@ -10,10 +10,9 @@ import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.privilege.RequiredPrivileges;
+import org.orrery.sql.session.PlannedStatement.Dependency;
 import org.orrery.sql.session.PlannedStatement.Kind;
-import org.orrery.sql.session.PlannedStatement.Locked;
 import org.orrery.sql.session.PlannedStatement.RuleQuery;
-import org.orrery.storage.api.lock.LockMode;
 
 /**
  * A bound statement.
@@ -22,8 +21,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param rel its algebra; for a write without RETURNING one int8 row with the number of rows
  * @param columns columns of the result the client sees; none for a write without RETURNING
  * @param parameterTypes types of {@code $1} on
- * @param dependencies OIDs of the relations it reads or writes, and how they are locked
- * @param locked when each of them is locked
+ * @param dependencies the relations it reads or writes and how they are locked, by OID
  * @param privileges what one needs to run it
  * @param rowIds for a cursor's query, the row ids of its tables, which follow {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
@@ -34,8 +32,7 @@ public record BoundStatement(
     RelNode rel,
     List<ResultColumn> columns,
     List<SqlType> parameterTypes,
-    Map<Integer, LockMode> dependencies,
-    Map<Integer, Locked> locked,
+    Map<Integer, Dependency> dependencies,
     RequiredPrivileges privileges,
     List<RowIdColumns> rowIds,
     boolean namesPresent,
@@ -44,7 +41,6 @@ public record BoundStatement(
   public BoundStatement {
     columns = List.copyOf(columns);
     parameterTypes = List.copyOf(parameterTypes);
-    locked = Map.copyOf(locked);
     rowIds = List.copyOf(rowIds);
     dependencies = Collections.unmodifiableMap(new LinkedHashMap<>(dependencies));
   }

@@ -1,6 +1,5 @@
 package org.orrery.sql.planner;
 
-import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -91,7 +90,7 @@ public final class SqlPlanner implements StatementPlanner {
     if (bound.kind() == PlannedStatement.Kind.SELECT || !bound.columns().isEmpty()) {
       columns = bound.columns();
     }
-    Map<Integer, Dependency> dependencies = dependencies(bound, context.catalog());
+    Map<Integer, Dependency> dependencies = new LinkedHashMap<>(bound.dependencies());
     List<ChosenDependencies> choices = ChosenDependencies.of(plan, dependencies);
     return new PlannedStatement(
         bound.kind(),
@@ -127,21 +126,6 @@ public final class SqlPlanner implements StatementPlanner {
   @Override
   public double rowsEstimate(PhysicalPlan node, Catalog catalog) {
     return planner.rowsEstimate(node, catalog);
-  }
-
-  private static Map<Integer, Dependency> dependencies(BoundStatement bound, Catalog catalog) {
-    var relations = new LinkedHashMap<Integer, Dependency>();
-    bound
-        .dependencies()
-        .forEach(
-            (oid, mode) -> {
-              Relation relation = catalog.relation(oid);
-              if (relation != null) {
-                relations.put(
-                    oid, new Dependency(relation, mode, requireNonNull(bound.locked().get(oid))));
-              }
-            });
-    return relations;
   }
 
   @Override

@@ -194,8 +194,8 @@ public interface TransactionAccess extends SessionInfo {
   }
 
   /**
-   * Locks a chunk that is to be dropped until the transaction ends. Waits for sessions that have
-   * named the chunk or write to its rows; throws as {@link #lock}.
+   * Locks a chunk that is to be dropped or emptied until the transaction ends. Waits for sessions
+   * that have named the chunk or write to its rows; throws as {@link #lock}.
    */
   default void lockChunk(long chunkId) {
     LockTag relation = lockTag(catalog().chunkOid(chunkId));

@@ -174,9 +174,10 @@ public final class TableRows {
 
   /**
    * Deletes all committed rows of a chunk that is truncated or dropped, as foreign keys to them
-   * allow. No trigger of the table fires: one could keep a row.
+   * allow, once its writers have ended. No trigger of the table fires: one could keep a row.
    */
   public static void delete(SessionAccess session, ChunkRelation chunk) {
+    session.lockChunk(chunk.info().chunkId());
     Statement delete =
         PgParser.parse("DELETE FROM " + chunk.qualifiedName()).getFirst().statement();
     PlannedStatement plan = session.plan((PreparableStatement) delete, List.of(), RowReader.SERVER);

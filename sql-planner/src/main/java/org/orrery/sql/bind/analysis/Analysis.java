@@ -46,6 +46,7 @@ import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.PlanSettings;
 import org.orrery.sql.session.PlannedStatement;
+import org.orrery.sql.session.PlannedStatement.Dependency;
 import org.orrery.sql.session.PlannedStatement.Locked;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.Variables;
@@ -74,11 +75,8 @@ public final class Analysis {
   private final RulePlanner planner;
   public final ParameterTypes parameters;
 
-  /** Relations and the strongest lock that the statement needs on each. */
-  public final Map<Integer, LockMode> dependencies = new LinkedHashMap<>();
-
-  /** When each of the dependencies is locked. */
-  public final Map<Integer, Locked> locked = new HashMap<>();
+  /** Relations by OID as they were first bound, and the strongest lock that is needed on each. */
+  public final Map<Integer, Dependency> dependencies = new LinkedHashMap<>();
 
   /** What it takes to be allowed to run the statement. */
   public final Accesses accesses = new Accesses();
@@ -455,16 +453,32 @@ public final class Analysis {
 
   /** Notes a table below a named one. One that is used in different ways is always locked. */
   public void depend(int relationOid, LockMode mode, Locked when) {
-    dependencies.merge(relationOid, mode, (a, b) -> a.compareTo(b) < 0 ? b : a);
-    locked.merge(relationOid, when, (a, b) -> a == b ? a : Locked.ALWAYS);
+    Relation relation = catalog.relation(relationOid);
+    if (relation != null) {
+      depend(new Dependency(relation, mode, when));
+    }
+  }
+
+  private void depend(Dependency added) {
+    dependencies.merge(
+        added.relation().oid(),
+        added,
+        (a, b) ->
+            new Dependency(
+                a.relation(),
+                a.mode().compareTo(b.mode()) < 0 ? b.mode() : a.mode(),
+                a.locked() == b.locked() ? a.locked() : Locked.ALWAYS));
   }
 
   /** Notes that the statement depends on a relation; a chunk's table is locked before it. */
   public void depend(Relation relation, LockMode mode) {
     if (relation instanceof ChunkRelation chunk) {
       depend(chunk.table().oid(), mode);
+      // Not looked up again: a chunk can grow or go while the catalog stays the same.
+      depend(new Dependency(chunk, mode));
+    } else {
+      depend(relation.oid(), mode);
     }
-    depend(relation.oid(), mode);
   }
 
   /** The value of a call of an immutable function of constants; else the expression itself. */
