@@ -1,13 +1,13 @@
 package org.orrery.cluster.owner;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.OrreryException;
@@ -53,13 +53,15 @@ final class KeyGuard implements AutoCloseable {
   private final List<KeyEncoder> encoders = new ArrayList<>();
   private final boolean[] hasTime;
   private final int timeColumn;
-  private final Deque<InFlight> inFlight = new ArrayDeque<>();
   private final BatchEntryCodec.Reader reader;
+
+  /** The thread that applies a proposal removes it: the chunk may never be written again. */
+  private final Queue<InFlight> inFlight = new ConcurrentLinkedQueue<>();
 
   /** No row proposed so far is later than this. */
   private long highWater;
 
-  /** The key hashes of the write that was checked last; see {@link InFlight}. */
+  /** The key hashes of the write that is checked and not yet proposed; see {@link InFlight}. */
   private @Nullable List<LongSet> hashes;
 
   /**
@@ -140,7 +142,6 @@ final class KeyGuard implements AutoCloseable {
    * @throws OrreryException {@code 23505} for the other keys, {@code 40001}
    */
   long[] check(byte[] rows, long transactionId, Set<Integer> arbiters) {
-    forgetApplied();
     List<LongSet> own = new ArrayList<>(probes.size());
     for (int i = 0; i < probes.size(); i++) {
       own.add(new LongSet());
@@ -244,22 +245,18 @@ final class KeyGuard implements AutoCloseable {
 
   /** The write that was checked last is on its way. */
   void proposed(CompletableFuture<?> applied) {
-    forgetApplied();
     if (!applied.isDone()) {
-      inFlight.addLast(new InFlight(applied, hashes));
+      var proposal = new InFlight(applied, hashes);
+      inFlight.add(proposal);
+      var _ = applied.whenComplete((_, _) -> inFlight.remove(proposal));
     }
+    hashes = null;
   }
 
   /** Waits until the guard {@linkplain #isIdle is idle}. */
   void awaitProposed() {
     inFlight.forEach(each -> each.applied.exceptionally(_ -> null).join());
     inFlight.clear();
-  }
-
-  private void forgetApplied() {
-    while (!inFlight.isEmpty() && inFlight.getFirst().applied.isDone()) {
-      inFlight.removeFirst();
-    }
   }
 
   /**
