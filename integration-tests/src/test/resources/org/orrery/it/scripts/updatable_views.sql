@@ -181,3 +181,11 @@ INSERT INTO of_domain VALUES (1, 1, 1);
 UPDATE over_domain SET a = DEFAULT, b = DEFAULT, c = DEFAULT RETURNING *;
 --> (a int4, b int4, c int4)
 --> 7 | 7 | NULL
+CREATE VIEW twice_over_domain AS SELECT a, a AS again FROM of_domain;
+ALTER VIEW twice_over_domain ALTER again SET DEFAULT 5;
+UPDATE twice_over_domain SET again = DEFAULT RETURNING a;
+--> (a int4)
+--> 5
+UPDATE twice_over_domain SET a = DEFAULT RETURNING a;
+--> (a int4)
+--> 7

@@ -87,7 +87,7 @@ final class Assignments {
 
         target.changes(List.of(index));
         if (values.get(i) instanceof Expression.SetToDefault) {
-          row.set(index, defaultOf(index));
+          row.set(index, defaultOf(column, index));
         } else {
           row.set(index, target.assign(index, binder.bind(values.get(i))));
           target.checkUpdatable(index);
@@ -196,12 +196,12 @@ final class Assignments {
   }
 
   /** A view's column is updated to its own default or its domain's, never to the table's. */
-  private RexNode defaultOf(int index) {
+  private RexNode defaultOf(AssignmentTarget column, int index) {
     ViewTarget view = target.view();
     if (view == null) {
       return target.defaultOf(index);
     }
-    String sql = view.ownDefaultOf(index);
+    String sql = view.ownDefaultOf(column.column());
     if (sql == null) {
       return target.assign(index, new Bound.Literal(null, OrreryException.NO_POSITION));
     }

@@ -3,6 +3,7 @@ package org.orrery.sql.bind.write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -271,15 +272,9 @@ public final class ViewTarget {
                 InternalFunction.UNAVAILABLE.of(List.of(), type, failure), type, List.of()));
   }
 
-  /** The default of the view's own column, or of its domain, for a column of the table. */
-  @Nullable String ownDefaultOf(int place) {
-    for (int i = 0; i < view.columns().size(); i++) {
-      String sql = DomainRules.defaultOf(analysis.catalog, view.columns().get(i));
-      if (sql != null && place(i) == place) {
-        return sql;
-      }
-    }
-    return null;
+  /** The default of one of the view's own columns, or of its domain. */
+  @Nullable String ownDefaultOf(String column) {
+    return DomainRules.defaultOf(analysis.catalog, Objects.requireNonNull(view.column(column)));
   }
 
   /** Whether the table is read without its children. */
