@@ -42,3 +42,21 @@ SELECT what FROM seen ORDER BY n;
 --> a
 --> 4
 --> (a,u)
+
+-- Rows and elements that a loop or cursor has kept from before the change.
+CREATE TYPE triple AS (x int, y int, z int, t text);
+CREATE TABLE triples (n serial, v triple);
+DO $$ DECLARE v triple; BEGIN FOREACH v IN ARRAY ARRAY['(1,2,3,a)'::triple, '(4,5,6,b)'::triple] LOOP INSERT INTO triples (v) VALUES (v); IF v.t = 'a' THEN ALTER TYPE triple DROP ATTRIBUTE x; END IF; END LOOP; END $$;
+DO $$ DECLARE r record; BEGIN FOR r IN SELECT g, ROW(7, g, 'c')::triple AS v FROM generate_series(1, 2) g LOOP INSERT INTO triples (v) VALUES (r.v); IF r.g = 1 THEN ALTER TYPE triple DROP ATTRIBUTE y; END IF; END LOOP; END $$;
+BEGIN;
+DECLARE earlier CURSOR FOR SELECT ROW(8, 'd')::triple AS v;
+ALTER TYPE triple DROP ATTRIBUTE z;
+DO $$ DECLARE c refcursor := 'earlier'; r record; BEGIN FETCH c INTO r; INSERT INTO triples (v) VALUES (r.v); END $$;
+COMMIT;
+SELECT v FROM triples ORDER BY n;
+--> (v triple)
+--> (a)
+--> (b)
+--> (c)
+--> (c)
+--> (d)

@@ -31,7 +31,8 @@ final class Assigner {
   }
 
   /** Assigns a row to one row variable, or its fields to several targets. */
-  void assignRow(List<Target> targets, Row row) {
+  void assignRow(List<Target> targets, Row given) {
+    Row row = frame.followed(given);
     if (isOneRow(targets)) {
       frame.assignRow(targets.getFirst().variable(), row);
       return;
@@ -66,6 +67,12 @@ final class Assigner {
 
   /** Assigns an element of an array to one target, or its fields to several. */
   void assignElement(List<Target> targets, @Nullable Object value, SqlType type) {
+    if (frame.isFormer(type)) {
+      Row later =
+          frame.followed(new Row(List.of(""), List.of(type), new @Nullable Object[] {value}));
+      assignElement(targets, later.values()[0], later.types().getFirst());
+      return;
+    }
     Target first = targets.getFirst();
     boolean wantsRow =
         targets.size() > 1 || (first.field() == null && frame.variable(first.variable()).isRow());

@@ -12,6 +12,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.exec.eval.ExpandedArray;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.reference.LaterTypes;
@@ -125,14 +126,11 @@ final class Frame {
   }
 
   /** A statement begins; throws when the client's statement is cancelled. */
-  @SuppressWarnings("ReferenceEquality") // Versions are told apart by identity.
   void step() {
     if (stretch == null) {
       stretch = new Object();
       checkSoon();
-      if (typesOf != null && typesOf != session().catalog()) {
-        followTypes(session().catalog());
-      }
+      followTypes();
     }
     if (++uncheckedSteps >= UNCHECKED_STEPS_MAX) {
       session().runner().evaluation().checkCancelled();
@@ -141,7 +139,12 @@ final class Frame {
   }
 
   /** Gives the variables and their values the labels and fields that their types have now. */
-  private void followTypes(Catalog catalog) {
+  @SuppressWarnings("ReferenceEquality") // Versions are told apart by identity.
+  private void followTypes() {
+    if (typesOf == null || typesOf == session().catalog()) {
+      return;
+    }
+    Catalog catalog = session().catalog();
     typesOf = catalog;
     for (int i = 0; i < values.length; i++) {
       Variable variable = variable(i);
@@ -158,6 +161,24 @@ final class Frame {
         values[i] = later.of(new @Nullable Object[] {value(i)})[0];
       }
     }
+  }
+
+  /** A row that a loop or cursor has kept, in the form that the variables' types have. */
+  Row followed(Row row) {
+    for (int i = 0; i < row.types().size(); i++) {
+      if (isFormer(row.types().get(i))) {
+        followTypes();
+        return followed(session().catalog(), row);
+      }
+    }
+    return row;
+  }
+
+  /** Whether a type has a later version, which the variables follow. */
+  boolean isFormer(SqlType type) {
+    return typesOf != null
+        && type.isDefined()
+        && !type.equals(RowTypes.current(session().catalog(), type));
   }
 
   private static Row followed(Catalog catalog, Row row) {
