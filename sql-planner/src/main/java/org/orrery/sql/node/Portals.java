@@ -12,10 +12,12 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.RowMoves;
+import org.orrery.sql.exec.write.TypeVersions;
 import org.orrery.sql.node.portal.CursorRows;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.portal.QueryExecution;
 import org.orrery.sql.node.portal.UtilityExecution;
+import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.PlannedStatement;
 
@@ -41,11 +43,14 @@ final class Portals {
   /** What the open transaction has put in the places of rows that cursors may stand at. */
   private final RowMoves moves = new RowMoves();
 
+  private final HeldTypes typeVersions;
+
   /** Number of the next portal; they grow. */
   private int next = 1;
 
   Portals(RunningSession access) {
     this.access = access;
+    this.typeVersions = new HeldTypes(access);
   }
 
   /** Adds a portal of the protocol; the unnamed one replaces its predecessor. */
@@ -61,6 +66,25 @@ final class Portals {
   /** The statements that compute rows right now, each inside a function of the one before. */
   List<PlannedStatement> running() {
     return running;
+  }
+
+  /** Of which types the session may hold values in a former form. */
+  TypeVersions typeVersions() {
+    return typeVersions;
+  }
+
+  /** A message of the client begins: only portals and deferred triggers can hold values now. */
+  void settleTypes(SessionTransaction transaction) {
+    if (byName.isEmpty() && transaction.deferred().isEmpty()) {
+      typeVersions.settle();
+    }
+  }
+
+  /** The transaction is about to change the catalog. */
+  void beforeCatalogChange() {
+    if (access.routines().isRunning()) {
+      typeVersions.unsettle();
+    }
   }
 
   /** Whether there is a portal of that name. */

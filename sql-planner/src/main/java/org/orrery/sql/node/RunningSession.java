@@ -155,6 +155,11 @@ final class RunningSession implements SessionAccess {
 
   /** A statement begins. */
   void newStatement(long statementMicros) {
+    session.portals().settleTypes(transaction);
+    renew(statementMicros);
+  }
+
+  private void renew(long statementMicros) {
     updateSuperuser();
     long transactionMicros = transaction.startMicros();
     FormatSettings format = formats.at(transactionMicros);
@@ -210,7 +215,7 @@ final class RunningSession implements SessionAccess {
 
   /** Settings may have changed within the statement. */
   void refresh() {
-    newStatement(session.statementMicros());
+    renew(session.statementMicros());
   }
 
   /** The running statement. */
@@ -651,6 +656,7 @@ final class RunningSession implements SessionAccess {
 
   @Override
   public void apply(CatalogChange change) {
+    session.portals().beforeCatalogChange();
     eventTriggers.applying(change);
     transaction.apply(change);
     transaction().settleSchemas(schema -> AlteredTables.settled(this, schema));

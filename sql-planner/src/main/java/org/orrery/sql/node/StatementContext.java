@@ -21,6 +21,7 @@ import org.orrery.sql.exec.WrittenParts;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.exec.write.StatementTriggers;
+import org.orrery.sql.exec.write.TypeVersions;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RandomNumbers;
 import org.orrery.sql.function.search.SearchObjects;
@@ -94,6 +95,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(DatabaseCounters.class, session.counters()),
             Map.entry(TransactionCounters.class, access.counters()),
             Map.entry(TupleId.Names.class, session.tids()),
+            Map.entry(TypeVersions.class, session.portals().typeVersions()),
             Map.entry(CursorPositions.class, session.cursorPlaces()));
     return new StatementContext(session, parts, format, transactionMicros, statementMicros);
   }

@@ -126,7 +126,7 @@ public final class DeferredChecks {
   }
 
   /** Whether nothing is put off. */
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return state.pending == null && state.firings == null;
   }
 

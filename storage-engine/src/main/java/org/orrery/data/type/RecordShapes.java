@@ -10,6 +10,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
+import org.orrery.data.form.FormatSettings;
 
 /** Compares the fields that a record has with the fields that its reader expects. */
 public final class RecordShapes {
@@ -195,6 +196,49 @@ public final class RecordShapes {
   public static boolean holdsComposites(SqlType type) {
     SqlType element = type.element();
     return (element == null ? type : element.base()).variety() == SqlType.Variety.COMPOSITE;
+  }
+
+  /** Whether a type is composite or a user's range or multirange, or an array of such a type. */
+  public static boolean holdsFieldsOrBounds(SqlType type) {
+    SqlType element = type.element();
+    return type.isDefined()
+        && (holdsComposites(type) || (element == null ? type : element.base()).subtype() != null);
+  }
+
+  /**
+   * Throws unless a value has only fields and labels that this version of its type has.
+   *
+   * @throws OrreryException {@code 42804}, or the error of reading the value
+   */
+  public static void requireReadable(SqlType type, Vector value, int row) {
+    if (value.isNull(row) || !holdsFieldsOrBounds(type)) {
+      return;
+    }
+    SqlType element = type.element();
+    if (element != null) {
+      ArrayValue array = ArrayValue.read(element, (BytesVector) value, row);
+      for (int i = 0; i < array.count(); i++) {
+        requireReadable(element.base(), array.elements(), i);
+      }
+    } else if (type.variety() == SqlType.Variety.COMPOSITE) {
+      requireFields(type.attributes(), RecordValue.read((BytesVector) value, row));
+    } else {
+      type.codec().formatText(value, row, FormatSettings.DEFAULT, new ByteSink(32));
+    }
+  }
+
+  private static void requireFields(List<SqlType.Attribute> fields, RecordValue record) {
+    if (record.types().size() > fields.size()) {
+      throw OrreryException.of(SqlState.DATATYPE_MISMATCH, "it has more fields than its type");
+    }
+    for (int i = 0; i < record.types().size(); i++) {
+      SqlType field = fields.get(i).type();
+      if (!record.values().get(i).isNull(0) && !isSame(record.types().get(i), field)) {
+        throw OrreryException.of(
+            SqlState.DATATYPE_MISMATCH, "field \"%s\" has another type", fields.get(i).name());
+      }
+      requireReadable(field.base(), record.field(i, field), 0);
+    }
   }
 
   /** Stores a value of a type as a later version of the type has it, by fields and labels. */

@@ -105,7 +105,8 @@ final class RowConstraints {
    * @param checksBounds false for rows that are known to belong to the table
    */
   @Nullable Violation firstViolation(Batch rows, boolean checksBounds) {
-    Violation first = first(early, rows, checksBounds, null);
+    Violation first = isNew() ? FormerValues.first(context, table.columnTypes(), rows) : null;
+    first = first(early, rows, checksBounds, first);
     for (int column = 0; isNew() && column < table.columnTypes().size(); column++) {
       Vector values = rows.column(column);
       if (schema.columns().get(column).isNotNull() && values.mayHaveNulls()) {
