@@ -1,6 +1,5 @@
 package org.orrery.sql.planner;
 
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
