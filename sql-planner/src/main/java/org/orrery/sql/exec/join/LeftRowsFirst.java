@@ -76,10 +76,11 @@ public final class LeftRowsFirst implements Operator {
       return false;
     }
     FewRows few = FewRows.counted(factory);
-    if (join.ifFew() instanceof FewOuterRows.Tested
-        && join.kind().givesLeft()
-        && hasShortRange(join.left(), KeyFilter.LISTED_MAX, few, factory)) {
-      return true;
+    if (join.ifFew() instanceof FewOuterRows.Tested && join.kind().givesLeft()) {
+      PhysicalPlan.TableScan left = indexedScan(join.left());
+      if (left != null && findsAtMost(left, KeyFilter.LISTED_MAX, few, factory)) {
+        return true;
+      }
     }
     return BandFilters.mayNarrowRight(join, factory)
         && few.of(join.left(), filters.left())
@@ -101,26 +102,33 @@ public final class LeftRowsFirst implements Operator {
   /** Whether storage has few rows for a range of the left scan, and an index for their partners. */
   private static boolean isShortRange(HashJoin join, FewRows few, Operators factory) {
     PhysicalPlan.TableScan right = Pipelines.scan(join.right());
-    if (right == null || !few.finds(join.right(), join.alternatives().getFirst().right())) {
+    PhysicalPlan.TableScan left = indexedScan(join.left());
+    if (left == null
+        || right == null
+        || !few.finds(join.right(), join.alternatives().getFirst().right())) {
       return false;
     }
     long rowsMax =
         Math.min(
             KeyFilter.LISTED_MAX,
             (long) few.tables().rowsEstimate(right.table().storageId()) / RIGHT_ROWS_A_LOOKUP);
-    return rowsMax >= Batch.ROWS_MAX && hasShortRange(join.left(), rowsMax, few, factory);
+    return rowsMax >= Batch.ROWS_MAX && findsAtMost(left, rowsMax, few, factory);
   }
 
-  private static boolean hasShortRange(
-      PhysicalPlan plan, long rowsMax, FewRows few, Operators factory) {
-    PhysicalPlan.TableScan left =
+  /** The scan below a plan if it has a bound on an indexed column, or else null. */
+  private static PhysicalPlan.@Nullable TableScan indexedScan(PhysicalPlan plan) {
+    PhysicalPlan.TableScan scan =
         Pipelines.scan(plan instanceof PhysicalPlan.ProjectSet sets ? sets.input() : plan);
-    if (left == null
-        || left.bounds().stream()
-            .noneMatch(each -> FewRows.isIndexed(left.table(), each.column()))) {
-      return false;
-    }
-    ScanSplits splits = TableScanOperator.splits(left, factory);
+    return scan != null
+            && scan.bounds().stream()
+                .anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()))
+        ? scan
+        : null;
+  }
+
+  private static boolean findsAtMost(
+      PhysicalPlan.TableScan scan, long rowsMax, FewRows few, Operators factory) {
+    ScanSplits splits = TableScanOperator.splits(scan, factory);
     return splits.all().size() <= COUNTED_CHUNKS_MAX && few.hasAtMost(splits, rowsMax);
   }
 
