@@ -427,6 +427,11 @@ public final class LocalNode implements AutoCloseable {
     maintenance.sealAll();
   }
 
+  /** The transactions that have staged something in a shard and have not ended there. */
+  List<Long> openTransactions() {
+    return owners.stream().flatMap(each -> each.shard().openTransactions().stream()).toList();
+  }
+
   /** Has {@link #close} seal nothing, and no later failure told. */
   public void giveUp() {
     hasFailed.set(true);

@@ -209,10 +209,11 @@ final class CrashWorkload {
   void verifyAndGoOn(FileStore store, String run) {
     requireSound(store, run);
     try (LocalNode node = open(store)) {
+      // A writer that meets a key of a lost transaction would ask again for ever.
+      assertThat(node.openTransactions()).as("%s: lost transactions", run).isEmpty();
       Catalog catalog = Catalog.of(node);
       for (Writer writer : writers) {
         writer.verify(node.tables(), catalog, run);
-        // No intent of a lost transaction may hold a key.
         writer.goOn(node, catalog);
         writer.verify(node.tables(), catalog, run + " after writing");
       }
