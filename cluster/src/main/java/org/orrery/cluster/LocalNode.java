@@ -230,6 +230,7 @@ public final class LocalNode implements AutoCloseable {
               failed);
       var context =
           new ClusterContext(
+              log,
               meta,
               owners,
               oracle,

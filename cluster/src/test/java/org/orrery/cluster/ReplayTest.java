@@ -21,6 +21,7 @@ import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.cluster.log.Durability;
 import org.orrery.cluster.log.GroupId;
+import org.orrery.cluster.log.KeptRoom;
 import org.orrery.cluster.log.LocalLog;
 import org.orrery.cluster.log.LogStateMachine;
 import org.orrery.cluster.log.LogUsage;
@@ -164,6 +165,11 @@ class ReplayTest {
 
     @Override
     public PendingEntry begin(GroupId group, ByteBuffer entry, Durability durability) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public KeptRoom keepRoom(int entries, int entryBytesMax) {
       throw new UnsupportedOperationException();
     }
 

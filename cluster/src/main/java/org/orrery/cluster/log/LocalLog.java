@@ -178,8 +178,11 @@ public final class LocalLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Long> append(GroupId id, ByteBuffer entry, Durability durability) {
+    return append(accept(id, entry, durability), durability);
+  }
+
+  private CompletableFuture<Long> append(Proposal proposal, Durability durability) {
     Invariant.check(durability != Durability.COMMIT, "nobody would sync a commit");
-    Proposal proposal = accept(id, entry, durability);
     if (proposal.isStep() && writer.writeNow(proposal)) {
       proposal.group().applyNow(proposal);
     } else {
@@ -198,11 +201,35 @@ public final class LocalLog implements ReplicatedLog {
     return proposal;
   }
 
-  private Proposal accept(GroupId id, ByteBuffer entry, Durability durability) {
+  @Override
+  public KeptRoom keepRoom(int entries, int entryBytesMax) {
+    int bytes = entries * LogRecord.bytesOf(entryBytesMax);
+    writer.keep(bytes);
+    return new KeptRoom() {
+      @Override
+      public CompletableFuture<Long> append(GroupId id, ByteBuffer entry, Durability durability) {
+        Invariant.check(entry.remaining() <= entryBytesMax, "an entry fits its kept room");
+        return LocalLog.this.append(
+            Proposal.inKeptRoom(group(id), entry.asReadOnlyBuffer(), durability), durability);
+      }
+
+      @Override
+      public void close() {
+        writer.giveBack(bytes);
+      }
+    };
+  }
+
+  private LogGroup group(GroupId id) {
     LogGroup group = groups.get(id);
     if (group == null) {
       throw Invariant.broken("append to a log group that is not open");
     }
+    return group;
+  }
+
+  private Proposal accept(GroupId id, ByteBuffer entry, Durability durability) {
+    LogGroup group = group(id);
     int bytes = entry.remaining();
     if (bytes > options.entryBytesMax()) {
       throw OrreryException.of(

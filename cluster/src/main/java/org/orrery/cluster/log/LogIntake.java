@@ -24,12 +24,22 @@ final class LogIntake {
   void add(Proposal proposal) {
     lock.lock();
     try {
-      if (refusal != null) {
-        throw refusal;
-      }
+      requireOpen();
       waiting.add(proposal);
       if (waiting.size() == 1) {
         changed.signal();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Throws what {@link #close} was given, if anything. */
+  void requireOpen() {
+    lock.lock();
+    try {
+      if (refusal != null) {
+        throw refusal;
       }
     } finally {
       lock.unlock();

@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Credits;
 import org.orrery.base.actor.Locks;
+import org.orrery.base.actor.StackRoom;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -21,7 +24,8 @@ import org.orrery.cluster.log.LogFilePool.Opened;
  * Where none waits, who proposes a short entry writes it itself.
  *
  * <p>An I/O error on the file being written ends it: nobody knows what the disk has, so nothing is
- * tried again. A full disk can only be met when a new file is made; it fails the proposals at hand.
+ * tried again. A full disk can only be met when a new file is made; it fails the proposals at hand,
+ * but for those whose room is kept at the end of the present file.
  */
 final class LogWriter implements Runnable {
 
@@ -52,6 +56,9 @@ final class LogWriter implements Runnable {
   private int offset;
 
   private final LogSync sync;
+
+  /** The file has so many bytes left for {@link KeptRoom}s. Grows only under the lock. */
+  private final AtomicInteger keptBytes = new AtomicInteger();
 
   LogWriter(
       LogRecovery.End end,
@@ -110,7 +117,10 @@ final class LogWriter implements Runnable {
     Locks.lockSoon(writing);
     try {
       int bytes = LogRecord.bytesOf(proposal.entry().remaining());
-      if (failed != null || !hasRoom(bytes) || bytes > buffer.capacity() || !intake.isIdle()) {
+      if (failed != null
+          || !hasRoom(roomFor(proposal))
+          || bytes > buffer.capacity()
+          || !intake.isIdle()) {
         return false;
       }
       try {
@@ -126,6 +136,36 @@ final class LogWriter implements Runnable {
     } finally {
       writing.unlock();
     }
+  }
+
+  /**
+   * Keeps room in the file, or in the next one. Any thread.
+   *
+   * @throws OrreryException as {@link ReplicatedLog#keepRoom}
+   */
+  void keep(int bytes) {
+    Locks.lockSoon(writing);
+    try {
+      int allBytes = keptBytes.get() + bytes;
+      if (!hasRoom(allBytes)) {
+        intake.requireOpen();
+        if (!StackRoom.isAmple()) {
+          throw OrreryException.tooDeep();
+        }
+        goOn(allBytes);
+      }
+      keptBytes.addAndGet(bytes);
+    } catch (IOException e) {
+      failed = fail(e);
+      throw failed;
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  /** Ends what {@link #keep} has begun. Any thread. */
+  void giveBack(int bytes) {
+    keptBytes.addAndGet(-bytes);
   }
 
   /** Makes all durable that has its place in the log. Any thread. */
@@ -171,44 +211,42 @@ final class LogWriter implements Runnable {
   /** Returns the error after which nothing may be written. */
   private @Nullable OrreryException commit(List<Proposal> batch) {
     OrreryException diskFull = null;
-    int count = 0;
+    OrreryException broken = null;
     try {
-      try {
-        while (count < batch.size()) {
-          write(batch.get(count));
-          count++;
+      for (Proposal each : batch) {
+        try {
+          if (diskFull == null || each.isInKeptRoom()) {
+            write(each);
+          }
+        } catch (OrreryException e) {
+          diskFull = e;
         }
-      } catch (OrreryException e) {
-        diskFull = e;
       }
       flush();
     } catch (IOException e) {
-      OrreryException error = fail(e);
-      for (Proposal each : batch) {
-        if (each.isPlaced()) {
-          // Its group refuses it.
-          each.group().handOver(each);
-        } else {
-          refuse(List.of(each), error);
-        }
+      broken = fail(e);
+    }
+    OrreryException error = broken != null ? broken : diskFull;
+    for (Proposal each : batch) {
+      if (each.isPlaced()) {
+        // After an I/O error its group refuses it.
+        each.group().handOver(each);
+      } else {
+        refuse(List.of(each), Objects.requireNonNull(error));
       }
-      return error;
     }
-    batch.subList(0, count).forEach(each -> each.group().handOver(each));
-    if (diskFull != null) {
-      refuse(batch.subList(count, batch.size()), diskFull);
-    }
-    return null;
+    return broken;
   }
 
   private void write(Proposal proposal) throws IOException {
     LogGroup group = proposal.group();
     ByteBuffer entry = proposal.entry();
     int bytes = LogRecord.bytesOf(entry.remaining());
-    if (!hasRoom(bytes)) {
-      goOn(bytes);
+    int roomBytes = roomFor(proposal);
+    if (!hasRoom(roomBytes)) {
+      goOn(roomBytes);
       // Recovery reads no further than a file's header says.
-      Invariant.check(hasRoom(bytes), "a record does not fit the log's next file");
+      Invariant.check(hasRoom(roomBytes), "a record does not fit the log's next file");
     }
     if (bytes > buffer.remaining()) {
       flush();
@@ -223,6 +261,12 @@ final class LogWriter implements Runnable {
       encode(own, group.id().value(), LogRecord.ENTRY, index, entry);
       write(own);
     }
+  }
+
+  /** The bytes that the file must have left for a proposal to go into it. */
+  private int roomFor(Proposal proposal) {
+    int bytes = LogRecord.bytesOf(proposal.entry().remaining());
+    return proposal.isInKeptRoom() ? bytes : bytes + keptBytes.get();
   }
 
   /** Whether a record fits the file, before the mark of a clean close. */

@@ -33,6 +33,15 @@ final class Proposal implements PendingEntry {
     this.credit = credit;
   }
 
+  /** An entry for which the writer keeps room; it takes no credit. */
+  static Proposal inKeptRoom(LogGroup group, ByteBuffer entry, Durability durability) {
+    return new Proposal(group, entry, durability, 0);
+  }
+
+  boolean isInKeptRoom() {
+    return credit == 0;
+  }
+
   LogGroup group() {
     return group;
   }

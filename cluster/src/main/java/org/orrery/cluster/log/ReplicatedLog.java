@@ -45,6 +45,14 @@ public interface ReplicatedLog extends AutoCloseable {
    */
   PendingEntry begin(GroupId group, ByteBuffer entry, Durability durability);
 
+  /**
+   * Keeps room for some entries, which other entries leave free from now on.
+   *
+   * @throws OrreryException {@code 53100} when the disk is full, {@code 58030} when the log has
+   *     failed, {@code 57P01} when it is closed
+   */
+  KeptRoom keepRoom(int entries, int entryBytesMax);
+
   /** Everything of the group up to and including {@code index} is covered by a durable manifest. */
   void purge(GroupId group, long index);
 

@@ -17,6 +17,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.Durability;
+import org.orrery.cluster.log.KeptRoom;
 import org.orrery.cluster.log.PendingEntry;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.log.ReplicatedLog;
@@ -450,6 +451,12 @@ public final class ShardOwners implements AutoCloseable {
     return StackRoom.isAmple()
         ? step(entry)
         : log.append(shard.group(), entry.build(), Durability.ASYNC);
+  }
+
+  /** Proposes a transaction's last entry, for which it has kept room. */
+  public CompletableFuture<Long> end(EntryBuilder entry, KeptRoom room) {
+    Durability durability = StackRoom.isAmple() ? Durability.STEP : Durability.ASYNC;
+    return room.append(shard.group(), entry.build(), durability);
   }
 
   /** Runs the step on the mailbox, where there is room on the stack. */

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
+import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.owner.ShardOwners;
 import org.orrery.cluster.serial.SerialConflicts;
@@ -30,6 +31,7 @@ import org.orrery.storage.resource.DiskWatch;
  * @param disk slows writes down and refuses them when the volume is full; null for no such check
  */
 public record ClusterContext(
+    ReplicatedLog log,
     MetaShard meta,
     List<ShardOwners> shards,
     TimestampOracle oracle,

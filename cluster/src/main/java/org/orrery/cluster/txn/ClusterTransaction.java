@@ -576,6 +576,7 @@ public final class ClusterTransaction implements Transaction {
       throw e;
     }
     isDone = true;
+    writeSet.close();
     ownChunks.end(transactionId);
     snapshots.close();
   }
@@ -620,6 +621,7 @@ public final class ClusterTransaction implements Transaction {
   /** Lets everything go; {@code timestamp} of the commit, 0 without. */
   private void end(long timestamp) {
     isDone = true;
+    writeSet.close();
     if (serial != null) {
       serial.end(timestamp != 0);
     }

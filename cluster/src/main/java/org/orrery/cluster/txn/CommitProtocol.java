@@ -5,12 +5,15 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.log.Durability;
+import org.orrery.cluster.log.KeptRoom;
 import org.orrery.cluster.log.PendingEntry;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.meta.MetaEntry;
@@ -31,15 +34,20 @@ import org.slf4j.LoggerFactory;
  * in the meta group when it changes the catalog. Then the other participants are told. The commit
  * timestamp is taken before the decision is proposed and ended after the last participant has
  * applied it, so snapshots see all of it or nothing, and in the order of timestamps.
+ *
+ * <p>A full disk can refuse a decision, but not the entries that tell participants of it or of an
+ * abort: the log keeps room for them beforehand.
  */
-final class CommitProtocol {
+final class CommitProtocol implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CommitProtocol.class);
 
-  private static final long RETRY_NANOS = 100_000_000;
+  /** Of an entry that tells a shard how a transaction has ended. */
+  private static final int END_BYTES_MAX = 32;
 
   private final ClusterContext context;
   private final Supplier<Commit> begin;
+  private @Nullable KeptRoom room;
 
   /**
    * The protocol of a transaction.
@@ -49,6 +57,26 @@ final class CommitProtocol {
   CommitProtocol(ClusterContext context, Supplier<Commit> begin) {
     this.context = context;
     this.begin = begin;
+  }
+
+  /**
+   * Precedes the end of a transaction with participants; best before it has any.
+   *
+   * @throws OrreryException {@code 53100}
+   */
+  void keepRoom() {
+    if (room == null) {
+      room = context.log().keepRoom(context.shards().size(), END_BYTES_MAX);
+    }
+  }
+
+  /** Gives the room in the log back. Idempotent. */
+  @Override
+  public void close() {
+    if (room != null) {
+      room.close();
+      room = null;
+    }
   }
 
   /** Commits rows of one shard that were not staged; returns the commit timestamp. */
@@ -116,65 +144,27 @@ final class CommitProtocol {
   }
 
   private void resolve(long transactionId, Commit commit, List<Integer> participants) {
-    tell(participants, () -> new EntryBuilder(32).resolve(transactionId, commit.timestamp()));
+    tell(
+        participants,
+        () -> new EntryBuilder(END_BYTES_MAX).resolve(transactionId, commit.timestamp()));
   }
 
-  /**
-   * Proposes an entry to shards until each has applied it: a decision that is taken must reach its
-   * participants, so a full disk or an overloaded log is waited for. Other errors end the node.
-   */
+  /** Has shards apply an entry. That fails only with the log, which ends the node. */
   private void tell(List<Integer> shards, Supplier<EntryBuilder> entry) {
     // A cancelled statement cannot take back what is decided.
     boolean wasInterrupted = Thread.interrupted();
     try {
-      tellAll(shards, entry);
+      List<CompletableFuture<Long>> told = new ArrayList<>();
+      for (int shard : shards) {
+        told.add(context.shard(shard).end(entry.get(), Objects.requireNonNull(room)));
+      }
+      told.forEach(Proposals::await);
+    } catch (OrreryException e) {
+      throw OwnerErrors.outcomeUnknown(e);
     } finally {
       if (wasInterrupted) {
         Thread.currentThread().interrupt();
       }
-    }
-  }
-
-  private void tellAll(List<Integer> shards, Supplier<EntryBuilder> entry) {
-    List<CompletableFuture<Long>> told = new ArrayList<>();
-    for (int shard : shards) {
-      told.add(propose(shard, entry));
-    }
-    for (int i = 0; i < told.size(); i++) {
-      CompletableFuture<Long> attempt = told.get(i);
-      while (!isApplied(attempt)) {
-        pause();
-        attempt = propose(shards.get(i), entry);
-      }
-    }
-  }
-
-  private CompletableFuture<Long> propose(int shard, Supplier<EntryBuilder> entry) {
-    try {
-      return context.shard(shard).propose(entry.get());
-    } catch (OrreryException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-  }
-
-  /** False when the attempt is to be repeated. */
-  private static boolean isApplied(CompletableFuture<Long> attempt) {
-    try {
-      Proposals.await(attempt);
-      return true;
-    } catch (OrreryException e) {
-      return switch (e.state()) {
-        case DISK_FULL, INSUFFICIENT_RESOURCES, QUERY_CANCELED -> false;
-        default -> throw OwnerErrors.outcomeUnknown(e);
-      };
-    }
-  }
-
-  private void pause() {
-    try {
-      context.clock().sleepUntil(context.clock().nanos() + RETRY_NANOS);
-    } catch (InterruptedException e) {
-      LOG.debug("interrupted while a decision is on its way", e);
     }
   }
 
@@ -264,7 +254,7 @@ final class CommitProtocol {
   /** Undoes a transaction. What cannot be undone now, the next start undoes. */
   void abort(long transactionId, List<Integer> participants, Collection<Long> storageIds) {
     try {
-      tell(participants, () -> new EntryBuilder(32).abort(transactionId));
+      tell(participants, () -> new EntryBuilder(END_BYTES_MAX).abort(transactionId));
       dropStorages(storageIds);
     } catch (OrreryException e) {
       LOG.warn("transaction.abort.failed transaction={}", transactionId, e);

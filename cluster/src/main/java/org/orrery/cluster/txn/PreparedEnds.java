@@ -168,9 +168,13 @@ public final class PreparedEnds implements PreparedTransactions {
           "prepared transaction with identifier \"%s\" is busy",
           label.name());
     }
+    SerialTransaction serial = rest.serial();
+    Supplier<Commit> begin =
+        serial == null ? context.oracle()::beginCommit : serial::beginPreparedCommit;
     long timestamp;
-    try {
-      timestamp = isCommitted ? commit(transaction, rest.serial()) : rollback(transaction);
+    try (var protocol = new CommitProtocol(context, begin)) {
+      protocol.keepRoom();
+      timestamp = isCommitted ? commit(transaction, protocol) : rollback(transaction, protocol);
     } catch (RuntimeException e) {
       context.preparedRests().put(id, rest);
       throw e;
@@ -179,10 +183,7 @@ public final class PreparedEnds implements PreparedTransactions {
     rest.action().accept(timestamp);
   }
 
-  private long commit(Prepared transaction, @Nullable SerialTransaction serial) {
-    Supplier<Commit> begin =
-        serial == null ? context.oracle()::beginCommit : serial::beginPreparedCommit;
-    var protocol = new CommitProtocol(context, begin);
+  private long commit(Prepared transaction, CommitProtocol protocol) {
     long timestamp = protocol.commitPrepared(transaction);
     CatalogEdit edit = transaction.edit();
     context.conflicts().moved(edit.droppedStorages(), edit.createdStorages());
@@ -193,11 +194,10 @@ public final class PreparedEnds implements PreparedTransactions {
     return timestamp;
   }
 
-  private long rollback(Prepared transaction) {
+  private long rollback(Prepared transaction, CommitProtocol protocol) {
     long id = transaction.transactionId();
     MetaResult _ = decide(new MetaEntry.ForgetPrepared(id));
-    new CommitProtocol(context, context.oracle()::beginCommit)
-        .abort(id, transaction.participants(), transaction.storages());
+    protocol.abort(id, transaction.participants(), transaction.storages());
     context.numbers().noteRollback(transaction.label().number());
     return 0;
   }

@@ -57,6 +57,7 @@ final class WriteSet {
 
   /** A shard is about to get intents. */
   void addShard(int shard) {
+    protocol.keepRoom();
     participants.add(shard);
   }
 
@@ -153,5 +154,10 @@ final class WriteSet {
   /** Undoes all changes. */
   void abort(long transactionId) {
     protocol.abort(transactionId, List.copyOf(participants), edits.created());
+  }
+
+  /** The transaction has ended or is prepared. */
+  void close() {
+    protocol.close();
   }
 }
