@@ -384,14 +384,7 @@ final class LocalTables implements TableAccess {
 
   @Override
   public void buildIndexes(TableSchema schema, Runnable checkCancelled) {
-    DiskWatch disk = context.disk();
-    Runnable beforeSegment =
-        () -> {
-          checkCancelled.run();
-          if (disk != null) {
-            long _ = disk.requireRoom(0);
-          }
-        };
+    Runnable beforeSegment = withRoom(checkCancelled);
     Queue<Chunk> sealing = new ConcurrentLinkedQueue<>();
     IndexBuilding.run(
         chunksOf(schema.storageId()),
@@ -409,6 +402,26 @@ final class LocalTables implements TableAccess {
       sealing.forEach(this::finishSealing);
       sealing.forEach(chunk -> chunk.buildIndexes(schema, beforeSegment));
     }
+  }
+
+  @Override
+  public void renewIndexes(TableSchema schema, Runnable checkCancelled) {
+    Runnable beforeSegment = withRoom(checkCancelled);
+    IndexBuilding.run(
+        chunksOf(schema.storageId()),
+        scheduler,
+        chunk -> chunk.renewIndexes(schema, beforeSegment));
+  }
+
+  /** A check that also refuses to go on while the disk is nearly full. */
+  private Runnable withRoom(Runnable check) {
+    DiskWatch disk = context.disk();
+    return () -> {
+      check.run();
+      if (disk != null) {
+        long _ = disk.requireRoom(0);
+      }
+    };
   }
 
   /** A segment that another node writes outlasts a round of housekeeping. */

@@ -492,6 +492,7 @@ final class Writer {
 
   private void rebuildIndexes(TableAccess tables, String name) {
     TableSchema schema = schema(promised, name);
+    tables.renewIndexes(schema, () -> {});
     schema.indexes().forEach(columns -> tables.dropIndex(schema.storageId(), columns));
     tables.buildIndexes(schema, () -> {});
   }

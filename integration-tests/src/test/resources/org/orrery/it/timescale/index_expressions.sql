@@ -62,3 +62,23 @@ ALTER TABLE spots ALTER n TYPE bigint;
 SELECT n, shown FROM spots WHERE place::text = '(1,a)';
 --> (n int8, shown text)
 --> 1 | (1,a)
+
+-- A REINDEX that is refused leaves the files of all indexes.
+CREATE FUNCTION code(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT $1';
+CREATE TABLE parts (t int NOT NULL, a int, b int) WITH (tsdb.hypertable, tsdb.partition_column = 't');
+CREATE UNIQUE INDEX parts_code ON parts (t, code(a));
+CREATE INDEX parts_b ON parts (b);
+INSERT INTO parts SELECT i / 2, i, -i FROM generate_series(1, 100) AS i;
+--> 100 rows
+CHECKPOINT;
+REINDEX INDEX parts_b;
+SELECT hypertable_index_size('parts_b') > 0 AS has_files;
+--> (has_files bool)
+--> t
+CREATE OR REPLACE FUNCTION code(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT 1';
+REINDEX TABLE parts;
+--> ERROR | 23505 | could not create unique index "_hyper_N_N_chunk_parts_code"
+--> detail: Key (t, code(a))=(1, 1) is duplicated.
+SELECT hypertable_index_size('parts_b') > 0 AS has_files;
+--> (has_files bool)
+--> t

@@ -89,6 +89,9 @@ public abstract class TablesDouble implements TableAccess {
   public void buildIndexes(TableSchema schema, Runnable checkCancelled) {}
 
   @Override
+  public void renewIndexes(TableSchema schema, Runnable checkCancelled) {}
+
+  @Override
   public @Nullable OrderedScan openInOrder(
       ScanRequest request, List<Split> splits, IndexOrder order) {
     return null;

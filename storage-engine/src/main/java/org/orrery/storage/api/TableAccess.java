@@ -82,6 +82,14 @@ public interface TableAccess extends ChunkLookup {
   void buildIndexes(TableSchema schema, Runnable checkCancelled);
 
   /**
+   * Writes the existing files of a schema's indexes anew. A file is replaced only by a whole one,
+   * so a failure leaves none missing.
+   *
+   * @param checkCancelled as for {@link #buildIndexes}
+   */
+  void renewIndexes(TableSchema schema, Runnable checkCancelled);
+
+  /**
    * Opens splits to be read together in the order of an index. All rows that the cursor gives are
    * visible, and none has statistics. Rows are looked up one by one: a few cost little, but a whole
    * table costs more than a scan and a sort.

@@ -19,6 +19,7 @@ import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.BetterRows;
 import org.orrery.storage.chunk.container.ChunkVersion;
+import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentOpener;
@@ -237,6 +238,11 @@ public final class Chunk implements AutoCloseable {
    */
   public void buildIndexes(TableSchema schema, Runnable beforeSegment) {
     indexes.build(version, schema, beforeSegment);
+  }
+
+  /** Writes the files that the segments have of the indexes of {@code schema} anew. */
+  public void renewIndexes(TableSchema schema, Runnable beforeSegment) {
+    SegmentIndexes.renew(version.segments(), schema, beforeSegment);
   }
 
   /** Notes that segments lack an index of {@code schema} that is needed. */

@@ -45,6 +45,7 @@ import org.orrery.sql.table.TableRewrite;
 import org.orrery.sql.table.TableRound;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.storage.api.lock.LockMode;
+import org.orrery.storage.api.schema.TableSchema;
 
 /** REINDEX: builds the files of indexes anew. */
 public final class ReindexCommand {
@@ -335,9 +336,6 @@ public final class ReindexCommand {
     for (IndexEntry index : session.catalog().indexes(tableOid)) {
       if (indexOid == 0 || index.oid() == indexOid) {
         rebuilt.add(index);
-        for (List<Integer> columns : IndexLookups.of(table, index)) {
-          session.tables().dropIndex(table.storageId(), columns);
-        }
         if (tablespace != null && !TableTree.isPartitioned(session.catalog(), table)) {
           new Placement(session).move(index.oid(), tablespace);
         }
@@ -348,9 +346,7 @@ public final class ReindexCommand {
         (indexOid != 0 && !isConcurrent && addValues(table, indexOid))
             || recomputeKeys(table, rebuilt);
     if (!isRewritten) {
-      session
-          .tables()
-          .buildIndexes(session.catalog().storageSchema(table), session.locks()::checkCancelled);
+      writeFiles(table, rebuilt);
     }
 
     for (TableEntry partition :
@@ -360,5 +356,14 @@ public final class ReindexCommand {
       lock(partition);
       rebuild(partition.oid(), 0);
     }
+  }
+
+  /** Replaces the files of some indexes, and adds the files that any index lacks. */
+  private void writeFiles(TableEntry table, List<IndexEntry> indexes) {
+    TableSchema schema = session.catalog().storageSchema(table);
+    List<List<Integer>> lookups =
+        indexes.stream().flatMap(each -> IndexLookups.of(table, each).stream()).distinct().toList();
+    session.tables().renewIndexes(schema.indexedBy(lookups), session.locks()::checkCancelled);
+    session.tables().buildIndexes(schema, session.locks()::checkCancelled);
   }
 }

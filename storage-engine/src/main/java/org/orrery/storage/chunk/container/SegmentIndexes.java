@@ -212,6 +212,11 @@ public final class SegmentIndexes {
   }
 
   private void drop(List<Integer> columnIds) {
+    forget(columnIds);
+    delete(columnIds);
+  }
+
+  private void forget(List<Integer> columnIds) {
     lock.lock();
     try {
       Optional<SegmentIndex> index = known.put(columnIds, Optional.empty());
@@ -221,7 +226,6 @@ public final class SegmentIndexes {
     } finally {
       lock.unlock();
     }
-    delete(columnIds);
   }
 
   private void delete(List<Integer> columnIds) {
@@ -240,6 +244,25 @@ public final class SegmentIndexes {
       beforeSegment.run();
       if (!segment.rows().isDamaged()) {
         build(segment.rows(), schema);
+      }
+    }
+  }
+
+  /**
+   * Writes the files that segments have of a schema's indexes anew, durably. Each file serves until
+   * its successor is whole.
+   *
+   * @throws OrreryException as {@link #build(SegmentView[], TableSchema, Runnable)} does
+   */
+  public static void renew(SegmentView[] segments, TableSchema schema, Runnable beforeSegment) {
+    for (SegmentView segment : segments) {
+      beforeSegment.run();
+      SealedRows rows = segment.rows();
+      SealedRows.Reader reader = rows.isDamaged() ? null : rows.open();
+      if (reader != null) {
+        try (reader) {
+          rows.indexes().renewPresent(rows, schema);
+        }
       }
     }
   }
@@ -311,6 +334,30 @@ public final class SegmentIndexes {
       }
     } finally {
       building.unlock();
+    }
+  }
+
+  private void renewPresent(SealedRows rows, TableSchema schema) {
+    building.lock();
+    try {
+      for (List<Integer> columns : schema.indexes()) {
+        if (isOf(rows, columns) && files.exists(path(columns))) {
+          replace(columns, write(rows, schema, columns));
+        }
+      }
+    } finally {
+      building.unlock();
+    }
+  }
+
+  /** Scans that have the former file open read it to their end. */
+  private void replace(List<Integer> columnIds, @Nullable SegmentIndex written) {
+    lock.lock();
+    try {
+      forget(columnIds);
+      installed(columnIds, written);
+    } finally {
+      lock.unlock();
     }
   }
 

@@ -2,6 +2,7 @@ package org.orrery.storage.chunk.index;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -256,6 +257,38 @@ class SegmentIndexTest {
     verifier.verify(state);
 
     assertThat(damage).hasSize(1).first().asString().contains("42-1.3_1.oidx");
+  }
+
+  @Test
+  void aRenewedIndexReplacesADamagedOne() throws IOException {
+    fill();
+    shard.seal(10);
+    byte[] whole = store.content(index());
+    store.flipBit(index(), 8 * 5000);
+
+    shard.chunk.renewIndexes(shard.chunk.schema(), () -> {});
+
+    assertThat(store.content(index())).isEqualTo(whole);
+    assertThat(Tables.rows(shard.chunk, NOW, one(4321))).hasSize(1);
+  }
+
+  @Test
+  void anIndexStaysWhenItsSuccessorCannotBeWritten() throws IOException {
+    var failing = new AtomicReference<@Nullable Runnable>();
+    var interrupted = new ShardDouble(before("rename", failing), new TreeMap<>());
+    var batch = Tables.batch(List.of(new Row(1, "tag", 1.0), new Row(2, "tag", 0.0)));
+    interrupted.apply((chunk, index) -> chunk.applyAppend(index, 10, batch));
+    interrupted.seal(10);
+    byte[] whole = store.content(index());
+    failing.set(
+        () -> {
+          throw new IllegalStateException("full");
+        });
+
+    assertThatThrownBy(() -> interrupted.chunk.renewIndexes(Tables.CPU, () -> {}))
+        .hasMessage("full");
+
+    assertThat(store.content(index())).isEqualTo(whole);
   }
 
   @Test
