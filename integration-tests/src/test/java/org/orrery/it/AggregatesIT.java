@@ -1,11 +1,16 @@
 package org.orrery.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -180,6 +185,43 @@ class AggregatesIT extends HypertableSession {
       execute("RESET lock_timeout");
     }
     assertRows("SELECT sum(s) FROM days", "145");
+  }
+
+  @Test
+  void routinesThatRefreshWhatTheOtherWritesDoNotDeadlock() throws Exception {
+    execute(DAYS.formatted("true", ""), "DROP TABLE IF EXISTS third CASCADE");
+    for (String table : List.of("renamed", "third")) {
+      execute(
+          "CREATE TABLE " + table + " (LIKE readings) WITH (tsdb.hypertable)",
+          DAYS.formatted("true", "").replace("days", table + "_days").replace("readings", table));
+    }
+    String write = "INSERT INTO %s VALUES ('2026-01-01', 'a', 100)";
+    String refresh = "CALL refresh_continuous_aggregate('%s', NULL, NULL)";
+    String both = "DO $$ BEGIN " + write + "; " + refresh + "; END $$";
+    try (Connection first = subject().connect();
+        Connection second = subject().connect();
+        Statement one = first.createStatement();
+        Statement other = second.createStatement();
+        ExecutorService threads = Executors.newFixedThreadPool(2)) {
+      // This block has logged changes of both tables, so its commit starts both refreshes at once.
+      execute("BEGIN", write.formatted("readings"), write.formatted("renamed"));
+      execute(refresh.formatted("third_days"));
+      List<Future<Boolean>> runs =
+          List.of(
+              threads.submit(() -> one.execute(both.formatted("renamed", "days"))),
+              threads.submit(() -> other.execute(both.formatted("readings", "renamed_days"))));
+      try {
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> rows("SELECT FROM pg_locks WHERE NOT granted").size() >= 2);
+      } finally {
+        execute("COMMIT");
+      }
+
+      assertThat(runs).allSatisfy(Future::get);
+    }
+    execute(refresh.formatted("days"));
+    assertRows("SELECT sum(s) FROM days", "245");
   }
 
   @Test

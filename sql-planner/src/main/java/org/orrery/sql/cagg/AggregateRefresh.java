@@ -84,7 +84,9 @@ public final class AggregateRefresh {
       session.lock(aggregate.table(), LockMode.ROW_EXCLUSIVE);
       aggregate = aggregate.withSourcesLocked(session);
       plans.beginBatch();
-      List<Window> ranges = Window.fewer(take(aggregate, batch, options.isForced()));
+      // One batch tidies the whole log. If all did, their cost would be the square of its length.
+      Window tidied = batch.equals(batches.all().getFirst()) ? Window.ALL : batch;
+      List<Window> ranges = Window.fewer(take(aggregate, batch, tidied, options.isForced()));
       if (!ranges.isEmpty() && !isAny) {
         isAny = true;
         tellFirst(aggregate, isFirst);
@@ -174,8 +176,7 @@ public final class AggregateRefresh {
     Buckets buckets = aggregate.query().buckets();
     PlannedStatement last = window.hasEnd() ? null : edgeTime("max", aggregate);
     // Not before the source is locked: TRUNCATE holds that lock and then asks for this lock.
-    InvalidationLog.lockThreshold(session, source);
-    session.logChanges();
+    session.logChangesBeforeRefresh(source.oid());
     Snapshot newest = session.transaction().newest();
     long wanted = window.end();
     if (last != null) {
@@ -213,14 +214,21 @@ public final class AggregateRefresh {
     return statements.plan(AggregateSql.edgeTime(which, name, source, aggregate.time()));
   }
 
-  /** What of a window is to be computed anew, by time, which it then is not any more. */
-  private List<Window> take(ContinuousAggregate aggregate, Window window, boolean isForced) {
+  /**
+   * What of a window is to be computed anew, by time, which it then is not any more.
+   *
+   * @param tidied where the ranges of the log are joined on the way; it includes the window
+   */
+  private List<Window> take(
+      ContinuousAggregate aggregate, Window window, Window tidied, boolean isForced) {
     // Locks all tables before the snapshot is taken, so that it is of the storage that is read.
     session.maintain(aggregate.view(), () -> plans.of(aggregate, window));
     SqlType time = aggregate.time();
     StateTable log = StateTable.invalidations(session);
     Snapshot snapshot = session.snapshot();
-    List<SystemTable.Row> rows = log.about(aggregate.id(), snapshot);
+    var read =
+        new Range(InternalTime.of(time, tidied.start()), InternalTime.of(time, tidied.end()));
+    List<SystemTable.Row> rows = log.meeting(aggregate.id(), read, snapshot);
     List<Range> before = rows.stream().map(StateTable::range).toList();
     var left = new ArrayList<Range>();
     for (Range logged : Range.merged(before)) {

@@ -2,6 +2,8 @@ package org.orrery.sql.cagg;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.orrery.data.Interval;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateTables;
@@ -48,12 +50,40 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
 
   /** Logs what the transaction has changed below thresholds. To be called before it commits. */
   public void write() {
-    if (ranges.isEmpty()) {
-      return;
+    if (!ranges.isEmpty()) {
+      lockThresholds(Map.of());
+      addRanges();
     }
-    for (int oid : ranges.tables()) {
-      lock(session, DefinitionLocks.threshold(session.catalog(), oid), LockMode.ROW_SHARE);
+  }
+
+  /**
+   * Logs the changes so far, and keeps the commits of a source's writers out until the transaction
+   * ends. Writers and refreshes of other sources go on.
+   */
+  public void writeBeforeRefresh(int sourceOid) {
+    // In this order: a refresh that waits for the table must not keep its writers waiting.
+    lock(session.lockTag(AggregateTables.THRESHOLD), LockMode.ROW_EXCLUSIVE);
+    lockThresholds(Map.of(sourceOid, LockMode.EXCLUSIVE));
+    if (!ranges.isEmpty()) {
+      addRanges();
     }
+  }
+
+  /**
+   * Locks the thresholds of the changed tables, and some others. All sessions go by OID, since one
+   * may write the table whose aggregate another refreshes, and the other way round.
+   */
+  private void lockThresholds(Map<Integer, LockMode> others) {
+    var modes = new TreeMap<>(others);
+    ranges.tables().forEach(oid -> modes.putIfAbsent(oid, LockMode.ROW_SHARE));
+    modes.forEach((oid, mode) -> lock(DefinitionLocks.threshold(session.catalog(), oid), mode));
+  }
+
+  private void lock(LockTag tag, LockMode mode) {
+    session.locks().acquire(tag, mode, Scope.TRANSACTION, true);
+  }
+
+  private void addRanges() {
     StateTable thresholds = StateTable.thresholds(session);
     // The transaction's rows stay in its buffers, so that they can commit in one entry.
     Snapshot newest = thresholds.newest();
@@ -80,20 +110,6 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
     if (kept != null) {
       new Watermark(session, ContinuousAggregate.of(session, kept.oid())).lower();
     }
-  }
-
-  /**
-   * Keeps the commits of a source's writers out until the transaction ends. Writers and refreshes
-   * of other sources go on.
-   */
-  static void lockThreshold(SessionAccess session, TableEntry source) {
-    // In this order: a refresh that waits for the table must not keep its writers waiting.
-    lock(session, session.lockTag(AggregateTables.THRESHOLD), LockMode.ROW_EXCLUSIVE);
-    lock(session, DefinitionLocks.threshold(session.catalog(), source.oid()), LockMode.EXCLUSIVE);
-  }
-
-  private static void lock(SessionAccess session, LockTag tag, LockMode mode) {
-    session.locks().acquire(tag, mode, Scope.TRANSACTION, true);
   }
 
   /**

@@ -6,6 +6,7 @@ import org.orrery.sql.catalog.AggregateTables;
 import org.orrery.sql.session.SystemTable;
 import org.orrery.sql.session.TransactionAccess;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
 
 /** A table of the catalog schema that keeps times by hypertable. */
@@ -50,6 +51,16 @@ final class StateTable {
   /** The rows about a hypertable. */
   List<SystemTable.Row> about(int id, Snapshot snapshot) {
     return table.about(id, snapshot);
+  }
+
+  /** A log's rows about a hypertable that share a time with a range. */
+  List<SystemTable.Row> meeting(long id, Range range, Snapshot snapshot) {
+    return table.within(
+        List.of(
+            new ColumnRange(0, id, id),
+            new ColumnRange(1, null, range.high()),
+            new ColumnRange(2, range.low(), null)),
+        snapshot);
   }
 
   /** Adds a row. */

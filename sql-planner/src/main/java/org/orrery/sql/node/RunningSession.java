@@ -289,13 +289,13 @@ final class RunningSession implements SessionAccess {
     temporaryTables.beforeCommit(
         table -> new Drops(this).dropSilently(ObjectAddress.of(table)),
         table -> new TruncateCommand(this).empty(table));
-    logChanges();
+    invalidations.write();
     JobStore.announceWrites(this, counters()::hasWritten);
   }
 
   @Override
-  public void logChanges() {
-    invalidations.write();
+  public void logChangesBeforeRefresh(int sourceOid) {
+    invalidations.writeBeforeRefresh(sourceOid);
   }
 
   @Override

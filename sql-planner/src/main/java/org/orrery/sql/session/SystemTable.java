@@ -54,38 +54,37 @@ public final class SystemTable {
 
   /** The rows that a snapshot sees. */
   public List<Row> rows(Snapshot snapshot) {
-    return rows(snapshot, null);
+    return within(List.of(), snapshot);
   }
 
   /** The rows that a snapshot sees and that have a number in their first column. */
   public List<Row> about(long id, Snapshot snapshot) {
-    return rows(snapshot, id);
+    return within(List.of(new ColumnRange(0, id, id)), snapshot);
   }
 
-  private List<Row> rows(Snapshot snapshot, @Nullable Long id) {
+  /** The rows that a snapshot sees and that have whole numbers within some ranges. */
+  public List<Row> within(List<ColumnRange> ranges, Snapshot snapshot) {
     var columns = new int[schema.columns().size()];
     Arrays.setAll(columns, column -> column);
-    List<ColumnRange> ranges = id == null ? List.of() : List.of(new ColumnRange(0, id, id));
     var request = new ScanRequest(schema, columns, snapshot, ranges, null);
     var rows = new ArrayList<Row>();
     for (Split split : session.tables().splits(request)) {
       try (ScanCursor cursor = session.tables().open(request, split)) {
         while (cursor.next()) {
-          addRows(cursor, split.chunk().chunkId(), id, rows);
+          addRows(cursor, split.chunk().chunkId(), ranges, rows);
         }
       }
     }
     return rows;
   }
 
-  private void addRows(ScanCursor cursor, long chunkId, @Nullable Long id, List<Row> rows) {
+  private void addRows(ScanCursor cursor, long chunkId, List<ColumnRange> ranges, List<Row> rows) {
     int[] visible = cursor.visible();
     long[] rowIds = cursor.rowIds();
-    Vector first = cursor.column(0);
     int width = schema.columns().size();
     for (int i = 0; i < cursor.visibleCount(); i++) {
       int position = visible == null ? i : visible[i];
-      if (id == null || id.equals(first.get(position))) {
+      if (isWithin(ranges, cursor, position)) {
         var values = new ArrayList<@Nullable Object>(width);
         for (int column = 0; column < width; column++) {
           values.add(cursor.column(column).get(position));
@@ -93,6 +92,17 @@ public final class SystemTable {
         rows.add(new Row(values, chunkId, rowIds[position]));
       }
     }
+  }
+
+  private static boolean isWithin(List<ColumnRange> ranges, ScanCursor cursor, int position) {
+    for (ColumnRange range : ranges) {
+      if (!(cursor.column(range.column()).get(position) instanceof Long value)
+          || (range.low() instanceof Long low && value < low)
+          || (range.high() instanceof Long high && value > high)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Adds a row. */

@@ -81,9 +81,9 @@ public interface TransactionAccess extends SessionInfo {
 
   /**
    * Logs the transaction's changes so far to hypertables that continuous aggregates read, as its
-   * commit would.
+   * commit would. Until the transaction ends, other writers of one hypertable cannot commit.
    */
-  void logChanges();
+  void logChangesBeforeRefresh(int sourceOid);
 
   /** Commits the implicit transaction and starts another; not inside a block. */
   void nextTransaction();
