@@ -624,3 +624,13 @@ SELECT pg_get_statisticsobjdef_columns(oid) FROM pg_statistic_ext WHERE stxname 
 --> (pg_get_statisticsobjdef_columns text)
 --> (k + 1::numeric), upper(s::text)
 ANALYZE widened;
+-- USING reads a column that the same statement drops.
+CREATE TABLE folded (a int, b text, c int);
+CREATE INDEX ON folded (b);
+INSERT INTO folded VALUES (1, '10', 5);
+--> 1 row
+ALTER TABLE folded DROP b, ALTER a TYPE bigint USING a + b::int, ADD b date;
+ALTER TABLE folded ALTER a TYPE text USING a || '/' || folded.c, DROP c;
+SELECT * FROM folded;
+--> (a text, b date)
+--> 11/5 | NULL

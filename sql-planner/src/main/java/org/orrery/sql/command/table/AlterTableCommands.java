@@ -151,6 +151,7 @@ public final class AlterTableCommands {
     var alteration =
         new Alteration(session, table.oid(), isOnly, AlterActions.lock(alter.commands()));
     var types = new ArrayList<AlterTableCommand.AlterColumnType>();
+    var lateDrops = new ArrayList<AlterTableCommand>();
     for (AlterTableCommand command : alter.commands()) {
       TypedTables.requireFree(session.catalog(), table, command);
       if (ForeignTableEntry.isOne(session.catalog(), table)) {
@@ -158,6 +159,9 @@ public final class AlterTableCommands {
       }
       if (command instanceof AlterTableCommand.AlterColumnType change) {
         types.add(change);
+      } else if (command instanceof AlterTableCommand.DropColumn drop
+          && ColumnTypeChange.convertsFrom(alter.commands(), drop.column())) {
+        lateDrops.add(drop);
       } else if (command instanceof AlterTableCommand.AddConstraint add) {
         alteration.add(Pass.CONSTRAINTS, () -> addConstraint(alteration, add.constraint()));
       } else {
@@ -167,6 +171,7 @@ public final class AlterTableCommands {
     if (!types.isEmpty()) {
       alteration.add(Pass.TYPES, () -> new ColumnTypeChange(alteration).run(types));
     }
+    lateDrops.forEach(drop -> alteration.add(Pass.TYPES, () -> run(alteration, drop)));
     alteration.run();
   }
 

@@ -42,6 +42,7 @@ import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.PgParser;
+import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.AlterTableCommand.AlterColumnType;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
@@ -82,6 +83,20 @@ final class ColumnTypeChange {
   ColumnTypeChange(Alteration alteration) {
     this.alteration = alteration;
     this.session = alteration.session();
+  }
+
+  /** Whether the USING of another column reads a column, which must stay until then. */
+  static boolean convertsFrom(List<AlterTableCommand> commands, String column) {
+    boolean isRead = false;
+    for (AlterTableCommand command : commands) {
+      if (command instanceof AlterColumnType change) {
+        if (change.column().equals(column)) {
+          return false;
+        }
+        isRead |= change.using() != null && ColumnReferences.of(change.using()).contains(column);
+      }
+    }
+    return isRead;
   }
 
   /** Changes the columns in the table and in its children. */
