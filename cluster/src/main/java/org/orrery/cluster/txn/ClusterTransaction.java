@@ -509,6 +509,20 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
+  public int fence() {
+    requireOpen();
+    buffers.stage();
+    return savepoints.addFence();
+  }
+
+  @Override
+  public void removeFence(int fence) {
+    if (savepoints.removeFence(fence) && !isDone) {
+      writeSet.joinSubs(transactionId, savepoints.innermost());
+    }
+  }
+
+  @Override
   public void rollbackTo(int savepoint) {
     undo(savepoint);
     lockedShards.unlock(transactionId, savepoint);

@@ -23,6 +23,9 @@ final class Savepoints {
   /** Numbers of savepoints that may be rolled back to, in their order. */
   private final Deque<Integer> open = new ArrayDeque<>();
 
+  /** Numbers of the fences that stand, ascending. They end in any order. */
+  private final Deque<Integer> fences = new ArrayDeque<>(0);
+
   private int sub;
   private boolean isLate;
 
@@ -44,9 +47,21 @@ final class Savepoints {
     return sub;
   }
 
-  /** The newest savepoint that may be rolled back to; 0 without one. */
+  /** The newest fence, or savepoint that may be rolled back to; 0 without either. */
   int innermost() {
-    return open.isEmpty() ? 0 : open.getLast();
+    return Math.max(open.isEmpty() ? 0 : open.getLast(), fences.isEmpty() ? 0 : fences.getLast());
+  }
+
+  /** Sets a fence and returns its number. */
+  int addFence() {
+    fences.addLast(++sub);
+    return sub;
+  }
+
+  /** Removes one fence; returns what {@link #release} does. */
+  boolean removeFence(int fence) {
+    fences.removeLastOccurrence(fence);
+    return countReleased();
   }
 
   /** Sets a savepoint and returns its number. */
@@ -62,6 +77,10 @@ final class Savepoints {
    */
   boolean release(int savepoint) {
     forgetFrom(savepoint);
+    return countReleased();
+  }
+
+  private boolean countReleased() {
     releasedCount = (releasedCount + 1) % RELEASED_MAX;
     return releasedCount == 0;
   }

@@ -3,9 +3,11 @@ package org.orrery.sql.session;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.operator.OperatorFactory;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -26,6 +28,9 @@ public final class RerunOperator implements Operator {
 
   /** Undoes what a query's functions write; 0 for none. A write takes its own savepoint. */
   private int savepoint;
+
+  /** Hides from a query what its functions write; 0 for none. */
+  private int fence;
 
   /** A statement that starts when its first rows are asked for. */
   public RerunOperator(PlannedStatement planned, ExecutionContext context, boolean isCursor) {
@@ -67,6 +72,10 @@ public final class RerunOperator implements Operator {
   private @Nullable Batch run(ExecutionContext execution) {
     context = execution;
     try {
+      if (maySeeOwnCalls()) {
+        fence = context.transaction().fence();
+        context.hideWrites(fence);
+      }
       var factory = new OperatorFactory(context);
       rows = isCursor ? factory.startCursor(planned.plan()) : factory.start(planned.plan());
       if (!isCursor && planned.locksRows() && !planned.isWriting() && !locksFirst(planned.plan())) {
@@ -84,6 +93,24 @@ public final class RerunOperator implements Operator {
       }
       throw e;
     }
+  }
+
+  /**
+   * Whether a query may read tables, itself or in a stable function, after its volatile functions
+   * have written. A snapshot from before the transaction's first write sees none of its writes.
+   */
+  private boolean maySeeOwnCalls() {
+    PhysicalPlan plan = planned.plan();
+    return !planned.isWriting()
+        && context.snapshot().transactionId() != 0
+        && Plans.callsWriter(plan)
+        && (Plans.scansStorage(plan) || Plans.hasExpression(plan, RerunOperator::sharesSnapshot));
+  }
+
+  private static boolean sharesSnapshot(Expr node) {
+    return node instanceof Expr.Call call
+        && !call.function().isVolatile()
+        && !Oids.isBuiltIn(call.function().oid());
   }
 
   /** Whether a plan locks its rows at its top, and so before it gives the first. */
@@ -114,6 +141,11 @@ public final class RerunOperator implements Operator {
       rows.close();
       rows = null;
       kept = null;
+    }
+    if (fence > 0) {
+      int former = fence;
+      fence = 0;
+      context.transaction().removeFence(former);
     }
   }
 }

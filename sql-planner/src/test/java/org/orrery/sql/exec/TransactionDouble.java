@@ -126,6 +126,14 @@ public abstract class TransactionDouble implements Transaction {
   }
 
   @Override
+  public int fence() {
+    return savepoint();
+  }
+
+  @Override
+  public void removeFence(int fence) {}
+
+  @Override
   public @Nullable Snapshot restart(int savepoint) {
     rollbackTo(savepoint);
     return null;

@@ -320,6 +320,15 @@ public interface Transaction extends AutoCloseable {
   default void release(int savepoint) {}
 
   /**
+   * Begins a sub-transaction that only serves to {@linkplain Snapshot#before hide} later writes
+   * from a snapshot. Unlike a savepoint, a fence outlasts the release of earlier savepoints.
+   */
+  int fence();
+
+  /** Says that no snapshot needs a {@link #fence} any more. Later savepoints stay. */
+  void removeFence(int fence);
+
+  /**
    * Undoes what a statement wrote since {@code savepoint}, so that it can run again after a {@link
    * ConcurrentChange}; row locks are kept, so that it gets further each time.
    *
