@@ -153,3 +153,10 @@ FROM (VALUES (''::hstore, ''::hstore), ('b=>NULL', 'b=>""'), ('b=>""', 'b=>""'),
 SELECT U&'a\3000b=>\2003c'::hstore = hstore(U&'a\3000b', U&'\2003c');
 --> (?column? bool)
 --> t
+-- Many rows look into one large value.
+SELECT count(map -> k), sum((map -> k)::int), count(*) FILTER (WHERE map ? k), count(*) FILTER (WHERE defined(map, k)), count(*) FILTER (WHERE map ?& ARRAY[k, 'z1']),
+  count(*) FILTER (WHERE map @> hstore(ARRAY[k, 'z1'], ARRAY[g::text, '1']))
+FROM (SELECT hstore(array_agg((ARRAY['é', 'z', ''])[1 + g % 3] || g * g), array_agg(nullif(g, 7)::text)) AS map FROM generate_series(1, 40) g) one,
+  generate_series(0, 50) g, LATERAL (VALUES ((ARRAY['é', 'z', ''])[1 + g % 3] || g * g), ('')) v (k);
+--> (count int8, sum int8, count int8, count int8, count int8, count int8)
+--> 39 | 813 | 40 | 39 | 40 | 39

@@ -66,3 +66,23 @@ WITH v (j) AS (SELECT jsonb_array_elements('[[], null, "", "a", "a b", "a\"", "a
 SELECT array_agg((SELECT count(*) FROM v AS w WHERE w.j < v.j) ORDER BY j), array_agg(j ORDER BY j) FROM v;
 --> (array_agg _int8, array_agg _jsonb)
 --> {0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,22,23,24,25,26} | {[],"null","\"\"","\"a\"","\"a\\n\"","\"a b\"","\"a\\\"\"","\"é\"",-10,-2,0.5,9,10,100000000000000000000,false,true,[null],[[]],"[1, \"x\"]","[1, 2]","[1.0, 3]","{}","{\"a!\": 2}","{\"a!\": {\"c\": []}}","{\"a\\\"\": 2}","{\"b\": 1}","{\"a\": 1, \"b\": 2}"}
+-- Long lists of keys, and many rows that ask one large value.
+CREATE TABLE small AS SELECT g, k, d FROM asked, LATERAL (VALUES (jsonb_build_object(coalesce(k, 'a\b'), g)), (jsonb_build_array(g, k, ARRAY['x'])), (to_jsonb(k))) v (d);
+--> 243 rows
+SELECT n, count(*) FILTER (WHERE d ?| keys) AS any, count(*) FILTER (WHERE d ?& keys) AS "all", sum(length((d - keys)::text) * g) FILTER (WHERE jsonb_typeof(d) <> 'string') AS rest
+FROM small, (VALUES (1, ARRAY(SELECT k FROM asked WHERE g % 2 = 1) || '{NULL, "a\\b"}'), (2, '{}'), (3, '{NULL}'), (4, '{x, x, x, x, x, NULL}'), (5, '{"", "a\"b"}'), (6, '{"a\\\"b", 1, 2, 3, 4, 5}')) v (n, keys) GROUP BY n ORDER BY n;
+--> (n int4, any int8, all int8, rest int8)
+--> 1 | 119 | 0 | 61360
+--> 2 | 0 | 238 | 91163
+--> 3 | 0 | 238 | 91163
+--> 4 | 3 | 3 | 90275
+--> 5 | 6 | 0 | 89155
+--> 6 | 6 | 0 | 90241
+SELECT count(*) FILTER (WHERE map ?| ARRAY[k, 'a', 'b', 'c', 'd']), count(*) FILTER (WHERE map ?& ARRAY[k, 'z1']), count(*) FILTER (WHERE list ?| ARRAY[[k, 'a', 'b'], ['c', 'd', 'e']]), count(*) FILTER (WHERE list ?& ARRAY[k, 'a"b']) FROM asked, doc;
+--> (count int8, count int8, count int8, count int8)
+--> 61 | 66 | 62 | 67
+SELECT count(*) FILTER (WHERE map @> d), count(*) FILTER (WHERE d || '{"z1": 1.0}' <@ map), count(*) FILTER (WHERE map @> jsonb_build_object(coalesce(k, ''), jsonb_build_object('in', ARRAY[-g]))), count(*) FILTER (WHERE map @> d - coalesce(k, 'a\b')) FROM small, doc WHERE jsonb_typeof(d) <> 'string';
+--> (count int8, count int8, count int8, count int8)
+--> 34 | 34 | 40 | 81
+SELECT d - '{{a}}'::text[] FROM small WHERE jsonb_typeof(d) = 'object';
+--> ERROR | 2202E | wrong number of array subscripts

@@ -91,6 +91,11 @@ public final class JsonCursor {
     }
   }
 
+  /** Whether the value is a row's whose parts are listed, so that a look-up reads none of it. */
+  public boolean isListed() {
+    return parts != null && start == rowStart;
+  }
+
   /** Shares what it reads with other cursors. It must see only bytes that never change. */
   public void shareWith(@Nullable ListedJson others) {
     earlier = others;
@@ -98,7 +103,7 @@ public final class JsonCursor {
 
   /** The parts of the array or object that the cursor is at, if they are known. */
   private @Nullable JsonParts known() {
-    if (parts != null && start == rowStart) {
+    if (isListed()) {
       return parts;
     }
     return earlier != null && end - start >= ListedJson.BYTES_MIN && (isCanonical || isArray())

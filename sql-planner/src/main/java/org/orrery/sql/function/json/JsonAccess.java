@@ -58,18 +58,23 @@ final class JsonAccess {
     }
     to.scalar(
         measure((cursor, a, row) -> exists(cursor, a, row) ? 1 : 0), "jsonb_exists(jsonb,text)");
-    to.scalar(
-        Kernels.test(
-            (_, a, row) ->
-                Jsons.texts(a, 1, row).stream()
-                    .anyMatch(key -> key != null && exists(Jsons.cursor(a[0], row), key))),
-        "jsonb_exists_any(jsonb,_text)");
-    to.scalar(
-        Kernels.test(
-            (_, a, row) ->
-                Jsons.texts(a, 1, row).stream()
-                    .allMatch(key -> key == null || exists(Jsons.cursor(a[0], row), key))),
-        "jsonb_exists_all(jsonb,_text)");
+    to.scalar(existence(false), "jsonb_exists_any(jsonb,_text)");
+    to.scalar(existence(true), "jsonb_exists_all(jsonb,_text)");
+  }
+
+  /** {@code ?&} when {@code needsAll}, else {@code ?|}. */
+  private static ScalarKernel existence(boolean needsAll) {
+    return Kernels.forBatch(
+        _ -> {
+          var cursor = new JsonCursor();
+          return Kernels.test(
+              1,
+              (a, row) -> AskedTexts.of(Jsons.array(a, 1, row)),
+              (texts, a, row) ->
+                  needsAll
+                      ? texts.areAllIn(cursor, (BytesVector) a[0], row)
+                      : texts.isAnyIn(cursor, (BytesVector) a[0], row));
+        });
   }
 
   private static JsonCursor cursor(Vector[] arguments, int row) {
@@ -163,11 +168,6 @@ final class JsonAccess {
     var key = (BytesVector) arguments[1];
     int offset = key.offsets()[row];
     return cursor.has(key.data(), offset, offset + key.lengths()[row]);
-  }
-
-  private static boolean exists(JsonCursor cursor, String key) {
-    byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
-    return cursor.has(bytes, 0, bytes.length);
   }
 
   /** A number or a boolean of a jsonb. */

@@ -1,7 +1,5 @@
 package org.orrery.sql.function.json;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -31,11 +29,14 @@ final class JsonbChanges {
         "jsonb_concat(jsonb,jsonb)");
     bind(
         to,
-        (value, a, row, sink) -> delete(value, List.of(Kernels.textAt(a, 1, row)), sink),
+        (value, a, row, sink) -> delete(value, AskedTexts.of(Kernels.textAt(a, 1, row)), sink),
         "jsonb_delete(jsonb,text)");
-    bind(
-        to,
-        (value, a, row, sink) -> delete(value, Jsons.path(a, 1, row), sink),
+    to.scalar(
+        Kernels.pairs(
+            (a, _) -> a,
+            (a, row) -> AskedTexts.of(Jsons.flatArray(a, 1, row)),
+            (a, keys, row, result) ->
+                store((value, _, _, sink) -> delete(value, keys, sink), a, row, result)),
         "jsonb_delete(jsonb,_text)");
     bind(
         to,
@@ -95,8 +96,7 @@ final class JsonbChanges {
     ((BytesVector) result).setBytes(row, sink);
   }
 
-  private static void delete(
-      JsonCursor value, List<? extends @Nullable String> keys, ByteSink sink) {
+  private static void delete(JsonCursor value, AskedTexts keys, ByteSink sink) {
     if (!Jsons.isContainer(value)) {
       throw Errors.invalidParameter("cannot delete from scalar");
     }

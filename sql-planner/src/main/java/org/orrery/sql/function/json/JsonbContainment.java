@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.json.JsonCursor;
 
-/** Tells whether one jsonb contains another, from their texts and without trees. One thread. */
+/**
+ * Tells whether one jsonb contains another, from their texts and without trees. Serves one call of
+ * a kernel.
+ */
 final class JsonbContainment {
 
   private final JsonCursor value = new JsonCursor();
@@ -16,12 +19,27 @@ final class JsonbContainment {
 
   /** Whether the jsonb of a row in {@code values} contains that row's in {@code parts}. */
   boolean contains(BytesVector values, BytesVector parts, int row) {
-    value.resetCanonical(values, row);
+    value.nextRow(values, row);
     wanted.resetCanonical(parts, row);
+    if (value.isListed() && value.isObject() && wanted.isObject()) {
+      return hasListedMembers(values, row);
+    }
     // An array contains a scalar that is its element, but only as a whole value.
     return (value.isArray() && !wanted.isArray() && !wanted.isObject())
         ? inner().hasElement(value, wanted)
         : contains(value, wanted);
+  }
+
+  /** No key of a listed object has an escape, so the wanted keys are compared as written. */
+  private boolean hasListedMembers(BytesVector values, int row) {
+    for (boolean has = wanted.enter(); has; has = wanted.next()) {
+      value.nextRow(values, row);
+      if (!value.member(wanted.data(), wanted.keyStart(), wanted.keyEnd())
+          || !contains(value, wanted)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private JsonbContainment inner() {

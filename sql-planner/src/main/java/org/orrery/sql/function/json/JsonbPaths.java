@@ -109,7 +109,7 @@ final class JsonbPaths {
           .withHint("Try using the function jsonb_set to replace key value.");
     } else if (change == Change.DELETE) {
       leaveOut(cursor);
-      JsonbPieces.without(cursor, List.of(key), sink);
+      JsonbPieces.without(cursor, AskedTexts.of(key), sink);
     } else {
       leaveOut(member);
       writeReplacement(sink);

@@ -2,8 +2,6 @@ package org.orrery.sql.function.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.json.JsonCursor;
 
@@ -28,13 +26,13 @@ final class JsonbPieces {
   }
 
   /** An object without the members of these keys, or an array without these strings. */
-  static void without(JsonCursor value, List<? extends @Nullable String> texts, ByteSink sink) {
+  static void without(JsonCursor value, AskedTexts texts, ByteSink sink) {
     boolean isObject = value.isObject();
     sink.writeByte(isObject ? '{' : '[');
     for (boolean has = value.enter(); has; has = value.next()) {
-      if (isObject && !texts.contains(value.key())) {
+      if (isObject && !texts.hasKey(value)) {
         part(value.data(), value.keyStart() - 1, value.end(), sink);
-      } else if (!isObject && !(value.isString() && texts.contains(value.text()))) {
+      } else if (!isObject && !texts.hasString(value)) {
         part(value.data(), value.start(), value.end(), sink);
       }
     }

@@ -50,11 +50,16 @@ final class Jsons {
 
   /** An argument that is a {@code text[]} of at most one dimension. */
   static List<@Nullable String> path(Vector[] arguments, int index, int row) {
+    return texts(flatArray(arguments, index, row));
+  }
+
+  /** The same as an array. */
+  static ArrayValue flatArray(Vector[] arguments, int index, int row) {
     ArrayValue array = array(arguments, index, row);
     if (array.dimensions() > 1) {
       throw Errors.wrongSubscripts();
     }
-    return texts(array);
+    return array;
   }
 
   static ArrayValue array(Vector[] arguments, int index, int row) {
