@@ -165,3 +165,15 @@ SELECT count(*) FROM readings WHERE int4range(2990, NULL) @> id AND at::date <@ 
 SELECT count(*), count(p.id), sum(p.id) FROM (SELECT ARRAY[id, id, meter, NULL] AS ids FROM readings WHERE id BETWEEN 150 AND 250 OFFSET 0) r LEFT JOIN periods p ON p.id = ANY (ids) AND low > 100;
 --> (count int8, count int8, sum int8)
 --> 101 | 51 | 8925
+-- A few long ranges among many short ones.
+CREATE TABLE few_long AS SELECT i AS id, i % 2 AS tenant, i AS low, CASE WHEN i % 301 = 3 THEN 5000 WHEN i % 499 = 0 THEN NULL ELSE i + i % 3 END AS high FROM generate_series(1, 1500) i;
+--> 1500 rows
+SELECT count(*), sum(a.id * b.id) FROM few_long a JOIN few_long b ON a.id BETWEEN b.low AND b.high;
+--> (count int8, sum int8)
+--> 7464 | 4270943639
+SELECT count(*), sum(a.id * b.id) FROM few_long a FULL JOIN few_long b ON a.tenant = b.tenant AND a.low <= b.high AND a.high >= b.low;
+--> (count int8, sum int8)
+--> 6955 | 3885697068
+SELECT count(*), sum(b.id) FROM few_long b WHERE EXISTS (SELECT FROM few_long a WHERE a.id % 5 = 0 AND a.id > b.low AND a.id <= b.high);
+--> (count int8, sum int8)
+--> 302 | 226574

@@ -1,5 +1,7 @@
 package org.orrery.sql.exec.join;
 
+import static org.orrery.sql.exec.join.BlockReaches.BLOCK_ROWS;
+
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
@@ -16,11 +18,16 @@ import org.orrery.sql.exec.sort.RadixSort;
 /**
  * The right rows of a join with a {@link Band}; each key's rows are sorted by their starts. The
  * candidates for a left row are one range, found by two binary searches: it ends with the last row
- * that starts early enough, and begins with the first row that reaches far enough.
+ * that starts early enough, and begins with the first row that reaches far enough. One long row
+ * would make that range long for all later left rows, so blocks in it that end too early are left
+ * out.
  */
 final class BandIndex implements ClueIndex {
 
-  static final int ROW_BYTES = Integer.BYTES + 2 * Long.BYTES;
+  static final int ROW_BYTES = Integer.BYTES + 2 * Long.BYTES + 2;
+
+  /** A left row looks at so many blocks at most: it may need only one of many partners. */
+  private static final int BLOCKS_MAX = 64;
 
   private final Band band;
   private final RowGroups byKey;
@@ -28,6 +35,8 @@ final class BandIndex implements ClueIndex {
 
   /** The greatest end of this row and of the rows of its key before it. */
   private final long[] reaches;
+
+  private final BlockReaches blocks;
 
   /** The keys of which a row makes a limit fail. */
   private final BitSet failed = new BitSet();
@@ -59,6 +68,7 @@ final class BandIndex implements ClueIndex {
         reaches[i] = reach;
       }
     }
+    this.blocks = new BlockReaches(rows.length, i -> endOf[rows[i]]);
   }
 
   /** A limit's value for each right row. */
@@ -79,7 +89,7 @@ final class BandIndex implements ClueIndex {
 
   @Override
   public long retainedBytes() {
-    return byKey.retainedBytes() + 2L * Long.BYTES * starts.length;
+    return byKey.retainedBytes() + blocks.retainedBytes() + 2L * Long.BYTES * starts.length;
   }
 
   @Override
@@ -126,8 +136,28 @@ final class BandIndex implements ClueIndex {
       if (failed.get(key)) {
         return false;
       }
-      found.add(source, from(position, key), to(position, key));
+      int from = from(position, key);
+      int to = to(position, key);
+      if (latestStarts != null && earliestEnds != null && from < to) {
+        from = addBeforeGaps(from, to, earliestEnds.getLong(position));
+      }
+      found.add(source, from, to);
       return true;
+    }
+
+    /** Adds the rows before each gap of blocks that end too early; gives where the rest begins. */
+    private int addBeforeGaps(int first, int to, long earliest) {
+      int from = first;
+      int at = first - first % BLOCK_ROWS + BLOCK_ROWS;
+      for (int i = 0; i < BLOCKS_MAX && at < to - BLOCK_ROWS; i++) {
+        int next = Math.min(to, blocks.firstReaching(at, earliest));
+        if (next > at) {
+          found.add(source, from, at);
+          from = next;
+        }
+        at = next + BLOCK_ROWS;
+      }
+      return from;
     }
 
     /** The index of the first candidate for a left row with a key. */

@@ -49,9 +49,14 @@ final class ClueReader {
     var clues = new ArrayList<Clue>();
     Band band = Band.of(condition, leftWidth);
     if (band != null && ++indexCount <= INDEXES_MAX) {
-      clues.add(new Band(guards.around(band.below()), guards.around(band.above())));
+      clues.add(guards.around(band));
     }
     for (Expr conjunct : conjuncts) {
+      for (Band strip : strips(conjunct)) {
+        if (++indexCount <= INDEXES_MAX) {
+          clues.add(guards.around(strip));
+        }
+      }
       Clue.Terms terms = terms(conjunct);
       if (terms != null && ++indexCount <= INDEXES_MAX) {
         clues.add(guards.around(terms));
@@ -67,6 +72,20 @@ final class ClueReader {
       return guards.around(new Clue.Terms(all, all, Relation.OVERLAP, false));
     }
     return clues.isEmpty() ? null : clues.size() == 1 ? clues.getFirst() : new Clue.AllOf(clues);
+  }
+
+  /** What a condition on a shape of each side says about both axes. */
+  private List<Band> strips(Expr condition) {
+    for (Outlines shapes : Outlines.of(condition)) {
+      boolean isReachLeft = isOfLeft(shapes.reach());
+      if (!Exprs.inputs(shapes.first()).isEmpty()
+          && isOfLeft(shapes.first())
+          && isOfRight(shapes.second())
+          && (isReachLeft || isOfRight(shapes.reach()))) {
+        return List.of(shapes.along(0, isReachLeft), shapes.along(1, isReachLeft));
+      }
+    }
+    return List.of();
   }
 
   private static List<Expr> branches(Expr condition) {
@@ -172,7 +191,11 @@ final class ClueReader {
       return left.isEmpty() && right.isEmpty();
     }
 
-    Band.@Nullable Limit around(Band.@Nullable Limit limit) {
+    Band around(Band band) {
+      return new Band(around(band.below()), around(band.above()));
+    }
+
+    private Band.@Nullable Limit around(Band.@Nullable Limit limit) {
       return limit == null
           ? null
           : new Band.Limit(guarded(left, limit.ofLeft()), guarded(right, limit.ofRight()));

@@ -99,7 +99,8 @@ final class Ranks {
         List.of(rank, new Expr.Constant(ofNull, BuiltinTypes.INT8)), BuiltinTypes.INT8);
   }
 
-  private static Expr call(ScalarKernel kernel, Expr... arguments) {
+  /** The rank that a kernel computes; NULL where an argument is. */
+  static Expr call(ScalarKernel kernel, Expr... arguments) {
     List<Expr> all = List.of(arguments);
     SqlType type = BuiltinTypes.INT8;
     return new Expr.Call(

@@ -25,11 +25,17 @@ record Box(Point high, Point low) implements Figure {
 
   /** The smallest box around some points. */
   static Box around(List<Point> points) {
-    var box = new Box(points.getFirst(), points.getFirst());
+    double right = points.getFirst().x();
+    double left = right;
+    double top = points.getFirst().y();
+    double bottom = top;
     for (Point point : points) {
-      box = box.union(new Box(point, point));
+      right = max(right, point.x());
+      left = min(left, point.x());
+      top = max(top, point.y());
+      bottom = min(bottom, point.y());
     }
-    return box;
+    return new Box(new Point(right, top), new Point(left, bottom));
   }
 
   @Override

@@ -9,6 +9,7 @@ import static org.orrery.sql.function.geometry.Plane.length;
 import static org.orrery.sql.function.geometry.Plane.over;
 import static org.orrery.sql.function.geometry.Plane.times;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.BiFunction;
@@ -29,18 +30,24 @@ import org.orrery.sql.function.kernel.Kernels;
 
 /** Binds the functions and operators of shapes to their rows of {@code pg_proc}. */
 public final class GeometryFunctions {
-  private static final Operand<Point> POINT = new Operand<>("point", GeometryFunctions::point);
+  private static final int POINT_BYTES = 2 * Double.BYTES;
+
+  private static final Operand<Point> POINT =
+      new Operand<>("point", (values, row) -> point(values, row, 0));
   private static final Operand<Line> LINE =
       shape(Shape.Kind.LINE, shape -> new Line(shape.at(0), shape.at(1), shape.at(2)));
   private static final Operand<LineSegment> LSEG =
       shape(Shape.Kind.LSEG, shape -> new LineSegment(Point.of(shape, 0), Point.of(shape, 1)));
   private static final Operand<Box> BOX =
-      shape(Shape.Kind.BOX, shape -> new Box(Point.of(shape, 0), Point.of(shape, 1)));
+      new Operand<>(
+          "box", (values, row) -> new Box(point(values, row, 0), point(values, row, POINT_BYTES)));
   private static final Operand<Circle> CIRCLE =
-      shape(Shape.Kind.CIRCLE, shape -> new Circle(Point.of(shape, 0), shape.at(2)));
+      new Operand<>(
+          "circle",
+          (values, row) -> new Circle(point(values, row, 0), number(values, row, POINT_BYTES)));
   private static final Operand<Polyline> PATH = shape(Shape.Kind.PATH, Polyline::of);
   private static final Operand<Polygon> POLYGON =
-      shape(Shape.Kind.POLYGON, shape -> new Polygon(Polyline.of(shape).points()));
+      new Operand<>("polygon", GeometryFunctions::polygon);
   private static final Operand<Double> FLOAT8 =
       new Operand<>("float8", (values, row) -> ((DoubleVector) values).getDouble(row));
   private static final Operand<Integer> INT4 =
@@ -75,13 +82,23 @@ public final class GeometryFunctions {
         (values, row) -> reader.apply(Shape.read(kind, values, row)));
   }
 
-  /** Points are read for whole tables, as in an order by distance, so without a {@link Shape}. */
-  private static Point point(Vector values, int row) {
-    byte[] data = ((BytesVector) values).data();
-    int at = ((BytesVector) values).offsets()[row];
-    return new Point(
-        Double.longBitsToDouble(Ascii.readLong(data, at)),
-        Double.longBitsToDouble(Ascii.readLong(data, at + Double.BYTES)));
+  /** Places and areas are read for whole tables and joins, so without a {@link Shape}. */
+  private static double number(Vector values, int row, int offset) {
+    var bytes = (BytesVector) values;
+    return Double.longBitsToDouble(Ascii.readLong(bytes.data(), bytes.offsets()[row] + offset));
+  }
+
+  private static Point point(Vector values, int row, int offset) {
+    return new Point(number(values, row, offset), number(values, row, offset + Double.BYTES));
+  }
+
+  private static Polygon polygon(Vector values, int row) {
+    int length = ((BytesVector) values).lengths()[row];
+    var points = new ArrayList<Point>(length / POINT_BYTES);
+    for (int offset = Integer.BYTES; offset < length; offset += POINT_BYTES) {
+      points.add(point(values, row, offset));
+    }
+    return new Polygon(points);
   }
 
   /** Binds all of them. */

@@ -54,9 +54,14 @@ record Polygon(List<Point> points) implements Figure {
       return true;
     }
     int windings = 0;
-    for (LineSegment side : border().segments()) {
-      Point from = side.start().subtract(point);
-      Point to = side.end().subtract(point);
+    Point to = points.getLast().subtract(point);
+    for (Point corner : points) {
+      Point from = to;
+      to = corner.subtract(point);
+      if ((Plane.isLess(0, from.y()) && Plane.isLess(0, to.y()))
+          || (Plane.isLess(from.y(), 0) && Plane.isLess(to.y(), 0))) {
+        continue;
+      }
       if (Box.of(from, to).contains(new Box(new Point(0, 0), new Point(0, 0)))
           && Plane.isZero(turn(from, to))) {
         return true;
