@@ -41,6 +41,7 @@ class GrowthIT {
         clients.verify("d");
       }
       refuseMisfits(cluster);
+      startRemoved(cluster);
     }
   }
 
@@ -132,7 +133,6 @@ class GrowthIT {
   private static void refuseMisfits(OrreryCluster cluster) {
     Path first = cluster.home().resolve("a");
     Path empty = cluster.home().resolve("empty");
-    assertNoStart(cluster, first, List.of(), "was removed from the cluster");
     assertNoStart(cluster, first, List.of("--node", "e"), "belongs to node a=");
     assertNoStart(cluster, empty, cluster.options("e", List.of("b", "e")), "at least 3 nodes");
     String swapped =
@@ -140,6 +140,20 @@ class GrowthIT {
             .formatted(cluster.peer("e"), cluster.port("c"), cluster.port("b"));
     assertNoStart(cluster, empty, List.of("--node", "e", "--peers", swapped), "but that node is");
     assertThat(empty.resolve("cluster")).doesNotExist();
+  }
+
+  /** Whether a start is refused depends on answers in time; the node ends in any case. */
+  private static void startRemoved(OrreryCluster cluster) {
+    List<String> members = cluster.names();
+    members.forEach(name -> cluster.node(name).freeze());
+    try {
+      cluster.start("a", cluster.home().resolve("a"), Map.of(), List.of());
+    } finally {
+      members.forEach(name -> cluster.node(name).thaw());
+    }
+
+    OrreryCluster.eventually("the end of a", () -> !cluster.node("a").isAlive());
+    assertThat(cluster.log("a")).contains("cluster.removed").doesNotContain("cluster.follows");
   }
 
   private static void assertNoStart(

@@ -46,6 +46,10 @@ final class Admission {
     return OrreryException.of(SqlState.CONFIG_FILE_ERROR, message, values);
   }
 
+  static OrreryException removed(Peer node) {
+    return refusal("node %s was removed from the cluster", node).withHint(EMPTY_IT);
+  }
+
   /**
    * Checks a node that has been a member before.
    *
@@ -59,12 +63,6 @@ final class Admission {
     if (foreign != null) {
       throw refusal("the data directory belongs to another cluster than node %s", foreign.asked())
           .withHint(EMPTY_IT);
-    }
-    Answer leader = survey.serving();
-    if (leader != null
-        && leader.node().cluster() == ballot.cluster()
-        && !leader.node().peers().contains(self)) {
-      throw refusal("node %s was removed from the cluster", self).withHint(EMPTY_IT);
     }
     boolean isKnown =
         named.isEmpty()

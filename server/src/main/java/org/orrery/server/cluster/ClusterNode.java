@@ -47,6 +47,9 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   /** Between two surveys of a node that waits for its cluster. */
   private static final long SURVEY_NANOS = 150_000_000L;
 
+  /** Between two surveys of a member that hears no leader. */
+  private static final long REMOVAL_SURVEY_NANOS = 2_000_000_000L;
+
   /** A node that is its cluster's only voter elects itself with a few syncs. */
   private static final long FIRST_TERM_NANOS_MAX = 10_000_000_000L;
 
@@ -180,6 +183,9 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     List<Peer> known = Stream.concat(members.stream(), peers.stream()).distinct().toList();
     requireReachable(known, SqlState.CONFIG_FILE_ERROR);
     Survey survey = firstSurvey(members);
+    if (removalWatch(ballot).isUnlisted(survey)) {
+      throw Admission.removed(self);
+    }
     new Admission(setup, self, peers).checkMember(ballot, members, survey);
     if (!peers.isEmpty() && !peers.equals(setup.directory().namedPeers())) {
       setup.directory().setNamedPeers(peers);
@@ -301,7 +307,28 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     network.serve(NodeCalls.Service.RUN_FRAGMENT, service);
     threads.add(setup.scheduler().spawn("scan-files", () -> closeIdleFiles(service)));
     network.deliverTo(started.raft());
+    threads.add(setup.scheduler().spawn("removal-watch", () -> watchRemoval(started.identity())));
     return started;
+  }
+
+  private RemovalWatch removalWatch(Ballot ballot) {
+    return new RemovalWatch(self, ballot.cluster(), this::survey);
+  }
+
+  private void watchRemoval(Ballot ballot) {
+    RemovalWatch watch = removalWatch(ballot);
+    while (pause(REMOVAL_SURVEY_NANOS)) {
+      RaftView view = view();
+      if (watch.isRemoved(view.leader() != null, view.members().peers())) {
+        endAsRemoved();
+        return;
+      }
+    }
+  }
+
+  private void endAsRemoved() {
+    LOG.warn("cluster.removed node={}: it stops, and its data directory can go", self.name());
+    end.complete(true);
   }
 
   /** Grows with each change and each fragment that this node gets. */
@@ -346,8 +373,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
         && view.isServed()
         && view.members().find(self.name()) == null
         && announced.members().votes(self.name(), incarnation())) {
-      LOG.warn("cluster.removed node={}: it stops, and its data directory can go", self.name());
-      end.complete(true);
+      endAsRemoved();
     }
     announced = view.leader() != null ? view : announced;
     signal.raise();

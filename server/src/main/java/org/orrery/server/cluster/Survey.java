@@ -50,6 +50,10 @@ record Survey(List<Answer> answers, Map<Peer, String> silent) {
     return new Survey(answers, silent);
   }
 
+  boolean hasAsked(Peer peer) {
+    return silent.containsKey(peer) || find(each -> each.asked().equals(peer)) != null;
+  }
+
   @Nullable Answer find(Predicate<Answer> test) {
     return answers.stream().filter(test).findFirst().orElse(null);
   }
