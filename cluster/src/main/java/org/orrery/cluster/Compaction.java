@@ -2,8 +2,8 @@ package org.orrery.cluster;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -104,59 +104,79 @@ final class Compaction implements AutoCloseable {
       compactor.buildMissedIndexes(rounds::isClosed);
     }
     ShardCompactor.Merge merge = maintenance.exclusively(() -> compactor.plan(hasRoom));
-    if (merge != null) {
-      publish(compactor, merge, rounds::isClosed);
+    MergedSegments merged = merge == null ? null : compactor.merge(merge, rounds::isClosed);
+    if (merge != null && merged != null) {
+      maintenance.exclusively(
+          () -> {
+            compactor.publish(merge, merged);
+            return null;
+          });
     }
-  }
-
-  /** Merges; false when it was stopped. */
-  @GuardedBy("round")
-  private boolean publish(
-      ShardCompactor compactor, ShardCompactor.Merge merge, BooleanSupplier isStopped) {
-    MergedSegments merged = compactor.merge(merge, isStopped);
-    if (merged == null) {
-      return false;
-    }
-    maintenance.exclusively(
-        () -> {
-          compactor.publish(merge, merged);
-          return null;
-        });
-    return true;
   }
 
   /**
    * Seals a chunk and merges its segments, in the table's order. Waits for the merge at hand.
    *
    * @param shard its shard, from 0
-   * @param isStopped asked now and then whether to give up, also during that wait
+   * @param checkCancel called now and then, also during all waits
    * @return whether there was anything to do
    * @throws OrreryException {@code 53100} when the disk is too full, {@code XX001}
    */
-  boolean compactNow(int shard, long chunkId, MergeScope scope, BooleanSupplier isStopped) {
+  boolean compactNow(int shard, long chunkId, MergeScope scope, Runnable checkCancel) {
     ShardCompactor compactor = compactors.get(shard);
     while (!round.tryLock()) {
-      if (isStopped.getAsBoolean()) {
-        return false;
-      }
+      checkCancel.run();
       clock.pause(TURN_POLL_NANOS, "canceled while waiting for a merge");
     }
     try {
       if (!hasRoom()) {
         throw OrreryException.of(SqlState.DISK_FULL, "too little disk space to merge segments");
       }
-      boolean isAny = maintenance.seal(shard, chunkId);
-      ShardCompactor.Merge merge = maintenance.exclusively(() -> compactor.planNow(chunkId, scope));
-      while (merge != null
-          && publish(compactor, merge, () -> rounds.isClosed() || isStopped.getAsBoolean())) {
+      boolean isAny = maintenance.seal(shard, chunkId, checkCancel);
+      while (mergeNext(compactor, chunkId, scope, checkCancel)) {
         isAny = true;
-        merge = maintenance.exclusively(() -> compactor.planNow(chunkId, scope));
       }
       compactor.requireSound(chunkId);
       return isAny;
     } finally {
       round.unlock();
     }
+  }
+
+  /** One merge for a statement; false when none is left, or it was given up. */
+  @GuardedBy("round")
+  private boolean mergeNext(
+      ShardCompactor compactor, long chunkId, MergeScope scope, Runnable checkCancel) {
+    ShardCompactor.Merge merge =
+        maintenance.exclusively(() -> compactor.planNow(chunkId, scope), checkCancel);
+    if (merge == null) {
+      return false;
+    }
+    MergedSegments merged =
+        compactor.merge(
+            merge,
+            () -> {
+              checkCancel.run();
+              return rounds.isClosed();
+            });
+    if (merged == null) {
+      return false;
+    }
+    var hasTurn = new AtomicBoolean();
+    try {
+      maintenance.betweenRounds(
+          () -> {
+            hasTurn.set(true);
+            compactor.publish(merge, merged);
+          },
+          checkCancel);
+    } finally {
+      // Once it was offered to the manifest, that may name the file.
+      if (!hasTurn.get()) {
+        merged.discard();
+      }
+    }
+    return true;
   }
 
   /** Stops the merge at hand. */

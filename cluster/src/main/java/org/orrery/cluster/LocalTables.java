@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -82,14 +81,14 @@ final class LocalTables implements TableAccess {
 
   @Override
   public boolean compact(
-      TableSchema schema, long chunkId, MergeScope scope, BooleanSupplier isStopped) {
+      TableSchema schema, long chunkId, MergeScope scope, Runnable checkCancelled) {
     ChunkPlace place = context.meta().place(chunkId);
     if (place == null) {
       return false;
     }
     // Nobody may have written to it since the order of its rows was changed.
     var _ = Proposals.await(context.shard(place.shard()).prepare(schema, List.of(place)));
-    return compaction.compactNow(place.shard() - 1, chunkId, scope, isStopped);
+    return compaction.compactNow(place.shard() - 1, chunkId, scope, checkCancelled);
   }
 
   @Override
@@ -105,8 +104,8 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
-  public void checkpoint() {
-    maintenance.sealAll();
+  public void checkpoint(Runnable checkCancelled) {
+    maintenance.sealAll(checkCancelled);
   }
 
   @Override
@@ -398,8 +397,8 @@ final class LocalTables implements TableAccess {
         });
     if (!sealing.isEmpty()) {
       // A segment that is being written, as after a load, was begun without the index.
-      boolean _ = maintenance.exclusively(() -> true);
-      sealing.forEach(this::finishSealing);
+      maintenance.betweenRounds(() -> {}, checkCancelled);
+      sealing.forEach(chunk -> finishSealing(chunk, checkCancelled));
       sealing.forEach(chunk -> chunk.buildIndexes(schema, beforeSegment));
     }
   }
@@ -425,10 +424,10 @@ final class LocalTables implements TableAccess {
   }
 
   /** A segment that another node writes outlasts a round of housekeeping. */
-  private void finishSealing(Chunk chunk) {
+  private void finishSealing(Chunk chunk, Runnable checkCancelled) {
     ChunkPlace place = context.meta().place(chunk.info().chunkId());
     if (place != null && chunk.version().isSealing()) {
-      boolean _ = maintenance.seal(place.shard() - 1, chunk.info().chunkId());
+      boolean _ = maintenance.seal(place.shard() - 1, chunk.info().chunkId(), checkCancelled);
     }
   }
 

@@ -2,11 +2,14 @@ package org.orrery.cluster;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.StackRoom;
+import org.orrery.base.actor.Waits;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
@@ -14,6 +17,7 @@ import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.GroupId;
 import org.orrery.cluster.log.LogUsage;
+import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.shard.ShardSealer;
@@ -34,6 +38,7 @@ final class Maintenance implements AutoCloseable {
 
   private static final long RELEASE_NANOS = 3_000_000_000L;
   private static final long TURN_POLL_NANOS = 1_000_000L;
+  private static final long CANCEL_POLL_NANOS = 50_000_000L;
 
   /** What was refused for want of disk or heap is not tried again sooner. */
   static final long RETRY_NANOS = 1_000_000_000L;
@@ -44,6 +49,7 @@ final class Maintenance implements AutoCloseable {
   private final TimestampOracle oracle;
   private final @Nullable DiskWatch disk;
   private final Clock clock;
+  private final Scheduler scheduler;
   private final Rounds rounds;
   private final long intervalNanos;
   private final Consumer<OrreryException> fatal;
@@ -84,6 +90,7 @@ final class Maintenance implements AutoCloseable {
     this.oracle = oracle;
     this.disk = disk;
     this.clock = clock;
+    this.scheduler = scheduler;
     this.rounds = new Rounds(scheduler, "maintenance", round, this::run);
     this.intervalNanos = intervalNanos;
     this.nextReleaseNanos = clock.nanos();
@@ -183,29 +190,36 @@ final class Maintenance implements AutoCloseable {
    * @throws OrreryException {@code 53100}; {@code 58030}, which ends the node
    */
   void sealAll() {
-    exclusively(
-        () -> {
-          oracle.advanceHorizon();
-          meta.checkpoint();
-          sealers.forEach(ShardSealer::sealAll);
-          oracle.advanceHorizon();
-          for (ShardSealer sealer : sealers) {
-            sealer.retireRowIds();
-            sealer.purge(log);
-          }
-          return null;
-        });
+    boolean _ = exclusively(this::sealEverything);
   }
 
-  /** Seals a chunk's hot rows now; false when it has none. Errors as of {@link #exclusively}. */
-  boolean seal(int shard, long chunkId) {
-    return exclusively(
+  /** {@link #sealAll()} for a statement, as {@link #aside}. */
+  void sealAll(Runnable checkCancel) {
+    boolean _ = aside(this::sealEverything, checkCancel);
+  }
+
+  private boolean sealEverything() {
+    oracle.advanceHorizon();
+    meta.checkpoint();
+    sealers.forEach(ShardSealer::sealAll);
+    oracle.advanceHorizon();
+    for (ShardSealer sealer : sealers) {
+      sealer.retireRowIds();
+      sealer.purge(log);
+    }
+    return true;
+  }
+
+  /** Seals a chunk's hot rows now, as {@link #aside}; false when it has none. */
+  boolean seal(int shard, long chunkId, Runnable checkCancel) {
+    return aside(
         () -> {
           oracle.advanceHorizon();
           boolean isAny = sealers.get(shard).seal(chunkId);
           oracle.advanceHorizon();
           return isAny;
-        });
+        },
+        checkCancel);
   }
 
   /**
@@ -253,20 +267,52 @@ final class Maintenance implements AutoCloseable {
   }
 
   /** {@link #exclusively} for a statement, which can be cancelled while a round is long. */
-  void betweenRounds(Runnable action, Runnable checkCancel) {
+  <T extends @Nullable Object> T exclusively(Supplier<T> action, Runnable checkCancel) {
     requireStack();
     while (!round.tryLock()) {
       checkCancel.run();
       clock.pause(TURN_POLL_NANOS, "canceled while waiting for housekeeping");
     }
     try {
-      exclusively(
-          () -> {
-            action.run();
-            return null;
-          });
+      return exclusively(action);
     } finally {
       round.unlock();
+    }
+  }
+
+  /** As {@link #exclusively(Supplier, Runnable)}, without a result. */
+  void betweenRounds(Runnable action, Runnable checkCancel) {
+    exclusively(
+        () -> {
+          action.run();
+          return null;
+        },
+        checkCancel);
+  }
+
+  /**
+   * Does long work between rounds for a statement, on another thread. A statement that is cancelled
+   * stops waiting; work that has begun by then goes on, since sealing cannot stop halfway.
+   */
+  private boolean aside(Supplier<Boolean> work, Runnable checkCancel) {
+    var result = new CompletableFuture<Boolean>();
+    Runnable requireWanted =
+        () -> {
+          if (result.isCancelled()) {
+            throw new CancellationException();
+          }
+        };
+    var _ =
+        result.completeAsync(
+            () -> exclusively(() -> !result.isCancelled() && work.get(), requireWanted),
+            body -> scheduler.spawn("seal-now", body));
+    try {
+      while (!Waits.isDone(result, CANCEL_POLL_NANOS, scheduler)) {
+        checkCancel.run();
+      }
+      return Proposals.await(result);
+    } finally {
+      result.cancel(false);
     }
   }
 

@@ -9,11 +9,17 @@ import static org.orrery.cluster.TestTables.insert;
 import static org.orrery.cluster.TestTables.range;
 import static org.orrery.cluster.TestTables.row;
 
-import java.util.concurrent.CompletableFuture;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.data.Batch;
@@ -29,7 +35,51 @@ class BoundedWaitsTest {
 
   private static final long SECOND_NANOS = 1_000_000_000;
 
-  private record Lab(LocalNode node, Scheduler scheduler, Clock clock) {
+  /**
+   * A node and its world.
+   *
+   * @param slowSealing makes the next segment take half a minute
+   */
+  private record Lab(
+      LocalNode node,
+      FileStore files,
+      Scheduler scheduler,
+      Clock clock,
+      AtomicBoolean slowSealing) {
+
+    TableAccess tables() {
+      return node.tables();
+    }
+
+    /** Gives a chunk a segment and hot rows; returns its id. */
+    long fill() {
+      insert(tables(), SERIES, range(0, 500, "a"));
+      node.sealAll();
+      insert(tables(), SERIES, range(0, 500, "b"));
+      try (Transaction reader = tables().begin(Isolation.READ_COMMITTED)) {
+        return tables().chunks(SERIES.storageId(), reader.snapshot()).getFirst().chunkId();
+      }
+    }
+
+    Scheduler.Task begin(Runnable slow) {
+      Scheduler.Task task = scheduler.spawn("slow", slow);
+      clock.pause(SECOND_NANOS / 10, "interrupted");
+      return task;
+    }
+
+    void assertTimesOut(Consumer<Runnable> statement) {
+      var timeout = new StatementTimeout(clock, clock.nanos() + SECOND_NANOS);
+      assertThatThrownBy(() -> statement.accept(timeout::checkCancelled)).hasMessage("timed out");
+      assertThat(-timeout.nanosLeft()).as("nanoseconds late").isLessThan(SECOND_NANOS / 5);
+    }
+
+    void assertGoesOn(long chunkId) {
+      tables().compact(SERIES, chunkId, MergeScope.ALL, () -> {});
+      assertThat(TestTables.rows(tables(), SERIES)).hasSize(1000);
+      assertThat(TestTables.segmentFiles(files, ".oseg"))
+          .filteredOn(file -> file.getFileName().toString().startsWith(chunkId + "-"))
+          .hasSize(1);
+    }
 
     /** Stages rows, and lets the transaction's locks go without an end that the owners hear of. */
     void lose(Batch rows) {
@@ -58,13 +108,34 @@ class BoundedWaitsTest {
     void run(Lab lab) throws InterruptedException;
   }
 
+  private static FileStore slowed(FileStore files, AtomicBoolean slowSealing, Clock clock) {
+    InvocationHandler handler =
+        (_, method, arguments) -> {
+          if (method.getName().equals("open")
+              && arguments[1] == FileStore.Mode.CREATE
+              && arguments[0].toString().contains(".oseg")
+              && slowSealing.getAndSet(false)) {
+            clock.pause(30 * SECOND_NANOS, "interrupted");
+          }
+          try {
+            return method.invoke(files, arguments);
+          } catch (InvocationTargetException e) {
+            throw Objects.requireNonNull(e.getCause());
+          }
+        };
+    return (FileStore)
+        Proxy.newProxyInstance(
+            FileStore.class.getClassLoader(), new Class<?>[] {FileStore.class}, handler);
+  }
+
   private static void simulate(Body body) {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode node =
-              TestTables.node(new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT)) {
-            body.run(new Lab(node, scheduler, clock));
+          var slowSealing = new AtomicBoolean();
+          FileStore files = slowed(new SimFileStore(), slowSealing, clock);
+          try (LocalNode node = TestTables.node(files, scheduler, clock, NodeOptions.DEFAULT)) {
+            body.run(new Lab(node, files, scheduler, clock, slowSealing));
             return true;
           } catch (InterruptedException e) {
             throw new AssertionError(e);
@@ -100,40 +171,89 @@ class BoundedWaitsTest {
   }
 
   @Test
-  void aMergeThatWaitsForAnotherCanBeStopped() {
+  void aMergeThatWaitsForAnotherCanBeCancelled() {
     simulate(
         lab -> {
-          TableAccess tables = lab.node().tables();
-          insert(tables, SERIES, range(0, 500, "a"));
-          lab.node().sealAll();
-          insert(tables, SERIES, range(0, 500, "b"));
-          long chunkId;
-          try (Transaction reader = tables.begin(Isolation.READ_COMMITTED)) {
-            chunkId = tables.chunks(SERIES.storageId(), reader.snapshot()).getFirst().chunkId();
-          }
-          var begun = new CompletableFuture<Boolean>();
+          long chunkId = lab.fill();
           Runnable slowMerge =
               () ->
-                  tables.compact(
-                      SERIES,
-                      chunkId,
-                      MergeScope.ALL,
-                      () -> {
-                        begun.complete(true);
-                        lab.clock().pause(10 * SECOND_NANOS, "interrupted");
-                        return true;
-                      });
-          Scheduler.Task slow = lab.scheduler().spawn("slow", slowMerge);
-          while (!begun.isDone()) {
-            lab.clock().pause(SECOND_NANOS / 100, "interrupted");
-          }
-          long end = lab.clock().nanos() + SECOND_NANOS;
+                  lab.tables()
+                      .compact(
+                          SERIES,
+                          chunkId,
+                          MergeScope.ALL,
+                          () -> lab.clock().pause(10 * SECOND_NANOS, "interrupted"));
+          Scheduler.Task slow = lab.begin(slowMerge);
 
-          tables.compact(SERIES, chunkId, MergeScope.ALL, () -> lab.clock().nanos() > end);
+          lab.assertTimesOut(check -> lab.tables().compact(SERIES, chunkId, MergeScope.ALL, check));
 
-          long late = lab.clock().nanos() - end;
           slow.join();
-          assertThat(late).isBetween(0L, SECOND_NANOS);
+        });
+  }
+
+  @Test
+  void statementsThatWaitForASlowRoundCanBeCancelled() {
+    simulate(
+        lab -> {
+          long chunkId = lab.fill();
+          lab.slowSealing().set(true);
+          Scheduler.Task slow = lab.begin(lab.node()::sealAll);
+
+          lab.assertTimesOut(lab.tables()::checkpoint);
+          lab.assertTimesOut(check -> lab.tables().compact(SERIES, chunkId, MergeScope.ALL, check));
+          lab.assertTimesOut(check -> lab.tables().buildIndexes(SERIES, check));
+
+          slow.join();
+          lab.assertGoesOn(chunkId);
+        });
+  }
+
+  @Test
+  void aMergeThatIsCancelledBeforeItsTurnToPublishLeavesNoFile() {
+    simulate(
+        lab -> {
+          long chunkId = lab.fill();
+          var isRoundBegun = new AtomicBoolean();
+          Runnable beginRound =
+              () -> {
+                if (!isRoundBegun.getAndSet(true)) {
+                  insert(lab.tables(), KEYED, batch(row(1, "t", 1)));
+                  lab.slowSealing().set(true);
+                  var _ = lab.begin(lab.node()::sealAll);
+                }
+              };
+
+          lab.assertTimesOut(
+              check ->
+                  lab.tables()
+                      .compact(
+                          SERIES,
+                          chunkId,
+                          MergeScope.ALL,
+                          () -> {
+                            beginRound.run();
+                            check.run();
+                          }));
+
+          lab.assertGoesOn(chunkId);
+        });
+  }
+
+  @Test
+  void aStatementCanBeCancelledWhileItsOwnSealingIsSlow() {
+    simulate(
+        lab -> {
+          long chunkId = lab.fill();
+          lab.slowSealing().set(true);
+          lab.assertTimesOut(lab.tables()::checkpoint);
+          lab.assertGoesOn(chunkId);
+        });
+    simulate(
+        lab -> {
+          long chunkId = lab.fill();
+          lab.slowSealing().set(true);
+          lab.assertTimesOut(check -> lab.tables().compact(SERIES, chunkId, MergeScope.ALL, check));
+          lab.assertGoesOn(chunkId);
         });
   }
 }

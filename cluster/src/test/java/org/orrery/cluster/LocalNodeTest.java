@@ -69,7 +69,7 @@ class LocalNodeTest {
   @Test
   void buildingIndexesStopsWhenItIsCancelled() {
     insert(tables(), SERIES, range(0, 1000, "a"), range(1000, 1500, "b"));
-    tables().checkpoint();
+    tables().checkpoint(() -> {});
     var indexed = SERIES.indexedBy(List.of(List.of(3), List.of(1)));
     Runnable cancelled =
         () -> {

@@ -89,7 +89,7 @@ class ReplayTest {
                       .chunks(TestTables.SERIES.storageId(), transaction.snapshot())
                       .getFirst()
                       .chunkId();
-              tables.compact(TestTables.SERIES, chunkId, MergeScope.ALL, () -> false);
+              tables.compact(TestTables.SERIES, chunkId, MergeScope.ALL, () -> {});
               TestTables.delete(tables, TestTables.SERIES, transaction, 7);
               transaction.commit();
               drop(tables, chunkId);

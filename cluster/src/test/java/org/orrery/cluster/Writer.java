@@ -485,7 +485,7 @@ final class Writer {
         tables,
         transaction -> {
           for (ChunkInfo chunk : tables.chunks(schema.storageId(), transaction.snapshot())) {
-            tables.compact(schema, chunk.chunkId(), MergeScope.ALL, () -> false);
+            tables.compact(schema, chunk.chunkId(), MergeScope.ALL, () -> {});
           }
         });
   }

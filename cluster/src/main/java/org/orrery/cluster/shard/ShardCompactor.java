@@ -9,7 +9,6 @@ import org.orrery.base.seam.Clock;
 import org.orrery.cluster.tso.TimestampOracle;
 import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.cluster.Workshops;
-import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.remote.OrderedSegment;
 import org.orrery.storage.chunk.seal.CompactionLimits;
 import org.orrery.storage.chunk.seal.Compactor;
@@ -227,10 +226,7 @@ public final class ShardCompactor {
     shard.lock.lock();
     try {
       if (!shard.isPresent(entry)) {
-        SealedRows rows = merged.rows();
-        if (rows != null) {
-          rows.discard();
-        }
+        merged.discard();
         return;
       }
       index = shard.appliedIndex();

@@ -292,7 +292,7 @@ public final class CommandRunner {
               SqlState.INSUFFICIENT_PRIVILEGE,
               "must be superuser or have privileges of pg_checkpoint to do CHECKPOINT");
         }
-        session.tables().checkpoint();
+        session.tables().checkpoint(session.locks()::checkCancelled);
         session.planning().evaluation().session(ServerStatistics.class).addCheckpoint();
         yield "CHECKPOINT";
       }

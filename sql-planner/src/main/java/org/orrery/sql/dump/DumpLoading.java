@@ -318,7 +318,7 @@ public final class DumpLoading {
     List<LoadedRow> whole = encoded.others(loaded);
     if (loaded.chunks().stream().anyMatch(each -> (each.number("status") & COMPRESSED) != 0)) {
       // Converting a chunk cannot seal its rows in the transaction that makes its hypertable.
-      session.tables().checkpoint();
+      session.tables().checkpoint(session.locks()::checkCancelled);
     }
     // As while other rows are loaded: what triggers did when they were written is in the dump.
     Runnable asBefore = session.settings().setWhile("session_replication_role", "replica");

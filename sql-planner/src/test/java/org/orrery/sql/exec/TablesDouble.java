@@ -1,7 +1,6 @@
 package org.orrery.sql.exec;
 
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ChunkInfo;
@@ -101,7 +100,7 @@ public abstract class TablesDouble implements TableAccess {
   public void dropIndex(long storageId, List<Integer> columnIds) {}
 
   @Override
-  public void checkpoint() {}
+  public void checkpoint(Runnable checkCancelled) {}
 
   @Override
   public double rowsEstimate(long storageId) {
@@ -110,7 +109,7 @@ public abstract class TablesDouble implements TableAccess {
 
   @Override
   public boolean compact(
-      TableSchema schema, long chunkId, MergeScope scope, BooleanSupplier isStopped) {
+      TableSchema schema, long chunkId, MergeScope scope, Runnable checkCancelled) {
     return false;
   }
 

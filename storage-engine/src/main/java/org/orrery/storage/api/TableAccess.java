@@ -2,7 +2,6 @@ package org.orrery.storage.api;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -106,19 +105,21 @@ public interface TableAccess extends ChunkLookup {
   /**
    * Moves all committed rows into sealed files, so that the next start begins from the newest
    * state. Blocks until done.
+   *
+   * @param checkCancelled throws to end the wait; what was begun goes on then
    */
-  void checkpoint();
+  void checkpoint(Runnable checkCancelled);
 
   /**
    * Seals a chunk's committed rows and merges its sealed files, sorted as the schema says. Blocks
    * until done. Rows that an older open snapshot tells apart stay where they are.
    *
    * @param schema the table's, which the chunk has from now on if its own is older
-   * @param isStopped asked now and then whether to give up
+   * @param checkCancelled called now and then; throws to give up
    * @return whether there was anything to do
    * @throws org.orrery.base.error.OrreryException {@code 53100}, {@code XX001}
    */
-  boolean compact(TableSchema schema, long chunkId, MergeScope scope, BooleanSupplier isStopped);
+  boolean compact(TableSchema schema, long chunkId, MergeScope scope, Runnable checkCancelled);
 
   /** The position up to which the log is durable, in bytes since its first entry. */
   default long durableLsn() {

@@ -135,10 +135,7 @@ final class ReorderPolicy {
                 session.catalog().storageSchema(chunk.table()),
                 chunk.info().chunkId(),
                 MergeScope.ALL,
-                () -> {
-                  context.checkCancelled();
-                  return false;
-                });
+                context::checkCancelled);
   }
 
   /**

@@ -8,7 +8,6 @@ import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.isTrue;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -166,7 +165,7 @@ public final class ColumnstoreFunctions {
         sealsNow
             && session
                 .tables()
-                .compact(order.schema(), chunk.info().chunkId(), scope, cancellation(context));
+                .compact(order.schema(), chunk.info().chunkId(), scope, context::checkCancelled);
     if (before != null && !isPartial && !recompress && (!isAny || before.hadOpenRows())) {
       report(
           context,
@@ -218,13 +217,6 @@ public final class ColumnstoreFunctions {
                       + chunk.table().name()
                       + "\" can improve compression rate"));
     }
-  }
-
-  private static BooleanSupplier cancellation(EvaluationContext context) {
-    return () -> {
-      context.checkCancelled();
-      return false;
-    };
   }
 
   private static @Nullable Object decompress(

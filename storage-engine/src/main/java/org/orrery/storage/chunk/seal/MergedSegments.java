@@ -24,6 +24,13 @@ public record MergedSegments(
     ordinals = List.copyOf(ordinals);
   }
 
+  /** Removes the file, which is not to become part of its chunk. */
+  public void discard() {
+    if (rows != null) {
+      rows.discard();
+    }
+  }
+
   /** Removes the sources' files once their readers are done; the manifest must not have them. */
   public void discardSources() {
     input.sources().forEach(each -> each.rows().discard());
