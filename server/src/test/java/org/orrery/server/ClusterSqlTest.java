@@ -153,6 +153,23 @@ class ClusterSqlTest {
   }
 
   @Test
+  void shortNamesAreObjectIdentifiersUnlessUsersHaveTheSchema() {
+    String lookUps =
+        """
+        SELECT to_regclass('orrery.chunks'), to_regproc('orrery.drain'),
+          to_regprocedure('orrery.drain(text)'), to_regclass('orrery.drain'),
+          to_regclass('orrery.planet')\
+        """;
+    String found = "SELECT concat_ws(' ', a, b, c, d, e) FROM (" + lookUps + ") t (a, b, c, d, e)";
+
+    assertThat(engine.run(found))
+        .containsExactly("pg_orrery_chunks pg_orrery_drain pg_orrery_drain(text)");
+    assertThat(engine.run("SELECT has_table_privilege('orrery.cluster', 'SELECT')"))
+        .containsExactly("t");
+    assertThat(engine.run("CREATE SCHEMA orrery; " + found)).containsExactly("");
+  }
+
+  @Test
   void usersObjectsComeFirstAndLeaveViewsAsTheyWere() {
     engine.run(
         "CREATE VIEW v AS SELECT node, orrery.drain(node) FROM orrery.cluster WHERE is_leader");

@@ -37,6 +37,21 @@ public final class ClusterNames {
         : catalog.relation(SystemSchemas.PG_CATALOG, PREFIX + name);
   }
 
+  /**
+   * The name in {@code pg_catalog} of a relation or function that a value such as {@code
+   * 'orrery.cluster'::regclass} names; other names as they are. Beside a user's schema {@code
+   * orrery} it means only that schema's objects, since scripts ask so whether they have made one.
+   */
+  public static List<String> identifier(Catalog catalog, List<String> name) {
+    if (name.size() < 2
+        || !name.get(name.size() - 2).equals(SCHEMA)
+        || catalog.schema(SCHEMA) != null) {
+      return name;
+    }
+    Relation view = relation(catalog, SCHEMA, name.getLast());
+    return view != null ? List.of("pg_catalog", view.name()) : function(catalog.functions(), name);
+  }
+
   /** The name of the built-in function that a name stands for; other names as they are. */
   public static List<String> function(FunctionRegistry functions, List<String> name) {
     boolean isOurs =

@@ -18,6 +18,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.analysis.TypeResolver;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ClusterNames;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
@@ -191,7 +192,7 @@ final class CatalogNames implements ObjectNames {
     if (regType == BuiltinTypes.REGOPER || regType == BuiltinTypes.REGOPERATOR) {
       return operatorOid(catalog, name, regType == BuiltinTypes.REGOPERATOR);
     }
-    List<String> parts = split(name);
+    List<String> parts = ClusterNames.identifier(catalog, split(name));
     if (parts.size() > 1
         && (regType == BuiltinTypes.REGROLE || regType == BuiltinTypes.REGNAMESPACE)) {
       throw invalidName();
@@ -344,7 +345,8 @@ final class CatalogNames implements ObjectNames {
   /** A function by name and argument types: {@code name(type, …)}. */
   private long procedureOid(Catalog catalog, String signature) {
     List<String> listed = listed(signature);
-    List<String> parts = split(signature.substring(0, signature.indexOf('(')));
+    List<String> parts =
+        ClusterNames.identifier(catalog, split(signature.substring(0, signature.indexOf('('))));
     requireSchemaOf(catalog, parts);
     List<Integer> types = listed.stream().map(type -> existingType(catalog, type)).toList();
     for (FunctionDef function : named(catalog, parts)) {
