@@ -265,6 +265,21 @@ class ClientsIT {
   }
 
   @Test
+  void aPortalMakesNoCallsForRowsThatAreNotFetched() throws SQLException {
+    requireNonNull(subject).execute("CREATE SEQUENCE fetched");
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.setMaxRows(3);
+      statement.executeQuery("SELECT nextval('fetched') FROM generate_series(1, 50)").close();
+
+      try (ResultSet next = statement.executeQuery("SELECT nextval('fetched')")) {
+        assertThat(next.next()).isTrue();
+        assertThat(next.getLong(1)).isEqualTo(4);
+      }
+    }
+  }
+
+  @Test
   void batchesInsertAndReturnKeys() throws SQLException {
     requireNonNull(subject).execute("CREATE TABLE batched (a int PRIMARY KEY, b text)");
     try (Connection connection = connect("reWriteBatchedInserts=true");

@@ -377,6 +377,9 @@ public final class SqlSession implements BackendSession {
         log.begin(statement, name);
         execution =
             router.startPrepared(portals.prepared(name), statement, portals.parameters(name), sink);
+        if (rowsMax > 0) {
+          execution.mayStopEarly();
+        }
         portal.start(execution);
       } else if (portal.isDone() && portal.columns() == null) {
         throw OrreryException.of(

@@ -18,6 +18,9 @@ public interface Execution extends AutoCloseable {
    */
   default void begin() {}
 
+  /** Says, before the first rows, that the client may never ask for all of them. */
+  default void mayStopEarly() {}
+
   /** Has a write that gives no rows send those of a rule's SELECT, as a simple query does. */
   default void showRuleRows(ResultSink sink) {}
 

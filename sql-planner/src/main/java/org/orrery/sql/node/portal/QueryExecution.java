@@ -8,6 +8,7 @@ import org.orrery.data.LongVector;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.session.PlannedStatement;
@@ -43,6 +44,15 @@ public final class QueryExecution implements Execution {
   public QueryExecution forCursor() {
     isCursor = true;
     return this;
+  }
+
+  /** A query then makes its calls with effects only for the rows that are fetched. */
+  @Override
+  public void mayStopEarly() {
+    isCursor |=
+        !planned.isWriting()
+            && !planned.locksRows()
+            && Plans.hasExpression(planned.plan(), Exprs::changesState);
   }
 
   @Override
