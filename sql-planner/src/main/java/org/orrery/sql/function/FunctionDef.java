@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 
 /**
@@ -239,6 +240,11 @@ public record FunctionDef(
   public boolean runsStatements() {
     return implementation instanceof Implementation.Scalar(ScalarKernel kernel)
         && kernel.runsStatements();
+  }
+
+  /** Whether it is a user's function that returns a set. */
+  public boolean isSetOfUser() {
+    return implementation instanceof Implementation.SetReturning && !Oids.isBuiltIn(oid);
   }
 
   /** Whether a row of the result has several columns. */

@@ -172,7 +172,7 @@ public final class QuietSql {
   }
 
   private static boolean isBlind(FunctionDef function) {
-    return function.runsStatements()
+    return (function.runsStatements() || function.isSetOfUser())
         ? function.volatility() == FunctionDef.Volatility.IMMUTABLE
         : function.volatility() != FunctionDef.Volatility.VOLATILE
             || BLIND.contains(function.name());

@@ -46,7 +46,9 @@ final class ModifyOperator implements Operator {
   }
 
   private void feed() {
-    if (write.isRowByRow()) {
+    if (write.isRowByRow() && write.takesWholeSets()) {
+      drain(SingleRowsOperator.bySets(plan.input(), factory), write::write);
+    } else if (write.isRowByRow()) {
       drain(
           once(SingleRowsOperator.of(plan.input(), factory)),
           rows -> {

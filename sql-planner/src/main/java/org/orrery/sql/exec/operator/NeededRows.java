@@ -100,6 +100,9 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
   }
 
   Operator of(PhysicalPlan plan) {
+    if (RowTurns.matter(plan, factory.context()) && !isTestedInOrder(plan)) {
+      return SingleRowsOperator.ofQuery(plan, factory);
+    }
     return matter(plan) ? of(plan, List.of()) : factory.create(plan);
   }
 

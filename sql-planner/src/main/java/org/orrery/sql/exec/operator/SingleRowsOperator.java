@@ -11,14 +11,16 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.spool.KeptInputOperator;
 import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
 import org.orrery.sql.exec.write.BatchViews;
 
 /**
  * Gives the rows of its input one at a time, so that the expressions above it are computed for a
- * row only when the row before has been written.
+ * row only when the row before has been written, or has passed all of them.
  */
 final class SingleRowsOperator implements Operator {
 
@@ -30,48 +32,97 @@ final class SingleRowsOperator implements Operator {
     this.input = input;
   }
 
-  /** The operator of a plan whose last volatile expressions are computed row by row. */
+  /** The input of a write, whose last volatile expressions are computed row by row. */
   static Operator of(PhysicalPlan plan, OperatorFactory factory) {
-    ExpressionCompiler compiler = factory.expressions();
-    Operator single =
-        switch (plan) {
-          case PhysicalPlan.Values values -> new ValuesOperator(values, compiler, 1);
-          case PhysicalPlan.Project project when !Plans.isRepeatable(plan) ->
-              new ProjectOperator(of(project.input(), factory), project.expressions(), compiler);
-          case PhysicalPlan.Filter filter when !Plans.isRepeatable(plan) ->
-              new FilterOperator(of(filter.input(), factory), filter.condition(), compiler);
-          case PhysicalPlan.TableScan scan
-              when scan.filter() != null && !Plans.isRepeatable(plan) ->
-              filtered(scan, scan.filter(), factory);
-          default -> null;
-        };
-    if (single != null) {
-      return MeasuredOperator.of(plan, single, factory.context(), null);
-    }
-    return new SingleRowsOperator(
-        Plans.scansStorage(plan) ? new KeptInputOperator(plan, factory) : factory.create(plan));
+    return new Steps(factory, true, false).of(plan);
   }
 
-  /** A scan whose volatile conditions are left to a filter above it. */
-  private static Operator filtered(
-      PhysicalPlan.TableScan scan, Expr filter, OperatorFactory factory) {
-    List<Expr> early =
-        Exprs.conjuncts(filter).stream().filter(each -> !Exprs.mayWrite(each)).toList();
-    List<Expr> late = Exprs.conjuncts(filter).stream().filter(Exprs::mayWrite).toList();
-    var below =
-        new PhysicalPlan.TableScan(
-            scan.table(),
-            scan.columns(),
-            scan.columnTypes(),
-            scan.bounds(),
-            early.isEmpty() ? null : new Expr.And(early),
-            scan.chunks(),
-            scan.withRowIds(),
-            scan.indexes());
-    Operator rows = new SingleRowsOperator(new KeptInputOperator(below, factory));
-    return late.isEmpty()
-        ? rows
-        : new FilterOperator(rows, new Expr.And(late), factory.expressions());
+  /** The same, but the rows that a LATERAL or a function gives for one row stay together. */
+  static Operator bySets(PhysicalPlan plan, OperatorFactory factory) {
+    return new Steps(factory, true, true).of(plan);
+  }
+
+  /** The same for a query, or a part of one, whose rows {@link RowTurns take turns}. */
+  static Operator ofQuery(PhysicalPlan plan, OperatorFactory factory) {
+    return new Steps(factory, Plans.hasExpression(plan, Exprs::mayWrite), false).of(plan);
+  }
+
+  /** Whether a limit counts rows as they come from calls with effects, with no order between. */
+  static boolean isCounted(PhysicalPlan.Limit limit) {
+    return NeededRows.matter(limit.input())
+        && !Plans.has(limit.input(), PhysicalPlan.Sort.class::isInstance);
+  }
+
+  /** Whether a conjunct of a scan's filter is tested for one row at a time. */
+  static boolean isLate(Expr conjunct) {
+    return Exprs.has(
+        conjunct,
+        node ->
+            Exprs.changesState(node)
+                || (node instanceof Expr.Subquery subquery
+                    && Plans.hasExpression(subquery.plan(), Exprs::changesState)));
+  }
+
+  /**
+   * Starts the nodes of a plan down to the last one with a volatile call.
+   *
+   * @param mayWrite whether tables may be written between the rows
+   * @param keepsSets whether the rows that come of one row stay in one batch
+   */
+  private record Steps(OperatorFactory factory, boolean mayWrite, boolean keepsSets) {
+
+    Operator of(PhysicalPlan plan) {
+      Operator single =
+          plan instanceof PhysicalPlan.Values || !Plans.isRepeatable(plan) ? step(plan) : null;
+      return single == null
+          ? rowsOf(plan)
+          : MeasuredOperator.of(plan, single, factory.context(), null);
+    }
+
+    /** Null for a node that needs its input in batches. */
+    private @Nullable Operator step(PhysicalPlan plan) {
+      ExpressionCompiler compiler = factory.expressions();
+      return switch (plan) {
+        case PhysicalPlan.Values values -> new ValuesOperator(values, compiler, 1);
+        case PhysicalPlan.Project project ->
+            new ProjectOperator(of(project.input()), project.expressions(), compiler);
+        case PhysicalPlan.Filter filter ->
+            new FilterOperator(of(filter.input()), filter.condition(), compiler);
+        case PhysicalPlan.TableScan scan when scan.filter() != null ->
+            filtered(scan, scan.filter());
+        case PhysicalPlan.NestedLoop join when join.correlation() >= 0 ->
+            ofSets(new NestedLoopOperator(join, factory, of(join.left())));
+        case PhysicalPlan.ProjectSet sets ->
+            ofSets(new ProjectSetOperator(sets, factory, of(sets.input())).inStep());
+        case PhysicalPlan.Append append -> new AppendOperator(append, factory, this::of);
+        case PhysicalPlan.Limit limit when isCounted(limit) ->
+            new LimitOperator(
+                LimitOperator.steady(limit, compiler), compiler, _ -> of(limit.input()));
+        default -> null;
+      };
+    }
+
+    private Operator ofSets(Operator sets) {
+      return keepsSets ? sets : new SingleRowsOperator(sets);
+    }
+
+    /** A scan whose volatile conditions are left to a filter above it. */
+    private Operator filtered(PhysicalPlan.TableScan scan, Expr filter) {
+      List<Expr> early = Exprs.conjuncts(filter).stream().filter(each -> !isLate(each)).toList();
+      List<Expr> late =
+          Exprs.conjuncts(filter).stream().filter(SingleRowsOperator::isLate).toList();
+      Operator rows = rowsOf(scan.withFilter(early.isEmpty() ? null : new Expr.And(early)));
+      return late.isEmpty()
+          ? rows
+          : new FilterOperator(rows, new Expr.And(late), factory.expressions());
+    }
+
+    private Operator rowsOf(PhysicalPlan plan) {
+      return new SingleRowsOperator(
+          mayWrite && Plans.scansStorage(plan)
+              ? new KeptInputOperator(plan, factory)
+              : factory.create(plan));
+    }
   }
 
   @Override

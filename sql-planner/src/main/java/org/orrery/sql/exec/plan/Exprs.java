@@ -224,9 +224,12 @@ public final class Exprs {
 
   /** Whether an expression calls {@code current_setting}, which sees what other calls have set. */
   public static boolean readsSetting(Expr expression) {
-    return has(
-        expression,
-        node -> node instanceof Expr.Call call && CURRENT_SETTING.contains(call.function().oid()));
+    return has(expression, Exprs::isSettingRead);
+  }
+
+  /** Whether a node itself is a call of {@code current_setting}. */
+  public static boolean isSettingRead(Expr node) {
+    return node instanceof Expr.Call call && CURRENT_SETTING.contains(call.function().oid());
   }
 
   /** Whether a node itself is a call of a volatile function with {@link #hasEffects effects}. */

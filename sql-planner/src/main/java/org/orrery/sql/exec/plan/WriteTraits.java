@@ -15,6 +15,7 @@ import org.orrery.sql.function.FunctionDef;
  * @param readsLate whether tables may be read or rows locked after rows have been written
  * @param volatileRoutines OIDs of the volatile functions of users that are called, which see the
  *     rows written so far
+ * @param callsOnlySets whether all of these return sets of the input's rows
  * @param listsOneRow whether the input is a single row of VALUES
  * @param readsByKey whether the input is what a scan finds by the value of a unique key
  * @param hasSubquery whether any of its expressions has one
@@ -24,12 +25,13 @@ public record WriteTraits(
     boolean givesRowsOnce,
     boolean readsLate,
     List<Integer> volatileRoutines,
+    boolean callsOnlySets,
     boolean listsOneRow,
     boolean readsByKey,
     boolean hasSubquery) {
 
   private static final WriteTraits NONE =
-      new WriteTraits(false, false, false, List.of(), false, false, false);
+      new WriteTraits(false, false, false, List.of(), false, false, false, false);
 
   /** The traits of a write of these parts. */
   static WriteTraits of(
@@ -58,23 +60,58 @@ public record WriteTraits(
           hasSubquery[0] |= node instanceof Expr.Subquery;
           if (node instanceof Expr.Call call && call.function().runsStatements()) {
             called.add(call.function());
+          } else if (node instanceof Expr.Subquery subquery && Plans.readsAround(subquery.plan())) {
+            Plans.visitExpressions(subquery.plan(), inner -> addSet(inner, called));
           }
         });
+    boolean callsOnlySets = called.stream().noneMatch(FunctionDef::isVolatile);
+    addSetsOfRows(input, called);
     return new WriteTraits(
         readsTarget,
         Plans.givesRowsOnce(input),
         called.stream().anyMatch(each -> each.volatility() != FunctionDef.Volatility.IMMUTABLE)
             || Plans.expressions(write).stream().anyMatch(Exprs::hasSubquery)
             || Plans.callsWriter(input)
+            || Plans.hasExpression(input, WriteTraits::isSet)
             || (kind == Modify.Kind.INSERT && Plans.rowLock(input) != null),
         called.stream()
             .filter(each -> each.volatility() == FunctionDef.Volatility.VOLATILE)
             .map(FunctionDef::oid)
             .distinct()
             .toList(),
+        callsOnlySets,
         source(input) instanceof PhysicalPlan.Values(var rows) && rows.size() == 1,
         source(input) instanceof PhysicalPlan.TableScan scan && isByKey(scan),
         hasSubquery[0]);
+  }
+
+  /** Adds users' functions that return a set for each row while former rows are being written. */
+  private static void addSetsOfRows(PhysicalPlan plan, List<FunctionDef> called) {
+    switch (plan) {
+      case PhysicalPlan.NestedLoop join when join.correlation() >= 0 -> {
+        Plans.visitExpressions(join.right(), node -> addSet(node, called));
+        addSetsOfRows(join.left(), called);
+      }
+      case PhysicalPlan.ProjectSet sets -> {
+        if (!(source(sets.input()) instanceof PhysicalPlan.Values(var rows) && rows.size() == 1)) {
+          sets.calls().forEach(call -> addSet(call, called));
+        }
+        addSetsOfRows(sets.input(), called);
+      }
+      case PhysicalPlan.Project _, PhysicalPlan.Filter _, PhysicalPlan.Append _ ->
+          Plans.inputs(plan).forEach(input -> addSetsOfRows(input, called));
+      default -> {}
+    }
+  }
+
+  private static void addSet(Expr node, List<FunctionDef> called) {
+    if (isSet(node)) {
+      called.add(((Expr.Call) node).function());
+    }
+  }
+
+  private static boolean isSet(Expr node) {
+    return node instanceof Expr.Call call && call.function().isSetOfUser();
   }
 
   /** The node below the projections at the top of a plan. */

@@ -15,6 +15,9 @@ import org.orrery.sql.exec.rows.VectorCopy;
 /** Set-returning functions of a select list, in lockstep for each input row. */
 public final class ProjectSetOperator implements Operator {
 
+  /** The room for a call's first rows when calls go in step: most sets are small. */
+  private static final int FIRST_ROWS = 16;
+
   private final PhysicalPlan.ProjectSet plan;
   private final Operator input;
   private final int inputWidth;
@@ -22,6 +25,9 @@ public final class ProjectSetOperator implements Operator {
   private @Nullable Batch batch;
   private int index;
   private boolean isStarted;
+
+  /** Whether a batch ends with the input's batch, so that no later call runs ahead. */
+  private boolean isInStep;
 
   public ProjectSetOperator(PhysicalPlan.ProjectSet plan, Operators factory, Operator input) {
     this.plan = plan;
@@ -32,11 +38,18 @@ public final class ProjectSetOperator implements Operator {
     }
   }
 
+  /** Has the rows of one batch of the input given before the next batch is read. */
+  public ProjectSetOperator inStep() {
+    isInStep = true;
+    return this;
+  }
+
   @Override
   public @Nullable Batch next() {
-    Vector[] columns = VectorCopy.allocate(plan.types());
+    int rowsMax = isInStep && batch == null ? FIRST_ROWS : Batch.ROWS_MAX;
+    Vector[] columns = VectorCopy.allocate(plan.types(), rowsMax);
     int rowCount = 0;
-    while (rowCount < Batch.ROWS_MAX) {
+    while (rowCount < rowsMax && !(isInStep && batch == null && rowCount > 0)) {
       if (batch == null) {
         // The rows made so far refer to nothing of the old batch, so reading on is safe.
         batch = input.next();

@@ -68,8 +68,8 @@ public interface StatementTriggers extends AutoCloseable {
     /** Whether a BEFORE or INSTEAD OF trigger for rows fires. */
     boolean hasBefore(Kind kind);
 
-    /** OIDs of the functions of such triggers. */
-    List<Integer> beforeRoutines(Kind kind);
+    /** OIDs of the functions of such triggers, and of volatile ones in any row trigger's WHEN. */
+    List<Integer> routinesBetweenRows(Kind kind);
 
     /** The position in its batch of the row for which such a trigger was called last. */
     int lastPosition();

@@ -216,7 +216,7 @@ public final class Write implements AutoCloseable {
     for (TableTarget table : tree == null ? List.of(target) : tree.triggered()) {
       StatementTriggers.OfRelation own = triggersOf(table);
       if (own != null) {
-        events.forEach(event -> routines.addAll(own.beforeRoutines(event)));
+        events.forEach(event -> routines.addAll(own.routinesBetweenRows(event)));
       }
     }
     return routines;
@@ -227,6 +227,14 @@ public final class Write implements AutoCloseable {
   /** Whether the source must hand each row over before it computes the next. */
   public boolean isRowByRow() {
     return called.needsRowByRow();
+  }
+
+  /** Whether the rows of one call of a function may yet come together: nothing runs between. */
+  public boolean takesWholeSets() {
+    return plan.kind() == Kind.INSERT
+        && plan.onConflict() == null
+        && plan.traits().callsOnlySets()
+        && !hasTriggers();
   }
 
   /** The position in its batch of the row that a constraint or trigger has refused, or -1. */

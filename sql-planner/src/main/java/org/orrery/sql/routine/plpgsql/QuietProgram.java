@@ -42,6 +42,10 @@ public final class QuietProgram {
               && areQuiet(loop.body());
       case PlpgsqlStatement.Exit exit -> isQuiet(exit.condition());
       case PlpgsqlStatement.Return result -> isQuiet(result.value());
+      case PlpgsqlStatement.ReturnNext next -> isQuiet(next.value());
+      case PlpgsqlStatement.ReturnQuery rows ->
+          rows.query() instanceof PlpgsqlStatement.Query.Written(SqlFragment query)
+              && isQuiet(query);
       case PlpgsqlStatement.Raise raise ->
           raise.severity() == null
               && raise.parameters().stream().allMatch(this::isQuiet)

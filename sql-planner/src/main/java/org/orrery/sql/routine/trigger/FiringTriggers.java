@@ -186,11 +186,15 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
   }
 
   @Override
-  public List<Integer> beforeRoutines(Kind kind) {
+  public List<Integer> routinesBetweenRows(Kind kind) {
     var routines = new ArrayList<Integer>();
     for (TriggerEntry trigger : triggers) {
       if (fires(trigger, rowTiming, true, event(kind))) {
         routines.add(trigger.functionOid());
+      }
+      String sql = trigger.whenSql();
+      if (sql != null && fires(trigger, trigger.timing(), true, event(kind))) {
+        routines.addAll(TriggerConditions.of(session).volatileRoutines(table, sql));
       }
     }
     return routines;

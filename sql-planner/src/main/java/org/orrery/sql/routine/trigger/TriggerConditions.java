@@ -1,5 +1,6 @@
 package org.orrery.sql.routine.trigger;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.session.SessionAccess;
 
 /** The WHEN conditions of triggers, which a session keeps bound until the catalog changes. */
@@ -27,16 +29,34 @@ public final class TriggerConditions {
   }
 
   /** A condition over the former row followed by the new one, which the current role may run. */
-  @SuppressWarnings("ReferenceEquality") // Each version of the catalog is one object.
   Expr condition(Relation table, String sql) {
+    Expr condition = bound(table, sql);
+    session.authorizeCalls(List.of(condition));
+    return condition;
+  }
+
+  /** OIDs of the volatile functions of users that a condition calls. Needs no privilege. */
+  List<Integer> volatileRoutines(Relation table, String sql) {
+    var routines = new ArrayList<Integer>();
+    Exprs.visit(
+        bound(table, sql),
+        node -> {
+          if (node instanceof Expr.Call call
+              && call.function().isVolatile()
+              && call.function().runsStatements()) {
+            routines.add(call.function().oid());
+          }
+        });
+    return routines;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Each version of the catalog is one object.
+  private Expr bound(Relation table, String sql) {
     if (boundIn != session.catalog()) {
       boundIn = session.catalog();
       bound.clear();
     }
-    Expr condition =
-        bound.computeIfAbsent(
-            new Key(table.oid(), sql), _ -> session.planner().when(table, sql, session.planning()));
-    session.authorizeCalls(List.of(condition));
-    return condition;
+    return bound.computeIfAbsent(
+        new Key(table.oid(), sql), _ -> session.planner().when(table, sql, session.planning()));
   }
 }
