@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final Map<String, Long> numbers = new ConcurrentHashMap<>();
   private final Map<Long, Object> namings = new ConcurrentHashMap<>();
   private final List<Runnable> closings = new ArrayList<>();
+  private final AtomicLong scannedRows = new AtomicLong();
   private @Nullable Map<Object, Object> kept;
   private @Nullable IdentityHashMap<PhysicalPlan, Reruns> reruns;
   private @Nullable PlanMeasures measures;
@@ -248,6 +250,16 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   public void store(int number, RowStore rows, QueryMemory.@Nullable Share share) {
     forget(new int[] {number});
     spools.put(number, new Stored(rows, share));
+  }
+
+  /** Counts rows that a scan has looked at. Any thread. */
+  public void scanned(int rowCount) {
+    scannedRows.addAndGet(rowCount);
+  }
+
+  /** How many rows all scans have looked at so far. */
+  public long scannedRows() {
+    return scannedRows.get();
   }
 
   /** A number that is computed once for the whole execution. Any thread. */

@@ -145,10 +145,11 @@ public final class HashJoinOperator implements Operator {
     }
     Batch batch = areAllDecided() ? null : left.next();
     if (batch == null) {
-      close();
+      left.close();
       firstTable += tablesAReading;
       isProbed = firstTable == tables.size();
-      isLast = isProbed && build.endProbe(pairs.rightMatched());
+      left = isProbed ? left : null;
+      isLast = isProbed && build.join().kind().keepsRight() && build.endProbe(pairs.rightMatched());
     }
     return batch;
   }
@@ -274,11 +275,23 @@ public final class HashJoinOperator implements Operator {
     return false;
   }
 
+  /** The caller knows that the build is still there, and the same for the next run. */
+  @Override
+  public boolean rewind() {
+    if (left == null || tablesAReading < tables.size() || !build.servesSeveralRuns()) {
+      return false;
+    }
+    leftBatch = null;
+    isProbed = false;
+    hasCandidates = false;
+    firstTable = 0;
+    return left.rewind();
+  }
+
   @Override
   public void close() {
     if (left != null) {
       left.close();
-      left = null;
     }
   }
 }

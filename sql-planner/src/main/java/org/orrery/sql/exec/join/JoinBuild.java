@@ -72,18 +72,53 @@ public final class JoinBuild implements AutoCloseable {
     }
   }
 
+  /**
+   * Reads all of a right input that need not be read, for several runs of its join. Null when the
+   * rows take much memory, when a value of theirs fails, or when they serve one run only.
+   */
+  public static @Nullable JoinBuild ifItFits(HashJoin join, Operators factory) {
+    var build = new JoinBuild(join, factory, 0);
+    boolean isBuilt = false;
+    try {
+      if (RowsByKey.read(() -> factory.create(join.right()), build::fits)) {
+        build.index(List.of(build.rows));
+        isBuilt = build.servesSeveralRuns();
+      }
+      return isBuilt ? build : null;
+    } finally {
+      if (!isBuilt) {
+        build.close();
+      }
+    }
+  }
+
+  private boolean fits(Batch batch) {
+    bytes += append(batch, rows);
+    QueryMemory all = factory.context().memory();
+    if (bytes > Math.min(all.hashBytes(), all.freeBytes())) {
+      return false;
+    }
+    memory.set(bytes);
+    return !memory.isTight();
+  }
+
+  /** Adds rows to a part; returns how many bytes they take there and in the tables. */
+  private long append(Batch batch, RowStore part) {
+    factory.context().checkCancelled();
+    long before = part.retainedBytes();
+    part.append(batch);
+    long more = part.retainedBytes() - before;
+    for (HashJoin.Keys keys : join.alternatives()) {
+      more += JoinTable.bytesFor(batch, keys);
+    }
+    return more;
+  }
+
   private RowStore read(Operator input) {
     var part = new RowStore(rows.types());
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
-        factory.context().checkCancelled();
-        long before = part.retainedBytes();
-        part.append(batch);
-        long more = part.retainedBytes() - before;
-        for (HashJoin.Keys keys : join.alternatives()) {
-          more += JoinTable.bytesFor(batch, keys);
-        }
-        if (isSpilled(part, more)) {
+        if (isSpilled(part, append(batch, part))) {
           part = new RowStore(rows.types());
         }
       }

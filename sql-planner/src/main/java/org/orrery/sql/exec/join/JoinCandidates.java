@@ -69,7 +69,7 @@ public final class JoinCandidates {
   }
 
   /** Whether it holds nothing of an outer row. */
-  boolean isFixed() {
+  public boolean isFixed() {
     return index.isFixed();
   }
 

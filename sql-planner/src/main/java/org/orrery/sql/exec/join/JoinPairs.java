@@ -66,8 +66,9 @@ public final class JoinPairs {
     return rightMatched;
   }
 
-  /** Forgets the partners of the last left batch. */
+  /** Forgets the partners of the last left batch, also pairs that an error has left behind. */
   public void startLeft() {
+    count = 0;
     leftMatched.clear();
   }
 

@@ -2,29 +2,76 @@ package org.orrery.sql.exec.operator;
 
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.PhysicalKind;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.join.JoinBuild;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.NestedLoop;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.TurnedJoins;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.spool.SpoolOperator;
 
 /**
- * The hash tables of joins that run again and again, as in a recursion or a subquery, while their
- * right rows stay the same. A table is kept from its second making to the end of the execution.
+ * The hash tables and rows of joins that run again and again, as in a recursion or a subquery,
+ * while one of their inputs stays the same. They last to the end of the execution.
+ *
+ * <p>A table of all right rows is kept from its second making. An input that each run narrows by
+ * its keys, or a left one, is read whole once the runs have cost as much as that does.
  */
 final class KeptBuilds {
 
+  /** So many rows go into a hash table in the time of a run that looks one key up. */
+  private static final double ROWS_A_RUN = 250;
+
+  /** So many rows are scanned while one goes into a hash table. */
+  private static final double SCANNED_A_HASHED_ROW = 8;
+
+  /** A system relation does not tell its size. */
+  private static final double SYSTEM_ROWS = 10_000;
+
+  /** How many times as much a row costs with a function of a text or a document. */
+  private static final double CALL_COST = 16;
+
+  /** The same with a subquery or a nested loop. */
+  private static final double LOOP_COST = 1_000;
+
+  private static final double NEVER = Double.POSITIVE_INFINITY;
+
+  private final OperatorFactory factory;
   private final ExecutionContext context;
 
   /** By the node itself. */
   private final IdentityHashMap<HashJoin, Known> joins = new IdentityHashMap<>(1);
 
-  private static final class Known {
-    int madeCount;
-    @Nullable JoinBuild kept;
+  private final IdentityHashMap<NestedLoop, Loop> loops = new IdentityHashMap<>(1);
+
+  private static final class Loop {
+    long runCount;
+    @Nullable RowStore kept;
   }
 
-  KeptBuilds(ExecutionContext context) {
-    this.context = context;
+  private static final class Known {
+    int madeCount;
+    long runCount;
+    long scannedAtFirstRun;
+
+    /** The join, or its turned form, whose right rows may be kept. */
+    @Nullable HashJoin steady;
+
+    /** What reading these rows costs, in rows of a hash table. */
+    double cost = NEVER;
+
+    @Nullable JoinBuild kept;
+    @Nullable PhysicalPlan turned;
+  }
+
+  KeptBuilds(OperatorFactory factory) {
+    this.factory = factory;
+    this.context = factory.context();
   }
 
   /** All right rows of a join; null when they are not kept. */
@@ -34,14 +81,154 @@ final class KeptBuilds {
   }
 
   /**
+   * Begins a run of a join, and reads its steady input if that pays now.
+   *
+   * @return what takes the join's place once its left rows are kept; else null
+   */
+  @Nullable PhysicalPlan beginRun(HashJoin join) {
+    HashJoin due = due(join);
+    // Without the lock: other threads may help to read the input.
+    JoinBuild build = due == null ? null : JoinBuild.ifItFits(due, factory);
+    synchronized (this) {
+      if (due != null && build != null) {
+        context.whenClosed(build::close);
+        known(due).kept = build;
+        if (known(join).kept == null) {
+          known(join).turned = TurnedJoins.restored(join, due);
+        }
+      }
+      return known(join).turned;
+    }
+  }
+
+  private Known known(HashJoin join) {
+    return joins.computeIfAbsent(join, _ -> new Known());
+  }
+
+  /** Counts a run. Returns the join whose right rows are to be read now, which is tried once. */
+  private synchronized @Nullable HashJoin due(HashJoin join) {
+    Known known = known(join);
+    if (known.kept != null) {
+      return null;
+    }
+    if (++known.runCount == 1) {
+      known.scannedAtFirstRun = context.scannedRows();
+    } else if (known.runCount == 2) {
+      weigh(join, known);
+    }
+    double scanned = (double) (context.scannedRows() - known.scannedAtFirstRun);
+    if (known.runCount * ROWS_A_RUN + scanned / SCANNED_A_HASHED_ROW < known.cost) {
+      return null;
+    }
+    known.cost = NEVER;
+    return known.steady;
+  }
+
+  private void weigh(HashJoin join, Known known) {
+    boolean isRightSteady = Plans.isClosed(join.right());
+    // A serializable transaction would count all rows as read.
+    if (isRightSteady == Plans.isClosed(join.left()) || context.snapshot().watch() != null) {
+      return;
+    }
+    HashJoin steady = isRightSteady ? join : TurnedJoins.of(join);
+    if (steady == null
+        || steady.kind().keepsRight()
+        || !Plans.isRepeatable(steady.right())
+        || Plans.has(steady.right(), PhysicalPlan.LockRows.class::isInstance)) {
+      return;
+    }
+    boolean wasReadThrough =
+        !isRightSteady
+            && join.kind().givesPairs()
+            && Plans.has(join.right(), PhysicalPlan.WorkTable.class::isInstance);
+    known.steady = steady;
+    known.cost = cost(steady.right(), wasReadThrough);
+  }
+
+  /**
+   * What reading all rows of a plan costs.
+   *
+   * @param wasReadThrough whether a round has read the plan to its end. Else rows that come from no
+   *     table may have no end
+   */
+  private double cost(PhysicalPlan plan, boolean wasReadThrough) {
+    double ofOtherRows = wasReadThrough ? 0 : NEVER;
+    if (plan instanceof PhysicalPlan.Spool spool) {
+      return context.stored(spool.number()) == null ? ofOtherRows : 0;
+    }
+    double rows =
+        switch (plan) {
+          case PhysicalPlan.TableScan scan ->
+              context.access().rowsEstimate(scan.table().storageId());
+          case PhysicalPlan.SystemScan _ -> SYSTEM_ROWS;
+          case PhysicalPlan.FunctionScan _,
+              PhysicalPlan.ProjectSet _,
+              PhysicalPlan.RecursiveUnion _ ->
+              ofOtherRows;
+          default -> 0;
+        };
+    for (PhysicalPlan input : Plans.inputs(plan)) {
+      rows += cost(input, wasReadThrough);
+    }
+    double factor = plan instanceof PhysicalPlan.NestedLoop ? LOOP_COST : 1;
+    for (Expr each : Plans.expressions(plan)) {
+      // A user's function may raise any error for a row that no run asks for.
+      if (Exprs.has(each, KeptBuilds::callsRoutine)) {
+        return NEVER;
+      }
+      if (Exprs.has(each, node -> node instanceof Expr.Subquery sub && sub.correlation() >= 0)) {
+        factor = LOOP_COST;
+      } else if (Exprs.has(each, KeptBuilds::isCostly)) {
+        factor = Math.max(factor, CALL_COST);
+      }
+    }
+    return rows * factor;
+  }
+
+  private static boolean callsRoutine(Expr node) {
+    return node instanceof Expr.Subquery subquery
+        ? Plans.hasExpression(subquery.plan(), KeptBuilds::isRoutine)
+        : isRoutine(node);
+  }
+
+  private static boolean isRoutine(Expr node) {
+    return node instanceof Expr.Call call && call.function().runsStatements();
+  }
+
+  private static boolean isCostly(Expr node) {
+    return node instanceof Expr.Call call
+        && !call.function().isLeakproof()
+        && Exprs.any(call.arguments(), each -> each.type().kind() == PhysicalKind.BYTES);
+  }
+
+  /** The independent right rows of a loop, from its second run on; null when they are not kept. */
+  @Nullable RowStore rightRows(NestedLoop join) {
+    Loop loop;
+    synchronized (this) {
+      loop = loops.computeIfAbsent(join, _ -> new Loop());
+      if (++loop.runCount != 2 || !isSteady(join.right())) {
+        return loop.kept;
+      }
+    }
+    RowStore rows =
+        SpoolOperator.readAll(factory, join.right(), context.shareOfExecution("A nested loop"));
+    synchronized (this) {
+      context.whenClosed(rows::close);
+      loop.kept = rows;
+    }
+    return rows;
+  }
+
+  private static boolean isSteady(PhysicalPlan plan) {
+    return Plans.isClosed(plan) && Plans.isRepeatable(plan);
+  }
+
+  /**
    * Offers all right rows of a join; true when they are kept, and the caller must not close them.
    */
   synchronized boolean keep(HashJoin join, JoinBuild build) {
-    Known known = joins.computeIfAbsent(join, _ -> new Known());
-    if (++known.madeCount != 2
-        || !build.servesSeveralRuns()
-        || !Plans.isClosed(join.right())
-        || !Plans.isRepeatable(join.right())) {
+    Known known = known(join);
+    if (++known.madeCount != 2 || !build.servesSeveralRuns() || !isSteady(join.right())) {
       return false;
     }
     known.kept = build;

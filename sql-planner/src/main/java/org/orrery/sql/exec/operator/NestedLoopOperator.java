@@ -49,6 +49,13 @@ final class NestedLoopOperator implements Operator {
   private JoinCandidates.@Nullable Cursor candidates;
 
   private boolean hasLookedForClue;
+
+  /** Whether {@link #right} serves all runs of the join, and belongs to the execution. */
+  private boolean isRightKept;
+
+  /** Whether the {@link #candidates} hold nothing of an outer row. */
+  private boolean isIndexFixed;
+
   private long leftRowCount;
 
   private int @Nullable [] keys;
@@ -126,7 +133,9 @@ final class NestedLoopOperator implements Operator {
         return output;
       }
       if (isDone) {
-        closeRun();
+        if (run != null) {
+          run.close();
+        }
         leftBatch = null;
         Batch rest = pairs.finishLeft(batch);
         if (rest != null) {
@@ -138,7 +147,9 @@ final class NestedLoopOperator implements Operator {
 
   private RowStore independentRight() {
     if (right == null) {
-      right = SpoolOperator.readAll(factory, join.right(), memory);
+      RowStore kept = factory.builds().rightRows(join);
+      isRightKept = kept != null;
+      right = kept != null ? kept : SpoolOperator.readAll(factory, join.right(), memory);
     }
     return right;
   }
@@ -208,7 +219,8 @@ final class NestedLoopOperator implements Operator {
       hasLookedForClue = true;
       JoinCandidates index = JoinCandidates.of(join, rows, factory);
       if (index != null) {
-        memory.set(rows.retainedBytes() + index.retainedBytes());
+        memory.set((isRightKept ? 0 : rows.retainedBytes()) + index.retainedBytes());
+        isIndexFixed = index.isFixed();
         candidates = index.cursor(factory.expressions(), null);
       }
     }
@@ -307,12 +319,34 @@ final class NestedLoopOperator implements Operator {
   }
 
   @Override
+  public boolean rewind() {
+    leftBatch = null;
+    runBatch = null;
+    runIndex = 0;
+    if (!isRightKept || (candidates != null && !isIndexFixed)) {
+      forgetRight();
+    }
+    return !join.kind().keepsRight() && left.rewind();
+  }
+
+  /** Frees what was read of the right input, which may depend on rows around the join. */
+  private void forgetRight() {
+    if (right != null && !isRightKept) {
+      right.close();
+    }
+    right = null;
+    candidates = null;
+    hasLookedForClue = false;
+    leftRowCount = 0;
+    remembered = null;
+    runCount = 0;
+    memory.close();
+  }
+
+  @Override
   public void close() {
     closeRun();
     left.close();
-    if (right != null) {
-      right.close();
-    }
-    memory.close();
+    forgetRight();
   }
 }

@@ -486,7 +486,7 @@ public final class OperatorFactory implements Operators {
 
   /** The hash tables that serve several runs of their joins. */
   synchronized KeptBuilds builds() {
-    builds = builds == null ? new KeptBuilds(context) : builds;
+    builds = builds == null ? new KeptBuilds(this) : builds;
     return builds;
   }
 

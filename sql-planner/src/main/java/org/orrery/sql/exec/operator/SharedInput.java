@@ -74,6 +74,9 @@ final class SharedInput implements AutoCloseable {
   /** The rows at the bottom of the chain, if look-ups took the place of a join. */
   private @Nullable LookedUpPairs lookedUp;
 
+  /** Whether a join has read rows for this run, so that the next run must be prepared anew. */
+  private boolean hasFreshJoin;
+
   /**
    * The operators from a node down.
    *
@@ -139,6 +142,20 @@ final class SharedInput implements AutoCloseable {
           rows = input.start();
         }
         return rows.next();
+      }
+
+      @Override
+      public boolean rewind() {
+        // Filters may belong to one run of a join above.
+        if (!filters.isEmpty()) {
+          return false;
+        }
+        if (input == null || rows == null || input.hasFreshJoin || !rows.rewind()) {
+          close();
+          input = null;
+          rows = null;
+        }
+        return true;
       }
 
       @Override
@@ -242,7 +259,10 @@ final class SharedInput implements AutoCloseable {
       case PhysicalPlan.Project project
           when project.expressions().stream().allMatch(Pipelines::isStable) ->
           project(project, filters, kept);
-      case HashJoin join -> join(join, filters, wanted);
+      case HashJoin join -> {
+        PhysicalPlan turned = givenRight == null ? factory.builds().beginRun(join) : null;
+        yield turned == null ? join(join, filters, wanted) : chain(turned, filters, null);
+      }
       case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
           new Chain(() -> new AggregateOperator(groups, factory, filters), null);
       case PhysicalPlan.Append append when !filters.isEmpty() ->
@@ -338,6 +358,7 @@ final class SharedInput implements AutoCloseable {
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
     JoinFilters handed = JoinFilters.of(join, filters);
     JoinBuild kept = givenRight == null ? factory.builds().of(join) : null;
+    hasFreshJoin |= kept == null;
     FewOuterRows.Paired paired = join.ifFew() instanceof FewOuterRows.Paired each ? each : null;
     boolean isFresh = kept == null && givenRight == null;
     LeftRowsFirst ahead = null;

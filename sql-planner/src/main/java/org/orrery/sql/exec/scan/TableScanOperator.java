@@ -288,6 +288,7 @@ public final class TableScanOperator implements Operator {
     if (passes && isSummarised(block)) {
       return null;
     }
+    context.scanned(block.visibleCount());
     int columnCount = scan.columns().size();
     var columns = new Vector[columnCount + (scan.withRowIds() ? 2 : 0)];
     isMoved = visibleRows.areScattered(block);
