@@ -2,6 +2,7 @@ package org.orrery.sql.exec.eval;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -166,27 +167,42 @@ final class SubqueryEvaluator implements Evaluator {
   /** Runs the subquery for each row; false when it has read the rows for all keys instead. */
   private boolean oneByOne(
       Vector[] compared, Batch captured, int @Nullable [] selection, int count, Vector result) {
-    var one = new int[1];
+    boolean isQuantified =
+        subquery.kind() == Expr.Subquery.Kind.ANY || subquery.kind() == Expr.Subquery.Kind.ALL;
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
-      RowStore rows = rows(captured, row);
+      EarlyAnswer early =
+          isQuantified ? new EarlyAnswer(first -> decides(first, compared, row, result)) : null;
+      RowStore rows = rows(captured, row, early);
       if (together != null && areRunsInVain(together, rows) && readAll(together)) {
         return false;
       }
-      switch (subquery.kind()) {
-        case SCALAR -> scalar(rows, row, result);
-        case EXISTS -> result.set(row, rows.rowCount() > 0 ? 1L : 0L);
-        case ANY, ALL, ARRAY -> {
-          if (subquery.isByKey()) {
-            one[0] = row;
-            new MemberRows(rows).test(compared, one, 1, result);
-          } else {
-            list(column(rows), rows.rowCount(), compared, row, result);
-          }
-        }
+      if (early == null || !early.isFound()) {
+        answer(rows, compared, row, result);
       }
     }
     return true;
+  }
+
+  /** Sets what the subquery's rows say for one outer row. */
+  private void answer(RowStore rows, Vector[] compared, int row, Vector result) {
+    switch (subquery.kind()) {
+      case SCALAR -> scalar(rows, row, result);
+      case EXISTS -> result.set(row, rows.rowCount() > 0 ? 1L : 0L);
+      case ANY, ALL, ARRAY -> {
+        if (subquery.isByKey()) {
+          new MemberRows(rows).test(compared, new int[] {row}, 1, result);
+        } else {
+          list(column(rows), rows.rowCount(), compared, row, result);
+        }
+      }
+    }
+  }
+
+  /** Whether the first rows make ANY true or ALL false, whatever follows them. */
+  private boolean decides(RowStore first, Vector[] compared, int row, Vector result) {
+    answer(first, compared, row, result);
+    return Long.valueOf(subquery.kind() == Expr.Subquery.Kind.ANY ? 1 : 0).equals(result.get(row));
   }
 
   /** What ANY or ALL compares, or the keys of EXISTS. */
@@ -278,7 +294,7 @@ final class SubqueryEvaluator implements Evaluator {
 
   private MemberRows members(PhysicalPlan plan) {
     if (members == null) {
-      members = new MemberRows(read(operators.create(plan), plan, false));
+      members = new MemberRows(read(operators.create(plan), plan, _ -> false));
       remember(members.retainedBytes());
     }
     return members;
@@ -408,7 +424,7 @@ final class SubqueryEvaluator implements Evaluator {
     return all;
   }
 
-  private RowStore rows(Batch captured, int row) {
+  private RowStore rows(Batch captured, int row, @Nullable EarlyAnswer early) {
     if (subquery.correlation() < 0) {
       if (kept == null) {
         kept = run();
@@ -417,21 +433,26 @@ final class SubqueryEvaluator implements Evaluator {
       return kept;
     }
     if (!context.reruns(subquery.plan()).isRepeatable()) {
-      return runFor(captured, row);
+      return runFor(captured, row, null);
     }
     if (results == null) {
       results = new SubqueryResults(context.shareOfResults(subquery.correlation()));
     }
     List<Object> key = SubqueryResults.key(captured, row);
     RowStore known = results.get(key);
-    if (known == null) {
-      known = runFor(captured, row);
-      results.put(key, known);
+    if (known != null) {
+      return known;
     }
-    return known;
+    RowStore first = early == null ? null : results.get(SubqueryResults.ofFirstRows(key));
+    if (early != null && first != null && early.isIn(first)) {
+      return first;
+    }
+    RowStore rows = runFor(captured, row, early);
+    results.put(early != null && early.isFound() ? SubqueryResults.ofFirstRows(key) : key, rows);
+    return rows;
   }
 
-  private RowStore runFor(Batch captured, int row) {
+  private RowStore runFor(Batch captured, int row, @Nullable EarlyAnswer early) {
     context.bindOuter(subquery.correlation(), captured, row);
     Reruns reruns = context.reruns(subquery.plan());
     context.forget(reruns.variantSpools());
@@ -441,7 +462,7 @@ final class SubqueryEvaluator implements Evaluator {
       operator = start();
     }
     lastRun = mayRewind ? operator : null;
-    return read(operator, subquery.plan(), true);
+    return read(operator, subquery.plan(), early == null ? this::isDecided : early::isIn);
   }
 
   /** Counts what is kept up to the execution's end; not what each row of a query around makes. */
@@ -452,7 +473,7 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   private RowStore run() {
-    return read(start(), subquery.plan(), true);
+    return read(start(), subquery.plan(), this::isDecided);
   }
 
   private Operator start() {
@@ -462,7 +483,7 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   /** Reads the operators of a plan, and closes them. */
-  private RowStore read(Operator operator, PhysicalPlan plan, boolean mayEnd) {
+  private RowStore read(Operator operator, PhysicalPlan plan, Predicate<RowStore> areEnough) {
     var rows = new RowStore(plan.types());
     try (operator;
         QueryMemory.Share memory = context.memory().share(WHAT)) {
@@ -470,7 +491,7 @@ final class SubqueryEvaluator implements Evaluator {
         context.checkCancelled();
         rows.append(batch);
         memory.set(rows.retainedBytes());
-        if (mayEnd && isDecided(rows)) {
+        if (areEnough.test(rows)) {
           break;
         }
       }

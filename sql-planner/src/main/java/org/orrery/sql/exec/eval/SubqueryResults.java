@@ -45,6 +45,13 @@ public final class SubqueryResults {
     return key;
   }
 
+  /** The key of a result that a run has not read to its end. */
+  static List<Object> ofFirstRows(List<Object> key) {
+    var longer = new ArrayList<>(key);
+    longer.add(Void.class);
+    return longer;
+  }
+
   private static Object identity(@Nullable Object value) {
     return switch (value) {
       case null -> Void.class;
