@@ -27,6 +27,38 @@ SELECT answer, scans < 10 AS few FROM work_of('SELECT sum(x.n) FROM generate_ser
 --> (answer text, few bool)
 --> {(341)} | t
 
+-- So do they with a table that is looked up at first, and the rows of a loop.
+SELECT answer, scans < 40 AS few FROM work_of('WITH RECURSIVE t AS (SELECT 1 AS id
+  UNION ALL SELECT c.id FROM t JOIN children c ON c.id = t.id + 10) SELECT count(*) FROM t', 'children');
+--> (answer text, few bool)
+--> {(600)} | t
+SELECT answer, scans < 10 AS few FROM work_of('WITH RECURSIVE t AS (SELECT 1 AS n
+  UNION ALL SELECT n + step FROM t, (SELECT max(up) AS step FROM parents) s WHERE n < 15000) SELECT count(*) FROM t', 'parents');
+--> (answer text, few bool)
+--> {(101)} | t
+
+-- NOT IN with an inequality is a join, and IN as a value ends with the rows that decide.
+SELECT answer, scans < 10 AS few FROM work_of('SELECT count(*) FROM parents p
+  WHERE up NOT IN (SELECT parent FROM children WHERE id > p.id + 4000)', 'children');
+--> (answer text, few bool)
+--> {(299)} | t
+SELECT answer, rows_read < 900000 AS few FROM work_of('SELECT count(*) FROM parents p
+  WHERE id = 1 OR id IN (SELECT parent FROM children WHERE id + parent > p.id)', 'children');
+--> (answer text, few bool)
+--> {(300)} | t
+
+-- The planner counts the rows of a series or an array.
+CREATE FUNCTION rows_expected(source text) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE plan jsonb;
+BEGIN
+  EXECUTE 'EXPLAIN (FORMAT JSON) SELECT * FROM ' || source INTO plan;
+  RETURN plan #>> '{0,Plan,Plan Rows}';
+END $$;
+SELECT rows_expected('generate_series(10, 1, -3)') AS numbers, rows_expected('unnest(''{a,b}''::text[])') AS elements,
+  rows_expected('generate_series(now() - interval ''1 day'', now(), ''1 hour'')') AS hours;
+--> (numbers text, elements text, hours text)
+--> 4 | 2 | 25
+
 -- Chunks are merged in the order of an index, whether compressed, hot or partitioned by space.
 CREATE TABLE readings (at int NOT NULL, device int, site int NOT NULL);
 SELECT table_name FROM create_hypertable('readings', 'at', 'site', 2, chunk_time_interval => 3000);

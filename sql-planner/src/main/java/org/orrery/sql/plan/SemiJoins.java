@@ -1,11 +1,13 @@
 package org.orrery.sql.plan;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.Reevaluation;
@@ -19,6 +21,8 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.NotIn;
+import org.orrery.sql.rule.OuterValues;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.sql.rule.SubqueryJoin;
 
@@ -37,6 +41,9 @@ final class SemiJoins {
 
   /** Rows without a key are compared with each outer row, if they are no more than these. */
   private static final double ROWS_COMPARED_MAX = 10_000;
+
+  /** So few runs over these rows cost less than keeping them, even if none ends early. */
+  private static final double RUNS_MAX = 10;
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -71,7 +78,8 @@ final class SemiJoins {
     }
     List<Expr> last = new ArrayList<>();
     for (RexNode conjunct : withSubqueries) {
-      Lowered joined = join(conjunct, filtered);
+      NotIn notIn = NotIn.of(conjunct, filtered.columns().length, context);
+      Lowered joined = notIn == null ? join(conjunct, filtered) : without(notIn, filtered);
       if (joined == null) {
         last.add(expressions.over(List.of(filtered.plan())).lower(conjunct, filtered::column));
       } else {
@@ -89,6 +97,22 @@ final class SemiJoins {
 
   private static Expr all(List<Expr> conditions) {
     return conditions.size() == 1 ? conditions.getFirst() : new Expr.And(conditions);
+  }
+
+  /** The rows that NOT IN holds for. Its value is computed once, as a further column. */
+  private Lowered without(NotIn notIn, Lowered input) {
+    int width = input.columns().length;
+    Expr value = expressions.lower(notIn.value(), input::column);
+    KeyColumns withValue = KeyColumns.of(input.plan(), List.of(value));
+    int[] columns = Arrays.copyOf(input.columns(), width + 1);
+    columns[width] = withValue.keys().getFirst();
+    var rows = new Lowered(withValue.plan(), columns);
+    Lowered left = join(notIn.condition(), rows);
+    if (left == null) {
+      Expr test = expressions.over(List.of(rows.plan())).lower(notIn.condition(), rows::column);
+      left = rows.over(new PhysicalPlan.Filter(rows.plan(), test));
+    }
+    return new Lowered(left.plan(), Arrays.copyOf(left.columns(), width));
   }
 
   /** The rows that a condition with a subquery holds for; null when no join says so. */
@@ -119,7 +143,10 @@ final class SemiJoins {
           SubqueryJoin.read(subquery) instanceof LogicalJoin
               || (subquery.kind() == Expr.Subquery.Kind.EXISTS
                   && (isIndexed(right.plan(), condition) || hasComputedBranch(condition)));
-      boolean isWorth = !mayEndEarly || isWorthAll(input.plan(), right.plan());
+      boolean isWorth =
+          !mayEndEarly
+              || isWorthAll(input.plan(), right.plan())
+              || isSharedByRuns(input.plan(), right.plan(), conditions, condition);
       if (!isWorth) {
         return null;
       }
@@ -132,11 +159,47 @@ final class SemiJoins {
       return null;
     }
     Lowered joined = joins.join(kind, input, right, condition);
-    boolean isSorted = joined.plan() instanceof PhysicalPlan.HashJoin;
-    return context.estimates().rows(right.plan()) <= ROWS_COMPARED_MAX
-            || (isSorted && isWorthAll(input.plan(), right.plan()))
+    return isWorthWithoutKeys(joined.plan(), input.plan(), right.plan())
         ? orRowByRow(joined, conjunct, inner, input, right.plan())
         : null;
+  }
+
+  /** Whether a join without keys costs less than a run of EXISTS for each outer row. */
+  private boolean isWorthWithoutKeys(PhysicalPlan join, PhysicalPlan outer, PhysicalPlan inner) {
+    double rows = context.estimates().rows(inner);
+    PhysicalPlan.TableScan scan = Pipelines.scan(inner);
+    if (join instanceof PhysicalPlan.HashJoin) {
+      return rows <= ROWS_COMPARED_MAX || isWorthAll(outer, inner) || isSearchedWhole(scan);
+    }
+    // A loop reads all rows before it compares any, while a run ends at its first partner.
+    boolean areRunsShort =
+        join instanceof PhysicalPlan.NestedLoop loop
+            && loop.correlation() < 0
+            && scan != null
+            && rows > Batch.ROWS_MAX
+            && context.estimates().rows(outer) <= RUNS_MAX
+            && !Plans.scansStorage(outer);
+    return rows <= ROWS_COMPARED_MAX && !areRunsShort;
+  }
+
+  /** Whether neither chunks nor an index could shorten a run over a table. */
+  private static boolean isSearchedWhole(PhysicalPlan.@Nullable TableScan scan) {
+    return scan != null
+        && scan.table().partitioning() == null
+        && scan.columns().stream().noneMatch(column -> FewRows.leadsOrder(scan.table(), column));
+  }
+
+  /**
+   * Whether a join runs for each row of a query around, with one table of unique or rare keys for
+   * all these runs. A subquery that reads that row would begin anew each time.
+   */
+  private boolean isSharedByRuns(
+      PhysicalPlan outer, PhysicalPlan inner, List<RexNode> conjuncts, JoinCondition condition) {
+    return isIndexed(inner, condition)
+        && conjuncts.stream().anyMatch(each -> OuterValues.isReadBy(each, OuterValues.OF_ANY))
+        && context.estimates().rows(outer) > 1
+        && Plans.isClosed(inner)
+        && !hasManyPartners(inner, condition);
   }
 
   /**

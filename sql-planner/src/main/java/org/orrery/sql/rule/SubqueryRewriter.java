@@ -62,6 +62,21 @@ final class SubqueryRewriter {
     return plan.accept(new Rewriter());
   }
 
+  /** Whether rows that no outer row asks for, which a join would read, may fail. */
+  static boolean mayFail(RelNode rows) {
+    var found = new boolean[1];
+    RelNode _ =
+        rows.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitCall(RexCall call) {
+                found[0] |= !Failures.isSafe(call);
+                return call;
+              }
+            });
+    return found[0] || rows.getInputs().stream().anyMatch(each -> mayFail(each));
+  }
+
   private RexNode outer(int correlation, int index, RelDataType type) {
     var operator = new PgForm(new PgForm.Outer(correlation, index), type);
     return context.rexBuilder().makeCall(type, operator, List.of());
@@ -178,21 +193,6 @@ final class SubqueryRewriter {
       return captures.fields.isEmpty() || !OuterValues.isRepeatable(subquery.rel) || mayFail(union)
           ? List.of()
           : union.getInputs();
-    }
-
-    /** Whether rows that no outer row asks for, which a join would read, may fail. */
-    private static boolean mayFail(RelNode rows) {
-      var found = new boolean[1];
-      RelNode _ =
-          rows.accept(
-              new RexShuttle() {
-                @Override
-                public RexNode visitCall(RexCall call) {
-                  found[0] |= !Failures.isSafe(call);
-                  return call;
-                }
-              });
-      return found[0] || rows.getInputs().stream().anyMatch(each -> mayFail(each));
     }
 
     /**

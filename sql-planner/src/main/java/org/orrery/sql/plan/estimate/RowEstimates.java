@@ -22,7 +22,6 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.function.set.DistinctElements;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -44,7 +43,9 @@ public final class RowEstimates {
   private static final double FEW_ROWS_A_VALUE = 32;
 
   private static final double SYSTEM_ROWS = 1_000;
-  private static final double FUNCTION_ROWS = 1_000;
+
+  /** The rows of a recursion's round, and of a whole recursion for each of its first rows. */
+  private static final double ROUND_ROWS = 1_000;
 
   private final Catalog catalog;
   private final TableStatistics statistics;
@@ -317,15 +318,11 @@ public final class RowEstimates {
           scan.bounds().stream().anyMatch(bound -> bound.comparison() == Comparison.EQUAL)
               ? SYSTEM_ROWS * LOOKUP_SHARE
               : SYSTEM_ROWS;
-      case PhysicalPlan.FunctionScan _ -> FUNCTION_ROWS;
+      case PhysicalPlan.FunctionScan scan -> FunctionSizes.of(scan.calls());
       case PhysicalPlan.Filter filter ->
           rows(filter.input()) * share(filter.input(), filter.condition());
       case PhysicalPlan.Project project -> rows(project.input());
-      case PhysicalPlan.ProjectSet set ->
-          rows(set.input())
-              * (DistinctElements.is(set.calls().getFirst().function())
-                  ? Selectivity.ELEMENTS
-                  : FUNCTION_ROWS);
+      case PhysicalPlan.ProjectSet set -> rows(set.input()) * FunctionSizes.of(set.calls());
       case PhysicalPlan.HashAggregate aggregate ->
           aggregate.keys().isEmpty()
               ? 1
@@ -345,8 +342,8 @@ public final class RowEstimates {
       case PhysicalPlan.SetOperation operation -> rows(operation.left());
       case PhysicalPlan.Spool spool -> rows(spool.input());
       case PhysicalPlan.KeyedRows keyed -> rows(keyed.each());
-      case PhysicalPlan.RecursiveUnion union -> rows(union.initial()) * FUNCTION_ROWS;
-      case PhysicalPlan.WorkTable _ -> FUNCTION_ROWS;
+      case PhysicalPlan.RecursiveUnion union -> rows(union.initial()) * ROUND_ROWS;
+      case PhysicalPlan.WorkTable _ -> ROUND_ROWS;
       case PhysicalPlan.WithRows with -> rows(with.input());
       case PhysicalPlan.WithWrites with -> rows(with.input());
       case Modify modify -> rows(modify.input());
