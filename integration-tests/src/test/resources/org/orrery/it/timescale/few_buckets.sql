@@ -15,6 +15,68 @@ CREATE INDEX ON m (device, time);
 INSERT INTO m SELECT timestamptz '2024-10-28 12:00Z' - i * interval '15 minutes', nullif(i % 20, 0), i % 7 FROM generate_series(0, 23999) i;
 --> 24000 rows
 
+-- Dates and local times as keys.
+SELECT key, bool_and(first.answer = every.answer) AS right, bool_and(first.rows_read < 12000) AS few
+FROM unnest(ARRAY[
+    'time::date',
+    $$(time AT TIME ZONE 'Pacific/Kiritimati')::date$$,
+    $$date_trunc('hour', time AT TIME ZONE 'Europe/Berlin')$$,
+    $$time AT TIME ZONE 'Europe/Berlin'$$,
+    $$time_bucket('6 hours', time)::date$$,
+    $$date_trunc('year', time)::date$$,
+    $$(time AT TIME ZONE ('UTC+' || value))::date$$]) WITH ORDINALITY k (key, place),
+  unnest('{ASC,DESC}'::text[]) direction,
+  work_of(format('SELECT %s, sum(value) FROM m GROUP BY 1 ORDER BY 1 %s LIMIT 3', key, direction), 'm') first,
+  work_of(format('WITH g AS MATERIALIZED (SELECT %s, sum(value) FROM m GROUP BY 1) SELECT * FROM g ORDER BY 1 %s LIMIT 3', key, direction), 'm') every
+GROUP BY place, key ORDER BY place;
+--> (key text, right bool, few bool)
+--> time::date | t | t
+--> (time AT TIME ZONE 'Pacific/Kiritimati')::date | t | t
+--> date_trunc('hour', time AT TIME ZONE 'Europe/Berlin') | t | t
+--> time AT TIME ZONE 'Europe/Berlin' | t | t
+--> time_bucket('6 hours', time)::date | t | t
+--> date_trunc('year', time)::date | t | f
+--> (time AT TIME ZONE ('UTC+' || value))::date | t | f
+-- The newest local times come before the clocks went back.
+SELECT date_trunc('minute', time AT TIME ZONE 'Europe/Berlin'), count(*) FROM m WHERE time <= '2024-10-27 01:00Z' GROUP BY 1 ORDER BY 1 DESC LIMIT 4;
+--> (date_trunc timestamp, count int8)
+--> 2024-10-27 02:45:00 | 1
+--> 2024-10-27 02:30:00 | 1
+--> 2024-10-27 02:15:00 | 1
+--> 2024-10-27 02:00:00 | 2
+
+-- The first rows of a real-time aggregate that is joined to a table.
+CREATE MATERIALIZED VIEW live WITH (timescaledb.continuous, timescaledb.materialized_only = false)
+  AS SELECT time_bucket('15 minutes', time) AS bucket, device, sum(value) FROM m GROUP BY 1, 2 WITH NO DATA;
+SELECT set_chunk_time_interval('live', interval '50 days');
+--> (set_chunk_time_interval void)
+-->
+CALL refresh_continuous_aggregate('live', NULL, '2024-10-28 11:00Z', options => '{"buckets_per_batch": 0}');
+CREATE TABLE names AS SELECT i / 2 AS device, 'name ' || i AS name FROM generate_series(4, 20) i;
+--> 17 rows
+SELECT source, bool_and(first.answer = every.answer) AS right, bool_and(first.rows_read < 12000) AS few
+FROM unnest(ARRAY[
+    'live JOIN names USING (device)',
+    'live LEFT JOIN names USING (device)',
+    'live LEFT JOIN names USING (device) WHERE name IS NULL',
+    'live WHERE device NOT IN (SELECT device FROM names)',
+    'live FULL JOIN names USING (device)']) WITH ORDINALITY k (source, place),
+  unnest('{ASC,DESC}'::text[]) direction,
+  (SELECT format('%I.%I', materialization_hypertable_schema, materialization_hypertable_name)::name
+    FROM timescaledb_information.continuous_aggregates WHERE view_name = 'live' AND view_schema = current_schema) stored (relation),
+  work_of(format('SELECT bucket, sum FROM %s ORDER BY 1 %s LIMIT 9', source, direction), relation) first,
+  work_of(format('WITH g AS MATERIALIZED (SELECT bucket, sum FROM %s) SELECT * FROM g ORDER BY 1 %s LIMIT 9', source, direction), relation) every
+GROUP BY place, source ORDER BY place;
+--> (source text, right bool, few bool)
+--> live JOIN names USING (device) | t | t
+--> live LEFT JOIN names USING (device) | t | t
+--> live LEFT JOIN names USING (device) WHERE name IS NULL | t | t
+--> live WHERE device NOT IN (SELECT device FROM names) | t | t
+--> live FULL JOIN names USING (device) | t | f
+DROP MATERIALIZED VIEW live;
+--> NOTICE | 00000 | drop cascades to 6 other objects | drop cascades to table _timescaledb_internal._hyper_N_N_chunk ¶ drop cascades to table _timescaledb_internal._hyper_N_N_chunk ¶ drop cascades to table _timescaledb_internal._hyper_N_N_chunk ¶ drop cascades to table _timescaledb_internal._hyper_N_N_chunk ¶ drop cascades to table _timescaledb_internal._hyper_N_N_chunk ¶ drop cascades to table _timescaledb_internal._hyper_N_N_chunk
+DROP TABLE names;
+
 -- The first groups in the order of time, whatever the zone, origin or offset.
 SELECT key, bool_and(first.answer = every.answer) AS right, bool_and(first.rows_read < 12000) AS few
 FROM unnest(ARRAY[

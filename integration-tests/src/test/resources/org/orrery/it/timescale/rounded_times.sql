@@ -105,3 +105,44 @@ SELECT excluded('u', $$time_bucket('1 day', id) = '2026-01-03 00:00+00'$$);
 SELECT count(*) FROM u AS a JOIN u AS b USING (id);
 --> (count int8)
 --> 240
+
+-- Days whose midnight comes twice, and infinite times.
+CREATE TABLE h (time timestamptz NOT NULL) WITH (tsdb.hypertable, tsdb.chunk_interval = '1 hour');
+--> NOTICE | 00000 | using column "time" as partitioning column | Use "timescaledb.partition_column" to specify a different column to use as partitioning column.
+INSERT INTO h SELECT timestamptz '2025-11-02 03:00+00' + i * interval '30 minutes' FROM generate_series(0, 5) AS i;
+--> 6 rows
+INSERT INTO h VALUES ('2010-11-07 02:29+00'), ('2010-11-07 02:30:30+00'), ('2010-11-07 03:15+00'), ('2010-11-07 04:00+00');
+--> 4 rows
+SELECT count(*) FROM h WHERE date_trunc('day', time, 'America/Havana') = '2025-11-02 05:00+00';
+--> (count int8)
+--> 4
+SET TimeZone = 'America/Havana';
+SELECT count(*) FROM h WHERE time::date = '2025-11-02';
+--> (count int8)
+--> 4
+SELECT count(*) FROM h WHERE date_trunc('day', time) >= '2025-11-02';
+--> (count int8)
+--> 4
+SET TimeZone = 'America/St_Johns';
+SELECT count(*) FROM h WHERE time::date = '2010-11-07';
+--> (count int8)
+--> 2
+SELECT count(*) FROM h WHERE time::date = '2010-11-06';
+--> (count int8)
+--> 2
+RESET TimeZone;
+CREATE TABLE endless (time timestamp);
+CREATE INDEX ON endless (time);
+INSERT INTO endless SELECT timestamp '2026-01-01' + i * interval '1 day' FROM generate_series(1, 2000) AS i;
+--> 2000 rows
+INSERT INTO endless VALUES ('infinity'), ('-infinity');
+--> 2 rows
+SELECT count(*) FROM endless WHERE time::date = 'infinity';
+--> (count int8)
+--> 1
+SELECT count(*) FROM endless WHERE time::date = '-infinity';
+--> (count int8)
+--> 1
+SELECT count(*) FROM endless WHERE date_trunc('day', time) <= '-infinity';
+--> (count int8)
+--> 1

@@ -23,6 +23,7 @@ import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.top.IndexedKey;
+import org.orrery.sql.exec.top.JoinedParts;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
@@ -93,7 +94,7 @@ final class TopByKeys implements Operator {
   /** The first rows of a sort, by its first key's values where that is likely to pay. */
   static Operator of(PhysicalPlan.Sort sort, int rows, OperatorFactory factory) {
     TopByKeys top = ifLikely(sort, rows, factory);
-    return top == null ? factory.topOfAll(sort, rows) : top;
+    return top == null ? factory.topOfAll(JoinedParts.of(sort, factory), rows) : top;
   }
 
   /** Null where the first key's values are not likely to pay. */

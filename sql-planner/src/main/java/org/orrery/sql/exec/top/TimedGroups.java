@@ -30,6 +30,7 @@ import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
@@ -50,6 +51,9 @@ public final class TimedGroups implements Operator {
 
   /** Each try reads the joined tables anew, so they must be so many times smaller. */
   private static final int JOINED_SHARE = 32;
+
+  /** More than a zone's clocks go back: of instants so far apart, local times are in order. */
+  private static final long CLOCK_MICROS = 26 * Timestamps.HOUR;
 
   private final PhysicalPlan.Sort sort;
   private final PhysicalPlan.HashAggregate groups;
@@ -145,8 +149,8 @@ public final class TimedGroups implements Operator {
   }
 
   /**
-   * The column of the scan that a column of its chain is, or is rounded down from, so that it never
-   * falls while the other rises; -1 when it is something else.
+   * The column of the scan that a column of its chain is, or is rounded down from, so that it falls
+   * only with a zone's clocks while the other rises; -1 when it is something else.
    */
   private static int timeOf(PhysicalPlan plan, int column) {
     return switch (plan) {
@@ -154,16 +158,46 @@ public final class TimedGroups implements Operator {
       case PhysicalPlan.HashJoin join ->
           column < join.left().types().size() ? timeOf(join.left(), column) : -1;
       case PhysicalPlan.Project project ->
-          switch (project.expressions().get(column)) {
-            case Expr.Input(int index, var _) -> timeOf(project.input(), index);
-            case Expr.Call call
-                when roundsDown(call)
-                    && call.arguments().get(1) instanceof Expr.Input(int index, var _) ->
-                timeOf(project.input(), index);
-            default -> -1;
-          };
+          source(project.expressions().get(column)) instanceof Expr.Input(int index, var _)
+              ? timeOf(project.input(), index)
+              : -1;
       default -> Pipelines.scanColumn(plan, column);
     };
+  }
+
+  /** The time that an expression rounds or makes local, perhaps in several steps. */
+  private static Expr source(Expr key) {
+    if (key instanceof Expr.Call call) {
+      if (roundsDown(call)) {
+        return source(call.arguments().get(1));
+      }
+      if (isCalendarStep(call)) {
+        return source(call.arguments().getLast());
+      }
+    }
+    return key;
+  }
+
+  /** Whether a call gives the date or the local time of its last argument. */
+  private static boolean isCalendarStep(Expr.Call call) {
+    List<Expr> arguments = call.arguments();
+    return Oids.isBuiltIn(call.function().oid())
+        && switch (call.function().name()) {
+          case "date" -> true;
+          case "timezone" -> call.type() == BuiltinTypes.TIMESTAMP && isGiven(arguments.getFirst());
+          default -> false;
+        };
+  }
+
+  /** Whether the key of a column of the chain counts in days or in local time. */
+  private static boolean isOfCalendar(PhysicalPlan plan, int column) {
+    if (plan instanceof PhysicalPlan.Project project) {
+      Expr key = project.expressions().get(column);
+      return Exprs.has(key, node -> node instanceof Expr.Call call && isCalendarStep(call))
+          || isOfCalendar(project.input(), ((Expr.Input) source(key)).index());
+    }
+    return !(plan instanceof PhysicalPlan.TableScan)
+        && isOfCalendar(Plans.inputs(plan).getFirst(), column);
   }
 
   /** Whether a call rounds its second argument, in the same way for all rows. */
@@ -244,13 +278,19 @@ public final class TimedGroups implements Operator {
       return null;
     }
     long from = isDescending ? end : start;
-    long length = width(start, end, isDescending);
+    boolean isOfCalendar = isOfCalendar(groups.input(), groups.keys().get(key));
+    long margin =
+        isOfCalendar && scan.columnTypes().get(timeColumn) == BuiltinTypes.TIMESTAMPTZ
+            ? CLOCK_MICROS
+            : 0;
+    long length =
+        isOfCalendar ? calendarWidth(from, all, isDescending) : width(start, end, isDescending);
     for (length =
             Math.multiplyHigh(length, rowsNeeded + 1L) != 0 ? all : length * (rowsNeeded + 1L);
-        length > 0 && length < all / GROWTH;
+        length > 0 && length < all / GROWTH - margin;
         length *= GROWTH) {
       long edge = isDescending ? from - length : from + length;
-      RowStore found = first(edge, isDescending);
+      RowStore found = first(isDescending ? edge - margin : edge + margin, isDescending);
       if (found.rowCount() >= rowsNeeded && isBeyond(found, key(new long[] {edge})[0])) {
         return found;
       }
@@ -296,6 +336,23 @@ public final class TimedGroups implements Operator {
     return 1L << first;
   }
 
+  /** The same for keys that are no times of the column: a length that spans a whole group. */
+  private long calendarWidth(long from, long all, boolean isDescending) {
+    var times = new long[Long.SIZE - Long.numberOfLeadingZeros(all) + 1];
+    times[0] = from;
+    for (int i = 1; i < times.length; i++) {
+      long step = 1L << (i - 1);
+      times[i] = isDescending ? from - step : from + step;
+    }
+    long[] keys = key(times);
+    for (int i = 2; i < keys.length; i++) {
+      if (keys[i - 1] != keys[0] && keys[i] != keys[i - 1]) {
+        return 1L << (i - 1);
+      }
+    }
+    return all;
+  }
+
   /**
    * What rows of some times are grouped by. If a time has no key, as at the end of a type's range,
    * each gets one that no group is beyond. The error comes again if a row has such a time.
@@ -332,7 +389,7 @@ public final class TimedGroups implements Operator {
             case Expr.Input(int index, var _) -> keyOf(project.input(), index, rows);
             case Expr.Call call -> {
               var inputs = new Vector[project.input().types().size()];
-              int time = ((Expr.Input) call.arguments().get(1)).index();
+              int time = ((Expr.Input) source(call)).index();
               inputs[time] = keyOf(project.input(), time, rows);
               yield factory
                   .expressions()

@@ -372,6 +372,7 @@ public final class ConditionBounds {
     keptAs(column).forEach(each -> addBound(each.column(), each.type(), comparison, value, bounds));
     if (comparison != Comparison.ANY) {
       addRounded(column, comparison, value, bounds);
+      addComputed(column, comparison, value, bounds);
     }
   }
 
@@ -420,14 +421,37 @@ public final class ConditionBounds {
       return;
     }
     boolean hasStart = comparison != Comparison.LESS && comparison != Comparison.LESS_OR_EQUAL;
-    if (hasStart) {
+    Expr start = hasStart ? rounded.start(value) : null;
+    if (start != null) {
       Comparison from = comparison == Comparison.EQUAL ? Comparison.GREATER_OR_EQUAL : comparison;
-      addBound(rounded.time(), from, value, bounds);
+      addBound(rounded.time(), from, start, bounds);
     }
     boolean hasEnd = comparison == Comparison.EQUAL || !hasStart;
     Expr end = hasEnd ? rounded.end(value, functions) : null;
-    if (end != null) {
+    Expr last = end == null ? null : rounded.last(end);
+    if (last != null) {
+      addBound(rounded.time(), Comparison.LESS_OR_EQUAL, last, bounds);
+    } else if (end != null) {
       addBound(rounded.time(), Comparison.LESS, end, bounds);
+    }
+  }
+
+  /** What a comparison of a value that is computed from a time says of the time itself. */
+  private void addComputed(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
+    ComputedTime computed = ComputedTime.of(column);
+    if (computed == null) {
+      return;
+    }
+    List<Boolean> areUpper =
+        comparison == Comparison.EQUAL
+            ? List.of(false, true)
+            : List.of(comparison == Comparison.LESS || comparison == Comparison.LESS_OR_EQUAL);
+    for (boolean isUpper : areUpper) {
+      ComputedTime.Edge edge = computed.edge(column.type(), value, isUpper);
+      if (edge != null) {
+        Comparison side = edge.isUpper() ? Comparison.LESS_OR_EQUAL : Comparison.GREATER_OR_EQUAL;
+        addBound(computed.time(), side, edge.value(), bounds);
+      }
     }
   }
 

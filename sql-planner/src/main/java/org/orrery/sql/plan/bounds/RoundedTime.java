@@ -1,6 +1,7 @@
 package org.orrery.sql.plan.bounds;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,9 +12,12 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.function.OperatorDef;
+import org.orrery.sql.function.time.ComparedTimes;
+import org.orrery.sql.function.time.RoundingEdge;
 
 /**
  * A time rounded down, by {@code time_bucket}, {@code date_bin}, {@code date_trunc} or to a date.
@@ -22,8 +26,10 @@ import org.orrery.sql.function.OperatorDef;
  * @param time what is rounded
  * @param width no less than what lies between two rounded times: an interval or a whole number;
  *     null when nobody knows
+ * @param local the call, if its result may be a local midnight that comes twice, and so be later
+ *     than the time
  */
-record RoundedTime(Expr time, Expr.@Nullable Constant width) {
+record RoundedTime(Expr time, Expr.@Nullable Constant width, Expr.@Nullable Call local) {
 
   /** How much longer than usual a local day or hour may be. */
   private static final Interval LOCAL = new Interval(0, 1, 0);
@@ -41,22 +47,24 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width) {
           "quarter", new Interval(3, 0, 0),
           "year", new Interval(12, 0, 0));
 
+  private RoundedTime(Expr time, Expr.@Nullable Constant width) {
+    this(time, width, null);
+  }
+
   /** What an expression rounds; null when it does not. */
   static @Nullable RoundedTime of(Expr expression, FunctionRegistry functions) {
-    if (!(expression instanceof Expr.Call(FunctionDef function, List<Expr> arguments, var _))) {
+    if (!(expression instanceof Expr.Call call) || !Oids.isBuiltIn(call.function().oid())) {
       return null;
     }
-    if (!Oids.isBuiltIn(function.oid())) {
-      return null;
-    }
-    return switch (function.name()) {
+    List<Expr> arguments = call.arguments();
+    return switch (call.function().name()) {
       case "time_bucket", "date_bin" -> bucket(arguments, functions);
       case "date_trunc" ->
           arguments.get(1).type() == BuiltinTypes.INTERVAL
               ? null
-              : new RoundedTime(arguments.get(1), unit(arguments.getFirst()));
+              : new RoundedTime(arguments.get(1), unit(arguments.getFirst()), call);
       case "date" ->
-          new RoundedTime(arguments.getFirst(), new Expr.Constant(1L, BuiltinTypes.INT4));
+          new RoundedTime(arguments.getFirst(), new Expr.Constant(1L, BuiltinTypes.INT4), call);
       default -> null;
     };
   }
@@ -134,8 +142,39 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width) {
         : !isOfTime;
   }
 
+  /** What the time is not before when it is rounded to a value or more; null when nobody knows. */
+  @Nullable Expr start(Expr value) {
+    if (local == null || time.type() != BuiltinTypes.TIMESTAMPTZ) {
+      return value;
+    }
+    var arguments = new ArrayList<>(List.of(converted(value)));
+    local.arguments().stream().skip(2).forEach(arguments::add);
+    return arguments.stream().allMatch(Exprs::isKnownAtStart)
+        ? call(RoundingEdge.EARLIEST, arguments)
+        : null;
+  }
+
+  /** The last timestamp before an {@link #end}; null for an end of another type. */
+  @Nullable Expr last(Expr end) {
+    Expr converted = converted(end);
+    return converted.type() == BuiltinTypes.TIMESTAMP
+            || converted.type() == BuiltinTypes.TIMESTAMPTZ
+        ? call(RoundingEdge.LATEST, List.of(converted))
+        : null;
+  }
+
+  private Expr converted(Expr value) {
+    FunctionDef conversion = ComparedTimes.conversion(value.type(), time.type());
+    return conversion == null ? value : Expr.Call.of(conversion, value);
+  }
+
+  private static Expr call(RoundingEdge edge, List<Expr> arguments) {
+    FunctionDef function = edge.of(arguments.stream().map(Expr::type).toList());
+    return new Expr.Call(function, arguments, function.returnType());
+  }
+
   /**
-   * What the time is before when it is rounded to a value or less; null when nobody knows.
+   * Where the times end that are rounded to a value or less; null when nobody knows.
    *
    * @param value a value of the rounded time's type
    */
