@@ -64,3 +64,56 @@ SELECT id, floor(random()) + (SELECT max(id) FROM t u WHERE u.id < t.id) FROM t 
 --> (id int4, ?column? float8)
 --> 40 | 39
 --> 39 | 38
+-- A volatile set is computed for the rows that LIMIT needs.
+CREATE TABLE jobs (id int PRIMARY KEY, name text);
+INSERT INTO jobs SELECT g, 'job ' || g FROM generate_series(1, 40) g;
+--> 40 rows
+CREATE TABLE processed (id int);
+CREATE FUNCTION process(job int) RETURNS SETOF int LANGUAGE sql AS $$ INSERT INTO processed VALUES (job), (-job) RETURNING id $$;
+SELECT process(id) FROM jobs LIMIT 3;
+--> (process int4)
+--> 1
+--> -1
+--> 2
+SELECT name, process(id) FROM jobs ORDER BY id % 7, name DESC OFFSET 1 LIMIT 2;
+--> (name text, process int4)
+--> job 7 | -7
+--> job 35 | 35
+SELECT process(id) FROM jobs ORDER BY id / 39 DESC FETCH FIRST 0 ROWS WITH TIES;
+--> (process int4)
+SELECT array_agg(id ORDER BY id) FROM processed WHERE id > 0;
+--> (array_agg _int4)
+--> {1,2,7,35}
+SELECT process(id) AS p FROM jobs ORDER BY p LIMIT 2;
+--> (p int4)
+--> -40
+--> -39
+SELECT count(*) FROM (SELECT process(id) FROM jobs ORDER BY id / 39 DESC FETCH FIRST 1 ROW WITH TIES) x;
+--> (count int8)
+--> 4
+SELECT * FROM (VALUES (nextval('late')), (nextval('late'))) v LIMIT 1;
+--> (column1 int8)
+--> 8
+SELECT currval('late');
+--> (currval int8)
+--> 8
+-- A queue locks the one job that it takes, also beside subqueries and joins.
+TRUNCATE processed;
+INSERT INTO processed VALUES (1), (2);
+--> 2 rows
+CREATE VIEW held AS SELECT objid FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid();
+SELECT id FROM jobs j WHERE pg_try_advisory_lock(id) AND NOT EXISTS (SELECT FROM processed p WHERE p.id = j.id) ORDER BY id LIMIT 1;
+--> (id int4)
+--> 3
+SELECT count(*) FROM held WHERE objid > 3;
+--> (count int8)
+--> 0
+SELECT j.id FROM jobs j JOIN jobs k USING (id) WHERE pg_try_advisory_lock(j.id) ORDER BY j.id LIMIT 1;
+--> (id int4)
+--> 1
+SELECT count(*) FROM held WHERE objid > 3;
+--> (count int8)
+--> 0
+SELECT pg_advisory_unlock_all();
+--> (pg_advisory_unlock_all void)
+--> «»

@@ -267,6 +267,11 @@ public record FunctionDef(
         && !(schema.equals("pg_catalog") && OF_CHANCE.contains(name));
   }
 
+  /** Whether it tries an advisory lock, which is of use only for a row of the result. */
+  public boolean triesLock() {
+    return schema.equals("pg_catalog") && name.startsWith("pg_try_advisory_");
+  }
+
   /** The components, of which a method changes some before it builds the copy. */
   private final class Copy {
     int oid = FunctionDef.this.oid;

@@ -26,7 +26,6 @@ import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -45,7 +44,6 @@ import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.ModifyRel;
 import org.orrery.sql.algebra.PgForm;
-import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ProjectSetRel;
 import org.orrery.sql.algebra.RecursiveUnionRel;
@@ -374,10 +372,20 @@ final class PlanLowering {
                   keyed.all(), expressions.lower(condition, i -> width + input.column(i)))));
     }
     SemiJoins semiJoins = new SemiJoins(context, this, joins, expressions);
-    return semiJoins.filter(
-        input,
-        condition,
-        (plan, plain) -> scans.filter(LimitedWindows.below(plain, plan, context), plain));
+    SemiJoins.FilterMaker put =
+        (plan, plain) -> scans.filter(LimitedWindows.below(plain, plan, context), plain);
+    List<RexNode> locks = Effects.locksBesideSubqueries(condition);
+    if (locks.isEmpty()) {
+      return semiJoins.filter(input, condition, put);
+    }
+    List<RexNode> others = RelOptUtil.conjunctions(condition);
+    others.removeAll(locks);
+    Lowered rows =
+        semiJoins.filter(
+            input, RexUtil.composeConjunction(filter.getCluster().getRexBuilder(), others), put);
+    return rows.over(
+        new PhysicalPlan.Filter(
+            rows.plan(), new Expr.And(expressions.lowerAll(locks, rows::column))));
   }
 
   /**
@@ -403,7 +411,7 @@ final class PlanLowering {
     List<RexNode> kept = new ArrayList<>();
     for (int i = 0; i < columns.length; i++) {
       RexNode column = project.getProjects().get(i);
-      if (needed.get(i) || hasEffects(column)) {
+      if (needed.get(i) || Effects.has(column)) {
         columns[i] = kept.size();
         kept.add(column);
       }
@@ -553,7 +561,7 @@ final class PlanLowering {
         fetch instanceof Expr.Constant(Long count, var _)
             ? aggregates.inOrderOfIndex(input.plan(), count)
             : input.plan();
-    var planned = new PhysicalPlan.Limit(rows, constant(limit.offset()), fetch, ties);
+    var planned = new PhysicalPlan.Limit(LateSets.of(rows), constant(limit.offset()), fetch, ties);
     return input.over(LimitedWindows.of(LimitedLaterals.of(planned)));
   }
 
@@ -654,12 +662,5 @@ final class PlanLowering {
 
   private @Nullable Expr overInput(@Nullable RexNode node) {
     return node == null ? null : expressions.lower(node, IntUnaryOperator.identity());
-  }
-
-  /** Whether a column must be computed though nothing reads it. */
-  private static boolean hasEffects(RexNode column) {
-    return column instanceof RexCall call
-        && ((call.getOperator() instanceof PgOperator operator && operator.function().hasEffects())
-            || call.getOperands().stream().anyMatch(PlanLowering::hasEffects));
   }
 }

@@ -14,7 +14,9 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
+import org.orrery.sql.exec.stream.ValuesOperator;
 
 /**
  * Runs a plan whose calls have effects for no more rows than its reader needs. So {@code WHERE
@@ -40,7 +42,12 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
                   ? append
                   : append.inputs().getFirst(),
               Exprs::changesState);
-      case PhysicalPlan.Sort sort -> indexedScan(sort) != null;
+      case PhysicalPlan.Sort sort -> testedInOrder(sort) != null;
+      case PhysicalPlan.ProjectSet sets ->
+          sets.calls().stream().anyMatch(call -> Exprs.has(call, Exprs::changesState))
+              || matter(sets.input());
+      case PhysicalPlan.Values values ->
+          Exprs.any(values.rows().expressions(), each -> Exprs.has(each, Exprs::changesState));
       case PhysicalPlan.Spool spool -> matter(spool.input());
       default -> false;
     };
@@ -59,16 +66,22 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
             });
   }
 
-  /** Whether a sort is of a scan whose filter PostgreSQL would test in the order of an index. */
+  /** Whether a sort is of rows whose filter PostgreSQL may test in the order of an index. */
   static boolean isTestedInOrder(PhysicalPlan plan) {
     return plan instanceof PhysicalPlan.Project project
         ? isTestedInOrder(project.input())
-        : plan instanceof PhysicalPlan.Sort sort && indexedScan(sort) != null;
+        : plan instanceof PhysicalPlan.Sort sort && testedInOrder(sort) != null;
   }
 
-  private static PhysicalPlan.@Nullable TableScan indexedScan(PhysicalPlan.Sort sort) {
+  /** The filter below a sort that is better tested above it; null for none. */
+  private static PhysicalPlan.@Nullable Filter testedInOrder(PhysicalPlan.Sort sort) {
     PhysicalPlan below =
         sort.input() instanceof PhysicalPlan.Project project ? project.input() : sort.input();
+    if (below instanceof PhysicalPlan.Filter filter) {
+      return Exprs.has(filter.condition(), NeededRows::triesLock) && !keysOfScan(sort).isEmpty()
+          ? filter
+          : null;
+    }
     if (!(below instanceof PhysicalPlan.TableScan scan)
         || scan.filter() == null
         || !Exprs.has(scan.filter(), Exprs::changesState)) {
@@ -80,8 +93,12 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
             && scan.indexes()
                 .byFirstColumn()
                 .containsKey(scan.columns().get(keys.getFirst().column()))
-        ? scan
+        ? filterApart(scan)
         : null;
+  }
+
+  private static boolean triesLock(Expr node) {
+    return node instanceof Expr.Call call && call.function().triesLock();
   }
 
   /** The keys of a sort as columns below its input's projection; none if one is computed. */
@@ -124,6 +141,14 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
               factory.expressions());
       case PhysicalPlan.TableScan scan -> of(filterApart(scan), above);
       case PhysicalPlan.Sort sort -> inOrder(sort, above);
+      case PhysicalPlan.Values values -> new ValuesOperator(values, factory.expressions(), 1);
+      case PhysicalPlan.ProjectSet sets -> {
+        // Nobody knows how many rows a call will give.
+        Operator single =
+            new NeededRows(factory, () -> 1)
+                .of(sets.input(), with(above, List.copyOf(sets.calls())));
+        yield new SliceOperator(new ProjectSetOperator(sets, factory, single).inStep(), needed);
+      }
       case PhysicalPlan.Spool spool when !Exprs.any(above, Exprs::mayWrite) ->
           new SliceOperator(factory.spool(spool, needed), needed);
       case PhysicalPlan.NestedLoop join when !Exprs.any(above, Exprs::mayWrite) ->
@@ -136,7 +161,7 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
   }
 
   private Operator inOrder(PhysicalPlan.Sort sort, List<Expr> above) {
-    PhysicalPlan.Filter filter = filterApart(Objects.requireNonNull(indexedScan(sort)));
+    PhysicalPlan.Filter filter = Objects.requireNonNull(testedInOrder(sort));
     var sorted = new PhysicalPlan.Sort(filter.input(), keysOfScan(sort));
     List<Expr> columns =
         sort.input() instanceof PhysicalPlan.Project project ? project.expressions() : null;
