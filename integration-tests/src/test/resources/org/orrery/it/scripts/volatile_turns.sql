@@ -75,3 +75,45 @@ INSERT INTO users SELECT name FROM t RETURNING name;
 --> bob4
 DROP TRIGGER numbered ON users;
 TRUNCATE users;
+-- Queries.
+SELECT add_user(name) FROM t WHERE NOT has_user(name);
+--> (add_user text)
+--> ann
+--> bob
+TRUNCATE users;
+SELECT add_user(name) FROM t WHERE NOT has_user(name) LIMIT 5;
+--> (add_user text)
+--> ann
+--> bob
+TRUNCATE users;
+SELECT id FROM t WHERE NOT has_user(name) AND add_user(name) IS NOT NULL;
+--> (id int4)
+--> 1
+--> 3
+TRUNCATE users;
+SELECT count(add_user(name)) FROM (SELECT (g % 1100)::text AS name FROM generate_series(1, 1300) g) x WHERE NOT has_user(name);
+--> (count int8)
+--> 1100
+SELECT id, current_setting('app.tenant') FROM t, set_config('app.tenant', id::text, true);
+--> (id int4, current_setting text)
+--> 1 | 1
+--> 2 | 2
+--> 3 | 3
+CREATE FUNCTION tenant() RETURNS text LANGUAGE plpgsql STABLE AS $$ BEGIN RETURN current_setting('app.tenant'); END $$;
+SELECT set_config('app.tenant', name || id, true), tenant() FROM t;
+--> (set_config text, tenant text)
+--> ann1 | ann1
+--> ann2 | ann2
+--> bob3 | bob3
+CREATE SEQUENCE s;
+CREATE TABLE pairs (a bigint, b bigint);
+INSERT INTO pairs SELECT n, currval('s') FROM (SELECT nextval('s') AS n FROM t) x RETURNING *;
+--> (a int8, b int8)
+--> 1 | 1
+--> 2 | 2
+--> 3 | 3
+SELECT id, (SELECT nextval('s') + 0 * id) AS first, nextval('s') FROM t;
+--> (id int4, first int8, nextval int8)
+--> 1 | 4 | 5
+--> 2 | 6 | 7
+--> 3 | 8 | 9

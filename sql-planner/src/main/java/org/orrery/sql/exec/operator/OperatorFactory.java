@@ -204,6 +204,9 @@ public final class OperatorFactory implements Operators {
 
   @Override
   public Operator create(PhysicalPlan plan) {
+    if (RowTurns.matter(plan, context)) {
+      return RowTurns.inBatches(plan, this);
+    }
     if (plan instanceof PhysicalPlan.TableScan scan && SpreadScanOperator.suits(scan, context)) {
       return new SpreadScanOperator(scan, this);
     }

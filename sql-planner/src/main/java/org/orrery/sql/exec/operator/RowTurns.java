@@ -2,11 +2,14 @@ package org.orrery.sql.exec.operator;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.function.FunctionDef;
 
@@ -16,6 +19,9 @@ import org.orrery.sql.function.FunctionDef;
  * tested only after the name before it has been added.
  */
 final class RowTurns {
+
+  /** A batch ends early at this size, so that large values do not pile up. */
+  private static final long GATHERED_BYTES_MAX = 1 << 20;
 
   private final ExecutionContext context;
 
@@ -49,6 +55,34 @@ final class RowTurns {
     calls.countFrom(plan);
     return calls.places > 1
         && (calls.changes > 1 || (calls.changesMoreThanSequences && calls.hasReader));
+  }
+
+  /** Computes a plan's rows one after the other, and gives them in batches. */
+  static Operator inBatches(PhysicalPlan plan, OperatorFactory factory) {
+    Operator single = SingleRowsOperator.ofQuery(plan, factory);
+    return new Operator() {
+      private boolean isEnded;
+
+      @Override
+      public @Nullable Batch next() {
+        var rows = new RowStore(plan.types());
+        while (!isEnded
+            && rows.rowCount() < Batch.ROWS_MAX
+            && rows.retainedBytes() < GATHERED_BYTES_MAX) {
+          Batch row = single.next();
+          isEnded = row == null;
+          if (row != null) {
+            rows.append(row);
+          }
+        }
+        return rows.reader().next();
+      }
+
+      @Override
+      public void close() {
+        single.close();
+      }
+    };
   }
 
   private static boolean hasCall(Expr expression) {
