@@ -26,6 +26,9 @@ SELECT condition, excluded('m', condition) FROM unnest(ARRAY[
   $$time AT TIME ZONE 'Asia/Tokyo' >= '2026-04-08 12:00'$$,
   $$(time AT TIME ZONE 'Europe/Berlin')::date = '2026-03-29'$$,
   $$date '2026-04-08' - time::date < 1$$,
+  $$age('2026-04-09', time) <= '2 hours'$$,
+  $$extract(year FROM time) = 2025$$,
+  $$extract(year FROM age('2027-04-08', time)) < 1$$,
   $$extract(epoch FROM time) < 'NaN'$$,
   $$extract(epoch FROM time) > 1e400$$,
   $$timestamptz '2026-04-09' - time < '178000000 years'$$,
@@ -45,6 +48,9 @@ SELECT condition, excluded('m', condition) FROM unnest(ARRAY[
 --> time AT TIME ZONE 'Asia/Tokyo' >= '2026-04-08 12:00' | 19 chunks, 21 rows
 --> (time AT TIME ZONE 'Europe/Berlin')::date = '2026-03-29' | 18 chunks, 23 rows
 --> date '2026-04-08' - time::date < 1 | 18 chunks, 24 rows
+--> age('2026-04-09', time) <= '2 hours' | 18 chunks, 2 rows
+--> extract(year FROM time) = 2025 | 20 chunks, 0 rows
+--> extract(year FROM age('2027-04-08', time)) < 1 | 0 chunks, 23 rows
 --> extract(epoch FROM time) < 'NaN' | 0 chunks, 480 rows
 --> extract(epoch FROM time) > 1e400 | 0 chunks, 0 rows
 --> timestamptz '2026-04-09' - time < '178000000 years' | 0 chunks, 480 rows
@@ -86,6 +92,8 @@ SELECT f, lost(f) FROM unnest(ARRAY[
   $$time AT TIME ZONE interval '-5:30'$$,
   $$round(date_part('epoch', time) / 7)$$,
   $$date_part('epoch', time) + 1e18 - 1e18$$,
+  'extract(year FROM time)',
+  'extract(year FROM time::date)',
   'extract(epoch FROM time::date)']) AS f;
 --> (f text, lost int4)
 --> time + interval '1 day' | 0
@@ -97,4 +105,18 @@ SELECT f, lost(f) FROM unnest(ARRAY[
 --> time AT TIME ZONE interval '-5:30' | 0
 --> round(date_part('epoch', time) / 7) | 0
 --> date_part('epoch', time) + 1e18 - 1e18 | 0
+--> extract(year FROM time) | 0
+--> extract(year FROM time::date) | 0
 --> extract(epoch FROM time::date) | 0
+
+-- Grafana's groups of time are computed without the digits of the quotient.
+SELECT floor(a / b) FROM (VALUES (119.999999, 60), (-0.000001, 60), (7, -2), (NULL, 1), ('NaN', 1), (8999999999999999999, 9000000000000000000)) v (a, b);
+--> (floor numeric)
+--> 1
+--> -1
+--> -4
+--> null
+--> NaN
+--> 0
+SELECT floor(extract(epoch FROM time) / (value - 7)) FROM m;
+--> ERROR | 22012 | division by zero

@@ -9,6 +9,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.Expr;
@@ -16,6 +17,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.RandomNumbers;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.SmallNumerics;
 
 /** Makes evaluators of expressions for one execution. */
 public final class ExpressionCompiler {
@@ -206,6 +208,17 @@ public final class ExpressionCompiler {
       return new CallEvaluator(
           context, direct.kernel(), call.function(), compileAll(direct.texts()), call.type());
     }
+    // Grafana groups times by floor(extract(epoch FROM time) / 60) * 60.
+    if (isBuiltIn(call, "floor")
+        && call.arguments().getFirst() instanceof Expr.Call quotient
+        && isBuiltIn(quotient, "numeric_div")) {
+      return new CallEvaluator(
+          context,
+          SmallNumerics.flooredQuotient(),
+          quotient.function(),
+          arguments(quotient),
+          call.type());
+    }
     var evaluator =
         new CallEvaluator(
             context,
@@ -217,6 +230,10 @@ public final class ExpressionCompiler {
             && Exprs.any(call.arguments(), ExpressionCompiler::seesEffects)
         ? new SingleRowsEvaluator(evaluator, call.type())
         : evaluator;
+  }
+
+  private static boolean isBuiltIn(Expr.Call call, String name) {
+    return Oids.isBuiltIn(call.function().oid()) && call.function().name().equals(name);
   }
 
   private static boolean seesEffects(Expr argument) {

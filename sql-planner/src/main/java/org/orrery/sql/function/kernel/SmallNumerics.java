@@ -1,6 +1,7 @@
 package org.orrery.sql.function.kernel;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
@@ -22,6 +23,9 @@ public final class SmallNumerics {
 
   /** Integers below this are doubles. */
   private static final long EXACT_MAX = 1L << 53;
+
+  /** Division rounds a quotient by less than the quotient divided by this: it keeps 16 digits. */
+  private static final long QUOTIENT_PRECISION = 10_000_000_000_000_000L;
 
   private static final int DIGITS_MAX = 18;
   private static final long[] POWERS = powers();
@@ -215,6 +219,41 @@ public final class SmallNumerics {
         }
       }
     };
+  }
+
+  /** {@code floor(a / b)}, without the digits of the quotient, which seldom fit a long. */
+  public static ScalarKernel flooredQuotient() {
+    return (_, arguments, selection, count, result) -> {
+      var a = (NumericVector) arguments[0];
+      var b = (NumericVector) arguments[1];
+      var target = (NumericVector) result;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        int scale = Math.max(a.scales()[row], b.scales()[row]);
+        long whole =
+            a.isBig(row) || b.isBig(row)
+                ? TOO_LARGE
+                : flooredQuotient(
+                    shifted(a.mantissas()[row], scale - a.scales()[row]),
+                    shifted(b.mantissas()[row], scale - b.scales()[row]));
+        if (whole == TOO_LARGE) {
+          Numeric quotient = Numerics.divide(a.getNumeric(row), b.getNumeric(row));
+          target.setNumeric(row, Numerics.scaled(quotient, 0, RoundingMode.FLOOR));
+        } else {
+          target.setSmall(row, whole, 0);
+        }
+      }
+    };
+  }
+
+  /** {@link #TOO_LARGE} also where division might round the quotient up to a whole number. */
+  private static long flooredQuotient(long x, long y) {
+    if (x == TOO_LARGE || y <= 0) {
+      return TOO_LARGE;
+    }
+    long whole = Math.floorDiv(x, y);
+    long toNext = y - (x - whole * y);
+    return toNext > Math.abs(x) / QUOTIENT_PRECISION ? whole : TOO_LARGE;
   }
 
   /** An integer as numeric. */

@@ -11,6 +11,7 @@ import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.time.Dates;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
@@ -67,7 +68,11 @@ public record InverseEdge(List<Step> steps, List<Unit> units, Unit unit, boolean
     LOCAL(true),
     INSTANT(true),
     SESSION_LOCAL(false),
-    SESSION_INSTANT(false);
+    SESSION_INSTANT(false),
+    /** The year of a local time. */
+    YEAR(false),
+    /** A difference of times as {@code age} counts it, in months and local days. */
+    AGE(false);
 
     private final boolean hasOperand;
 
@@ -132,16 +137,40 @@ public record InverseEdge(List<Step> steps, List<Unit> units, Unit unit, boolean
       if (step.hasOperand) {
         Object operand = Objects.requireNonNull(arguments[next].get(row));
         edge = undone(step, edge, outwards, operand, units.get(next++), context.format());
-      } else if (step == Step.ROUNDED) {
-        edge += outwards;
-      } else if (step != Step.SAME) {
-        edge = inZone(edge, outwards, step == Step.SESSION_LOCAL, context.format().timeZone());
+      } else {
+        edge = undone(step, edge, outwards, context.format().timeZone());
       }
       outwards = step == Step.FROM ? -outwards : outwards;
       double size = Math.abs(edge) + (step == Step.TIMES ? 0 : Math.abs(before));
       edge += outwards * (size * ROUNDING_SHARE + ROUNDING_SECONDS);
     }
     result.set(row, value(Double.isNaN(edge) ? outwards * Double.POSITIVE_INFINITY : edge));
+  }
+
+  private static double undone(Step step, double edge, double outwards, ZoneOffsets zone) {
+    return switch (step) {
+      case SAME -> edge;
+      case ROUNDED -> edge + outwards;
+      case SESSION_LOCAL, SESSION_INSTANT ->
+          inZone(edge, outwards, step == Step.SESSION_LOCAL, zone);
+      case YEAR -> newYear(outwards > 0 ? Math.floor(edge) : Math.ceil(edge), outwards > 0);
+      case AGE -> edge + outwards * (CLOCK_SECONDS + monthsError(Math.abs(edge)));
+      default -> throw Invariant.broken(step + " has an operand");
+    };
+  }
+
+  /** The start or the end of a year. Years before 1 are negative, and none is 0. */
+  private static double newYear(double year, boolean isEnd) {
+    if (!(Math.abs(year) < Integer.MAX_VALUE)) {
+      return Double.NaN;
+    }
+    long counted = (long) year + (year < 0 ? 1 : 0) + (isEnd ? 1 : 0);
+    return Dates.daysFromCivil(counted, 1, 1) * DAY_SECONDS;
+  }
+
+  /** An age of 20 days has no months. They count as 30 days, and may be of 28 or be cut short. */
+  private static double monthsError(double seconds) {
+    return seconds < 20 * DAY_SECONDS ? 0 : seconds / 14 + 4 * DAY_SECONDS;
   }
 
   private static double undone(
@@ -159,8 +188,7 @@ public record InverseEdge(List<Step> steps, List<Unit> units, Unit unit, boolean
         ZoneOffsets zone = TimeZones.find(name, format.zoneAbbreviations());
         yield zone == null ? Double.NaN : inZone(edge, outwards, step == Step.LOCAL, zone);
       }
-      case SAME, ROUNDED, SESSION_LOCAL, SESSION_INSTANT ->
-          throw Invariant.broken(step + " has no operand");
+      default -> throw Invariant.broken(step + " has no operand");
     };
   }
 

@@ -155,6 +155,9 @@ public final class TimeExtraction {
     if (!Timestamps.isFinite(micros)) {
       return infinite(unit, micros == Timestamps.NEGATIVE_INFINITY);
     }
+    if (unit == TimeUnit.EPOCH) {
+      return Field.epoch(micros);
+    }
     int offset = zone == null ? 0 : zone.offsetSeconds(micros);
     long local = micros + offset * Timestamps.SECOND;
     long day = Dates.dayOf(local);
@@ -164,7 +167,6 @@ public final class TimeExtraction {
     }
     Field field =
         switch (unit) {
-          case EPOCH -> Field.epoch(micros);
           case TIMEZONE, TIMEZONE_HOUR, TIMEZONE_MINUTE -> zone == null ? null : zone(unit, offset);
           default -> {
             Field ofTime = timeField(unit, time);

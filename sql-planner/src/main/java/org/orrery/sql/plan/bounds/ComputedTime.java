@@ -3,6 +3,7 @@ package org.orrery.sql.plan.bounds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -106,7 +107,11 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
       case "interval_pl_timestamp", "interval_pl_timestamptz" -> with(right, left, Step.LATER);
       case "timestamp_mi_interval", "timestamptz_mi_interval" -> with(left, right, Step.EARLIER);
       case "timezone" -> with(right, left, zoneStep(left, type == BuiltinTypes.TIMESTAMP));
-      case "extract", "date_part" -> isEpoch(left) ? epoch(right) : null;
+      case "extract", "date_part" -> field(left, right);
+      case "age" ->
+          isGiven(left)
+              ? new Link(right, left, Step.AGE, Step.FROM)
+              : isGiven(right) ? new Link(left, right, Step.AGE, Step.MINUS) : null;
       default -> null;
     };
   }
@@ -118,11 +123,21 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
     return isToLocal ? Step.LOCAL : Step.INSTANT;
   }
 
-  /** Of intervals, only differences of times lead to a time, and they have no months. */
-  private static Link epoch(Expr inner) {
-    return inner.type() == BuiltinTypes.DATE
-        ? new Link(inner, new Expr.Constant(86_400L, BuiltinTypes.INT4), Step.TIMES)
-        : new Link(inner, null, Step.SAME);
+  private static @Nullable Link field(Expr field, Expr inner) {
+    String name =
+        field instanceof Expr.Constant(byte[] text, var _)
+            ? new String(text, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT)
+            : "";
+    Step step = name.equals("epoch") ? Step.SAME : Step.YEAR;
+    if (!name.equals("epoch") && (!name.equals("year") || inner.type() == BuiltinTypes.INTERVAL)) {
+      return null;
+    }
+    if (inner.type() == BuiltinTypes.DATE) {
+      return new Link(inner, new Expr.Constant(86_400L, BuiltinTypes.INT4), step, Step.TIMES);
+    }
+    return step == Step.YEAR && inner.type() == BuiltinTypes.TIMESTAMPTZ
+        ? new Link(inner, null, step, Step.SESSION_LOCAL)
+        : new Link(inner, null, step);
   }
 
   private static @Nullable Link either(Expr left, Expr right, Step ofLeft, Step ofRight) {
@@ -144,11 +159,6 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
     }
     double number = Unit.NUMBER.number(value);
     return number >= Double.MIN_NORMAL && Double.isFinite(number);
-  }
-
-  private static boolean isEpoch(Expr field) {
-    return field instanceof Expr.Constant(byte[] name, var _)
-        && new String(name, StandardCharsets.UTF_8).equalsIgnoreCase("epoch");
   }
 
   /** A limit of the time, which the time may be equal to. */

@@ -3,6 +3,7 @@ package org.orrery.sql.function.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.SplittableRandom;
 import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,25 @@ class SmallNumericsTest {
       assertThat(sum.getNumeric(1).value()).isEqualTo(x.value().subtract(y.value()));
       assertThat(product.getNumeric(1).value()).isEqualTo(x.value().multiply(y.value()));
     }
+  }
+
+  @Test
+  void aFlooredQuotientIsTheFloorOfTheRoundedQuotient() {
+    for (int row = 0; row < ROWS; row++) {
+      if (row % 2 == 0) {
+        // Just beside a whole number, where rounding may decide.
+        long divisor = 1 + (random.nextLong(1L << 62) >> random.nextInt(Long.SIZE));
+        long multiple = (random.nextLong() >> random.nextInt(12)) / divisor * divisor;
+        a.setSmall(row, multiple + random.nextInt(-2, 3), 2);
+        b.setSmall(row, divisor, 2);
+      } else if (b.getNumeric(row).compareTo(Numeric.ZERO) == 0) {
+        b.setSmall(row, 60, 0);
+      }
+    }
+
+    check(
+        SmallNumerics.flooredQuotient(),
+        (x, y) -> Numerics.scaled(Numerics.divide(x, y), 0, RoundingMode.FLOOR));
   }
 
   private NumericVector alike() {
