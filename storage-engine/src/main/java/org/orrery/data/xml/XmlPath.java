@@ -29,6 +29,7 @@ public final class XmlPath {
   private static final double PLAIN_MAX = 1e15;
 
   private final XPathExpression compiled;
+  private final @Nullable ChildPath direct;
 
   /**
    * An expression.
@@ -43,6 +44,7 @@ public final class XmlPath {
     } catch (XPathExpressionException e) {
       throw invalid(e);
     }
+    this.direct = ChildPath.of(path, evaluator.getNamespaceContext());
   }
 
   private static OrreryException invalid(XPathExpressionException e) {
@@ -96,6 +98,9 @@ public final class XmlPath {
 
   /** What the expression finds from a node. */
   public List<Item> find(Item start) {
+    if (direct != null && start.value instanceof Node from && ChildPath.isParent(from)) {
+      return direct.find(from).stream().map(Item::new).toList();
+    }
     try {
       XPathEvaluationResult<?> result = compiled.evaluateExpression(start.value);
       if (!(result.value() instanceof XPathNodes nodes)) {
