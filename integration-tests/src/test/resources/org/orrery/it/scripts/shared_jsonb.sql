@@ -86,3 +86,14 @@ SELECT count(*) FILTER (WHERE map @> d), count(*) FILTER (WHERE d || '{"z1": 1.0
 --> 34 | 34 | 40 | 81
 SELECT d - '{{a}}'::text[] FROM small WHERE jsonb_typeof(d) = 'object';
 --> ERROR | 2202E | wrong number of array subscripts
+-- Many rows look into a large part of one value, take slices of one array, or share a window's array.
+SELECT sum((d -> 'items' -> g ->> 'k')::int), sum((d #>> ARRAY[CASE WHEN g % 5 = 0 THEN 'map' ELSE 'items' END, g::text, 'k'])::int), sum(length(d ->> CASE WHEN g % 7 = 0 THEN 'name' WHEN g % 7 < 5 THEN 'map' END))
+FROM (SELECT jsonb_build_object('name', 'a"b', 'items', jsonb_agg(jsonb_build_object('k', g * n) ORDER BY g), 'map', jsonb_object_agg(g, jsonb_build_object('k', -g))) AS d FROM generate_series(1, 90) g, generate_series(1, 2) n GROUP BY n) docs, generate_series(-95, 95) g;
+--> (sum int8, sum int8, sum int8)
+--> 24570 | 18162 | 442314
+SELECT count(a[g:g + 2]), sum((a[nullif(g, 4):g + 2])[2]) FROM (VALUES (NULL), (ARRAY[1, 2, NULL, 4, 5]), ('[3:5]={7,8,9}'::int[])) v (a), generate_series(0, 7) g;
+--> (count int8, sum int8)
+--> 16 | 24
+SELECT count(a), sum(cardinality(a)) FROM (SELECT array_agg(g) FILTER (WHERE g > 700) OVER (PARTITION BY g / 2000 ORDER BY g / 600) AS a FROM generate_series(1, 2500) g) w;
+--> (count int8, sum int8)
+--> 1901 | 1429201

@@ -46,6 +46,9 @@ public final class JsonCursor {
   /** The parts of that value, once it has been repeated. */
   private @Nullable JsonParts parts;
 
+  /** Knows the large arrays and objects inside that value, once it is listed. */
+  private @Nullable ListedJson inner;
+
   /** Knows values that earlier cursors have read; null unless the bytes never change. */
   private @Nullable ListedJson earlier;
 
@@ -84,10 +87,12 @@ public final class JsonCursor {
       rowEnd = end;
       repeats = 0;
       parts = null;
+      inner = null;
     } else if (++repeats == REPEATS_BEFORE_LISTING
         && end - start >= LISTED_BYTES_MIN
         && (isObject() || isArray())) {
       parts = listed();
+      inner = new ListedJson();
     }
   }
 
@@ -106,8 +111,9 @@ public final class JsonCursor {
     if (isListed()) {
       return parts;
     }
-    return earlier != null && end - start >= ListedJson.BYTES_MIN && (isCanonical || isArray())
-        ? earlier.parts(data, start, this::listed)
+    ListedJson lists = earlier == null ? inner : earlier;
+    return lists != null && end - start >= ListedJson.BYTES_MIN && (isCanonical || isArray())
+        ? lists.parts(data, start, this::listed)
         : null;
   }
 

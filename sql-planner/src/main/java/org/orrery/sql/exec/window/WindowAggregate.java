@@ -3,6 +3,7 @@ package org.orrery.sql.exec.window;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -78,12 +79,20 @@ final class WindowAggregate implements WindowEvaluator {
         added = end;
         isCurrent = false;
       }
+      Vector page = target.of(row);
+      int position = RowStore.positionOf(row);
       if (!isCurrent) {
         result.clear();
         growing.results(partition, 1, result);
-        isCurrent = true;
       }
-      target.of(row).copyFrom(result, 0, RowStore.positionOf(row));
+      if (isCurrent && position > 0 && page instanceof BytesVector values && !result.isNull(0)) {
+        // An array or a document of the whole partition is not copied for each of its rows.
+        values.setNotNull(position);
+        values.repeat(position - 1, position);
+      } else {
+        page.copyFrom(result, 0, position);
+      }
+      isCurrent = true;
     }
   }
 

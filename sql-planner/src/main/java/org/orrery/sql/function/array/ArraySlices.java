@@ -13,6 +13,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.SharedArgument;
 
 /** Parts of arrays: {@code array[low:high]…}, of which either limit may be left out. */
 public final class ArraySlices {
@@ -32,7 +33,12 @@ public final class ArraySlices {
         "array_slice",
         List.of(array),
         given,
-        Kernels.rows((_, a, row, result) -> slice(a, row, given, (BytesVector) result)));
+        (_, a, selection, count, result) -> {
+          var arrays = new SharedArgument<>(0, (values, row) -> ArrayElements.read(values[0], row));
+          for (int i = 0; i < count; i++) {
+            slice(arrays, a, selection == null ? i : selection[i], given, (BytesVector) result);
+          }
+        });
   }
 
   /**
@@ -60,7 +66,12 @@ public final class ArraySlices {
         new Implementation.Scalar(kernel));
   }
 
-  private static void slice(Vector[] a, int row, List<Boolean> given, BytesVector result) {
+  private static void slice(
+      SharedArgument<ArrayValue> arrays,
+      Vector[] a,
+      int row,
+      List<Boolean> given,
+      BytesVector result) {
     boolean isNull = a[0].isNull(row);
     for (int i = 0; i < given.size(); i++) {
       isNull |= given.get(i) && a[i + 1].isNull(row);
@@ -69,7 +80,7 @@ public final class ArraySlices {
       result.setNull(row);
       return;
     }
-    ArrayValue array = ArrayElements.read(a[0], row);
+    ArrayValue array = arrays.of(a, row);
     int dimensions = array.dimensions();
     if (given.size() / 2 > dimensions) {
       ArrayValue.empty(array.elementType()).store(result, row);

@@ -102,6 +102,8 @@ final class JsonAccess {
       var source = (BytesVector) arguments[0];
       JsonCursor cursor = cursor(context, source, count);
       var target = (BytesVector) result;
+      int storedRow = -1;
+      int storedStart = -1;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (isJsonb) {
@@ -111,10 +113,17 @@ final class JsonAccess {
         }
         if (!step.move(cursor, arguments, row) || (asText && cursor.isNull())) {
           target.setNull(row);
-        } else if (asText) {
-          cursor.storeText(target, row);
+        } else if (cursor.start() == storedStart && source.isAt(row, storedRow)) {
+          // Rows that share a value share its part, so the next step lists that part once too.
+          target.repeat(storedRow, row);
         } else {
-          cursor.store(target, row);
+          if (asText) {
+            cursor.storeText(target, row);
+          } else {
+            cursor.store(target, row);
+          }
+          storedRow = row;
+          storedStart = cursor.start();
         }
       }
     };
