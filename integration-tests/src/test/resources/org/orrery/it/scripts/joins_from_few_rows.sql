@@ -76,6 +76,40 @@ select q, o.* from unnest(array[
 select count(*), sum(id) from visit a where not exists (select from item c where a.x = any (c.ids || null::int) and c.grp = 5);
 --> (count int8, sum int8)
 --> 39998 | 800018627
+-- Writes and row locks look partners up too. A row that several look-ups find is written once.
+create function written(statement text, out answer text, out reads_little bool) language plpgsql as $$
+declare plan jsonb;
+begin
+  execute 'explain (analyze, format json) ' || statement into plan;
+  reads_little := rows_read(plan) < 5000;
+  select (count(*), sum(grp)) into answer from item;
+end $$;
+begin;
+select q, o.* from unnest(array[
+  'update item b set grp = b.grp + 1 from visit a where b.ids @> array[a.y] and a.id < 9',
+  'update item b set grp = b.grp + 1 from visit a where (b.id = a.x or b.id = a.y) and a.id < 9',
+  'update item a set grp = a.grp + 2000 from item b where a.span && b.span and b.grp = 50',
+  'update item a set grp = a.grp + 1 from visit b where b.id between a.id and a.id + 2 and a.grp = 60',
+  'merge into item b using (select * from visit where id < 9) a on b.span @> a.x when matched then update set grp = a.id when not matched then insert values (-a.id, 1)',
+  'select from visit a join item b on b.span @> a.x where a.id < 9 for update of b',
+  'delete from item b using visit a where b.span @> a.y and a.id < 9']) q, written(q) o;
+--> (q text, answer text, reads_little bool)
+--> update item b set grp = b.grp + 1 from visit a where b.ids @> array[a.y] and a.id < 9 | (12002,7194016) | t
+--> update item b set grp = b.grp + 1 from visit a where (b.id = a.x or b.id = a.y) and a.id < 9 | (12002,7194024) | t
+--> update item a set grp = a.grp + 2000 from item b where a.span && b.span and b.grp = 50 | (12002,7256024) | t
+--> update item a set grp = a.grp + 1 from visit b where b.id between a.id and a.id + 2 and a.grp = 60 | (12002,7256034) | t
+--> merge into item b using (select * from visit where id < 9) a on b.span @> a.x when matched then update set grp = a.id when not matched then insert values (-a.id, 1) | (12003,7251635) | t
+--> select from visit a join item b on b.span @> a.x where a.id < 9 for update of b | (12003,7251635) | t
+--> delete from item b using visit a where b.span @> a.y and a.id < 9 | (11997,7251585) | t
+declare found cursor for select b.id from visit a join item b on b.ids @> array[a.x] where a.id in (10, 11) order by 1 for update of b;
+fetch 2 from found;
+--> (id int4)
+--> 69
+--> 70
+delete from item where current of found returning id;
+--> (id int4)
+--> 70
+rollback;
 -- Few right rows are compared with each left row; if they prove to be many, they are looked up after all.
 create function most_loops(query text) returns numeric language plpgsql as $$
 declare plan jsonb;

@@ -135,8 +135,7 @@ final class LookupLoops {
     if ((join.kind() != JoinKind.INNER && join.kind() != (isRight ? JoinKind.LEFT : JoinKind.RIGHT))
         || !((isRight ? join.right() : join.left()) instanceof PhysicalPlan.TableScan scan)
         || scan.table().partitioning() != null
-        || context.estimates().rowsTested(scan) < JOINED_ROWS_MIN
-        || namesRows(join)) {
+        || context.estimates().rowsTested(scan) < JOINED_ROWS_MIN) {
       return join;
     }
     var side = new Side(context.nextCorrelation(), join.left().types().size(), isRight);
