@@ -501,6 +501,33 @@ class SessionsIT {
   }
 
   @Test
+  void aDropWaitsForTheNewDefaultsAndChecksOfAnAlteredTable() throws Exception {
+    subject()
+        .execute(
+            "CREATE FUNCTION kept() RETURNS int RETURN 1",
+            "CREATE FUNCTION added() RETURNS int RETURN 2",
+            "CREATE TABLE growing (a int DEFAULT kept() CHECK (a > 0))");
+    try (Connection altering = subject().connect();
+        Connection dropping = subject().connect()) {
+      execute(dropping, "SET lock_timeout = '50ms'");
+      for (String action :
+          List.of(
+              "ADD b int DEFAULT added()",
+              "ALTER a SET DEFAULT added()",
+              "ADD CHECK (a < added())")) {
+        execute(
+            altering, "BEGIN", "ALTER TABLE growing " + action, "ALTER TABLE growing ADD c int");
+
+        assertThat(outcome(dropping, "DROP FUNCTION added").error())
+            .containsEntry("state", "55P03");
+        assertThat(outcome(dropping, "DROP FUNCTION kept CASCADE").error())
+            .containsEntry("state", "55P03");
+        execute(altering, "ROLLBACK");
+      }
+    }
+  }
+
+  @Test
   void statementsEndWhileAnotherPartitionIsTruncatedAgainAndAgain() throws Exception {
     subject()
         .execute(

@@ -2,10 +2,13 @@ package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.CatalogObject;
 import org.orrery.storage.api.lock.HeldLock;
 import org.orrery.storage.api.lock.LockMode;
@@ -60,10 +63,17 @@ public final class DefinitionLocks {
    * The relations, routines, types and roles that an entry needs.
    *
    * @param catalog has the entry, and no statement is halfway through changing it
+   * @param former the entry that it has replaced, if any; what both need may be left out, because a
+   *     DROP of that meets the former entry
    */
-  public static Set<CatalogObject.Key> neededBy(CatalogValue catalog, CatalogEntry entry) {
+  public static Set<CatalogObject.Key> neededBy(
+      CatalogValue catalog, CatalogEntry entry, @Nullable CatalogEntry former) {
+    Set<String> kept =
+        entry instanceof TableEntry after && former instanceof TableEntry before
+            ? textsWithSameMeaning(before, after)
+            : Set.of();
     Set<CatalogObject.Key> needed = new LinkedHashSet<>();
-    for (Dependency edge : EntryEdges.of(catalog, entry).edges()) {
+    for (Dependency edge : EntryEdges.of(catalog, entry, kept).edges()) {
       Integer kind = KINDS.get(edge.referenced().classOid());
       if (kind != null) {
         needed.add(new CatalogObject.Key(kind, edge.referenced().oid()));
@@ -71,6 +81,25 @@ public final class DefinitionLocks {
     }
     needed.removeIf(key -> catalog.entry(key) == null);
     return needed;
+  }
+
+  /** A table's former defaults and checks; none if a column's type has changed. */
+  private static Set<String> textsWithSameMeaning(TableEntry before, TableEntry after) {
+    Map<String, Integer> types = new HashMap<>();
+    Set<String> texts = new HashSet<>();
+    for (ColumnEntry column : before.columns()) {
+      types.put(column.name(), column.declaredOid());
+      if (column.defaultSql() != null) {
+        texts.add(column.defaultSql());
+      }
+    }
+    for (ColumnEntry column : after.columns()) {
+      if (types.getOrDefault(column.name(), column.declaredOid()) != column.declaredOid()) {
+        return Set.of();
+      }
+    }
+    before.checks().forEach(check -> texts.add(check.conditionSql()));
+    return texts;
   }
 
   /** The lock of an entry in a catalog's database. */

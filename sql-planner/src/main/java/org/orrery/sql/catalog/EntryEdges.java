@@ -19,14 +19,23 @@ final class EntryEdges {
   private final Catalog catalog;
   private final Edges edges;
 
-  private EntryEdges(Catalog catalog) {
+  /** Defaults and checks whose edges are not asked for. */
+  private final Set<String> leftOut;
+
+  private EntryEdges(Catalog catalog, Set<String> leftOut) {
     this.catalog = catalog;
+    this.leftOut = leftOut;
     this.edges = new Edges(catalog);
   }
 
   /** The objects and edges of an entry of a catalog. */
   static Edges of(Catalog catalog, CatalogEntry entry) {
-    var derived = new EntryEdges(catalog);
+    return of(catalog, entry, Set.of());
+  }
+
+  /** The same without what some texts of a table's defaults and checks name. */
+  static Edges of(Catalog catalog, CatalogEntry entry, Set<String> leftOut) {
+    var derived = new EntryEdges(catalog, leftOut);
     ObjectAddress address = ObjectAddress.ofEntry(entry);
     if (address != null) {
       derived.edges.object(address);
@@ -106,13 +115,13 @@ final class EntryEdges {
       array(RowTypes.arrayOid(rowType), rowType);
     }
     for (ColumnEntry column : relation.columns()) {
-      if (column.defaultSql() != null) {
+      if (column.defaultSql() != null && !leftOut.contains(column.defaultSql())) {
         edges
             .object(ObjectAddress.columnDefault(relation.oid(), column.number()))
             .on(
                 ObjectAddress.column(relation.oid(), column.number()),
                 column.isGenerated() ? Kind.INTERNAL : Kind.AUTOMATIC)
-            .onExpression(column.defaultSql(), relation);
+            .onExpression(column.defaultSql(), column.isGenerated() ? relation : null);
       }
     }
   }
@@ -125,6 +134,9 @@ final class EntryEdges {
     relation(table, table.ownerOid());
     ObjectAddress whole = ObjectAddress.relation(table.oid());
     for (TableEntry.CheckEntry check : table.checks()) {
+      if (leftOut.contains(check.conditionSql())) {
+        continue;
+      }
       Set<ObjectAddress> named = edges.references(table).expression(check.conditionSql()).found();
       List<ObjectAddress> own = columnsOf(whole, named);
       edges

@@ -46,7 +46,8 @@ public final class RecordMapping {
   /** The stored form of a record. */
   public static StoredRecord store(Object record) {
     RecordShape shape = RecordShape.of(record.getClass());
-    Map<String, @Nullable Object> components = new LinkedHashMap<>();
+    Map<String, @Nullable Object> components =
+        LinkedHashMap.newLinkedHashMap(shape.components().size());
     for (int i = 0; i < shape.components().size(); i++) {
       components.put(shape.components().get(i).name(), storeValue(shape.get(record, i)));
     }

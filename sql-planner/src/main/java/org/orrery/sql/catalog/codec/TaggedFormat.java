@@ -1,6 +1,5 @@
 package org.orrery.sql.catalog.codec;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.data.ByteSink;
 
 /**
  * The bytes of a {@link StoredRecord}.
@@ -45,7 +45,7 @@ public final class TaggedFormat {
   /** The body of a record. */
   public static byte[] write(StoredRecord record) {
     var writer = new Writer();
-    writer.out.write(VERSION);
+    writer.out.writeByte(VERSION);
     writer.record(record);
     return writer.out.toByteArray();
   }
@@ -65,7 +65,7 @@ public final class TaggedFormat {
   }
 
   private static final class Writer {
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream(256);
+    private final ByteSink out = new ByteSink(256);
     private final Map<String, Integer> spelled = new HashMap<>();
 
     void record(StoredRecord record) {
@@ -79,29 +79,29 @@ public final class TaggedFormat {
 
     private void value(@Nullable Object value) {
       switch (value) {
-        case null -> out.write(NULL);
-        case Boolean flag -> out.write(flag ? TRUE : FALSE);
+        case null -> out.writeByte(NULL);
+        case Boolean flag -> out.writeByte(flag ? TRUE : FALSE);
         case Long number -> {
-          out.write(INTEGER);
+          out.writeByte(INTEGER);
           count((number << 1) ^ (number >> 63));
         }
         case Double number -> {
-          out.write(DOUBLE);
+          out.writeByte(DOUBLE);
           count(Double.doubleToRawLongBits(number));
         }
         case String text -> {
-          out.write(STRING);
+          out.writeByte(STRING);
           string(text);
         }
         case List<?> list -> {
-          out.write(LIST);
+          out.writeByte(LIST);
           count(list.size());
           for (Object element : list) {
             value(element);
           }
         }
         case StoredRecord record -> {
-          out.write(RECORD);
+          out.writeByte(RECORD);
           record(record);
         }
         default -> throw Invariant.broken("not a stored value: " + value.getClass());
@@ -109,22 +109,23 @@ public final class TaggedFormat {
     }
 
     private void string(String text) {
-      Integer earlier = spelled.putIfAbsent(text, spelled.size());
+      Integer earlier = spelled.get(text);
       if (earlier != null) {
         count(2L * earlier + 1);
         return;
       }
+      spelled.put(text, spelled.size());
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       count(2L * bytes.length);
-      out.writeBytes(bytes);
+      out.writeBytes(bytes, 0, bytes.length);
     }
 
     private void count(long count) {
       long rest = count;
       for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
-        out.write((int) rest | 0x80);
+        out.writeByte((int) rest | 0x80);
       }
-      out.write((int) rest);
+      out.writeByte((int) rest);
     }
   }
 

@@ -1,7 +1,9 @@
 package org.orrery.sql.node.transaction;
 
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +42,11 @@ public final class DefinitionRaces {
   private final CommittedCatalog committed;
   private final TransactionCatalog catalog;
 
-  /** The entries that the running command has written; null outside commands. */
-  private @Nullable Set<CatalogObject.Key> written;
+  /**
+   * The entries that the running command has written, each with the catalog before its first write;
+   * null outside commands.
+   */
+  private @Nullable Map<CatalogObject.Key, CatalogValue> written;
 
   DefinitionRaces(
       SessionTransaction transaction,
@@ -71,8 +76,8 @@ public final class DefinitionRaces {
 
   /** Runs a command, and then keeps what its objects need from being dropped. */
   public String run(Supplier<String> command) {
-    Set<CatalogObject.Key> outer = written;
-    Set<CatalogObject.Key> keys = new LinkedHashSet<>();
+    Map<CatalogObject.Key, CatalogValue> outer = written;
+    Map<CatalogObject.Key, CatalogValue> keys = new LinkedHashMap<>();
     written = keys;
     try {
       String tag = command.get();
@@ -80,7 +85,7 @@ public final class DefinitionRaces {
       if (outer == null || outer.isEmpty()) {
         lockNeeded(keys);
       } else {
-        outer.addAll(keys);
+        keys.forEach(outer::putIfAbsent);
       }
       return tag;
     } finally {
@@ -120,18 +125,19 @@ public final class DefinitionRaces {
     }
   }
 
-  private void lockNeeded(Set<CatalogObject.Key> keys) {
+  private void lockNeeded(Map<CatalogObject.Key, CatalogValue> keys) {
     if (keys.isEmpty()) {
       return;
     }
     CatalogValue current = catalog.current();
     Set<CatalogObject.Key> needed = new LinkedHashSet<>();
-    for (CatalogObject.Key key : keys) {
-      CatalogEntry entry = current.entry(key);
-      if (entry != null) {
-        needed.addAll(DefinitionLocks.neededBy(current, entry));
-      }
-    }
+    keys.forEach(
+        (key, before) -> {
+          CatalogEntry entry = current.entry(key);
+          if (entry != null) {
+            needed.addAll(DefinitionLocks.neededBy(current, entry, before.entry(key)));
+          }
+        });
     for (CatalogObject.Key key : needed) {
       LockTag tag = DefinitionLocks.tag(current, key);
       locks.acquire(tag, LockMode.ACCESS_SHARE, Scope.TRANSACTION, true);
@@ -174,7 +180,9 @@ public final class DefinitionRaces {
       }
     }
     if (written != null) {
-      written.addAll(change.writtenKeys());
+      for (CatalogObject.Key key : change.writtenKeys()) {
+        written.putIfAbsent(key, own);
+      }
     }
   }
 }
