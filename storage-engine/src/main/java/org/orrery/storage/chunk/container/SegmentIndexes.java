@@ -270,7 +270,8 @@ public final class SegmentIndexes {
   /** Removes an index of segments, where it is. */
   public static void drop(SegmentView[] segments, List<Integer> columnIds) {
     for (SegmentView segment : segments) {
-      if (!segment.rows().isDamaged()) {
+      // The size is known without opening the segment; a cancelled CREATE INDEX has reached few.
+      if (!segment.rows().isDamaged() && segment.rows().indexBytes(columnIds) > 0) {
         drop(segment.rows(), columnIds);
       }
     }
