@@ -58,6 +58,26 @@ SELECT rows_expected('generate_series(10, 1, -3)') AS numbers, rows_expected('un
   rows_expected('generate_series(now() - interval ''1 day'', now(), ''1 hour'')') AS hours;
 --> (numbers text, elements text, hours text)
 --> 4 | 2 | 25
+-- A few values do not search a large table one by one, nor have it kept in memory.
+CREATE TABLE levels (at int NOT NULL, level int);
+SELECT table_name FROM create_hypertable('levels', 'at', chunk_time_interval => 1000000);
+--> (table_name name)
+--> levels
+INSERT INTO levels SELECT g, g % 100 * 2 FROM generate_series(1, 110000) g;
+--> 110000 rows
+SELECT answer, scans FROM work_of('SELECT count(*) FROM generate_series(1, 20) g
+  WHERE EXISTS (SELECT FROM levels WHERE level > g - 1 AND level < g + 1)', 'levels');
+--> (answer text, scans int8)
+--> {(10)} | 1
+BEGIN;
+SET LOCAL work_mem = '64kB';
+SET LOCAL temp_file_limit = 0;
+SELECT g, count(level), sum(at) FROM generate_series(0, 200, 100) g LEFT JOIN levels ON level >= g AND level < g + 100 GROUP BY 1 ORDER BY 1;
+--> (g int4, count int8, sum int8)
+--> 0 | 55000 | 3023707500
+--> 100 | 55000 | 3026347500
+--> 200 | 0 | null
+COMMIT;
 
 -- Chunks are merged in the order of an index, whether compressed, hot or partitioned by space.
 CREATE TABLE readings (at int NOT NULL, device int, site int NOT NULL);

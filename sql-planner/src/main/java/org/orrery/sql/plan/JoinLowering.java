@@ -262,6 +262,11 @@ final class JoinLowering {
     return areMany(arrayRows, valueRows) && arrayRows * ROWS_A_LOOKUP >= valueRows;
   }
 
+  /** A loop keeps all right rows, however few the left ones are. */
+  private static boolean isLoopCostly(JoinKind kind, double leftRows, double rightRows) {
+    return areMany(leftRows, rightRows) || (kind.givesPairs() && rightRows >= PAIRS_MIN);
+  }
+
   private static boolean areMany(double rows, double others) {
     return Math.min(rows, others) >= ROWS_MIN && rows * others >= PAIRS_MIN;
   }
@@ -313,7 +318,7 @@ final class JoinLowering {
     } else {
       var all = new PhysicalPlan.NestedLoop(kind, leftPlan, rightPlan, -1, residual);
       plan = isClueBest(all) ? all : loops.of(all, condition.isUnguarded());
-      if (plan.equals(all) && areMany(rows(left), rows(right)) && clue(all) != null) {
+      if (plan.equals(all) && isLoopCostly(kind, rows(left), rows(right)) && clue(all) != null) {
         // A hash join keeps the smaller side, and threads share the other.
         return join(kind, left, right, condition.withEmptyKey());
       }

@@ -160,6 +160,7 @@ final class SemiJoins {
     }
     Lowered joined = joins.join(kind, input, right, condition);
     return isWorthWithoutKeys(joined.plan(), input.plan(), right.plan())
+            || (joined.plan() instanceof PhysicalPlan.HashJoin && isSearchedWhole(right, read))
         ? orRowByRow(joined, conjunct, inner, input, right.plan())
         : null;
   }
@@ -169,7 +170,7 @@ final class SemiJoins {
     double rows = context.estimates().rows(inner);
     PhysicalPlan.TableScan scan = Pipelines.scan(inner);
     if (join instanceof PhysicalPlan.HashJoin) {
-      return rows <= ROWS_COMPARED_MAX || isWorthAll(outer, inner) || isSearchedWhole(scan);
+      return rows <= ROWS_COMPARED_MAX || isWorthAll(outer, inner);
     }
     // A loop reads all rows before it compares any, while a run ends at its first partner.
     boolean areRunsShort =
@@ -182,11 +183,22 @@ final class SemiJoins {
     return rows <= ROWS_COMPARED_MAX && !areRunsShort;
   }
 
-  /** Whether neither chunks nor an index could shorten a run over a table. */
-  private static boolean isSearchedWhole(PhysicalPlan.@Nullable TableScan scan) {
-    return scan != null
-        && scan.table().partitioning() == null
-        && scan.columns().stream().noneMatch(column -> FewRows.leadsOrder(scan.table(), column));
+  /** Whether neither chunks nor an index could shorten a run that compares these columns. */
+  private static boolean isSearchedWhole(Lowered rows, ImmutableBitSet compared) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(rows.plan());
+    if (scan == null) {
+      return false;
+    }
+    for (int each : compared) {
+      int place = Pipelines.scanColumn(rows.plan(), rows.column(each));
+      if (place < 0
+          || FewRows.leadsOrder(scan.table(), scan.columns().get(place))
+          || FewRows.isIndexed(scan.table(), scan.columns().get(place))) {
+        return false;
+      }
+    }
+    return scan.bounds().stream()
+        .noneMatch(bound -> Exprs.has(bound.value(), Expr.Outer.class::isInstance));
   }
 
   /**
