@@ -146,3 +146,12 @@ SELECT count(*) FROM endless WHERE time::date = '-infinity';
 SELECT count(*) FROM endless WHERE date_trunc('day', time) <= '-infinity';
 --> (count int8)
 --> 1
+
+-- The last date and the last time as limits.
+SELECT count(*) FROM m WHERE time::date <= (SELECT date '5874897-12-31');
+--> (count int8)
+--> 480
+PREPARE until (date, timestamptz) AS SELECT count(*) FROM m WHERE time::date <= $1 AND time_bucket('1 year', time) <= $2;
+EXECUTE until ('5874897-12-31', '294246-12-31');
+--> (count int8)
+--> 480

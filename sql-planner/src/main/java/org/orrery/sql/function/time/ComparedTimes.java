@@ -40,13 +40,17 @@ public final class ComparedTimes {
   public static final FunctionDef LATEST_LOCAL =
       function("timestamp", TIMESTAMPTZ, TIMESTAMP, Volatility.STABLE, Conversion.LATEST);
 
+  private static final long FAR_MICROS = Timestamps.INFINITY / 2;
+
   /** Constants, so that a scan whose bounds call them can be sent to other nodes. */
   enum Conversion implements ScalarKernel {
     LOCAL_MIDNIGHT,
     MIDNIGHT,
     INSTANT,
     EARLIEST,
-    LATEST;
+    LATEST,
+    FAR_DATE,
+    FAR_TIME;
 
     @Override
     public void evaluate(
@@ -66,6 +70,9 @@ public final class ComparedTimes {
               case MIDNIGHT -> Timestamps.dateToMicrosClamped(times[row], zone);
               case INSTANT -> Zones.toUtc(times[row], zone);
               case EARLIEST, LATEST -> local(times[row], zone, this == LATEST);
+              case FAR_DATE ->
+                  times[row] > FAR_MICROS / Timestamps.DAY ? Timestamps.DATE_INFINITY : times[row];
+              case FAR_TIME -> times[row] > FAR_MICROS ? Timestamps.INFINITY : times[row];
             };
       }
     }
@@ -88,6 +95,12 @@ public final class ComparedTimes {
   private static FunctionDef function(
       String name, SqlType from, SqlType to, Volatility volatility, ScalarKernel kernel) {
     return FunctionDef.internal(0, name, List.of(from), to, true, volatility, kernel);
+  }
+
+  /** Makes a date or a timestamp infinite if it is so late that adding to it might overflow. */
+  public static FunctionDef infiniteIfFar(SqlType type) {
+    Conversion kernel = type == DATE ? Conversion.FAR_DATE : Conversion.FAR_TIME;
+    return function("infinite_if_far", type, type, Volatility.IMMUTABLE, kernel);
   }
 
   /** Converts values of a type as comparisons with {@code other} do; null when they do not. */

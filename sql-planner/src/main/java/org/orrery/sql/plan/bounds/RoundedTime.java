@@ -127,19 +127,15 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width, Expr.@Nullable Call
     return unit == null ? null : new Expr.Constant(longer(unit), BuiltinTypes.INTERVAL);
   }
 
-  /** Whether the sum may be no value of the type: then it is not computed. */
+  /** Whether a sum of numbers may be no value of the type: then it is not computed. */
   private static boolean mayOverflow(Expr value, Expr.Constant width) {
     long greatest =
         value.type() == BuiltinTypes.INT2
             ? Short.MAX_VALUE
-            : value.type() == BuiltinTypes.INT4 || value.type() == BuiltinTypes.DATE
-                ? Integer.MAX_VALUE
-                : Long.MAX_VALUE;
-    boolean isOfTime = value.type().category() == 'D';
-    return value instanceof Expr.Constant(Object constant, var _)
-        ? !(constant instanceof Long number)
-            || number > (width.value() instanceof Long more ? greatest - more : greatest / 2)
-        : !isOfTime;
+            : value.type() == BuiltinTypes.INT4 ? Integer.MAX_VALUE : Long.MAX_VALUE;
+    return !(value instanceof Expr.Constant(Long number, var _)
+        && width.value() instanceof Long more
+        && number <= greatest - more);
   }
 
   /** What the time is not before when it is rounded to a value or more; null when nobody knows. */
@@ -179,12 +175,14 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width, Expr.@Nullable Call
    * @param value a value of the rounded time's type
    */
   @Nullable Expr end(Expr value, FunctionRegistry functions) {
-    if (width == null || mayOverflow(value, width)) {
+    boolean isTime = value.type().category() == 'D';
+    if (width == null || (!isTime && mayOverflow(value, width))) {
       return null;
     }
+    Expr start = isTime ? Expr.Call.of(ComparedTimes.infiniteIfFar(value.type()), value) : value;
     for (OperatorDef plus : functions.operators("+")) {
       if (plus.left() == value.type() && plus.right() == width.type()) {
-        return new Expr.Call(plus.function(), List.of(value, width), plus.function().returnType());
+        return new Expr.Call(plus.function(), List.of(start, width), plus.function().returnType());
       }
     }
     return null;
