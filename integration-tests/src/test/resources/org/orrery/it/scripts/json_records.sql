@@ -128,3 +128,9 @@ select * from unnest(array[row(1,'a',2)::ct, null, row(2,'b',3)::ct]) with ordin
 select u, u.a from unnest(array[row(1,'a',2)::ct]) u;
 --> (u ct, a int4)
 --> (1,a,2.00) | 1
+-- Members in any order, with escapes, twice, or of no column.
+SELECT * FROM json_to_recordset('[{"b": 1, "\u0061": "x", "z": {"a": 5}, "b" : 2 , "c\"": [1]}, {}, {"a": null, "a": "y", "b": 3, "b": null}]') r (a text, b int, "c""" int[], d int);
+--> (a text, b int4, c" _int4, d int4)
+--> x | 2 | {1} | NULL
+--> NULL | NULL | NULL | NULL
+--> y | NULL | NULL | NULL

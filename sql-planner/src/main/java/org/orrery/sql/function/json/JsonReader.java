@@ -2,7 +2,10 @@ package org.orrery.sql.function.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -26,7 +29,14 @@ import org.orrery.sql.function.kernel.Errors;
  */
 final class JsonReader {
 
+  /** Up to so many columns are each looked for; for more, an object is read through once. */
+  private static final int SOUGHT_COLUMNS_MAX = 3;
+
   private final FormatSettings settings;
+
+  /** For each row type that was met, its columns by their names. */
+  private final IdentityHashMap<List<SqlType.Attribute>, Map<String, Integer>> known =
+      new IdentityHashMap<>(2);
 
   JsonReader(FormatSettings settings) {
     this.settings = settings;
@@ -43,13 +53,13 @@ final class JsonReader {
       throw Errors.invalidParameter(
           "cannot call populate_composite on " + (object.isArray() ? "an array" : "a scalar"));
     }
-    var values = new ArrayList<Vector>();
+    int[] places = places(object, columns);
+    var member = new JsonCursor();
+    var values = new ArrayList<Vector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
       SqlType.Attribute column = columns.get(i);
-      byte[] key = column.name().getBytes(StandardCharsets.UTF_8);
-      var member = new JsonCursor();
-      member.reset(object);
-      if (member.member(key, 0, key.length)) {
+      if (places[2 * i + 1] > 0) {
+        member.reset(object.data(), places[2 * i], places[2 * i + 1]);
         Vector value = Vector.allocate(column.type().kind(), 1);
         read(member, column.type(), column.typmod(), value, 0, column.name());
         values.add(value);
@@ -62,6 +72,47 @@ final class JsonReader {
       }
     }
     return values;
+  }
+
+  /**
+   * Where each column's value begins and ends; 0 for none. Of members with one key the last counts.
+   */
+  private int[] places(JsonCursor object, List<SqlType.Attribute> columns) {
+    int[] places = new int[2 * columns.size()];
+    var member = new JsonCursor();
+    Map<String, Integer> byName =
+        columns.size() > SOUGHT_COLUMNS_MAX
+            ? known.computeIfAbsent(columns, JsonReader::byName)
+            : Map.of();
+    // An anonymous row may have two fields of one name.
+    if (byName.size() < columns.size()) {
+      for (int i = 0; i < columns.size(); i++) {
+        byte[] key = columns.get(i).name().getBytes(StandardCharsets.UTF_8);
+        member.reset(object);
+        if (member.member(key, 0, key.length)) {
+          places[2 * i] = member.start();
+          places[2 * i + 1] = member.end();
+        }
+      }
+      return places;
+    }
+    member.reset(object);
+    for (boolean has = member.enter(); has; has = member.next()) {
+      Integer column = byName.get(member.key());
+      if (column != null) {
+        places[2 * column] = member.start();
+        places[2 * column + 1] = member.end();
+      }
+    }
+    return places;
+  }
+
+  private static Map<String, Integer> byName(List<SqlType.Attribute> columns) {
+    Map<String, Integer> byName = HashMap.newHashMap(columns.size());
+    for (int i = 0; i < columns.size(); i++) {
+      byName.put(columns.get(i).name(), i);
+    }
+    return byName;
   }
 
   /** Stores a record of one row of values. */
