@@ -191,7 +191,7 @@ SELECT xpath('//text()', '<a><b><![CDATA[<]]></b>x<![CDATA[y]]></a>');
 --> {<![CDATA[<]]>,x,<![CDATA[y]]>}
 -- Paths that only go down, from the root and from a row.
 SELECT p, xpath(p, '<r id="0">t<a id="1" n:id="5" xmlns:n="urn:u">x<b>1</b>y<n:b>2</n:b><!--c--><b>3<c/>4</b></a><a xmlns="urn:u"><b>5</b></a><a><b><![CDATA[<6>]]></b><text>7</text></a></r>', '{{p, urn:u}}')::text
-FROM unnest('{/r/a/b, /r/a/b/text(), /r/*/b[2], /r/a[2]/text, /r/p:a/p:b, /r/a/p:*, /r/a/@id, /r/a/@p:id, /r/a/@id/text(), /r/a/text()/b, /r/./a[1]/text(), /r/a[3], /r/a/@xmlns, /a, /@id}'::text[]) p;
+FROM unnest('{/r/a/b, /r/a/b/text(), /r/*/b[2], /r/a[2]/text, /r/p:a/p:b, /r/a/p:*, /r/a/@id, /r/a/@p:id, /r/a/@id/text(), /r/a/text()/b, /r/./a[1]/text(), /r/a[3], /r/a/@xmlns, /a, /@id, ../r, /../r}'::text[]) p;
 --> (p text, xpath text)
 --> /r/a/b | {<b>1</b>,<b>3<c/>4</b>,<b><![CDATA[<6>]]></b>}
 --> /r/a/b/text() | {1,3,4,<![CDATA[<6>]]>}
@@ -208,6 +208,8 @@ FROM unnest('{/r/a/b, /r/a/b/text(), /r/*/b[2], /r/a[2]/text, /r/p:a/p:b, /r/a/p
 --> /r/a/@xmlns | {}
 --> /a | {}
 --> /@id | {}
+--> ../r | {}
+--> /../r | {}
 SELECT * FROM XMLTABLE('/r/a' PASSING '<r n="9"><a id="1"><b>x<c>y</c></b></a><a><b/>z</a></r>'
   COLUMNS id int PATH '@id', b text, own text PATH '.', inside xml PATH 'b/c', above int PATH '/r/@n', parent int PATH '../@n', words text PATH 'text()');
 --> (id int4, b text, own text, inside xml, above int4, parent int4, words text)

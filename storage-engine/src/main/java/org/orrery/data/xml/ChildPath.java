@@ -13,9 +13,10 @@ import org.w3c.dom.Node;
 import org.w3c.dom.Text;
 
 /**
- * An expression of XPath that only goes down, child by child, such as {@code item[2]/@id} or {@code
- * /a/b/text()}. It is followed in the tree itself. The JDK reads the document from its beginning
- * for each evaluation, so a search from each row of a document would take their number squared.
+ * An expression of XPath that goes down child by child, after any steps up, such as {@code
+ * ../item[2]/@id} or {@code /a/b/text()}. It is followed in the tree itself. The JDK reads the
+ * document from its beginning for each evaluation, so a search from each row of a document would
+ * take their number squared.
  */
 final class ChildPath {
 
@@ -44,7 +45,11 @@ final class ChildPath {
   static @Nullable ChildPath of(String path, NamespaceContext namespaces) {
     boolean isAbsolute = path.startsWith("/");
     var steps = new ArrayList<Step>();
-    for (String text : path.substring(isAbsolute ? 1 : 0).split("/", -1)) {
+    int start = isAbsolute ? 1 : 0;
+    for (; path.startsWith("../", start); start += "../".length()) {
+      steps.add(ChildPath::parent);
+    }
+    for (String text : path.substring(start).split("/", -1)) {
       Matcher step = STEP.matcher(text);
       if (!step.matches()) {
         return null;
@@ -64,6 +69,12 @@ final class ChildPath {
       }
     }
     return new ChildPath(isAbsolute, steps);
+  }
+
+  private static void parent(Node from, List<Node> found) {
+    if (from.getParentNode() != null) {
+      found.add(from.getParentNode());
+    }
   }
 
   private static void texts(Node from, List<Node> found) {
