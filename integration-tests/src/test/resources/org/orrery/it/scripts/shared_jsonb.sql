@@ -97,3 +97,15 @@ SELECT count(a[g:g + 2]), sum((a[nullif(g, 4):g + 2])[2]) FROM (VALUES (NULL), (
 SELECT count(a), sum(cardinality(a)) FROM (SELECT array_agg(g) FILTER (WHERE g > 700) OVER (PARTITION BY g / 2000 ORDER BY g / 600) AS a FROM generate_series(1, 2500) g) w;
 --> (count int8, sum int8)
 --> 1901 | 1429201
+-- Arrays of different lengths and shapes in their order.
+SELECT a, count(*) FILTER (WHERE b < a) AS below, count(*) FILTER (WHERE b = a) AS equal
+FROM (VALUES ('{}'::int[]), ('{1}'), ('{1,NULL}'), ('{1,2,3,4}'), ('{{1,2},{3,4}}'), ('[0:0]={1}'), ('{2}')) x (a),
+  (VALUES ('{}'::int[]), ('{1}'), ('{1,NULL,0}'), ('{1,2,3,4}'), ('{{1,2},{3,4}}'), ('{1,2,3,4,5}')) y (b) GROUP BY a ORDER BY a;
+--> (a _int4, below int8, equal int8)
+--> {} | 0 | 1
+--> [0:0]={1} | 1 | 0
+--> {1} | 1 | 1
+--> {1,2,3,4} | 2 | 1
+--> {{1,2},{3,4}} | 3 | 1
+--> {1,NULL} | 5 | 0
+--> {2} | 6 | 0

@@ -68,17 +68,27 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
 
   /** The number of elements of an array as it is in memory. */
   public static int count(byte[] array) {
-    int dimensions = Ascii.readInt(array, 0);
+    return count(array, 0);
+  }
+
+  static int count(byte[] array, int offset) {
+    int dimensions = Ascii.readInt(array, offset);
     int count = dimensions == 0 ? 0 : 1;
     for (int i = 0; i < dimensions; i++) {
-      count *= Ascii.readInt(array, HEADER_BYTES + 8 * i);
+      count *= Ascii.readInt(array, offset + HEADER_BYTES + 8 * i);
     }
     return count;
   }
 
   /** Takes apart an array as it is in memory. */
   public static ArrayValue read(SqlType elementType, byte[] bytes, int offset, int length) {
-    ArrayValue value = read(elementType.stored(), bytes, offset, length, false);
+    return readFirst(elementType, bytes, offset, length, ELEMENTS_MAX);
+  }
+
+  /** The same with all dimensions, but only so many of the first elements. */
+  static ArrayValue readFirst(
+      SqlType elementType, byte[] bytes, int offset, int length, int countMax) {
+    ArrayValue value = read(elementType.stored(), bytes, offset, length, false, countMax);
     return new ArrayValue(elementType, value.sizes, value.lowerBounds, value.elements);
   }
 
@@ -88,13 +98,14 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
    * @throws OrreryException {@code 22P03}, {@code 42804}, or an element's error
    */
   static ArrayValue readSent(SqlType elementType, byte[] bytes, int offset, int length) {
-    return read(elementType, bytes, offset, length, true);
+    return read(elementType, bytes, offset, length, true, ELEMENTS_MAX);
   }
 
   private static ArrayValue read(
-      SqlType elementType, byte[] bytes, int offset, int length, boolean isSent) {
+      SqlType elementType, byte[] bytes, int offset, int length, boolean isSent, int countMax) {
     int end = offset + length;
-    int count = checkHeader(elementType, bytes, offset, length);
+    int allCount = checkHeader(elementType, bytes, offset, length);
+    int count = Math.min(allCount, countMax);
     int dimensions = Ascii.readInt(bytes, offset);
     int[] sizes = new int[dimensions];
     int[] lowerBounds = new int[dimensions];
@@ -119,7 +130,7 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
         at += size;
       }
     }
-    if (at != end) {
+    if (at != end && count == allCount) {
       throw TypeErrors.badBinary();
     }
     return new ArrayValue(elementType, sizes, lowerBounds, elements);

@@ -48,7 +48,12 @@ public final class TypeOrder {
     }
     SqlType element = type.element();
     if (type.isArray() && element != null) {
-      return compare(array(element, left, rowA), array(element, right, rowB));
+      // Elements behind the end of the shorter array do not count.
+      int count =
+          Math.min(
+              ArrayValue.count(left.data(), left.offsets()[rowA]),
+              ArrayValue.count(right.data(), right.offsets()[rowB]));
+      return compare(array(element, left, rowA, count), array(element, right, rowB, count));
     }
     if (type == BuiltinTypes.BPCHAR) {
       return CharacterTypes.comparePadded(left, rowA, right, rowB);
@@ -85,12 +90,17 @@ public final class TypeOrder {
   }
 
   /** An array says itself of which built-in type its elements are. */
-  private static ArrayValue array(SqlType element, BytesVector source, int row) {
+  private static ArrayValue array(SqlType element, BytesVector source, int row, int countMax) {
     SqlType told =
         element.isDefined()
             ? element
             : BuiltinTypes.find(Ascii.readInt(source.data(), source.offsets()[row] + 8));
-    return ArrayValue.read(told == null ? element : told, source, row);
+    return ArrayValue.readFirst(
+        told == null ? element : told,
+        source.data(),
+        source.offsets()[row],
+        source.lengths()[row],
+        countMax);
   }
 
   /** Orders two times with zones: by the time in UTC, then by the zone. */
