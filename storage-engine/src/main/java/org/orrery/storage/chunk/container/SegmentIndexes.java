@@ -342,7 +342,8 @@ public final class SegmentIndexes {
     building.lock();
     try {
       for (List<Integer> columns : schema.indexes()) {
-        if (isOf(rows, columns) && files.exists(path(columns))) {
+        // A file that was removed may still be open, and then does not count as missing.
+        if (isOf(rows, columns) && (files.exists(path(columns)) || by(columns) != null)) {
           replace(columns, write(rows, schema, columns));
         }
       }

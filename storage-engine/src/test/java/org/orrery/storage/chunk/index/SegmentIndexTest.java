@@ -273,6 +273,19 @@ class SegmentIndexTest {
   }
 
   @Test
+  void anOpenIndexWhoseFileIsGoneIsRenewed() throws IOException {
+    fill();
+    shard.seal(10);
+    assertThat(Tables.rows(shard.chunk, NOW, one(4321))).hasSize(1);
+    byte[] whole = store.content(index());
+    store.delete(index());
+
+    shard.chunk.renewIndexes(shard.chunk.schema(), () -> {});
+
+    assertThat(store.content(index())).isEqualTo(whole);
+  }
+
+  @Test
   void anIndexStaysWhenItsSuccessorCannotBeWritten() throws IOException {
     var failing = new AtomicReference<@Nullable Runnable>();
     var interrupted = new ShardDouble(before("rename", failing), new TreeMap<>());
