@@ -120,3 +120,11 @@ SELECT floor(a / b) FROM (VALUES (119.999999, 60), (-0.000001, 60), (7, -2), (NU
 --> 0
 SELECT floor(extract(epoch FROM time) / (value - 7)) FROM m;
 --> ERROR | 22012 | division by zero
+
+-- A factor or a divisor may be NULL.
+SELECT count(*) FROM m WHERE extract(epoch FROM time) * NULL > 1 OR NULL * date_part('epoch', time) > 1;
+--> (count int8)
+--> 0
+SELECT count(*) FROM m WHERE extract(epoch FROM time) / NULL > 1;
+--> (count int8)
+--> 0

@@ -154,7 +154,7 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
   }
 
   private static boolean isPositive(Expr factor) {
-    if (!(factor instanceof Expr.Constant(Object value, var _))) {
+    if (!(factor instanceof Expr.Constant(Object value, var _)) || value == null) {
       return false;
     }
     double number = Unit.NUMBER.number(value);
