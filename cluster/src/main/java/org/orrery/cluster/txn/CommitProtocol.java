@@ -242,12 +242,19 @@ final class CommitProtocol implements AutoCloseable {
     }
   }
 
-  /** Removes storages that no committed transaction made, with what was staged in them. */
+  /**
+   * Removes storages that no committed transaction made, with what was staged in them. It follows
+   * decisions, so it must not fail them: what the log refuses now, the next start removes.
+   */
   void dropStorages(Collection<Long> storageIds) {
-    for (long storageId : storageIds) {
-      if (context.meta().index(storageId) != null) {
-        dropChunks(context.meta().dropStorage(storageId));
+    try {
+      for (long storageId : storageIds) {
+        if (context.meta().index(storageId) != null) {
+          dropChunks(context.meta().dropStorage(storageId));
+        }
       }
+    } catch (OrreryException e) {
+      LOG.warn("storages.drop.failed storages={}", storageIds, e);
     }
   }
 
