@@ -302,13 +302,24 @@ final class Maintenance implements AutoCloseable {
             throw new CancellationException();
           }
         };
-    var _ =
-        result.completeAsync(
-            () -> exclusively(() -> !result.isCancelled() && work.get(), requireWanted),
-            body -> scheduler.spawn("seal-now", body));
+    scheduler.spawn(
+        "seal-now",
+        () -> {
+          try {
+            result.complete(exclusively(() -> !result.isCancelled() && work.get(), requireWanted));
+          } catch (RuntimeException | Error e) {
+            if (!result.completeExceptionally(e) && !(e instanceof CancellationException)) {
+              LOG.warn("maintenance.failed after its statement was cancelled", e);
+            }
+          }
+        });
     try {
       while (!Waits.isDone(result, CANCEL_POLL_NANOS, scheduler)) {
         checkCancel.run();
+      }
+      if (result.isCompletedExceptionally() && result.exceptionNow() instanceof Error error) {
+        // The session has its own answer to a full heap.
+        throw error;
       }
       return Proposals.await(result);
     } finally {

@@ -108,14 +108,13 @@ class BoundedWaitsTest {
     void run(Lab lab) throws InterruptedException;
   }
 
-  private static FileStore slowed(FileStore files, AtomicBoolean slowSealing, Clock clock) {
+  private static FileStore beforeSegment(FileStore files, Runnable action) {
     InvocationHandler handler =
         (_, method, arguments) -> {
           if (method.getName().equals("open")
               && arguments[1] == FileStore.Mode.CREATE
-              && arguments[0].toString().contains(".oseg")
-              && slowSealing.getAndSet(false)) {
-            clock.pause(30 * SECOND_NANOS, "interrupted");
+              && arguments[0].toString().contains(".oseg")) {
+            action.run();
           }
           try {
             return method.invoke(files, arguments);
@@ -133,7 +132,13 @@ class BoundedWaitsTest {
         1,
         (scheduler, clock) -> {
           var slowSealing = new AtomicBoolean();
-          FileStore files = slowed(new SimFileStore(), slowSealing, clock);
+          Runnable delay =
+              () -> {
+                if (slowSealing.getAndSet(false)) {
+                  clock.pause(30 * SECOND_NANOS, "interrupted");
+                }
+              };
+          FileStore files = beforeSegment(new SimFileStore(), delay);
           try (LocalNode node = TestTables.node(files, scheduler, clock, NodeOptions.DEFAULT)) {
             body.run(new Lab(node, files, scheduler, clock, slowSealing));
             return true;
@@ -236,6 +241,32 @@ class BoundedWaitsTest {
                           }));
 
           lab.assertGoesOn(chunkId);
+        });
+  }
+
+  @Test
+  void aStatementLearnsThatTheHeapWasTooSmallForItsSealing() {
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          var isShort = new AtomicBoolean(true);
+          Runnable allocate =
+              () -> {
+                if (isShort.getAndSet(false)) {
+                  throw new OutOfMemoryError("Java heap space");
+                }
+              };
+          FileStore files = beforeSegment(new SimFileStore(), allocate);
+          try (LocalNode node = TestTables.node(files, scheduler, clock, NodeOptions.DEFAULT)) {
+            insert(node.tables(), SERIES, range(0, 500, "a"));
+
+            assertThatThrownBy(() -> node.tables().checkpoint(() -> {}))
+                .isInstanceOf(OutOfMemoryError.class);
+
+            node.tables().checkpoint(() -> {});
+            assertThat(TestTables.rows(node.tables(), SERIES)).hasSize(500);
+            return true;
+          }
         });
   }
 
