@@ -36,6 +36,9 @@ import org.orrery.storage.api.lock.SessionLocks;
 
 class LocalNodeTest {
 
+  /** Enough that storage joins their sub-transactions. */
+  private static final int FENCES = 70;
+
   private final SimFileStore disk = new SimFileStore();
   private final SystemScheduler scheduler = new SystemScheduler();
   private final List<OrreryException> failures = new ArrayList<>();
@@ -288,6 +291,49 @@ class LocalNodeTest {
     }
     restart();
     assertThat(rows(tables(), SERIES)).containsExactly(row(1, "a", 1));
+  }
+
+  @Test
+  void aFenceOutlastsAnEarlierSavepointAndManyLaterFences() {
+    try (Transaction transaction = tables().begin(Isolation.READ_COMMITTED)) {
+      int earlier = transaction.savepoint();
+      transaction.append(SERIES, batch(row(1, "a", 1)));
+      int fence = transaction.fence();
+      transaction.release(earlier);
+      writeBehindFences(transaction);
+
+      assertThat(rows(tables(), SERIES, transaction.snapshot().before(fence)))
+          .containsExactly(row(1, "a", 1));
+      assertThat(rows(tables(), SERIES, transaction.snapshot())).hasSize(1 + FENCES);
+
+      transaction.removeFence(fence);
+      transaction.commit();
+    }
+    assertThat(rows(tables(), SERIES)).hasSize(1 + FENCES);
+  }
+
+  @Test
+  void aSavepointOutlastsAnEarlierFence() {
+    try (Transaction transaction = tables().begin(Isolation.READ_COMMITTED)) {
+      int fence = transaction.fence();
+      transaction.append(SERIES, batch(row(1, "a", 1)));
+      int later = transaction.savepoint();
+      transaction.removeFence(fence);
+      writeBehindFences(transaction);
+
+      transaction.rollbackTo(later);
+      transaction.commit();
+    }
+    assertThat(rows(tables(), SERIES)).containsExactly(row(1, "a", 1));
+  }
+
+  private static void writeBehindFences(Transaction transaction) {
+    for (int i = 0; i < FENCES; i++) {
+      int fence = transaction.fence();
+      transaction.append(SERIES, batch(row(2, "a", i)));
+      transaction.flush();
+      transaction.removeFence(fence);
+    }
   }
 
   private static CatalogEdit create(int oid, String name, long storageId) {
