@@ -32,6 +32,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
 import org.orrery.sql.function.CalledFunction;
@@ -101,6 +102,7 @@ public final class SqlPlanner implements StatementPlanner {
         bound.privileges(),
         bound.rowIds(),
         bound.namesPresent(),
+        Plans.callsWriter(plan),
         bound.ruleQuery(),
         watch.end(dependencies.values(), statistics::rowCount));
   }

@@ -30,6 +30,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param privileges what one needs to run it
  * @param rowIds for a cursor's query, the row ids of its tables, which follow {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
+ * @param callsWriter whether it calls a user's function that may write
  * @param ruleQuery the last SELECT that a rule runs for a write without RETURNING; else null
  * @param grounds what tells whether it serves another version of the catalog
  */
@@ -43,6 +44,7 @@ public record PlannedStatement(
     RequiredPrivileges privileges,
     List<RowIdColumns> rowIds,
     boolean namesPresent,
+    boolean callsWriter,
     @Nullable RuleQuery ruleQuery,
     PlanGrounds grounds) {
 

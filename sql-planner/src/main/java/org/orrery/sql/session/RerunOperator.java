@@ -57,7 +57,7 @@ public final class RerunOperator implements Operator {
   }
 
   private @Nullable Batch first() {
-    if (!planned.isWriting() && planned.locksRows() && Plans.callsWriter(planned.plan())) {
+    if (!planned.isWriting() && planned.locksRows() && planned.callsWriter()) {
       savepoint = context.transaction().savepoint();
     }
     try {
@@ -87,7 +87,7 @@ public final class RerunOperator implements Operator {
         close();
         if (savepoint > 0) {
           context.undo(savepoint);
-        } else if (!planned.isWriting() && Plans.callsWriter(planned.plan())) {
+        } else if (!planned.isWriting() && planned.callsWriter()) {
           throw forGood(e);
         }
       }
@@ -103,7 +103,7 @@ public final class RerunOperator implements Operator {
     PhysicalPlan plan = planned.plan();
     return !planned.isWriting()
         && context.snapshot().transactionId() != 0
-        && Plans.callsWriter(plan)
+        && planned.callsWriter()
         && (Plans.scansStorage(plan) || Plans.hasExpression(plan, RerunOperator::sharesSnapshot));
   }
 

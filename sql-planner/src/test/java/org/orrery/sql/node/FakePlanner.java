@@ -23,6 +23,7 @@ import org.orrery.sql.exec.FakeTables;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
 import org.orrery.sql.function.CalledFunction;
@@ -556,6 +557,7 @@ final class FakePlanner implements StatementPlanner {
         RequiredPrivileges.NONE,
         List.of(),
         false,
+        Plans.callsWriter(plan),
         null,
         PlanGrounds.UNKNOWN);
   }

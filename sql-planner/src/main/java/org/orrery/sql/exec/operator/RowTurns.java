@@ -48,7 +48,7 @@ final class RowTurns {
           case PhysicalPlan.ProjectSet sets -> sets.calls().stream().anyMatch(RowTurns::hasCall);
           default -> false;
         };
-    if (!hasCall) {
+    if (!hasCall || !hasSeveralCalls(plan)) {
       return false;
     }
     var calls = new RowTurns(context);
@@ -83,6 +83,13 @@ final class RowTurns {
         single.close();
       }
     };
+  }
+
+  /** Asked at each start of a plan, so it spares the usual lone call the closer look. */
+  private static boolean hasSeveralCalls(PhysicalPlan plan) {
+    var count = new int[1];
+    Plans.visitExpressions(plan, node -> count[0] += isCall(node) ? 1 : 0);
+    return count[0] > 1;
   }
 
   private static boolean hasCall(Expr expression) {
