@@ -647,6 +647,12 @@ SELECT id FROM sales WHERE region IN (SELECT region FROM shops WHERE name IN ('a
 SELECT s.id FROM sales s JOIN shops USING (region) WHERE name = 'c' ORDER BY at LIMIT 3;
 --> (id int4)
 
+-- NOT IN looks up the ranges of outer rows that prove to be few. A NULL on either side decides.
+SELECT answer, rows_read < 500 AS few FROM work_of('SELECT id FROM parents p WHERE id + 0 < 8
+  AND up NOT IN (SELECT region FROM sales WHERE id > p.id AND id <= p.id + 1) ORDER BY 1', 'sales');
+--> (answer text, few bool)
+--> {(2),(4)} | t
+
 -- A page's rows narrow the other side of a join by a range.
 CREATE TABLE offers (id int PRIMARY KEY, start int, stop int);
 CREATE INDEX ON offers (start);

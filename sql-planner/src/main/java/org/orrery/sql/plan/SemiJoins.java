@@ -2,7 +2,9 @@ package org.orrery.sql.plan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -108,11 +110,49 @@ final class SemiJoins {
     columns[width] = withValue.keys().getFirst();
     var rows = new Lowered(withValue.plan(), columns);
     Lowered left = join(notIn.condition(), rows);
-    if (left == null) {
-      Expr test = expressions.over(List.of(rows.plan())).lower(notIn.condition(), rows::column);
-      left = rows.over(new PhysicalPlan.Filter(rows.plan(), test));
-    }
+    Supplier<Expr> test =
+        () -> expressions.over(List.of(rows.plan())).lower(notIn.condition(), rows::column);
+    left =
+        left == null
+            ? rows.over(new PhysicalPlan.Filter(rows.plan(), test.get()))
+            : orRangeByRange(left, test);
     return new Lowered(left.plan(), Arrays.copyOf(left.columns(), width));
+  }
+
+  /** Lets the join of NOT IN give way to a look-up of each outer row's range, if these are few. */
+  private Lowered orRangeByRange(Lowered joined, Supplier<Expr> ofRow) {
+    if (!(joined.plan() instanceof PhysicalPlan.HashJoin join)
+        || join.kind() != JoinKind.RIGHT_ANTI
+        || join.ifFew() != null
+        || Plans.hasSubqueries(join.left())) {
+      return joined;
+    }
+    double rowCount = context.estimates().rowsTested(join.left());
+    Expr test = rowCount < LookupLoops.JOINED_ROWS_MIN ? null : ofRow.get();
+    return test != null && Exprs.has(test, SemiJoins::readsRange)
+        ? joined.over(join.with(new FewOuterRows.Tested(test, LookupLoops.lookupsMax(rowCount))))
+        : joined;
+  }
+
+  /** Whether an expression is a subquery whose outer row gives both ends of an indexed range. */
+  private static boolean readsRange(Expr node) {
+    PhysicalPlan.TableScan scan =
+        node instanceof Expr.Subquery subquery ? Pipelines.scan(subquery.plan()) : null;
+    if (scan == null || Plans.hasSubqueries(scan)) {
+      return false;
+    }
+    var starts = new BitSet();
+    var ends = new BitSet();
+    for (var bound : scan.bounds()) {
+      if (!Exprs.isFixed(bound.value()) && FewRows.isIndexed(scan.table(), bound.column())) {
+        switch (bound.comparison()) {
+          case GREATER, GREATER_OR_EQUAL -> starts.set(bound.column());
+          case LESS, LESS_OR_EQUAL -> ends.set(bound.column());
+          default -> {}
+        }
+      }
+    }
+    return starts.intersects(ends);
   }
 
   /** The rows that a condition with a subquery holds for; null when no join says so. */
