@@ -128,3 +128,13 @@ SELECT count(*) FROM m WHERE extract(epoch FROM time) * NULL > 1 OR NULL * date_
 SELECT count(*) FROM m WHERE extract(epoch FROM time) / NULL > 1;
 --> (count int8)
 --> 0
+
+-- An operand that fails is an error only if a row reaches the condition.
+SELECT count(*) FROM m WHERE value = -1 AND time - current_setting('app.lag')::interval > now();
+--> (count int8)
+--> 0
+SELECT count(*) FROM m WHERE value = 1 AND time - current_setting('app.lag')::interval > now();
+--> ERROR | 42704 | unrecognized configuration parameter "app.lag"
+SELECT count(*) FROM m WHERE value = -1 AND extract(epoch FROM time) + current_user::text::int > 0;
+--> (count int8)
+--> 0

@@ -27,6 +27,8 @@ import org.orrery.sql.exec.plan.PossibleValues;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TupleId;
+import org.orrery.sql.function.FunctionDef.Implementation;
+import org.orrery.sql.function.time.InverseEdge;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.Branch;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -54,15 +56,19 @@ public final class ScanBounds {
   public record Failure(Expr value, OrreryException error) {}
 
   /**
-   * The value of a bound, or a {@link Failure} that an outer row or a subquery has caused. Other
-   * errors are thrown, also those that may have cut a user's function short.
+   * The value of a bound, or a {@link Failure} that an outer row, a subquery or an operand of a
+   * computed time has caused. Other errors are thrown, also those that may have cut a user's
+   * function short.
    */
   public static @Nullable Object valueOf(Expr value, ExpressionCompiler expressions) {
     try {
       return ExpressionCompiler.evaluateOnce(expressions.compile(value));
     } catch (OrreryException e) {
-      if (!ValueErrors.isOfValue(e)
-          || Exprs.isFixed(value)
+      boolean mayWait =
+          isOfComputedTime(value)
+              ? mayWaitForRow(e)
+              : ValueErrors.isOfValue(e) && !Exprs.isFixed(value);
+      if (!mayWait
           || Exprs.hasEffects(value)
           || Exprs.has(
               value,
@@ -71,6 +77,11 @@ public final class ScanBounds {
       }
       return new Failure(value, e);
     }
+  }
+
+  private static boolean isOfComputedTime(Expr bound) {
+    return bound instanceof Expr.Call call
+        && call.function().implementation() instanceof Implementation.Scalar(InverseEdge _);
   }
 
   /**
