@@ -133,7 +133,8 @@ class PlanTest {
         "time <> ALL ($1); ''",
         "time IS NULL; ''",
         "time > clock_timestamp(); ''",
-        "time + interval '1 day' > now(); ''",
+        "time + interval '1 day' > now(); time >= earliest(now() constant)",
+        "extract(hour FROM time) > 5; ''",
         "CASE WHEN time > now() THEN true END; ''",
         "usage > 1; usage > constant",
         "host || 'x' = 'ax'; ''"
