@@ -117,3 +117,25 @@ SELECT id, (SELECT nextval('s') + 0 * id) AS first, nextval('s') FROM t;
 --> 1 | 4 | 5
 --> 2 | 6 | 7
 --> 3 | 8 | 9
+
+-- A body that does not compile fails only when it is called. An internal function has no body.
+SET check_function_bodies = off;
+CREATE FUNCTION broken(int) RETURNS int LANGUAGE plpgsql AS 'DECLARE v gone.id%TYPE; BEGIN RETURN 1; END';
+CREATE FUNCTION broken_set(int) RETURNS SETOF int LANGUAGE plpgsql AS 'DECLARE v gone; BEGIN END';
+CREATE FUNCTION sound(int) RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN 1; END';
+CREATE FUNCTION series(int, int) RETURNS SETOF int LANGUAGE internal STRICT AS 'generate_series_int4';
+RESET check_function_bodies;
+CREATE TABLE uncalled (x int);
+SELECT broken_set(x) FROM uncalled WHERE sound(x) = 1;
+--> (broken_set int4)
+INSERT INTO uncalled SELECT broken_set(x) FROM uncalled;
+INSERT INTO uncalled SELECT CASE WHEN x > 5 THEN broken(x) END FROM generate_series(1, 2) x;
+--> 2 rows
+INSERT INTO uncalled SELECT series(1, x) FROM generate_series(1, 3) x;
+--> 6 rows
+SELECT count(CASE WHEN x > 5 THEN broken(x) END) FROM uncalled WHERE sound(x) = 1;
+--> (count int8)
+--> 0
+DO $$ BEGIN PERFORM broken(x) FROM uncalled WHERE sound(x) = 1; EXCEPTION WHEN syntax_error_or_access_rule_violation THEN RAISE EXCEPTION 'called'; END $$;
+--> ERROR | P0001 | called
+--> context: PL/pgSQL function inline_code_block line 1 at RAISE

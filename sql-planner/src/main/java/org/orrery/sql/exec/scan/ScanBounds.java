@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +38,6 @@ public final class ScanBounds {
   /** With more excluded values, looking between them costs too much. */
   private static final int EXCLUDED_MAX = 16;
 
-  /**
-   * Classes of SQLSTATE that tell of the connection, the transaction, resources, locks, a cancel or
-   * the server. A user's function may raise any other.
-   */
-  private static final Set<String> OF_CIRCUMSTANCES =
-      Set.of("08", "25", "40", "53", "54", "55", "57", "58", "72", "XX");
-
   private ScanBounds() {}
 
   /**
@@ -66,7 +58,7 @@ public final class ScanBounds {
     } catch (OrreryException e) {
       boolean mayWait =
           isOfComputedTime(value)
-              ? mayWaitForRow(e)
+              ? ValueErrors.mayWaitForRow(e)
               : ValueErrors.isOfValue(e) && !Exprs.isFixed(value);
       if (!mayWait
           || Exprs.hasEffects(value)
@@ -113,7 +105,7 @@ public final class ScanBounds {
     try {
       return branches(asked.oneOf(), expressions);
     } catch (OrreryException e) {
-      if (!mayWaitForRow(e)) {
+      if (!ValueErrors.mayWaitForRow(e)) {
         throw e;
       }
       // The scan's filter holds the whole OR, and raises the error if a row gets that far.
@@ -213,19 +205,11 @@ public final class ScanBounds {
           ? List.of()
           : ranges(optional.bounds(), expressions, failures);
     } catch (OrreryException e) {
-      if (!mayWaitForRow(e)) {
+      if (!ValueErrors.mayWaitForRow(e)) {
         throw e;
       }
       return List.of();
     }
-  }
-
-  /**
-   * Whether an error in a part of a condition, computed ahead of the rows, may be left to the
-   * filter: computing the part again gives the same error.
-   */
-  static boolean mayWaitForRow(OrreryException error) {
-    return ValueErrors.isOfValue(error) || !OF_CIRCUMSTANCES.contains(error.code().substring(0, 2));
   }
 
   /** The rows that a tid or an array of tids names; null for none. */

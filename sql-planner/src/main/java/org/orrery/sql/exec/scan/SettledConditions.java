@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -83,7 +84,7 @@ public final class SettledConditions {
     try {
       return ScanBounds.isTrue(condition, expressions) ? ALWAYS : NEVER;
     } catch (OrreryException e) {
-      if (!ScanBounds.mayWaitForRow(e)) {
+      if (!ValueErrors.mayWaitForRow(e)) {
         throw e;
       }
       // It fails again if a row gets that far.

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.routine.QuietSql;
@@ -67,13 +69,25 @@ public final class SessionTriggers implements StatementTriggers.Source {
       return Optional.empty();
     }
     var sql = new QuietSql(session.catalog(), routine.isTrigger());
-    boolean isQuiet =
-        routine.language().equals(RoutineEntry.PLPGSQL)
-            ? QuietProgram.isQuiet(session, routine, sql)
-            : sql.isQuiet(routine);
-    return isQuiet
+    return isQuiet(routine, sql)
         ? Optional.of(new StatementTriggers.Quiet(sql.read(), sql.inserts()))
         : Optional.empty();
+  }
+
+  private boolean isQuiet(RoutineEntry routine, QuietSql sql) {
+    try {
+      return switch (routine.language()) {
+        case RoutineEntry.PLPGSQL -> QuietProgram.isQuiet(session, routine, sql);
+        case RoutineEntry.SQL -> sql.isQuiet(routine);
+        default -> false;
+      };
+    } catch (OrreryException e) {
+      if (!ValueErrors.mayWaitForRow(e)) {
+        throw e;
+      }
+      // A body that does not compile fails at its first call, if there is one.
+      return false;
+    }
   }
 
   /** A statement, with its writes in WITH and the actions of its foreign keys. */
