@@ -1,8 +1,10 @@
 package org.orrery.sql.routine;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.Oids;
@@ -15,14 +17,18 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.inheritance.TableTree;
+import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.Operands;
+import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TableRef;
+import org.orrery.sql.parser.ast.WithClause;
 
 /**
  * Tells statements that change nothing or only insert, and notes the tables they use. They cannot
@@ -37,15 +43,26 @@ public final class QuietSql {
   private final Catalog catalog;
   private final Set<Integer> read = new HashSet<>();
 
+  /** OIDs of the routines that have been judged or are being judged. */
+  private final Set<Integer> judged = new HashSet<>();
+
+  /** The names that WITH has given around the query that is being judged. */
+  private final List<String> withNames = new ArrayList<>();
+
+  private final BiPredicate<RoutineEntry, QuietSql> isQuietProgram;
   private final boolean mayInsert;
   private boolean inserts;
+  private boolean catches;
 
   /**
    * Judges the statements of one routine.
    *
    * @param mayInsert whether its calls keep their order in a batch, as a trigger's calls do
+   * @param isQuietProgram judges a body in PL/pgSQL
    */
-  public QuietSql(Catalog catalog, boolean mayInsert) {
+  public QuietSql(
+      Catalog catalog, boolean mayInsert, BiPredicate<RoutineEntry, QuietSql> isQuietProgram) {
+    this.isQuietProgram = isQuietProgram;
     this.mayInsert = mayInsert;
     this.catalog = catalog;
   }
@@ -60,6 +77,16 @@ public final class QuietSql {
     return inserts;
   }
 
+  /** Whether one of the bodies judged so far handles errors. */
+  public boolean catches() {
+    return catches;
+  }
+
+  /** Notes that a body handles errors. */
+  public void noteHandler() {
+    catches = true;
+  }
+
   /** Whether a statement adds quiet values to a plain table, and sets off no user's routine. */
   public boolean isQuietInsert(InsertStatement insert) {
     inserts = true;
@@ -70,15 +97,9 @@ public final class QuietSql {
         && insert.onConflict() == null
         && insert.returning().isEmpty()
         && insert.columns().stream().allMatch(each -> each.indirection().isEmpty())
-        && (source == null || isQuietList(source) || isQuiet(source))
+        && (source == null || isQuiet(source))
         && isPlain(name)
         && named(name).stream().allMatch(this::takesRowsQuietly);
-  }
-
-  private boolean isQuietList(SelectStatement source) {
-    return source.isBare()
-        && source.body() instanceof QueryBody.Values values
-        && values.rows().stream().flatMap(List::stream).allMatch(this::isQuiet);
   }
 
   /**
@@ -104,37 +125,78 @@ public final class QuietSql {
         && !Oids.isBuiltIn(edge.referenced().oid());
   }
 
-  /** Whether all statements of a function in SQL are quiet. */
+  /** Whether a routine's body is quiet, with all routines that it may call. */
   public boolean isQuiet(RoutineEntry routine) {
-    return SqlStatements.of(routine).stream().allMatch(part -> isQuiet(part.statement()));
+    if (!judged.add(routine.oid())) {
+      return true;
+    }
+    // A polymorphic function is compiled for the types of each call.
+    if (routine.inputTypes().stream().anyMatch(type -> type.category() == 'P')
+        || !hasQuietDefaults(routine)) {
+      return false;
+    }
+    return switch (routine.language()) {
+      case RoutineEntry.PLPGSQL -> isQuietProgram.test(routine, this);
+      case RoutineEntry.SQL ->
+          SqlStatements.of(routine).stream().allMatch(part -> isQuiet(part.statement()));
+      default -> false;
+    };
   }
 
-  /** Whether a statement is a simple SELECT of plain tables, whose functions read no others. */
+  /**
+   * Whether a statement is a query of plain tables that locks no rows and calls quiet functions.
+   */
   public boolean isQuiet(Statement statement) {
-    return statement instanceof SelectStatement select
-        && select.with() == null
-        && select.locking().isEmpty()
-        && select.orderBy().stream().allMatch(each -> isQuiet(each.expression()))
-        && isQuiet(select.limit())
-        && isQuiet(select.offset())
-        && select.body() instanceof QueryBody.Select body
-        && body.into() == null
-        && body.groupBy() == null
-        && body.windows().isEmpty()
-        && body.distinct().on().isEmpty()
-        && body.targets().stream().allMatch(each -> isQuiet(each.expression()))
-        && body.from().stream().allMatch(this::isQuiet)
-        && isQuiet(body.where())
-        && isQuiet(body.having());
+    if (!(statement instanceof SelectStatement select) || !select.locking().isEmpty()) {
+      return false;
+    }
+    int namesBefore = withNames.size();
+    boolean isQuiet =
+        (select.with() == null || isQuiet(select.with()))
+            && select.orderBy().stream().allMatch(each -> isQuiet(each.expression()))
+            && isQuiet(select.limit())
+            && isQuiet(select.offset())
+            && isQuiet(select.body());
+    withNames.subList(namesBefore, withNames.size()).clear();
+    return isQuiet;
+  }
+
+  private boolean isQuiet(WithClause with) {
+    with.ctes().forEach(each -> withNames.add(each.name()));
+    return with.ctes().stream().allMatch(each -> isQuiet(each.statement()));
+  }
+
+  private boolean isQuiet(QueryBody body) {
+    return switch (body) {
+      case QueryBody.Select select ->
+          select.into() == null
+              && areQuiet(select.distinct().on())
+              && select.targets().stream().allMatch(each -> isQuiet(each.expression()))
+              && select.from().stream().allMatch(this::isQuiet)
+              && isQuiet(select.where())
+              && (select.groupBy() == null
+                  || select.groupBy().elements().stream()
+                      .allMatch(each -> areQuiet(Operands.of(each))))
+              && isQuiet(select.having())
+              && select.windows().stream().allMatch(each -> areQuiet(Operands.of(each)));
+      case QueryBody.Values values -> values.rows().stream().allMatch(this::areQuiet);
+      case QueryBody.SetOperation both -> isQuiet(both.left()) && isQuiet(both.right());
+      case QueryBody.Nested nested -> isQuiet(nested.query());
+    };
   }
 
   private boolean isQuiet(TableRef source) {
     return switch (source) {
-      case TableRef.Relation named -> named.sample() == null && isPlain(named.name().name());
+      case TableRef.Relation relation -> {
+        String name = relation.name().name();
+        yield relation.sample() == null
+            && (isPlain(name) || (withNames.contains(name) && named(name).isEmpty()));
+      }
       case TableRef.Subquery subquery -> isQuiet(subquery.query());
       case TableRef.Join join ->
           isQuiet(join.left()) && isQuiet(join.right()) && isQuiet(join.condition());
-      case TableRef.Function _ -> false;
+      case TableRef.Function item ->
+          item.functions().stream().allMatch(each -> isQuiet(each.call()));
     };
   }
 
@@ -157,24 +219,57 @@ public final class QuietSql {
         .toList();
   }
 
+  private boolean areQuiet(List<Expression> expressions) {
+    return expressions.stream().allMatch(this::isQuiet);
+  }
+
   private boolean isQuiet(@Nullable Expression expression) {
     if (expression == null) {
       return true;
     }
-    if (expression instanceof Expression.FunctionCall call
-        && !catalog.functions().functions(call.name().getLast()).stream()
-            .allMatch(QuietSql::isBlind)) {
-      return false;
-    }
     SelectStatement subquery = Operands.subquery(expression);
-    return (subquery == null || isQuiet(subquery))
-        && Operands.of(expression).stream().allMatch(this::isQuiet);
+    return candidates(expression).stream().allMatch(this::isQuiet)
+        && (subquery == null || isQuiet(subquery))
+        && areQuiet(Operands.of(expression));
   }
 
-  private static boolean isBlind(FunctionDef function) {
-    return (function.runsStatements() || function.isSetOfUser())
-        ? function.volatility() == FunctionDef.Volatility.IMMUTABLE
-        : function.volatility() != FunctionDef.Volatility.VOLATILE
-            || BLIND.contains(function.name());
+  /** The functions that a node may call, whatever the search path and its operands' types are. */
+  private List<FunctionDef> candidates(Expression node) {
+    return switch (node) {
+      case Expression.FunctionCall call -> catalog.functions().functions(call.name().getLast());
+      case Expression.OperatorCall call -> candidates(call.operator());
+      case Expression.QuantifiedArray test -> candidates(test.operator());
+      case Expression.QuantifiedSubquery test -> candidates(test.operator());
+      default -> List.of();
+    };
+  }
+
+  private List<FunctionDef> candidates(OperatorName operator) {
+    return catalog.functions().usersOperators(operator.symbol()).stream()
+        .map(OperatorDef::function)
+        .toList();
+  }
+
+  private boolean isQuiet(FunctionDef function) {
+    if (function.volatility() == FunctionDef.Volatility.IMMUTABLE) {
+      return true;
+    }
+    if (!function.runsStatements() && !function.isSetOfUser()) {
+      return function.isVolatile() ? BLIND.contains(function.name()) : !mayRunQuery(function);
+    }
+    RoutineEntry routine = catalog.routine(function.oid());
+    return routine != null && isQuiet(routine);
+  }
+
+  /** Whether it is an extension's function that returns a set, as {@code crosstab} is. */
+  private static boolean mayRunQuery(FunctionDef function) {
+    return function.implementation() instanceof FunctionDef.Implementation.SetReturning
+        && !function.schema().equals("pg_catalog");
+  }
+
+  private boolean hasQuietDefaults(RoutineEntry routine) {
+    return routine.parameters().stream()
+        .flatMap(each -> Stream.ofNullable(each.defaultSql()))
+        .allMatch(sql -> isQuiet(PgParser.parseStored("SELECT " + sql).getFirst().statement()));
   }
 }

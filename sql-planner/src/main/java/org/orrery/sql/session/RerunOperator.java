@@ -13,6 +13,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.storage.api.ConcurrentChange;
 
 /**
@@ -104,6 +105,7 @@ public final class RerunOperator implements Operator {
     return !planned.isWriting()
         && context.snapshot().transactionId() != 0
         && planned.callsWriter()
+        && Plans.hasExpression(plan, context.session(StatementTriggers.Source.class)::mayWrite)
         && (Plans.scansStorage(plan) || Plans.hasExpression(plan, RerunOperator::sharesSnapshot));
   }
 

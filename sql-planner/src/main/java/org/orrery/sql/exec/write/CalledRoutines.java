@@ -11,7 +11,7 @@ import org.orrery.sql.exec.plan.TreeTarget;
  *
  * @param needsRowByRow whether a routine may see the rows written so far, so that each row must be
  *     finished before the next one is computed
- * @param runsStatements whether a routine may run statements on tables
+ * @param runsStatements whether a routine may run statements on tables, or handle errors
  * @param inserts whether a trigger inserts rows
  */
 record CalledRoutines(boolean needsRowByRow, boolean runsStatements, boolean inserts) {
@@ -30,7 +30,7 @@ record CalledRoutines(boolean needsRowByRow, boolean runsStatements, boolean ins
       StatementTriggers.Quiet quiet = session.quiet(routineOid).orElse(null);
       needsRowByRow |=
           quiet == null || quiet.tables().stream().anyMatch(oid -> writes(target, oid));
-      runsStatements |= quiet == null || !quiet.tables().isEmpty();
+      runsStatements |= quiet == null || !quiet.tables().isEmpty() || quiet.catches();
       inserts |= quiet != null && quiet.inserts();
     }
     // In a batch, all calls for one event come before those for the next and after all expressions.

@@ -6,7 +6,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Modify.Kind;
 import org.orrery.sql.exec.plan.TableTarget;
 
@@ -29,6 +31,14 @@ public interface StatementTriggers extends AutoCloseable {
      */
     Optional<Quiet> quiet(int routineOid);
 
+    /** Whether a node itself calls a volatile function of users that is not quiet. */
+    default boolean mayWrite(Expr node) {
+      return node instanceof Expr.Call call
+          && call.function().isVolatile()
+          && (call.function().runsStatements() || !Oids.isBuiltIn(call.function().oid()))
+          && quiet(call.function().oid()).isEmpty();
+    }
+
     /** Whether a statement that has called the running routine writes a relation. */
     boolean isWritten(int relationOid);
   }
@@ -38,8 +48,9 @@ public interface StatementTriggers extends AutoCloseable {
    *
    * @param tables OIDs of the tables that it may read or insert into
    * @param inserts whether it may insert rows
+   * @param catches whether it may handle errors
    */
-  record Quiet(Set<Integer> tables, boolean inserts) {}
+  record Quiet(Set<Integer> tables, boolean inserts, boolean catches) {}
 
   /** The statement writes a relation, whose definition must stay until it ends. */
   void writes(int relationOid);

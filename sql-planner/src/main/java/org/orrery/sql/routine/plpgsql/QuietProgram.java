@@ -1,6 +1,7 @@
 package org.orrery.sql.routine.plpgsql;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.parser.ast.InsertStatement;
@@ -26,26 +27,33 @@ public final class QuietProgram {
 
   private boolean isQuiet(PlpgsqlStatement statement) {
     return switch (statement) {
-      case PlpgsqlStatement.Block block ->
-          block.handlers().isEmpty()
-              && block.declared().stream().allMatch(each -> isQuiet(each.initial()))
-              && areQuiet(block.body());
+      case PlpgsqlStatement.Block block -> isQuietBlock(block);
       case PlpgsqlStatement.Assignment assignment ->
-          assignment.target().path().isEmpty() && isQuiet(assignment.value());
+          isQuiet(assignment.target()) && isQuiet(assignment.value());
       case PlpgsqlStatement.If choice -> areQuiet(choice.branches(), choice.otherwise());
-      case PlpgsqlStatement.Case choice -> areQuiet(choice.branches(), choice.otherwise());
+      case PlpgsqlStatement.Case choice ->
+          isQuiet(choice.operand()) && areQuiet(choice.branches(), choice.otherwise());
       case PlpgsqlStatement.Loop loop -> isQuiet(loop.condition()) && areQuiet(loop.body());
       case PlpgsqlStatement.ForInteger loop ->
           isQuiet(loop.lower())
               && isQuiet(loop.upper())
               && isQuiet(loop.step())
               && areQuiet(loop.body());
+      case PlpgsqlStatement.ForRows loop ->
+          loop.targets().stream().allMatch(this::isQuiet)
+              && isQuiet(loop.query())
+              && areQuiet(loop.body());
+      case PlpgsqlStatement.Foreach loop ->
+          loop.targets().stream().allMatch(this::isQuiet)
+              && isQuiet(loop.array())
+              && areQuiet(loop.body());
+      case PlpgsqlStatement.Assert check -> isQuiet(check.condition()) && isQuiet(check.message());
+      case PlpgsqlStatement.GetDiagnostics get ->
+          get.items().stream().allMatch(each -> isQuiet(each.target()));
       case PlpgsqlStatement.Exit exit -> isQuiet(exit.condition());
       case PlpgsqlStatement.Return result -> isQuiet(result.value());
       case PlpgsqlStatement.ReturnNext next -> isQuiet(next.value());
-      case PlpgsqlStatement.ReturnQuery rows ->
-          rows.query() instanceof PlpgsqlStatement.Query.Written(SqlFragment query)
-              && isQuiet(query);
+      case PlpgsqlStatement.ReturnQuery rows -> isQuiet(rows.query());
       case PlpgsqlStatement.Raise raise ->
           raise.severity() == null
               && raise.parameters().stream().allMatch(this::isQuiet)
@@ -55,11 +63,34 @@ public final class QuietProgram {
           query.into() == null
               ? query.statement().statement() instanceof InsertStatement insert
                   && sql.isQuietInsert(insert)
-              : query.into().targets().stream().allMatch(each -> each.path().isEmpty())
+              : query.into().targets().stream().allMatch(this::isQuiet)
                   && isQuiet(query.statement());
       case PlpgsqlStatement.Nothing _ -> true;
       default -> false;
     };
+  }
+
+  private boolean isQuietBlock(PlpgsqlStatement.Block block) {
+    if (!block.handlers().isEmpty()) {
+      sql.noteHandler();
+    }
+    return block.declared().stream().allMatch(each -> isQuiet(each.initial()))
+        && areQuiet(block.body())
+        && block.handlers().stream().allMatch(each -> areQuiet(each.body()));
+  }
+
+  private boolean isQuiet(PlpgsqlStatement.Query query) {
+    return query instanceof PlpgsqlStatement.Query.Written(SqlFragment written) && isQuiet(written);
+  }
+
+  private boolean isQuiet(PlpgsqlStatement.Target target) {
+    return target.path().stream()
+        .flatMap(
+            step ->
+                step instanceof PlpgsqlStatement.Subscripts(var all)
+                    ? all.stream()
+                    : Stream.empty())
+        .allMatch(each -> isQuiet(each.lower()) && isQuiet(each.upper()));
   }
 
   private boolean areQuiet(

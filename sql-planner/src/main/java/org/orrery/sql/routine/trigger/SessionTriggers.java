@@ -64,23 +64,22 @@ public final class SessionTriggers implements StatementTriggers.Source {
 
   private Optional<StatementTriggers.Quiet> judge(int routineOid) {
     RoutineEntry routine = session.catalog().routine(routineOid);
-    // A polymorphic function is compiled for the types of each call.
-    if (routine == null || routine.inputTypes().stream().anyMatch(type -> type.category() == 'P')) {
+    if (routine == null) {
       return Optional.empty();
     }
-    var sql = new QuietSql(session.catalog(), routine.isTrigger());
+    var sql =
+        new QuietSql(
+            session.catalog(),
+            routine.isTrigger(),
+            (program, judge) -> QuietProgram.isQuiet(session, program, judge));
     return isQuiet(routine, sql)
-        ? Optional.of(new StatementTriggers.Quiet(sql.read(), sql.inserts()))
+        ? Optional.of(new StatementTriggers.Quiet(sql.read(), sql.inserts(), sql.catches()))
         : Optional.empty();
   }
 
-  private boolean isQuiet(RoutineEntry routine, QuietSql sql) {
+  private static boolean isQuiet(RoutineEntry routine, QuietSql sql) {
     try {
-      return switch (routine.language()) {
-        case RoutineEntry.PLPGSQL -> QuietProgram.isQuiet(session, routine, sql);
-        case RoutineEntry.SQL -> sql.isQuiet(routine);
-        default -> false;
-      };
+      return sql.isQuiet(routine);
     } catch (OrreryException e) {
       if (!ValueErrors.mayWaitForRow(e)) {
         throw e;

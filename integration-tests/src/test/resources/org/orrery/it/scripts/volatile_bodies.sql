@@ -1,0 +1,75 @@
+-- A volatile function sees its statement's earlier rows, wherever its body reads them.
+CREATE TABLE t (n bigint PRIMARY KEY);
+CREATE FUNCTION counted() RETURNS bigint LANGUAGE plpgsql STABLE AS 'BEGIN RETURN (SELECT count(*) FROM t); END';
+CREATE FUNCTION given(n bigint DEFAULT counted()) RETURNS bigint LANGUAGE plpgsql STABLE AS 'BEGIN RETURN n; END';
+CREATE FUNCTION plus(int, int) RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN counted(); END';
+CREATE OPERATOR #+# (LEFTARG = int, RIGHTARG = int, FUNCTION = plus);
+CREATE EXTENSION tablefunc;
+CREATE FUNCTION stored(body text) RETURNS bigint[] LANGUAGE plpgsql AS $$
+BEGIN
+  EXECUTE format('CREATE OR REPLACE FUNCTION f(k int) RETURNS SETOF bigint LANGUAGE plpgsql AS %L',
+    'DECLARE v bigint; a int[]; BEGIN ' || body || '; RETURN NEXT v; END');
+  DELETE FROM t;
+  INSERT INTO t SELECT v FROM generate_series(1, 3) g, f(g) v ON CONFLICT DO NOTHING;
+  RETURN ARRAY(SELECT n FROM t ORDER BY n);
+END $$;
+SELECT body, stored(body) FROM (VALUES
+  ('v := counted()'),
+  ('v := given()'),
+  ('v := k #+# k'),
+  ('CASE counted() WHEN 0 THEN v := 0; WHEN 1 THEN v := 1; ELSE v := 2; END CASE'),
+  ('FOR v IN SELECT count(*) FROM t LOOP END LOOP'),
+  ('FOREACH v IN ARRAY ARRAY[counted()] LOOP END LOOP'),
+  ('a[counted()] := 1; v := array_lower(a, 1)'),
+  ('BEGIN v := k / 0; EXCEPTION WHEN OTHERS THEN v := counted(); END'),
+  ('BEGIN ASSERT counted() < 2; v := k; EXCEPTION WHEN assert_failure THEN v := 0; END'),
+  ('WITH t AS (SELECT count(*) FROM t) SELECT * INTO v FROM t'),
+  ('SELECT max(x) INTO v FROM (SELECT 0 UNION VALUES (counted())) u (x)'),
+  ('SELECT max(x) INTO v FROM generate_series(0, counted()) x'),
+  ('SELECT count(*) - 1 INTO v FROM (SELECT FROM generate_series(0, 5) x GROUP BY least(x, counted())) y'),
+  ('SELECT count(*) - 1 INTO v FROM (SELECT DISTINCT ON (least(x, counted())) x FROM generate_series(0, 5) x) y'),
+  ('SELECT count(*) OVER w INTO v FROM generate_series(0, 5) x WINDOW w AS (ROWS BETWEEN 1 FOLLOWING AND counted() FOLLOWING)'),
+  ('SELECT c INTO v FROM crosstab(''SELECT 1, 1, count(*) FROM t'') x (r int, c bigint)'),
+  ('IF k > 0 THEN SELECT * INTO v FROM f(0); ELSE v := counted(); END IF'),
+  ('FOREACH v IN ARRAY ARRAY[k] LOOP END LOOP')) b (body);
+--> (body text, stored _int8)
+--> v := counted() | {0,1,2}
+--> v := given() | {0,1,2}
+--> v := k #+# k | {0,1,2}
+--> CASE counted() WHEN 0 THEN v := 0; WHEN 1 THEN v := 1; ELSE v := 2; END CASE | {0,1,2}
+--> FOR v IN SELECT count(*) FROM t LOOP END LOOP | {0,1,2}
+--> FOREACH v IN ARRAY ARRAY[counted()] LOOP END LOOP | {0,1,2}
+--> a[counted()] := 1; v := array_lower(a, 1) | {0,1,2}
+--> BEGIN v := k / 0; EXCEPTION WHEN OTHERS THEN v := counted(); END | {0,1,2}
+--> BEGIN ASSERT counted() < 2; v := k; EXCEPTION WHEN assert_failure THEN v := 0; END | {0,1,2}
+--> WITH t AS (SELECT count(*) FROM t) SELECT * INTO v FROM t | {0,1,2}
+--> SELECT max(x) INTO v FROM (SELECT 0 UNION VALUES (counted())) u (x) | {0,1,2}
+--> SELECT max(x) INTO v FROM generate_series(0, counted()) x | {0,1,2}
+--> SELECT count(*) - 1 INTO v FROM (SELECT FROM generate_series(0, 5) x GROUP BY least(x, counted())) y | {0,1,2}
+--> SELECT count(*) - 1 INTO v FROM (SELECT DISTINCT ON (least(x, counted())) x FROM generate_series(0, 5) x) y | {0,1,2}
+--> SELECT count(*) OVER w INTO v FROM generate_series(0, 5) x WINDOW w AS (ROWS BETWEEN 1 FOLLOWING AND counted() FOLLOWING) | {0,1,2}
+--> SELECT c INTO v FROM crosstab('SELECT 1, 1, count(*) FROM t') x (r int, c bigint) | {0,1,2}
+--> IF k > 0 THEN SELECT * INTO v FROM f(0); ELSE v := counted(); END IF | {0,1,2}
+--> FOREACH v IN ARRAY ARRAY[k] LOOP END LOOP | {1,2,3}
+
+-- A function's handler does not catch the error of the statement that calls it.
+CREATE FUNCTION lenient(s text) RETURNS int LANGUAGE plpgsql AS $$
+BEGIN RETURN s::int; EXCEPTION WHEN OTHERS THEN RETURN -1; END $$;
+TRUNCATE t;
+INSERT INTO t SELECT lenient(CASE WHEN g IN (2, 3) THEN 'x' WHEN g = 2000 THEN 'y' ELSE g::text END) FROM generate_series(1, 2500) g;
+--> ERROR | 23505 | duplicate key value violates unique constraint "t_pkey"
+--> detail: Key (n)=(-1) already exists.
+--> schema: volatile_bodies
+--> table: t
+--> constraint: t_pkey
+INSERT INTO t SELECT lenient(CASE WHEN g = 2000 THEN 'y' ELSE g::text END) FROM generate_series(1, 2500) g;
+--> 2500 rows
+BEGIN;
+UPDATE t SET n = lenient((n + 5000)::text) WHERE n > 0;
+--> 2499 rows
+INSERT INTO t SELECT lenient((n + 5000)::text) FROM t;
+--> 2500 rows
+SELECT count(*), sum(lenient(CASE WHEN n % 100 = 0 THEN 'x' ELSE n::text END)) FROM t;
+--> (count int8, sum int8)
+--> 5000 | 43317450
+COMMIT;
