@@ -176,13 +176,15 @@ final class OnConflictBinder {
     Stream.of(BuiltinTypes.INT8, BuiltinTypes.INT8, BuiltinTypes.OID)
         .forEach(type -> types.add(analysis.relType(type)));
     RelDataType rowType = Rels.rowType(analysis.types, names, types);
-    scope.setItems(List.of(withPlace(present, rowType), excluded), rowType);
+    scope.setItems(
+        List.of(target.item(rows, name, null, item -> withPlace(item, rowType)), excluded),
+        rowType);
     return rowType;
   }
 
   /** The row that is there with its system columns, which follow both rows. */
   private Namespace.Item withPlace(Namespace.Item present, RelDataType rowType) {
-    if (target.view() != null) {
+    if (target.isWrittenByTriggers()) {
       return present;
     }
     int behind = 2 * target.columns().size();

@@ -13,6 +13,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Clause;
@@ -78,7 +79,8 @@ public record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt, Lis
 
   /** No rows, to check a rule with. */
   public static RuleRows none(Analysis analysis, Relation relation, TriggerEntry.Event event) {
-    RelNode scan = new RelationBinder(analysis).scan(relation, false);
+    boolean isStored = event != TriggerEntry.Event.INSERT && relation instanceof TableEntry;
+    RelNode scan = new RelationBinder(analysis).scan(relation, isStored);
     return new RuleRows(
         relation,
         Relations.noRows(analysis, scan.getRowType()),
@@ -183,7 +185,8 @@ public record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt, Lis
                 0));
       }
       if (at >= 0) {
-        items.add(new Item(name, null, relation, columns, true, areColumnsVisible));
+        var item = new Item(name, null, relation, columns, true, areColumnsVisible);
+        items.add(name.equals(OLD) ? withSystemColumns(analysis, item) : item);
       }
     }
     if (!others.isEmpty()) {
@@ -203,6 +206,15 @@ public record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt, Lis
       items.add(new Item(PASSED, null, null, passed, true, false));
     }
     return new Source(rel, items);
+  }
+
+  /** OLD with the system columns of the stored rows, whose names follow their values. */
+  private Item withSystemColumns(Analysis analysis, Item old) {
+    if (rel.getRowType().getFieldNames().indexOf(Rels.CHUNK_COLUMN) != old.columns().size()) {
+      return old;
+    }
+    Item stored = new RelationBinder(analysis).item(relation, rel, OLD, null, null);
+    return old.withNames(stored.chunk(), stored.rowName()).withWriter(stored.writer());
   }
 
   /** The rows for which a rule's condition holds, or else those for which it does not. */

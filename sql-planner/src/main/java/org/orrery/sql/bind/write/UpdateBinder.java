@@ -58,7 +58,7 @@ final class UpdateBinder {
   }
 
   /** The rows to write and the names over them. */
-  private record Rows(WriteTarget target, RelNode rel, Scope scope) {
+  private record Rows(WriteTarget target, RelNode scan, RelNode rel, Scope scope) {
     /** The items of FROM or USING. */
     List<Namespace.Item> others() {
       return scope.items().subList(1, scope.items().size());
@@ -101,7 +101,7 @@ final class UpdateBinder {
     target.beginNaming();
     Source joined = new FromBinder(scope).after(first, others);
     scope.setItems(joined.items(), joined.rel().getRowType());
-    return new Rows(target, joined.rel(), scope);
+    return new Rows(target, scan, joined.rel(), scope);
   }
 
   /**
@@ -243,11 +243,19 @@ final class UpdateBinder {
     RelNode input = Relations.project(rel, expressions, names, correlations);
     // The write puts the names of the new rows in the places of the former ones.
     var items = new ArrayList<>(rows.scope().items());
-    Namespace.Item written = items.getFirst();
-    items.set(
-        0, written.writer() == null ? written : written.withWriter(XminColumn.current(analysis)));
+    items.set(0, asUpdated(rows, update.table().alias()));
     rows.scope().setItems(items, rows.rel().getRowType());
     return write(rows, input, Modify.Kind.UPDATE, update.returning());
+  }
+
+  /** The target's names over its new rows, whose writer is this transaction. */
+  private Namespace.Item asUpdated(Rows rows, TableRef.@Nullable Alias alias) {
+    WriteTarget target = rows.target();
+    return target.item(
+        rows.scan(),
+        alias == null ? target.name() : alias.name(),
+        alias,
+        table -> table.writer() == null ? table : table.withWriter(XminColumn.current(analysis)));
   }
 
   private RelNode withColumns(RelNode rel, List<RexNode> more, Set<CorrelationId> correlations) {

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -238,6 +239,10 @@ public final class ViewTarget {
    * The view's scope. A role that only writes the table by these names needs no right to read it.
    */
   private Scope scope(RelNode rows, boolean isRead) {
+    return scope(rows, isRead, UnaryOperator.identity());
+  }
+
+  private Scope scope(RelNode rows, boolean isRead, UnaryOperator<Item> placed) {
     Scope scope = Scope.inside(analysis, null);
     var relations = new RelationBinder(analysis);
     Item item =
@@ -246,8 +251,8 @@ public final class ViewTarget {
             base,
             name ->
                 below == null
-                    ? withSystemColumns(relations.item(base, rows, name, null, null))
-                    : below.item(rows, name, null, null));
+                    ? withSystemColumns(placed.apply(relations.item(base, rows, name, null, null)))
+                    : below.item(rows, name, null, null, placed));
     scope.setItems(List.of(isRead ? item : item.withoutOrigin()), rows.getRowType());
     return scope;
   }
@@ -287,9 +292,18 @@ public final class ViewTarget {
         () -> TargetList.bind(ExpressionBinder.plain(scope, Clause.RETURNING), query.targets()));
   }
 
-  /** The view's columns over rows that begin with the table's columns. */
-  Item item(RelNode rows, String name, @Nullable String schema, TableRef.@Nullable Alias alias) {
-    Scope scope = scope(rows);
+  /**
+   * The view's columns over rows that begin with the table's columns.
+   *
+   * @param placed gives the table its system columns, which the view's query may name
+   */
+  Item item(
+      RelNode rows,
+      String name,
+      @Nullable String schema,
+      TableRef.@Nullable Alias alias,
+      UnaryOperator<Item> placed) {
+    Scope scope = scope(rows, false, placed);
     List<Target> targets = targets(scope);
     Set<CorrelationId> variables = scope.takeCorrelations();
     var columns = new ArrayList<Column>();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -212,10 +213,23 @@ public final class WriteTarget {
 
   /** The target's names over rows that begin with the table's columns. */
   Namespace.Item item(RelNode rows, String name, TableRef.@Nullable Alias alias) {
+    return item(rows, name, alias, UnaryOperator.identity());
+  }
+
+  /**
+   * The same over rows that are not those of a scan.
+   *
+   * @param placed gives the table its system columns
+   */
+  Namespace.Item item(
+      RelNode rows,
+      String name,
+      TableRef.@Nullable Alias alias,
+      UnaryOperator<Namespace.Item> placed) {
     String schema = schema(name, alias);
     return view == null
-        ? new RelationBinder(analysis).item(relation, rows, name, schema, alias)
-        : view.item(rows, name, schema, alias);
+        ? placed.apply(new RelationBinder(analysis).item(relation, rows, name, schema, alias))
+        : view.item(rows, name, schema, alias, placed);
   }
 
   /** The schema that may stand before the name; null when the statement gives it another. */
@@ -576,21 +590,24 @@ public final class WriteTarget {
   /** Names for RETURNING of an INSERT, over the row in the table's order. */
   Scope rowScope(RelNode input, String alias, @Nullable Scope around) {
     Scope scope = Scope.inside(analysis, around);
-    Namespace.Item item = item(input, alias, null);
     if (view == null && !isWrittenByTriggers()) {
-      boolean isInChunks = relation instanceof TableEntry named && named.hypertable() != null;
-      RexNode chunk = isInChunks ? behind(Modify.CHUNK_AT, BuiltinTypes.INT8) : null;
-      item =
-          item.withNames(
-              isTree ? behind(Modify.TABLE_AT, BuiltinTypes.OID) : chunk,
-              behind(Modify.ROW_AT, BuiltinTypes.INT8));
       scope.setUpdater(behind(Modify.UPDATER_AT, BuiltinTypes.INT8));
     }
-    if (table.hasWriters()) {
-      item = item.withWriter(XminColumn.current(analysis));
-    }
-    scope.setItems(List.of(item), input.getRowType());
+    scope.setItems(List.of(item(input, alias, null, this::inserted)), input.getRowType());
     return scope;
+  }
+
+  /** The table with the system columns of its inserted rows. */
+  private Namespace.Item inserted(Namespace.Item item) {
+    if (isWrittenByTriggers()) {
+      return item;
+    }
+    boolean isInChunks = relation instanceof TableEntry named && named.hypertable() != null;
+    RexNode chunk = isInChunks ? behind(Modify.CHUNK_AT, BuiltinTypes.INT8) : null;
+    return item.withNames(
+            isTree ? behind(Modify.TABLE_AT, BuiltinTypes.OID) : chunk,
+            behind(Modify.ROW_AT, BuiltinTypes.INT8))
+        .withWriter(table.hasWriters() ? XminColumn.current(analysis) : null);
   }
 
   private RexInputRef behind(int place, SqlType type) {

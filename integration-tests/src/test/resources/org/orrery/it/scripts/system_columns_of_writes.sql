@@ -1,0 +1,61 @@
+-- A view or a rule sees the system columns of the rows that a statement writes.
+
+CREATE TABLE t (id int PRIMARY KEY, a int);
+CREATE VIEW placed AS SELECT ctid AS place, xmin AS version, * FROM t;
+CREATE VIEW above AS SELECT * FROM placed;
+INSERT INTO placed (id) VALUES (1) RETURNING id, place IS NULL AS no_place, version IS NULL AS no_version;
+--> (id int4, no_place bool, no_version bool)
+--> 1 | f | f
+INSERT INTO above (id) VALUES (1), (2) ON CONFLICT (id) DO UPDATE SET a = 1
+  WHERE above.place IS NOT NULL AND above.version IS NOT NULL RETURNING id, a, place IS NULL AS no_place;
+--> (id int4, a int4, no_place bool)
+--> 1 | 1 | f
+--> 2 | NULL | f
+CREATE TABLE versions (version text);
+WITH changed AS (UPDATE above SET a = 2 WHERE id = 1 RETURNING version)
+  INSERT INTO versions SELECT version::text FROM changed;
+--> 1 row
+SELECT t.xmin::text = version AS is_present FROM t, versions WHERE id = 1;
+--> (is_present bool)
+--> t
+
+CREATE TABLE parted (id int PRIMARY KEY, note text) PARTITION BY LIST (id);
+CREATE TABLE part PARTITION OF parted DEFAULT;
+CREATE VIEW homes AS SELECT tableoid::regclass::text AS home, * FROM parted;
+INSERT INTO homes (id) VALUES (1) RETURNING home;
+--> (home text)
+--> part
+INSERT INTO homes (id) VALUES (1) ON CONFLICT (id) DO UPDATE SET note = homes.home RETURNING note;
+--> (note text)
+--> part
+
+CREATE TABLE parent (id int);
+CREATE TABLE child () INHERITS (parent);
+CREATE TABLE log (home text, id int);
+INSERT INTO parent VALUES (1);
+--> 1 row
+INSERT INTO child VALUES (2);
+--> 1 row
+CREATE RULE logged AS ON UPDATE TO parent DO ALSO INSERT INTO log VALUES (old.tableoid::regclass, new.id);
+UPDATE parent SET id = id + 10;
+--> 2 rows
+SELECT * FROM log ORDER BY id;
+--> (home text, id int4)
+--> parent | 11
+--> child | 12
+CREATE RULE spared AS ON DELETE TO parent WHERE old.tableoid = 'child'::regclass DO INSTEAD NOTHING;
+DELETE FROM parent;
+--> 1 row
+SELECT * FROM parent;
+--> (id int4)
+--> 12
+
+CREATE TABLE twins (a int, is_deleted bool DEFAULT false);
+INSERT INTO twins VALUES (1), (1);
+--> 2 rows
+CREATE RULE soft AS ON DELETE TO twins DO INSTEAD UPDATE twins SET is_deleted = true WHERE ctid = old.ctid;
+DELETE FROM twins WHERE ctid = (SELECT min(ctid) FROM twins);
+SELECT * FROM twins ORDER BY is_deleted;
+--> (a int4, is_deleted bool)
+--> 1 | f
+--> 1 | t
