@@ -39,3 +39,12 @@ SELECT a, b, c, d, e, f, g, h, i, j::text FROM t ORDER BY a;
 --> (a int4, b int4, c int4, d int4, e int4, f int4, g text, h int4, i int4, j text)
 --> 1 | NULL | 5 | 7 | 7 | NULL | it's | 1 | 7 | {1,2}
 --> 2 | NULL | 5 | 7 | 7 | NULL | it's | 2 | 7 | {1,2}
+
+-- A domain can do without the default of the domain below it.
+CREATE DOMAIN blank AS seven DEFAULT NULL;
+CREATE DOMAIN cleared AS seven;
+ALTER DOMAIN cleared DROP DEFAULT;
+CREATE TABLE defaults (a seven, b blank, c cleared);
+INSERT INTO defaults DEFAULT VALUES RETURNING a::int, b::int, c::int;
+--> (a int4, b int4, c int4)
+--> 7 | NULL | NULL

@@ -120,12 +120,23 @@ public final class DomainCommands {
   }
 
   private Domain withDefault(String name, Domain domain, @Nullable Expression value) {
-    boolean isNone = value == null || value instanceof Expression.NullLiteral;
-    String sql = isNone || value == null ? null : Deparser.expression(value);
-    if (sql != null && value != null) {
-      sql = typed(name, domain, sql, Map.of(VALUE, value), null).columns().getFirst().defaultSql();
+    if (value == null) {
+      // A domain without a default takes that of the domain below.
+      return hasDefault(domain.overOid())
+          ? withDefault(name, domain, new Expression.NullLiteral(-1))
+          : domain.withDefault(null);
     }
-    return domain.withDefault(sql);
+    TableEntry typed = typed(name, domain, Deparser.expression(value), Map.of(VALUE, value), null);
+    return domain.withDefault(typed.columns().getFirst().defaultSql());
+  }
+
+  /** Whether a type is a domain that has a default, or takes one from below. */
+  private boolean hasDefault(int oid) {
+    TypeEntry type = session.catalog().definedType(oid);
+    return type != null
+        && type.oid() == oid
+        && type.definition() instanceof Domain domain
+        && (domain.defaultSql() != null || hasDefault(domain.overOid()));
   }
 
   /**
