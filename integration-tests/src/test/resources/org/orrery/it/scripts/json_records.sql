@@ -134,3 +134,15 @@ SELECT * FROM json_to_recordset('[{"b": 1, "\u0061": "x", "z": {"a": 5}, "b" : 2
 --> x | 2 | {1} | NULL
 --> NULL | NULL | NULL | NULL
 --> y | NULL | NULL | NULL
+
+-- A row inside the first argument keeps the fields that its object leaves out.
+CREATE TYPE inner_pair AS (a int, b text);
+CREATE TYPE outer_pair AS (x inner_pair, z int);
+SELECT jsonb_populate_record(((1, 'b'), 2)::outer_pair, '{"x": {"a": 7}}')::text;
+--> (jsonb_populate_record text)
+--> ("(7,b)",2)
+SELECT x::text, z FROM json_populate_recordset(((1, 'b'), 2)::outer_pair, '[{"x": {}}, {"x": null}, {"x": "(3,)"}]');
+--> (x text, z int4)
+--> (1,b) | 2
+--> NULL | 2
+--> (3,) | 2

@@ -61,7 +61,15 @@ final class JsonReader {
       if (places[2 * i + 1] > 0) {
         member.reset(object.data(), places[2 * i], places[2 * i + 1]);
         Vector value = Vector.allocate(column.type().kind(), 1);
-        read(member, column.type(), column.typmod(), value, 0, column.name());
+        SqlType type = column.type();
+        if (base != null && type.variety() == SqlType.Variety.COMPOSITE && member.isObject()) {
+          // A row inside the base keeps the fields that its object leaves out, too.
+          var former = (BytesVector) base.field(i, type);
+          RecordValue inner = former.isNull(0) ? null : RecordValue.read(former, 0);
+          store(type.attributes(), fields(member, type.attributes(), inner), value, 0);
+        } else {
+          read(member, type, column.typmod(), value, 0, column.name());
+        }
         values.add(value);
       } else if (base != null) {
         values.add(base.field(i, column.type()));
