@@ -199,3 +199,13 @@ select proname, prorettype::regtype, provariadic::regtype from pg_proc where pro
 --> least_all | anyelement | anyelement
 --> listed | anycompatiblearray | anycompatible
 --> ones | integer[] | -
+
+-- An operator's OUT columns take the types of its operands.
+CREATE FUNCTION swapped(INOUT a anyelement, INOUT b anyelement) LANGUAGE sql AS 'SELECT b, a';
+CREATE OPERATOR ### (FUNCTION = swapped, LEFTARG = anyelement, RIGHTARG = anyelement);
+SELECT (1.5 ### '2').a;
+--> (a numeric)
+--> 2
+CREATE FUNCTION misfit(anyarray DEFAULT 1) RETURNS int LANGUAGE sql AS 'SELECT 1';
+--> ERROR | 42804 | argument of DEFAULT must be type anyarray, not type integer
+--> position: 41

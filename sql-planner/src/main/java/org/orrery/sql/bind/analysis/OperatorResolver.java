@@ -283,7 +283,10 @@ public final class OperatorResolver {
     List<RexNode> operands = operands(match, left, right);
     List<Bound> given = left == null ? List.of(right) : List.of(left, right);
     List<SqlType> inputs = types(match.operator());
-    FunctionDef function = match.operator().function();
+    List<SqlType> actual = given.stream().map(Bound::type).toList();
+    FunctionDef function =
+        Polymorphism.withOutputs(
+            analysis.coercion, match.operator().function(), actual, inputs, position);
     RexNode inlined =
         match.operator().isUsers()
             ? Inlining.inline(analysis, clause, function, match.result(), operands)

@@ -14,6 +14,8 @@ import org.orrery.data.type.PolymorphicTypes.Form;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.function.CastDef.Context;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.FunctionDef.OutputColumn;
 
 /** The polymorphic pseudo-types: what {@code anyelement} and its kin stand for in a call. */
 public final class Polymorphism {
@@ -186,6 +188,21 @@ public final class Polymorphism {
       resolved.set(i, isKept ? asArray(actual.get(i)) : made(type, binding.of(type), position));
     }
     return resolved;
+  }
+
+  /** A function whose polymorphic OUT columns have the types that a call gives them. */
+  public static FunctionDef withOutputs(
+      Coercion coercion,
+      FunctionDef function,
+      List<SqlType> actual,
+      List<SqlType> declared,
+      int position) {
+    var outputs = new ArrayList<OutputColumn>();
+    for (OutputColumn output : function.outputs()) {
+      SqlType type = resolve(coercion, actual, declared, output.type(), position).getLast();
+      outputs.add(new OutputColumn(output.name(), type));
+    }
+    return outputs.equals(function.outputs()) ? function : function.withOutputs(outputs);
   }
 
   /** What a declared type is in its family. */

@@ -33,7 +33,6 @@ import org.orrery.sql.bind.analysis.ResolvedCall;
 import org.orrery.sql.bind.analysis.TypeResolver;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.scalar.DatumSizes;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Expression.FunctionCall;
@@ -437,14 +436,9 @@ public final class CallBinder {
       SqlType array = Polymorphism.arrayOf(types.get(match.variadicFrom()), call.position());
       operands.add(analysis.form(new PgForm.ArrayOf(false), array, elements));
     }
-    var outputs = new ArrayList<OutputColumn>();
-    for (OutputColumn output : function.outputs()) {
-      SqlType type =
-          Polymorphism.resolve(
-                  analysis.coercion, actual, match.types(), output.type(), call.position())
-              .getLast();
-      outputs.add(new OutputColumn(output.name(), type));
-    }
+    function =
+        Polymorphism.withOutputs(
+            analysis.coercion, function, actual, match.types(), call.position());
     boolean isSpread = !call.arguments().isEmpty() && call.arguments().getLast().variadic();
     if (isSpread && function.argumentTypes().getLast() == BuiltinTypes.ANY) {
       if (!PgRelType.typeOf(operands.getLast().getType()).isArray()) {
@@ -461,11 +455,12 @@ public final class CallBinder {
       function = function.withRow(result, result.attributes());
       return new ResolvedCall(function, operands, result, function.outputs(), domain);
     }
-    if (!outputs.equals(function.outputs())) {
-      function = function.withOutputs(outputs);
-    }
     return new ResolvedCall(
-        function, JsonCasts.arguments(analysis, function, operands), result, outputs, domain);
+        function,
+        JsonCasts.arguments(analysis, function, operands),
+        result,
+        function.outputs(),
+        domain);
   }
 
   /** The default of an input, bound from its SQL text. */

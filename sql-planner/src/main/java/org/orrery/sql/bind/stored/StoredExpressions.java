@@ -292,6 +292,14 @@ public final class StoredExpressions {
     Bound bound = binder.bind(written);
     if (!Polymorphism.isPolymorphic(type)) {
       RexNode _ = analysis.coercion.required(bound, type, "DEFAULT");
+    } else if (bound.type() != BuiltinTypes.UNKNOWN
+        && !Polymorphism.isConsistent(analysis.coercion, List.of(bound.type()), List.of(type))) {
+      throw OrreryException.of(
+              SqlState.DATATYPE_MISMATCH,
+              "argument of DEFAULT must be type %s, not type %s",
+              type.name(),
+              TypeNames.format(bound.type(), -1))
+          .at(bound.position());
     }
     return stored.text(written, type.base());
   }
