@@ -202,3 +202,15 @@ SELECT * FROM seen ORDER BY 1;
 --> (what text)
 --> observed {"p": {"w": 2, "y": "a", "xx": 1}, "kind": "a"}
 --> spans {"span": "[a,c)"}
+
+-- A deferred trigger fires under its present name.
+CREATE TABLE renaming (a int);
+CREATE FUNCTION says_name() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE '%', TG_NAME; END $$;
+CREATE CONSTRAINT TRIGGER former AFTER INSERT ON renaming INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION says_name();
+BEGIN;
+INSERT INTO renaming VALUES (1);
+--> 1 row
+ALTER TRIGGER former ON renaming RENAME TO present;
+COMMIT;
+--> ERROR | P0001 | present
+--> context: PL/pgSQL function says_name() line 1 at RAISE

@@ -503,13 +503,12 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
       Acting acting = session.acting();
       Acting.requireNoMaintenance(acting, Acting.DEFERRED_TRIGGER);
       Runnable firing =
-          () -> {
-            // The trigger may have been dropped meanwhile.
-            if (session.catalog().triggers(trigger.tableOid()).stream()
-                .anyMatch(each -> each.oid() == trigger.oid())) {
-              callLate(trigger, event, former, now);
-            }
-          };
+          // The trigger may have been renamed or dropped meanwhile.
+          () ->
+              session.catalog().triggers(trigger.tableOid()).stream()
+                  .filter(each -> each.oid() == trigger.oid())
+                  .findFirst()
+                  .ifPresent(present -> callLate(present, event, former, now));
       // A trigger that a SECURITY DEFINER function has caused still runs as the function's owner.
       deferred.add(
           trigger.oid(),
