@@ -122,3 +122,26 @@ SELECT lo_get(77001, 49152, 2), lo_get(77001, 49152, 3), lo_get(77001, 49154, 1)
 SELECT lo_unlink(77001);
 --> (lo_unlink int4)
 --> 1
+
+-- A rollback closes the descriptors that were opened since its savepoint; lo_unlink those of its object.
+BEGIN;
+SELECT lo_open(lo_create(770077), 131072);
+--> (lo_open int4)
+--> 0
+SAVEPOINT s;
+SELECT lo_open(lo_create(770078), 131072);
+--> (lo_open int4)
+--> 1
+ROLLBACK TO s;
+SELECT lowrite(0, 'a');
+--> (lowrite int4)
+--> 1
+SELECT lowrite(1, 'a');
+--> ERROR | 42704 | invalid large-object descriptor: 1
+ROLLBACK TO s;
+SELECT lo_unlink(770077);
+--> (lo_unlink int4)
+--> 1
+SELECT lo_tell(0);
+--> ERROR | 42704 | invalid large-object descriptor: 0
+ROLLBACK;

@@ -3,6 +3,7 @@ package org.orrery.sql.largeobject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.OrreryException;
@@ -32,22 +33,35 @@ public final class LargeObjects implements LargeObjectSource {
 
   private final SessionAccess session;
   private final LargeObjectStore store;
+  private final IntSupplier marks;
   private final List<@Nullable Open> open = new ArrayList<>();
   private @Nullable Transaction openedIn;
 
-  /** None open yet. */
-  public LargeObjects(SessionAccess session) {
+  /**
+   * None open yet.
+   *
+   * @param marks gives a greater number each time, for {@link #closeFrom}
+   */
+  public LargeObjects(SessionAccess session, IntSupplier marks) {
+    this.marks = marks;
     this.session = session;
     this.store = new LargeObjectStore(session);
+  }
+
+  /** Those of a session. */
+  public static LargeObjects of(SessionAccess session) {
+    return session.part(LargeObjects.class);
   }
 
   /** An object that the client reads and writes by a number. */
   private static final class Open {
     private final int oid;
     private final boolean mayWrite;
+    private final int mark;
     private long position;
 
-    Open(int oid, boolean mayWrite) {
+    Open(int oid, boolean mayWrite, int mark) {
+      this.mark = mark;
       this.oid = oid;
       this.mayWrite = mayWrite;
     }
@@ -142,6 +156,7 @@ public final class LargeObjects implements LargeObjectSource {
     if (!isOpenToAll()) {
       requireOwner(oid);
     }
+    open.replaceAll(each -> each == null || each.oid == oid ? null : each);
     drop(oid);
   }
 
@@ -217,16 +232,22 @@ public final class LargeObjects implements LargeObjectSource {
       open.clear();
       openedIn = session.transaction();
     }
+    var opened = new Open(oid, mayWrite, marks.getAsInt());
     int free = open.indexOf(null);
     if (free < 0) {
-      open.add(new Open(oid, mayWrite));
+      open.add(opened);
       return open.size() - 1;
     }
-    open.set(free, new Open(oid, mayWrite));
+    open.set(free, opened);
     return free;
   }
 
-  private Open of(int descriptor) {
+  /** Closes the descriptors that have got this mark or a later one, as a rollback does. */
+  public void closeFrom(int mark) {
+    open.replaceAll(each -> each == null || each.mark >= mark ? null : each);
+  }
+
+  private Open opened(int descriptor) {
     Open found =
         session.transaction().equals(openedIn) && descriptor >= 0 && descriptor < open.size()
             ? open.get(descriptor)
@@ -239,7 +260,7 @@ public final class LargeObjects implements LargeObjectSource {
   }
 
   private Open writable(int descriptor) {
-    Open object = of(descriptor);
+    Open object = opened(descriptor);
     if (!object.mayWrite) {
       throw OrreryException.of(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -251,13 +272,13 @@ public final class LargeObjects implements LargeObjectSource {
 
   /** {@code lo_close}. */
   public void close(int descriptor) {
-    Open _ = of(descriptor);
+    Open _ = opened(descriptor);
     open.set(descriptor, null);
   }
 
   /** {@code loread}. */
   public byte[] read(int descriptor, int length) {
-    Open object = of(descriptor);
+    Open object = opened(descriptor);
     byte[] bytes = store.read(object.oid, object.position, Math.max(0, length));
     object.position += bytes.length;
     return bytes;
@@ -273,7 +294,7 @@ public final class LargeObjects implements LargeObjectSource {
 
   /** {@code lo_lseek64}, from the start (0), the position (1) or the end (2). */
   public long seek(int descriptor, long offset, int whence) {
-    Open object = of(descriptor);
+    Open object = opened(descriptor);
     long base =
         switch (whence) {
           case 0 -> 0;
@@ -291,7 +312,7 @@ public final class LargeObjects implements LargeObjectSource {
 
   /** {@code lo_tell64}. */
   public long position(int descriptor) {
-    return of(descriptor).position;
+    return opened(descriptor).position;
   }
 
   /** {@code lo_truncate64}. */

@@ -13,6 +13,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.RowMoves;
 import org.orrery.sql.exec.write.TypeVersions;
+import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.node.portal.CursorRows;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.portal.QueryExecution;
@@ -21,7 +22,7 @@ import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.PlannedStatement;
 
-/** The session's portals and cursors. Thread: the session's. */
+/** The session's portals, cursors and open large objects. Thread: the session's. */
 final class Portals {
 
   private record Bound(
@@ -45,12 +46,19 @@ final class Portals {
 
   private final HeldTypes typeVersions;
 
-  /** Number of the next portal; they grow. */
+  private final LargeObjects largeObjects;
+
+  /** Number of the next portal or open large object; they grow. */
   private int next = 1;
 
   Portals(RunningSession access) {
     this.access = access;
     this.typeVersions = new HeldTypes(access);
+    this.largeObjects = new LargeObjects(access, () -> next++);
+  }
+
+  LargeObjects largeObjects() {
+    return largeObjects;
   }
 
   /** Adds a portal of the protocol; the unnamed one replaces its predecessor. */
@@ -187,8 +195,9 @@ final class Portals {
     }
   }
 
-  /** Closes the portals made since {@link #mark}. */
+  /** Closes the portals made and the large objects opened since {@link #mark}. */
   void closeFrom(int mark) {
+    largeObjects.closeFrom(mark);
     for (Bound bound : new ArrayList<>(byName.values())) {
       if (bound.number() >= mark) {
         close(bound.portal().name());

@@ -31,6 +31,7 @@ import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.SpillFiles;
 import org.orrery.sql.function.RandomNumbers;
 import org.orrery.sql.job.JobStore;
+import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.node.transaction.PlanLocks;
 import org.orrery.sql.node.transaction.PlanLocks.Run;
 import org.orrery.sql.node.transaction.SessionTransaction;
@@ -246,6 +247,9 @@ final class RunningSession implements SessionAccess {
   public <T> T part(Class<T> type) {
     if (type.isInstance(eventTriggers)) {
       return type.cast(eventTriggers);
+    }
+    if (type == LargeObjects.class) {
+      return type.cast(session.largeObjects());
     }
     if (type.isInstance(invalidations)) {
       return type.cast(invalidations);

@@ -63,7 +63,6 @@ public final class SqlSession implements BackendSession {
   private final CursorPlaces cursorPlaces;
   private final StatementRouter router;
   private final RunningSession access;
-  private final LargeObjects largeObjects;
   private final Cancellation cancellation;
   private final SessionLocks locks;
   private final SequenceValues sequenceValues = new SequenceValues();
@@ -109,7 +108,6 @@ public final class SqlSession implements BackendSession {
         new SessionTransaction(
             node.tables(), node.catalog(), database, settings, locks, channels, counters);
     this.access = new RunningSession(this, transaction);
-    this.largeObjects = new LargeObjects(access);
     initial.applyRole(access);
     this.statements = new Statements(this, node.catalog().builtins());
     this.simpleQueries = statements.newReader();
@@ -620,7 +618,7 @@ public final class SqlSession implements BackendSession {
   }
 
   LargeObjects largeObjects() {
-    return largeObjects;
+    return portals.largeObjects();
   }
 
   SessionChannels channels() {

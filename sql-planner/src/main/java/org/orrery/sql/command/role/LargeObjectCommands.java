@@ -23,7 +23,7 @@ public final class LargeObjectCommands {
   public String changeOwner(AlterStatement.ChangeOwner change) {
     int oid = oid(change.object());
     RoleEntry owner = Roles.find(session, change.newOwner());
-    var objects = new LargeObjects(session);
+    var objects = LargeObjects.of(session);
     SecuredObject object = objects.secured(oid);
     if (owner.oid() != object.owner()) {
       new Ownership(session).checkGiven(object, owner, 0);
@@ -39,13 +39,13 @@ public final class LargeObjectCommands {
    */
   public int owned(ObjectReference reference) {
     int oid = oid(reference);
-    new LargeObjects(session).requireOwner(oid);
+    LargeObjects.of(session).requireOwner(oid);
     return oid;
   }
 
   /** An object as privileges see it. */
   SecuredObject secured(ObjectReference reference) {
-    return new LargeObjects(session).secured(oid(reference));
+    return LargeObjects.of(session).secured(oid(reference));
   }
 
   private static int oid(ObjectReference reference) {

@@ -62,7 +62,7 @@ final class OwnedObjects {
     for (RoleEntry role : roles(reassign.roles(), "reassign")) {
       owned(role).forEach(object -> give(object, owner.oid()));
       new JobStore(session).give(job -> job.ownerOid() == role.oid(), owner.oid());
-      largeObjects(role).forEach(oid -> new LargeObjects(session).give(oid, owner.oid()));
+      largeObjects(role).forEach(oid -> LargeObjects.of(session).give(oid, owner.oid()));
     }
     return "REASSIGN OWNED";
   }
@@ -83,7 +83,7 @@ final class OwnedObjects {
     new JobStore(session)
         .delete(job -> roles.stream().anyMatch(role -> role.oid() == job.ownerOid()));
 
-    roles.forEach(role -> largeObjects(role).forEach(oid -> new LargeObjects(session).drop(oid)));
+    roles.forEach(role -> largeObjects(role).forEach(oid -> LargeObjects.of(session).drop(oid)));
     roles.forEach(role -> revoke(role.oid()));
     return "DROP OWNED";
   }
@@ -113,8 +113,10 @@ final class OwnedObjects {
   }
 
   private List<Integer> largeObjects(RoleEntry role) {
-    return new LargeObjects(session)
-        .all().stream().filter(each -> each[1] == role.oid()).map(each -> each[0]).toList();
+    return LargeObjects.of(session).all().stream()
+        .filter(each -> each[1] == role.oid())
+        .map(each -> each[0])
+        .toList();
   }
 
   /** Takes a role out of all lists of privileges. */

@@ -43,7 +43,7 @@ final class RoleDependencies {
         lines.putIfAbsent(edge.dependent(), how + object);
       }
     }
-    for (int[] object : new LargeObjects(session).all()) {
+    for (int[] object : LargeObjects.of(session).all()) {
       var address = ObjectAddress.of(SystemClasses.PG_LARGEOBJECT, object[0]);
       if (object[1] == role) {
         lines.put(address, "owner of " + names.of(address));
