@@ -67,6 +67,7 @@ public final class WatchedCatalog implements Catalog {
   private final List<Answer> answers = new ArrayList<>();
   private @Nullable Likeness likeness;
   private boolean isWholeRead;
+  private boolean areRolesRead;
   private volatile boolean isEnded;
 
   public WatchedCatalog(Catalog catalog) {
@@ -89,6 +90,11 @@ public final class WatchedCatalog implements Catalog {
       likeness.answers = test;
     }
     return test;
+  }
+
+  /** Whether the answers may have told what a role is or may do, as row policies ask. */
+  public boolean areRolesRead() {
+    return areRolesRead || isWholeRead;
   }
 
   @Override
@@ -235,16 +241,19 @@ public final class WatchedCatalog implements Catalog {
 
   @Override
   public @Nullable RoleEntry role(int oid) {
+    areRolesRead = true;
     return ask(each -> each.role(oid));
   }
 
   @Override
   public Set<Integer> rolesHeldBy(int role, boolean isInheriting) {
+    areRolesRead = true;
     return ask(each -> each.rolesHeldBy(role, isInheriting));
   }
 
   @Override
   public Authorizations authorizations() {
+    areRolesRead = true;
     return ask(Catalog::authorizations);
   }
 

@@ -12,8 +12,9 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.Variables;
 
 /**
- * The plan of a statement in a routine: made when the statement first runs, and again for another
- * role, other settings, or a change in what it uses of the catalog. Thread: the session's.
+ * The plan of a statement in a routine: made when the statement first runs, and again for other
+ * settings, another role's policies, or a change in what it uses of the catalog. Thread: the
+ * session's.
  */
 final class RoutinePlan {
 
@@ -52,8 +53,12 @@ final class RoutinePlan {
 
   private PlannedStatement unlocked(PreparableStatement statement) {
     PlanBasis basis = session.planBasis();
-    if (kept != null && !kept.basis.equals(basis)) {
-      kept = others.exchange(kept.basis, kept, basis);
+    Kept last = kept;
+    if (last != null && !last.basis.equals(basis)) {
+      kept = others.exchange(last.basis, last, basis);
+      if (kept == null && last.plan.grounds().holdForRole(last.basis, basis, planning())) {
+        kept = new Kept(last.plan, last.catalog, basis);
+      }
     }
     Kept known = kept;
     if (known != null
@@ -61,13 +66,17 @@ final class RoutinePlan {
         && known.plan.isValidIn(known.catalog, known.catalog)) {
       return known.plan;
     }
-    PlanningContext own = session.planning().with(variables);
-    PlanningContext now = isOfCatalog ? own.ofCatalog() : own;
+    PlanningContext now = planning();
     PlannedStatement made =
         known != null && known.plan.grounds().holdIn(now)
             ? known.plan
             : session.planner().plan(statement, List.copyOf(parameterTypes), now);
     kept = new Kept(made, now.catalog(), basis);
     return made;
+  }
+
+  private PlanningContext planning() {
+    PlanningContext own = session.planning().with(variables);
+    return isOfCatalog ? own.ofCatalog() : own;
   }
 }

@@ -31,7 +31,7 @@ public final class PlanGrounds {
 
   /** Of a plan that serves one version of the catalog, whatever the sizes. */
   public static final PlanGrounds UNKNOWN =
-      new PlanGrounds(_ -> false, new SearchPath(List.of()), List.of(), List.of(), _ -> 0);
+      new PlanGrounds(_ -> false, true, new SearchPath(List.of()), List.of(), List.of(), _ -> 0);
 
   /** Plans are the same for all sizes of a table below this. */
   private static final double FEW_ROWS = 16;
@@ -42,6 +42,7 @@ public final class PlanGrounds {
   private record Size(TableEntry table, double rows) {}
 
   private final Predicate<Catalog> answers;
+  private final boolean areOfRole;
   private final SearchPath path;
   private final List<Name> names;
   private final List<Size> sizes;
@@ -49,11 +50,13 @@ public final class PlanGrounds {
 
   private PlanGrounds(
       Predicate<Catalog> answers,
+      boolean areOfRole,
       SearchPath path,
       List<Name> names,
       List<Size> sizes,
       ToDoubleFunction<TableEntry> rows) {
     this.answers = answers;
+    this.areOfRole = areOfRole;
     this.path = path;
     this.names = names;
     this.sizes = sizes;
@@ -69,6 +72,17 @@ public final class PlanGrounds {
         && answers.test(context.catalog())
         && meanTheSame(context.evaluation().format().names())
         && sizesHold();
+  }
+
+  /**
+   * Whether planning would give the same plan for another role. Privileges are no part of this:
+   * each run checks them.
+   *
+   * @param former a basis that the plan serves
+   * @param now the basis of the context
+   */
+  public boolean holdForRole(PlanBasis former, PlanBasis now, PlanningContext context) {
+    return !areOfRole && former.settings().equals(now.settings()) && holdIn(context);
   }
 
   private boolean meanTheSame(ObjectNames now) {
@@ -125,7 +139,13 @@ public final class PlanGrounds {
           sizes.add(new Size(table, rows.applyAsDouble(table)));
         }
       }
-      return new PlanGrounds(catalog.end(), watched.searchPath(), List.copyOf(names), sizes, rows);
+      return new PlanGrounds(
+          catalog.end(),
+          catalog.areRolesRead(),
+          watched.searchPath(),
+          List.copyOf(names),
+          sizes,
+          rows);
     }
 
     @Override

@@ -143,6 +143,14 @@ final class SqlFragment {
           && plan.serves(session.planning(), catalog);
     }
 
+    /** This plan for the present role; null when that role needs its own. */
+    @Nullable Planned forRole(SessionAccess session) {
+      PlanBasis now = session.planBasis();
+      return plan.grounds().holdForRole(basis, now, session.planning())
+          ? new Planned(plan, names, catalog, now, expression, isPure, isSimple, integer)
+          : null;
+    }
+
     /** This plan for the present catalog. */
     Planned in(Frame frame) {
       Catalog now = frame.session().catalog();
@@ -353,7 +361,8 @@ final class SqlFragment {
     Planned known = planned;
     PlanBasis basis = frame.session().planBasis();
     if (known != null && !known.basis().equals(basis)) {
-      known = others.exchange(known.basis(), known, basis);
+      Planned other = others.exchange(known.basis(), known, basis);
+      known = other == null ? known.forRole(frame.session()) : other;
     }
     return known != null && known.serves(frame) ? known.in(frame) : newPlan(frame);
   }
