@@ -1,7 +1,16 @@
 package org.orrery.data.form;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
 /** Character tests on bytes of UTF-8 text, and big-endian reads. Allocates nothing. */
 public final class Ascii {
+
+  private static final VarHandle INTS =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private Ascii() {}
 
@@ -76,10 +85,7 @@ public final class Ascii {
   }
 
   public static int readInt(byte[] bytes, int at) {
-    return (bytes[at] & 0xff) << 24
-        | (bytes[at + 1] & 0xff) << 16
-        | (bytes[at + 2] & 0xff) << 8
-        | (bytes[at + 3] & 0xff);
+    return (int) INTS.get(bytes, at);
   }
 
   public static int readShort(byte[] bytes, int at) {
@@ -87,6 +93,6 @@ public final class Ascii {
   }
 
   public static long readLong(byte[] bytes, int at) {
-    return (long) readInt(bytes, at) << 32 | (readInt(bytes, at + 4) & 0xffff_ffffL);
+    return (long) LONGS.get(bytes, at);
   }
 }

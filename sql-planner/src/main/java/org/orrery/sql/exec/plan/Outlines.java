@@ -120,8 +120,10 @@ record Outlines(Expr first, Expr second, Expr reach) {
     double end = Double.NEGATIVE_INFINITY;
     double size = radius;
     for (; at < limit; at += 2 * Double.BYTES) {
-      end = Math.max(end, direction * number(data, at + axis * Double.BYTES));
-      size = Math.max(size, Math.abs(number(data, at)) + Math.abs(number(data, at + Double.BYTES)));
+      double x = number(data, at);
+      double y = number(data, at + Double.BYTES);
+      end = Math.max(end, direction * (axis == 0 ? x : y));
+      size += Math.abs(x) + Math.abs(y);
     }
     return Double.isFinite(size)
         ? end + radius + MARGIN + RELATIVE_MARGIN * size
