@@ -73,3 +73,51 @@ SELECT count(*), sum(lenient(CASE WHEN n % 100 = 0 THEN 'x' ELSE n::text END)) F
 --> (count int8, sum int8)
 --> 5000 | 43317450
 COMMIT;
+
+-- Functions that insert into other tables are called in the order of the rows.
+CREATE TABLE tags (id serial PRIMARY KEY, name text UNIQUE);
+CREATE TABLE facts (a int REFERENCES tags, b int, g int UNIQUE);
+CREATE FUNCTION tag(s text) RETURNS int LANGUAGE plpgsql AS $$
+DECLARE v int;
+BEGIN
+  SELECT id INTO v FROM tags WHERE name = s;
+  IF NOT FOUND THEN INSERT INTO tags (name) VALUES (s) ON CONFLICT DO NOTHING RETURNING id INTO v; END IF;
+  RETURN v;
+END $$;
+CREATE FUNCTION tags_of(s text) RETURNS SETOF int LANGUAGE sql AS $$ INSERT INTO tags (name) VALUES (s || 'x'), (s || 'y') RETURNING id $$;
+CREATE FUNCTION tag_count() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT count(*) FROM tags); END';
+INSERT INTO facts SELECT tag('a' || g % 70), tag('b' || g), g FROM generate_series(1, 100) g;
+--> 100 rows
+INSERT INTO facts SELECT tag('c' || g), tag_count(), g FROM generate_series(101, 200) g WHERE tag_count() < 250;
+--> 80 rows
+INSERT INTO facts SELECT x, tag('d' || x), 1000 + x FROM generate_series(1, 50) g, tags_of(g::text) x ON CONFLICT DO NOTHING;
+--> 100 rows
+INSERT INTO facts SELECT tag('e' || id), (SELECT count(*) FROM tags WHERE id > t.id), 2000 + id FROM tags t;
+--> 450 rows
+INSERT INTO facts SELECT tag('f' || g), 0, g FROM generate_series(1, 100) g ON CONFLICT (g) DO UPDATE SET b = facts.b * tag_count();
+--> 100 rows
+SELECT g / 1000 AS part, count(*), sum(a::bigint * g) AS a, sum(b::bigint * g) AS b FROM facts GROUP BY 1 ORDER BY 1;
+--> (part int4, count int8, a numeric, b numeric)
+--> 0 | 180 | 2721230 | 620820755
+--> 1 | 100 | 47498250 | 47768150
+--> 2 | 450 | 684090075 | 217237425
+INSERT INTO facts SELECT tag('g' || g), 0, -g FROM generate_series(1, 3) g RETURNING a, tag_count();
+--> (a int4, tag_count int4)
+--> 1001 | 1001
+--> 1002 | 1002
+--> 1003 | 1003
+INSERT INTO facts SELECT tag('h' || g), 0, 5000 FROM generate_series(1, 100) g;
+--> ERROR | 23505 | duplicate key value violates unique constraint "facts_g_key"
+--> detail: Key (g)=(5000) already exists.
+--> schema: volatile_bodies
+--> table: facts
+--> constraint: facts_g_key
+SELECT tag_count();
+--> (tag_count int4)
+--> 1003
+
+-- Such a function's rows may refer to those that its statement has written.
+CREATE TABLE notes (g int REFERENCES facts (g));
+CREATE FUNCTION noted(g int) RETURNS int LANGUAGE sql AS 'INSERT INTO notes VALUES (nullif(g - 1, 6000)); SELECT g';
+INSERT INTO facts (g) SELECT noted(g) FROM generate_series(6001, 6100) g;
+--> 100 rows

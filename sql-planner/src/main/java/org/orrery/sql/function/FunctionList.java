@@ -100,6 +100,12 @@ public final class FunctionList {
     add(name, parameters, RECORD, outputs, STABLE, new SetReturning(function));
   }
 
+  /** Declares a function that gives rows of several columns, made of its arguments alone. */
+  public void expansion(
+      String name, List<Parameter> parameters, List<OutputColumn> outputs, SetFunction function) {
+    add(name, parameters, RECORD, outputs, Volatility.IMMUTABLE, new SetReturning(function));
+  }
+
   /**
    * Declares a function with OUT parameters. It returns no set, so it may stand in any expression.
    *

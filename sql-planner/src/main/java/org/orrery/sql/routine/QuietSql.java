@@ -50,20 +50,16 @@ public final class QuietSql {
   private final List<String> withNames = new ArrayList<>();
 
   private final BiPredicate<RoutineEntry, QuietSql> isQuietProgram;
-  private final boolean mayInsert;
   private boolean inserts;
   private boolean catches;
 
   /**
    * Judges the statements of one routine.
    *
-   * @param mayInsert whether its calls keep their order in a batch, as a trigger's calls do
    * @param isQuietProgram judges a body in PL/pgSQL
    */
-  public QuietSql(
-      Catalog catalog, boolean mayInsert, BiPredicate<RoutineEntry, QuietSql> isQuietProgram) {
+  public QuietSql(Catalog catalog, BiPredicate<RoutineEntry, QuietSql> isQuietProgram) {
     this.isQuietProgram = isQuietProgram;
-    this.mayInsert = mayInsert;
     this.catalog = catalog;
   }
 
@@ -88,14 +84,13 @@ public final class QuietSql {
   }
 
   /** Whether a statement adds quiet values to a plain table, and sets off no user's routine. */
-  public boolean isQuietInsert(InsertStatement insert) {
+  private boolean isQuietInsert(InsertStatement insert) {
     inserts = true;
     SelectStatement source = insert.source();
     String name = insert.table().name();
-    return mayInsert
-        && insert.with() == null
-        && insert.onConflict() == null
-        && insert.returning().isEmpty()
+    return insert.with() == null
+        && (insert.onConflict() == null || !insert.onConflict().update())
+        && insert.returning().stream().allMatch(each -> isQuiet(each.expression()))
         && insert.columns().stream().allMatch(each -> each.indirection().isEmpty())
         && (source == null || isQuiet(source))
         && isPlain(name)
@@ -143,10 +138,11 @@ public final class QuietSql {
     };
   }
 
-  /**
-   * Whether a statement is a query of plain tables that locks no rows and calls quiet functions.
-   */
+  /** Whether a statement only reads or inserts into plain tables, and calls quiet functions. */
   public boolean isQuiet(Statement statement) {
+    if (statement instanceof InsertStatement insert) {
+      return isQuietInsert(insert);
+    }
     if (!(statement instanceof SelectStatement select) || !select.locking().isEmpty()) {
       return false;
     }

@@ -179,7 +179,7 @@ final class RowTurns {
       return false;
     }
     FunctionDef function = ((Expr.Call) node).function();
-    if (!function.isVolatile() || (isOfUser(function) && isQuiet(function))) {
+    if (!function.isVolatile() || (isOfUser(function) && !mayWrite(node))) {
       hasReader = true;
     } else {
       changes++;
@@ -192,7 +192,7 @@ final class RowTurns {
     return function.runsStatements() || function.isSetOfUser();
   }
 
-  private boolean isQuiet(FunctionDef function) {
-    return context.session(StatementTriggers.Source.class).quiet(function.oid()).isPresent();
+  private boolean mayWrite(Expr call) {
+    return context.session(StatementTriggers.Source.class).mayWrite(call);
   }
 }

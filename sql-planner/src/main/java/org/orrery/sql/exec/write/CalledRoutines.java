@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.write;
 
 import java.util.Set;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Modify;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
 
@@ -12,7 +14,7 @@ import org.orrery.sql.exec.plan.TreeTarget;
  * @param needsRowByRow whether a routine may see the rows written so far, so that each row must be
  *     finished before the next one is computed
  * @param runsStatements whether a routine may run statements on tables, or handle errors
- * @param inserts whether a trigger inserts rows
+ * @param inserts whether a routine that is called after the input inserts rows
  */
 record CalledRoutines(boolean needsRowByRow, boolean runsStatements, boolean inserts) {
 
@@ -33,9 +35,19 @@ record CalledRoutines(boolean needsRowByRow, boolean runsStatements, boolean ins
       runsStatements |= quiet == null || !quiet.tables().isEmpty() || quiet.catches();
       inserts |= quiet != null && quiet.inserts();
     }
+    inserts = inserts && !areCalledByInput(plan);
     // In a batch, all calls for one event come before those for the next and after all expressions.
     needsRowByRow |= inserts && hasSeveralSteps(plan);
     return new CalledRoutines(needsRowByRow, runsStatements, inserts);
+  }
+
+  /** Whether only the input of an INSERT calls routines. It keeps these calls in their order. */
+  private static boolean areCalledByInput(Modify plan) {
+    return plan.kind() == Modify.Kind.INSERT
+        && plan.target().triggered() == null
+        && plan.target().tree() == null
+        && Plans.expressions(plan).stream()
+            .noneMatch(each -> Exprs.mayWrite(each) || Exprs.hasSubquery(each));
   }
 
   private static boolean hasSeveralSteps(Modify plan) {

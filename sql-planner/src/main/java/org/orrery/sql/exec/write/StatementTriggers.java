@@ -26,17 +26,17 @@ public interface StatementTriggers extends AutoCloseable {
 
     /**
      * What a quiet function of users does: one that sends no notice and changes nothing, unless it
-     * is a trigger's that inserts. Nobody can tell in which order it is called and other tables are
-     * written. Empty for other functions.
+     * inserts. Nobody can tell in which order it is called and other tables are written. Empty for
+     * other functions.
      */
     Optional<Quiet> quiet(int routineOid);
 
-    /** Whether a node itself calls a volatile function of users that is not quiet. */
+    /** Whether a node itself calls a volatile function of users that may change something. */
     default boolean mayWrite(Expr node) {
       return node instanceof Expr.Call call
           && call.function().isVolatile()
           && (call.function().runsStatements() || !Oids.isBuiltIn(call.function().oid()))
-          && quiet(call.function().oid()).isEmpty();
+          && quiet(call.function().oid()).map(Quiet::inserts).orElse(true);
     }
 
     /** Whether a statement that has called the running routine writes a relation. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.RoutineEntry;
-import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.routine.QuietSql;
 import org.orrery.sql.session.SessionAccess;
 
@@ -60,11 +59,8 @@ public final class QuietProgram {
               && raise.options().stream().allMatch(each -> isQuiet(each.value()));
       case PlpgsqlStatement.Perform perform -> isQuiet(perform.query());
       case PlpgsqlStatement.Sql query ->
-          query.into() == null
-              ? query.statement().statement() instanceof InsertStatement insert
-                  && sql.isQuietInsert(insert)
-              : query.into().targets().stream().allMatch(this::isQuiet)
-                  && isQuiet(query.statement());
+          (query.into() == null || query.into().targets().stream().allMatch(this::isQuiet))
+              && isQuiet(query.statement());
       case PlpgsqlStatement.Nothing _ -> true;
       default -> false;
     };

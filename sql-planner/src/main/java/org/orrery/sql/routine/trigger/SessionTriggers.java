@@ -69,9 +69,7 @@ public final class SessionTriggers implements StatementTriggers.Source {
     }
     var sql =
         new QuietSql(
-            session.catalog(),
-            routine.isTrigger(),
-            (program, judge) -> QuietProgram.isQuiet(session, program, judge));
+            session.catalog(), (program, judge) -> QuietProgram.isQuiet(session, program, judge));
     return isQuiet(routine, sql)
         ? Optional.of(new StatementTriggers.Quiet(sql.read(), sql.inserts(), sql.catches()))
         : Optional.empty();

@@ -54,7 +54,7 @@ final class TimeVector implements Summary<TimeVector> {
     functions.rollup();
     reduction(functions, "lttb", Smoothing::largestTriangles);
     reduction(functions, "asap_smooth", Smoothing::smoothest);
-    list.table(
+    list.expansion(
         "unnest",
         List.of(required("series", SummaryTypes.TIMEVECTOR)),
         List.of(new OutputColumn("time", TIMESTAMPTZ), new OutputColumn("value", FLOAT8)),
