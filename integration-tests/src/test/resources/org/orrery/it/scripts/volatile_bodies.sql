@@ -121,3 +121,19 @@ CREATE TABLE notes (g int REFERENCES facts (g));
 CREATE FUNCTION noted(g int) RETURNS int LANGUAGE sql AS 'INSERT INTO notes VALUES (nullif(g - 1, 6000)); SELECT g';
 INSERT INTO facts (g) SELECT noted(g) FROM generate_series(6001, 6100) g;
 --> 100 rows
+
+-- Functions that draw from one sequence take turns.
+CREATE SEQUENCE numbers;
+CREATE FUNCTION drawn(k int) RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN nextval(''numbers''); END';
+CREATE FUNCTION draws(k int) RETURNS SETOF bigint LANGUAGE sql AS 'SELECT nextval(''numbers'') FROM generate_series(1, k)';
+SELECT drawn(g) FROM generate_series(1, 3) g WHERE drawn(g) > 0;
+--> (drawn int8)
+--> 2
+--> 4
+--> 6
+CREATE TABLE numbered (id bigint DEFAULT nextval('numbers'), x bigint);
+INSERT INTO numbered (x) SELECT x FROM generate_series(1, 2) g, draws(g) x RETURNING *;
+--> (id bigserial, x int8)
+--> 8 | 7
+--> 11 | 9
+--> 12 | 10

@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.inheritance.TableTree;
@@ -51,6 +52,7 @@ public final class QuietSql {
 
   private final BiPredicate<RoutineEntry, QuietSql> isQuietProgram;
   private boolean inserts;
+  private boolean draws;
   private boolean catches;
 
   /**
@@ -63,19 +65,9 @@ public final class QuietSql {
     this.catalog = catalog;
   }
 
-  /** OIDs of the tables that the statements judged so far may read or insert into. */
-  public Set<Integer> read() {
-    return Set.copyOf(read);
-  }
-
-  /** Whether one of the statements judged so far inserts. */
-  public boolean inserts() {
-    return inserts;
-  }
-
-  /** Whether one of the bodies judged so far handles errors. */
-  public boolean catches() {
-    return catches;
+  /** What the statements judged so far may do. */
+  public StatementTriggers.Quiet found() {
+    return new StatementTriggers.Quiet(Set.copyOf(read), inserts, draws, catches);
   }
 
   /** Notes that a body handles errors. */
@@ -251,6 +243,7 @@ public final class QuietSql {
       return true;
     }
     if (!function.runsStatements() && !function.isSetOfUser()) {
+      draws |= function.name().equals("nextval");
       return function.isVolatile() ? BLIND.contains(function.name()) : !mayRunQuery(function);
     }
     RoutineEntry routine = catalog.routine(function.oid());

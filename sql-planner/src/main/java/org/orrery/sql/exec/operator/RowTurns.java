@@ -179,8 +179,11 @@ final class RowTurns {
       return false;
     }
     FunctionDef function = ((Expr.Call) node).function();
-    if (!function.isVolatile() || (isOfUser(function) && !mayWrite(node))) {
+    StatementTriggers.Quiet quiet =
+        function.isVolatile() && isOfUser(function) ? quiet(function) : null;
+    if (!function.isVolatile() || (quiet != null && !quiet.inserts())) {
       hasReader = true;
+      changes += quiet != null && quiet.draws() ? 1 : 0;
     } else {
       changes++;
       changesMoreThanSequences |= isOfUser(function) || !function.name().equals("nextval");
@@ -192,7 +195,7 @@ final class RowTurns {
     return function.runsStatements() || function.isSetOfUser();
   }
 
-  private boolean mayWrite(Expr call) {
-    return context.session(StatementTriggers.Source.class).mayWrite(call);
+  private StatementTriggers.@Nullable Quiet quiet(FunctionDef function) {
+    return context.session(StatementTriggers.Source.class).quiet(function.oid()).orElse(null);
   }
 }

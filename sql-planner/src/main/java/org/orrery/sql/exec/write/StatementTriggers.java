@@ -48,9 +48,10 @@ public interface StatementTriggers extends AutoCloseable {
    *
    * @param tables OIDs of the tables that it may read or insert into
    * @param inserts whether it may insert rows
+   * @param draws whether it may call {@code nextval}
    * @param catches whether it may handle errors
    */
-  record Quiet(Set<Integer> tables, boolean inserts, boolean catches) {}
+  record Quiet(Set<Integer> tables, boolean inserts, boolean draws, boolean catches) {}
 
   /** The statement writes a relation, whose definition must stay until it ends. */
   void writes(int relationOid);

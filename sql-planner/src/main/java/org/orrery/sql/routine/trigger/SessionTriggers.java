@@ -70,9 +70,7 @@ public final class SessionTriggers implements StatementTriggers.Source {
     var sql =
         new QuietSql(
             session.catalog(), (program, judge) -> QuietProgram.isQuiet(session, program, judge));
-    return isQuiet(routine, sql)
-        ? Optional.of(new StatementTriggers.Quiet(sql.read(), sql.inserts(), sql.catches()))
-        : Optional.empty();
+    return isQuiet(routine, sql) ? Optional.of(sql.found()) : Optional.empty();
   }
 
   private static boolean isQuiet(RoutineEntry routine, QuietSql sql) {
