@@ -59,3 +59,16 @@ SELECT * FROM twins ORDER BY is_deleted;
 --> (a int4, is_deleted bool)
 --> 1 | f
 --> 1 | t
+
+-- OLD and NEW have their columns' collations too.
+CREATE COLLATION english (provider = icu, locale = 'en');
+CREATE TABLE words (word text COLLATE english);
+CREATE TABLE orders (is_first bool);
+INSERT INTO words VALUES ('a');
+--> 1 row
+CREATE RULE compared AS ON UPDATE TO words DO ALSO INSERT INTO orders VALUES (old.word < 'B' AND new.word < 'B');
+UPDATE words SET word = 'aa';
+--> 1 row
+SELECT * FROM orders;
+--> (is_first bool)
+--> t

@@ -177,12 +177,13 @@ public record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt, Lis
       for (ColumnEntry column : at < 0 ? List.<ColumnEntry>of() : relation.columns()) {
         columns.add(
             new Namespace.Column(
-                column.name(),
-                analysis.rex.makeInputRef(rel, at + columns.size()),
-                column.type(),
-                column.typmod(),
-                0,
-                0));
+                    column.name(),
+                    analysis.rex.makeInputRef(rel, at + columns.size()),
+                    column.type(),
+                    column.typmod(),
+                    0,
+                    0)
+                .withCollation(analysis.collations.declared(column.collationOid())));
       }
       if (at >= 0) {
         var item = new Item(name, null, relation, columns, true, areColumnsVisible);
