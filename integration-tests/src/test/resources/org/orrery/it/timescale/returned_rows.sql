@@ -74,3 +74,19 @@ INSERT INTO by_space VALUES ('2026-01-01', 'a', 1), ('2026-01-01', 'abc', 1) ON 
 --> (time timestamptz, dev text, n int4)
 --> 2026-01-01 00:00:00+00 | a | 7
 --> 2026-01-01 00:00:00+00 | abc | 1
+
+-- A trigger's row and the rows of RETURN QUERY take the modifiers that they lack. PostgreSQL refuses them.
+CREATE TABLE priced (code varchar(3), price numeric(3, 1));
+CREATE FUNCTION other_row() RETURNS trigger LANGUAGE plpgsql
+  AS $$ BEGIN RETURN ROW(repeat(new.code, 2)::varchar, 1.26); END $$;
+CREATE TRIGGER other_row BEFORE INSERT ON priced FOR EACH ROW EXECUTE FUNCTION other_row();
+INSERT INTO priced VALUES ('a') RETURNING *;
+--> (code varchar, price numeric)
+--> aa | 1.3
+INSERT INTO priced VALUES ('ab');
+--> ERROR | 22001 | value too long for type character varying(3)
+CREATE FUNCTION other_rows() RETURNS SETOF priced LANGUAGE plpgsql
+  AS $$ BEGIN RETURN QUERY SELECT 'a'::varchar, 1.26; END $$;
+SELECT other_rows()::text;
+--> (other_rows text)
+--> (a,1.3)

@@ -18,14 +18,29 @@ import org.orrery.sql.catalog.Catalog;
  *
  * @param values as given by {@link Vector#get}; the array is the row's own
  * @param type the composite type that has these fields; {@code record} for none
- * @param collations OIDs of the fields' collations; empty if {@code type} knows them, or all are 0
+ * @param details one for each field; empty if {@code type} knows them, or no field has any
  */
 public record Row(
     List<String> names,
     List<SqlType> types,
     @Nullable Object[] values,
     SqlType type,
-    List<Integer> collations) {
+    List<Details> details) {
+
+  /**
+   * What a query says of a column beside its type.
+   *
+   * @param domainOid 0 for none
+   */
+  public record Details(int typmod, int collationOid, int domainOid) {
+    private static final Details NONE = new Details(-1, 0, 0);
+
+    private static Details of(ResultColumn column) {
+      int declared = column.declared().oid();
+      return new Details(
+          column.typmod(), column.collationOid(), declared == column.type().oid() ? 0 : declared);
+    }
+  }
 
   /** A row of no named type. */
   public Row(List<String> names, List<SqlType> types, @Nullable Object[] values) {
@@ -45,7 +60,7 @@ public record Row(
 
   /** A row with the same fields and other values. */
   public Row with(@Nullable Object[] newValues) {
-    return new Row(names, types, newValues, type, collations);
+    return new Row(names, types, newValues, type, details);
   }
 
   /** A row of NULLs with the same fields. */
@@ -60,7 +75,21 @@ public record Row(
 
   /** The type modifier of a field; -1 for none. */
   public int typmod(int field) {
+    if (!details.isEmpty()) {
+      return details.get(field).typmod();
+    }
     return field < type.attributes().size() ? type.attributes().get(field).typmod() : -1;
+  }
+
+  /** The OID of the domain that a field was declared with; 0 for none. */
+  public int domainOid(int field) {
+    if (!details.isEmpty()) {
+      return details.get(field).domainOid();
+    }
+    List<SqlType.Attribute> fields = type.attributes();
+    return field < fields.size() && fields.get(field).hasDomain()
+        ? fields.get(field).declaredOid()
+        : 0;
   }
 
   /** A row of NULLs. */
@@ -71,15 +100,15 @@ public record Row(
   /** A row of NULLs for the rows of a query, which have these types. */
   public static Row ofResult(@Nullable List<ResultColumn> columns, List<SqlType> types) {
     var names = new String[columns == null ? 0 : columns.size()];
-    List<Integer> collations = List.of();
+    List<Details> details = List.of();
     for (int i = 0; columns != null && i < names.length; i++) {
       names[i] = columns.get(i).name();
-      if (columns.get(i).collationOid() != 0 && collations.isEmpty()) {
-        collations = columns.stream().map(ResultColumn::collationOid).toList();
+      if (details.isEmpty() && !Details.of(columns.get(i)).equals(Details.NONE)) {
+        details = columns.stream().map(Details::of).toList();
       }
     }
     return new Row(
-        List.of(names), types, new @Nullable Object[types.size()], BuiltinTypes.RECORD, collations);
+        List.of(names), types, new @Nullable Object[types.size()], BuiltinTypes.RECORD, details);
   }
 
   /** The selected row {@code index} of a batch. */
@@ -174,6 +203,6 @@ public record Row(
     return type == other.type
         && types.equals(other.types)
         && names.equals(other.names)
-        && collations.equals(other.collations);
+        && details.equals(other.details);
   }
 }

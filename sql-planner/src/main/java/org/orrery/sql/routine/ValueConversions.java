@@ -162,11 +162,9 @@ public final class ValueConversions {
 
   /** The type that a field was declared with, which may be a domain. */
   public SqlType declared(Row shape, int index) {
-    SqlType type = shape.types().get(index);
-    List<SqlType.Attribute> fields = shape.type().attributes();
-    boolean isDomain = index < fields.size() && fields.get(index).declaredOid() != type.oid();
-    SqlType domain = isDomain ? session.catalog().type(fields.get(index).declaredOid()) : null;
-    return domain == null ? type : domain;
+    int oid = shape.domainOid(index);
+    SqlType domain = oid == 0 ? null : session.catalog().type(oid);
+    return domain == null ? shape.types().get(index) : domain;
   }
 
   private Vector evaluate(

@@ -185,7 +185,7 @@ final class Frame {
     if (row.type() == BuiltinTypes.RECORD) {
       var fields = new LaterTypes(catalog, row.types());
       return new Row(
-          row.names(), fields.types(), fields.of(row.values()), row.type(), row.collations());
+          row.names(), fields.types(), fields.of(row.values()), row.type(), row.details());
     }
     var later = new LaterTypes(catalog, List.of(row.type()));
     if (!later.isChanged() || !later.isCarried(0)) {
@@ -324,10 +324,7 @@ final class Frame {
     if (typmod(number, field) >= 0 || variable(number).type().isConstrained()) {
       return false;
     }
-    List<SqlType.Attribute> fields = type(number, WHOLE).attributes();
-    return field == WHOLE
-        || fields.isEmpty()
-        || fields.get(field).declaredOid() == fields.get(field).type().oid();
+    return field == WHOLE || Objects.requireNonNull(shape(number)).domainOid(field) == 0;
   }
 
   /** Sets a variable that takes the type of its value. */

@@ -126,8 +126,8 @@ final class FrameNames implements Variables {
   private int collation(int variable, int field, SqlType type) {
     Row row = field == Frame.WHOLE ? null : frame.shape(variable);
     if (row != null) {
-      return !row.collations().isEmpty()
-          ? row.collations().get(field)
+      return !row.details().isEmpty()
+          ? row.details().get(field).collationOid()
           : ColumnCollations.ofAttribute(catalog, row.type(), row.names().get(field));
     }
     Integer declared = frame.variable(variable).collationOid();

@@ -211,14 +211,14 @@ final class Results {
     }
     ValueConversions conversions = Routines.of(frame.session()).conversions();
     Row shape = frame.call().result().shape();
-    // A column may have the type that a field's domain is over.
-    boolean hasDomains =
+    // A column may lack a field's modifier, or have the type that its domain is over.
+    boolean isLimited =
         IntStream.range(0, shape.types().size())
-            .anyMatch(i -> conversions.declared(shape, i).isConstrained());
+            .anyMatch(i -> shape.typmod(i) >= 0 || conversions.declared(shape, i).isConstrained());
     RowStore.Reader reader = result.rows().reader();
     for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
       rows.append(
-          hasDomains
+          isLimited
               ? conversions.fitted(batch, Objects.requireNonNull(result.columns()), shape)
               : batch);
     }

@@ -376,6 +376,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
       }
       if (row != null) {
         checkStructure(returned);
+        applyModifiers(returned);
         if (isInPartition != null
             && (trigger.parentOid() != 0 || trigger.tableOid() != table.oid())
             && !Arrays.deepEquals(row.values(), returned.values())
@@ -399,6 +400,19 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
         .withDetail(
             "Before executing trigger \"%s\", the row was to be in partition \"%s.%s\"."
                 .formatted(trigger.name(), schema, table.name()));
+  }
+
+  /** A function may return another row than it was given, whose values are longer or finer. */
+  private void applyModifiers(Row returned) {
+    for (int i = 0; i < types.size(); i++) {
+      int typmod = table.columns().get(i).typmod();
+      if (typmod >= 0 && typmod != returned.typmod(i)) {
+        returned.values()[i] =
+            Routines.of(session)
+                .conversions()
+                .convert(returned.values()[i], types.get(i), types.get(i), typmod);
+      }
+    }
   }
 
   private void checkStructure(Row returned) {
