@@ -40,3 +40,13 @@ CREATE TRIGGER by_copy BEFORE INSERT ON u FOR EACH ROW EXECUTE FUNCTION by_copy(
 INSERT INTO u VALUES (1) RETURNING price;
 --> (price numeric)
 --> 1.3
+
+-- The rows of a function in FROM have the collations of their domains.
+CREATE COLLATION english (provider = icu, locale = 'en');
+CREATE DOMAIN word AS text COLLATE english;
+CREATE FUNCTION words() RETURNS TABLE (w word, n int) LANGUAGE plpgsql
+  AS $$ BEGIN RETURN QUERY VALUES ('B'::word, 1), ('a'::word, 2); END $$;
+SELECT n FROM words() ORDER BY w;
+--> (n int4)
+--> 2
+--> 1

@@ -432,7 +432,10 @@ final class FunctionTableBinder {
     return targets;
   }
 
-  /** The collation that a list of column definitions gives a column; else the function's. */
+  /**
+   * The collation that a list of column definitions gives a column; else the function's or its
+   * domain's.
+   */
   private @Nullable DerivedCollation collation(
       List<TableElement.ColumnDefinition> definitions, Column column) {
     for (TableElement.ColumnDefinition each : definitions) {
@@ -442,6 +445,9 @@ final class FunctionTableBinder {
                 analysis.catalog, analysis.searchPath(), column.type(), each.collation()));
       }
     }
-    return column.collation();
+    SqlType domain = column.collation() == null ? analysis.catalog.type(column.domainOid()) : null;
+    return domain == null
+        ? column.collation()
+        : analysis.collations.declared(ColumnCollations.ofType(analysis.catalog, domain));
   }
 }
