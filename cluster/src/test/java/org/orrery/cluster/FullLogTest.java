@@ -62,6 +62,64 @@ class FullLogTest {
     }
   }
 
+  @Test
+  void rollbacksToSavepointsNeedNoRoom() {
+    for (int i = 0; i < LENGTHS; i++) {
+      String filler = "x".repeat(200 + 24 * i);
+      Simulation.run(
+          i,
+          (scheduler, clock) -> {
+            unwind(filler, scheduler, clock);
+            return true;
+          });
+    }
+  }
+
+  private static void unwind(String filler, Scheduler scheduler, Clock clock) {
+    var disk = new SimFileStore();
+    try (LocalNode node = TestTables.node(disk, scheduler, clock, CrashWorkload.SMALL)) {
+      TableAccess tables = node.tables();
+      insert(tables, SERIES, batch(inAllShards(0)));
+      Transaction transaction = tables.begin(Isolation.READ_COMMITTED);
+      List<Integer> savepoints = new ArrayList<>();
+      for (int i = 1; i <= OPEN; i++) {
+        transaction.append(SERIES, batch(inAllShards(i)));
+        savepoints.add(transaction.savepoint());
+      }
+      transaction.flush();
+      disk.setVolumeBytes(Long.MAX_VALUE - disk.freeBytes());
+      List<Row> expected = new ArrayList<>(inAllShards(0));
+      while (findsRoom(() -> insert(tables, SERIES, batch(row(0, filler, 0))))) {
+        expected.add(row(0, filler, 0));
+      }
+
+      for (int savepoint : savepoints.reversed()) {
+        for (int i = 0; i < 100; i++) {
+          transaction.rollbackTo(savepoint);
+          transaction.release(transaction.savepoint());
+        }
+      }
+      for (int i = 0; i < 100; i++) {
+        boolean _ =
+            findsRoom(
+                () -> {
+                  transaction.append(SERIES, batch(inAllShards(OPEN + 1)));
+                  var _ = transaction.snapshot();
+                });
+        transaction.rollbackTo(savepoints.getFirst());
+      }
+
+      disk.setVolumeBytes(Long.MAX_VALUE);
+      transaction.commit();
+      expected.addAll(inAllShards(1));
+      assertThat(rows(tables, SERIES)).containsExactlyInAnyOrderElementsOf(expected);
+      try (LocalNode again =
+          TestTables.node(disk.crash(1), scheduler, clock, CrashWorkload.SMALL)) {
+        assertThat(rows(again.tables(), SERIES)).containsExactlyInAnyOrderElementsOf(expected);
+      }
+    }
+  }
+
   /** Returns whether the commit has found room. */
   private static boolean commitAfterUndoneTable(
       boolean isPrepared, String filler, Scheduler scheduler, Clock clock) {

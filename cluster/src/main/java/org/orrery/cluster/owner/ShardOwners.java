@@ -453,8 +453,8 @@ public final class ShardOwners implements AutoCloseable {
         : log.append(shard.group(), entry.build(), Durability.ASYNC);
   }
 
-  /** Proposes a transaction's last entry, for which it has kept room. */
-  public CompletableFuture<Long> end(EntryBuilder entry, KeptRoom room) {
+  /** Proposes such an entry in room that its transaction has kept. */
+  public CompletableFuture<Long> propose(EntryBuilder entry, KeptRoom room) {
     Durability durability = StackRoom.isAmple() ? Durability.STEP : Durability.ASYNC;
     return room.append(shard.group(), entry.build(), durability);
   }

@@ -91,7 +91,7 @@ public final class ClusterTransaction implements Transaction {
             () -> new BulkWrites.Owner(this::stage, window, locks, this::id, savepoints::sub));
     this.ownChunks = new OwnChunks(context, this::change);
     this.router = new BatchRouter(context, locks, ownChunks);
-    this.writeSet = new WriteSet(context, notes);
+    this.writeSet = new WriteSet(context, savepoints, notes);
     TimestampOracle oracle = context.oracle();
     this.snapshots =
         new HeldSnapshots(

@@ -156,7 +156,7 @@ final class CommitProtocol implements AutoCloseable {
     try {
       List<CompletableFuture<Long>> told = new ArrayList<>();
       for (int shard : shards) {
-        told.add(context.shard(shard).end(entry.get(), Objects.requireNonNull(room)));
+        told.add(context.shard(shard).propose(entry.get(), Objects.requireNonNull(room)));
       }
       told.forEach(Proposals::await);
     } catch (OrreryException e) {

@@ -52,6 +52,11 @@ final class Savepoints {
     return Math.max(open.isEmpty() ? 0 : open.getLast(), fences.isEmpty() ? 0 : fences.getLast());
   }
 
+  /** How many savepoints may be rolled back to. */
+  int depth() {
+    return open.size();
+  }
+
   /** Sets a fence and returns its number. */
   int addFence() {
     fences.addLast(++sub);

@@ -1,19 +1,14 @@
 package org.orrery.cluster.txn;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.log.Durability;
-import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.owner.OwnerWrite;
 import org.orrery.cluster.serial.SerialTransaction;
-import org.orrery.cluster.shard.EntryBuilder;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.PreparedTransaction;
 import org.orrery.storage.api.lock.SessionLocks;
@@ -29,6 +24,7 @@ final class WriteSet {
   private final ClusterContext context;
   private final @Nullable SerialTransaction serial;
   private final CommitProtocol protocol;
+  private final StagedSubs subs;
   private final CatalogEdits edits = new CatalogEdits();
 
   /** Shards that hold intents, the first one touched first. */
@@ -42,9 +38,10 @@ final class WriteSet {
    *
    * @param serial the notes of a serializable transaction; null for any other
    */
-  WriteSet(ClusterContext context, @Nullable SerialTransaction serial) {
+  WriteSet(ClusterContext context, Savepoints savepoints, @Nullable SerialTransaction serial) {
     this.context = context;
     this.serial = serial;
+    this.subs = new StagedSubs(context, savepoints);
     this.protocol =
         new CommitProtocol(
             context, serial == null ? context.oracle()::beginCommit : serial::beginCommit);
@@ -58,6 +55,7 @@ final class WriteSet {
   /** A shard is about to get intents. */
   void addShard(int shard) {
     protocol.keepRoom();
+    subs.beforeIntents();
     participants.add(shard);
   }
 
@@ -80,20 +78,12 @@ final class WriteSet {
 
   /** Has the shards make one sub-transaction of all that came after a savepoint. */
   void joinSubs(long transactionId, int savepoint) {
-    proposeToAll(() -> new EntryBuilder(32).joinSubs(transactionId, savepoint));
+    subs.join(transactionId, savepoint, participants);
   }
 
   /** Has the shards hide the intents from a sub-transaction on. */
   void hideSubs(long transactionId, int firstSub) {
-    proposeToAll(() -> new EntryBuilder(32).hideSub(transactionId, firstSub));
-  }
-
-  private void proposeToAll(Supplier<EntryBuilder> entry) {
-    List<CompletableFuture<Long>> proposals = new ArrayList<>();
-    for (int shard : participants) {
-      proposals.add(context.shard(shard).propose(entry.get()));
-    }
-    proposals.forEach(Proposals::await);
+    subs.hide(transactionId, firstSub, participants);
   }
 
   /** Whether rows that were not staged would be all that a commit has to decide on. */
@@ -159,5 +149,6 @@ final class WriteSet {
   /** The transaction has ended or is prepared. */
   void close() {
     protocol.close();
+    subs.close();
   }
 }
