@@ -162,6 +162,13 @@ final class Journal {
     return newest == null ? Members.NONE : newest.getValue();
   }
 
+  /** The members as of an entry; the earliest that are known, if that entry is before them. */
+  Members membersAt(long index) {
+    Map.Entry<Long, Members> then = members.floorEntry(index);
+    then = then == null ? members.firstEntry() : then;
+    return then == null ? Members.NONE : then.getValue();
+  }
+
   /** The index of the entry that names {@link #members}. */
   long membersIndex() {
     return members.isEmpty() ? 0 : members.lastKey();

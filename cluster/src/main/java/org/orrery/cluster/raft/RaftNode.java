@@ -257,15 +257,23 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
 
   private RaftView look(@Nullable Leadership leadership, @Nullable Following following) {
     Members members = journal.members();
+    Members committed = journal.membersAt(seat.commitIndex());
     if (leadership != null) {
       boolean isLeading = appliedIndex >= leadership.firstIndex();
       return new RaftView(
-          seat.term(), seat.name(), true, isLeading, leadership.isServing(), false, members);
+          seat.term(),
+          seat.name(),
+          true,
+          isLeading,
+          leadership.isServing(),
+          false,
+          members,
+          committed);
     }
     String leader = following == null ? null : following.leader();
     boolean isServed = following != null && following.isLeaderServing();
     return new RaftView(
-        seat.term(), leader, false, false, isServed, !consensus.hasFiles(), members);
+        seat.term(), leader, false, false, isServed, !consensus.hasFiles(), members, committed);
   }
 
   private static void release(Deque<Waiter> waiters, long reached, boolean result) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param isServed whether the leader answers clients
  * @param isCopying whether this node must first copy the leader's files
  * @param members as the newest entries name them
+ * @param committedMembers as the entries name them that this node knows to be committed
  */
 public record RaftView(
     long term,
@@ -19,11 +20,12 @@ public record RaftView(
     boolean isLeading,
     boolean isServed,
     boolean isCopying,
-    Members members) {
+    Members members,
+    Members committedMembers) {
 
   /** Before a node has started, and after it has ended. */
   public static final RaftView NONE =
-      new RaftView(0, null, false, false, false, false, Members.NONE);
+      new RaftView(0, null, false, false, false, false, Members.NONE, Members.NONE);
 
   /** The leader with its address; null while that is not known. */
   public @Nullable Peer leaderPeer() {

@@ -26,6 +26,8 @@ import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.NegligentFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
+import org.orrery.cluster.raft.Member;
+import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.replica.SimCluster.Node;
 import org.orrery.cluster.replica.SimCluster.World;
 import org.orrery.storage.api.cluster.NodeStatus;
@@ -172,6 +174,30 @@ class ReplicationSimulationTest {
 
           assertThat(cluster.node("a").view().isLeading()).isTrue();
           assertThat(cluster.node("a").view().term()).isOne();
+        });
+  }
+
+  @Test
+  void aNewcomerIsNamedOnlyOnceItsAdditionCannotBeLost() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, time) -> {
+          Node leader = cluster.node("a");
+          Member newcomer = Member.learner(new Peer("d", "d:1"));
+          isolate(cluster, leader, true);
+
+          assertThat(leader.raft().changeMembers(1, all -> all.with(newcomer))).isTrue();
+          time.sleep(200 * MILLI);
+
+          assertThat(leader.view().members().find("d")).isNotNull();
+          assertThat(leader.view().committedMembers().find("d")).isNull();
+          cluster.await("a successor", () -> cluster.node("b").view().term() > 1);
+          cluster.recover();
+          cluster.resize("d");
+          assertThat(Objects.requireNonNull(cluster.leader()).view().committedMembers().find("d"))
+              .isNotNull();
         });
   }
 

@@ -498,12 +498,15 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     } else {
       standing = view.isLeading() && view.isServed() ? Standing.SERVING : Standing.MEMBER;
     }
+    // A newcomer joins as soon as it is listed. If the next leader lacked that entry, the newcomer
+    // would take itself for removed.
+    List<Peer> members = view.committedMembers().peers();
     return new NodeDescription(
         setup.version(),
         self,
         ballot == null ? 0 : ballot.cluster(),
         standing,
-        view.members().all().isEmpty() ? named : view.members().peers(),
+        members.isEmpty() ? named : members,
         setup.clock().wallMicros(),
         passwords.isKnown());
   }
