@@ -85,7 +85,10 @@ class GrowthIT {
     assertThat(cluster.get("a", "/metrics").body()).contains("orrery_cluster_");
   }
 
-  /** What was set on one leader counts on the next, and a job that has run does not run again. */
+  /**
+   * What was set on one leader counts on the next. A job that has run does not run again, and one
+   * that was running does.
+   */
   private static void handOver(OrreryCluster cluster) throws SQLException {
     var _ = cluster.ask("b", "ALTER SYSTEM SET work_mem = '7MB'");
     var _ =
@@ -99,6 +102,7 @@ class GrowthIT {
             """);
     String succeeded = "SELECT 1 FROM timescaledb_information.job_stats WHERE total_successes = 1";
     OrreryCluster.eventually("the job", () -> !cluster.ask("c", succeeded).isEmpty());
+    var job = new CaughtJob(cluster, "b");
     assertRefused(cluster, "SELECT orrery.remove_node('a')", "55000", "leads");
     assertRefused(cluster, "SELECT orrery.remove_node('b')", "55000", "at least 3");
     assertRefused(cluster, "SELECT orrery.drain('z')", "42704", "does not exist");
@@ -108,6 +112,7 @@ class GrowthIT {
     OrreryCluster.eventually("another leader", () -> !cluster.leader().equals("a"));
     assertThat(cluster.answer("a", "SHOW work_mem")).containsExactly("7MB");
     assertThat(cluster.ask("a", "TABLE runs")).hasSize(1);
+    job.assertGoesOn("0 seconds");
     OrreryCluster.eventually(
         "a heap without the former engine", () -> !cluster.node("a").hasLive(LocalNode.class));
     assertThat(cluster.node(cluster.leader()).hasLive(LocalNode.class)).isTrue();

@@ -59,15 +59,18 @@ class SurvivalIT {
     cluster.awaitWhole();
   }
 
-  private static void freezeLeader(OrreryCluster cluster, Workloads clients) {
+  private static void freezeLeader(OrreryCluster cluster, Workloads clients) throws SQLException {
     String frozen = cluster.leader();
+    var job = new CaughtJob(cluster, cluster.others(frozen).getFirst());
     cluster.node(frozen).freeze();
     int loggedBefore = cluster.log(frozen).length();
     clients.awaitProgress();
     cluster.node(frozen).thaw();
     cluster.awaitWhole();
     assertThat(cluster.log(frozen).substring(loggedBefore))
-        .contains("cluster.resigned", "cluster.stood_still");
+        .contains("cluster.resigned", "cluster.stood_still")
+        .doesNotContain("job.unrecorded");
+    job.assertGoesOn("10 seconds");
   }
 
   private static void emptyLeader(OrreryCluster cluster, Workloads clients) {

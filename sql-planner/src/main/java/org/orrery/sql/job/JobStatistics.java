@@ -126,6 +126,16 @@ public record JobStatistics(Fields<Column> fields) {
             .longer(Column.TOTAL_DURATION_FAILURES, micros);
   }
 
+  /**
+   * The server has ended the run because it stops. That says nothing about the job, so the failure
+   * is none of those in a row, and the job is due at once unless the run has set a time.
+   */
+  public JobStatistics interrupted(long now) {
+    return finished(now, false)
+        .plus(Column.CONSECUTIVE_FAILURES, -1)
+        .withNextStart(nextStart() == NEVER ? now : nextStart());
+  }
+
   private JobStatistics longer(Column column, long micros) {
     return with(column, new Interval(0, 0, fields.interval(column).micros() + micros));
   }

@@ -11,6 +11,9 @@ public final class Schedule {
   /** How long a job that was cut off by a crash is left alone at least. */
   static final long AFTER_CRASH = 5 * 60 * 1_000_000L;
 
+  /** Time for a lost leader to start again, in case it was the job that ended its process. */
+  static final long AFTER_FAILOVER = 10 * 1_000_000L;
+
   /** Failures beyond these do not make the wait longer. */
   private static final int FAILURES_MAX = 20;
 
@@ -88,6 +91,14 @@ public final class Schedule {
   /** The start after a run of which nobody knows how it ended. */
   public long afterCrash(int count, long now, Rng rng) {
     return Math.max(now + AFTER_CRASH, afterFailures(count, now, rng));
+  }
+
+  /**
+   * The start after such a run in a cluster. Leaders are lost for many reasons, so only a job that
+   * is cut off twice in a row is suspected.
+   */
+  public long afterFailover(int count, long now, Rng rng) {
+    return count > 1 ? afterCrash(count, now, rng) : now + AFTER_FAILOVER;
   }
 
   private long micros(Job.Column period) {

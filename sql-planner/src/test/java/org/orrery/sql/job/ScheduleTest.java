@@ -121,6 +121,25 @@ class ScheduleTest {
   }
 
   @Test
+  void onlyAJobThatIsCutOffTwiceInARowRestsLongAfterAFailover() {
+    Schedule schedule = new Schedule(retried(HOUR));
+
+    assertThat(schedule.afterFailover(1, 0, new SimRng(1))).isEqualTo(Schedule.AFTER_FAILOVER);
+    assertThat(schedule.afterFailover(2, 0, new SimRng(1)))
+        .isGreaterThanOrEqualTo(Schedule.AFTER_CRASH);
+  }
+
+  @Test
+  void anInterruptedRunIsDueAtOnceUnlessItHasSetATime() {
+    JobStatistics running = JobStatistics.of(1_000).started(1).finished(2, false).started(5);
+
+    assertThat(running.interrupted(9).nextStart()).isEqualTo(9);
+    assertThat(running.interrupted(9).consecutiveFailures()).isEqualTo(1);
+    assertThat(running.interrupted(9).consecutiveCrashes()).isZero();
+    assertThat(running.withNextStart(20).interrupted(9).nextStart()).isEqualTo(20);
+  }
+
+  @Test
   void aRunIsACrashUntilItHasEnded() {
     JobStatistics running = JobStatistics.of(1_000).started(5);
 

@@ -13,6 +13,7 @@ import org.orrery.sql.job.JobStore;
 import org.orrery.sql.job.Schedule;
 import org.orrery.sql.node.SqlNode;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.storage.api.cluster.ClusterAccess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,12 +26,14 @@ final class JobOutcome {
   private final JobStore store;
   private final Clock clock;
   private final Rng rng;
+  private final ClusterAccess cluster;
 
   JobOutcome(SessionAccess session, SqlNode node) {
     this.session = session;
     this.store = new JobStore(session);
     this.clock = node.clock();
     this.rng = node.rng();
+    this.cluster = node.cluster();
   }
 
   /** A run begins; the job as it is now, empty when it is not to run after all. */
@@ -80,6 +83,17 @@ final class JobOutcome {
     }
   }
 
+  /** A run that began at {@code start}, µs, was ended because the server stops or leads no more. */
+  void interrupted(int id, int processId, long start, OrreryException reason) {
+    Job job = store.locked(id);
+    if (job != null) {
+      long now = clock.wallMicros();
+      store.update(id, each -> each.interrupted(now));
+      store.addRun(job, processId, start, now, reason);
+      LOG.info("job.interrupted job={}", id);
+    }
+  }
+
   /** With the time of the next start, unless the run has set one itself. */
   private JobStatistics scheduled(Job job, JobStatistics ended, long now) {
     if (ended.nextStart() != JobStatistics.NEVER) {
@@ -115,8 +129,12 @@ final class JobOutcome {
       if (job != null) {
         count++;
         long now = clock.wallMicros();
-        long next = new Schedule(job).afterCrash(statistics.consecutiveCrashes(), now, rng);
-        store.update(job.id(), each -> each.crashed(next));
+        var schedule = new Schedule(job);
+        long next =
+            cluster.nodes().size() > 1
+                ? schedule.afterFailover(statistics.consecutiveCrashes(), now, rng)
+                : schedule.afterCrash(statistics.consecutiveCrashes(), now, rng);
+        store.update(job.id(), each -> each.crashed(Math.max(next, each.nextStart())));
         store.addRun(
             job,
             0,

@@ -45,6 +45,7 @@ final class JobRun {
   private volatile Scheduler.@Nullable Task task;
   private volatile @Nullable SqlSession session;
   private volatile @Nullable OrreryException stopReason;
+  private volatile boolean isInterrupted;
   private volatile boolean hasEnded;
 
   /**
@@ -90,6 +91,12 @@ final class JobRun {
     }
   }
 
+  /** Stops it because the server stops, unless it is being stopped for a reason of its own. */
+  void interrupt(OrreryException reason) {
+    isInterrupted = stopReason == null;
+    stop(reason);
+  }
+
   /** Waits for its end. */
   void join() {
     try {
@@ -112,14 +119,20 @@ final class JobRun {
             node,
             database,
             access -> {
-              new JobOutcome(access, node).end(job.id(), processId, start, failure);
+              var outcome = new JobOutcome(access, node);
+              if (failure != null && isInterrupted) {
+                outcome.interrupted(job.id(), processId, start, failure);
+              } else {
+                outcome.end(job.id(), processId, start, failure);
+              }
               return true;
             });
       }
       isRecorded = true;
     } catch (OrreryException e) {
-      LOG.error(
-          "job.unrecorded job={} state={} message={}", job.id(), e.state().code(), e.message());
+      LOG.atLevel(JobScheduler.levelOf(e))
+          .log(
+              "job.unrecorded job={} state={} message={}", job.id(), e.state().code(), e.message());
     } finally {
       hasEnded = true;
       if (isRecorded) {
@@ -159,6 +172,8 @@ final class JobRun {
           String sql = JobCall.of(node.catalog().current(database), current);
           Runnable _ = JobCall.configure(opened.settings(), current);
           opened.simpleQuery(sql, new NoRows());
+          // What is done must not be done again by the next server.
+          return isInterrupted ? null : stopReason;
         }
       } catch (OrreryException e) {
         opened.failed(e);

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.RoleSettingsEntry;
@@ -26,7 +27,7 @@ import org.orrery.sql.session.JobControl;
 import org.orrery.sql.session.SessionAccess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.spi.LoggingEventBuilder;
+import org.slf4j.event.Level;
 
 /**
  * Runs jobs when they are due, each at most once at a time. It looks at the jobs when it is woken,
@@ -146,7 +147,7 @@ public final class JobScheduler implements JobControl, AutoCloseable {
       try {
         prepare(ofNode, database);
       } catch (OrreryException e) {
-        logOf(e)
+        LOG.atLevel(levelOf(e))
             .log(
                 "jobs.start.failed database={} state={} message={}",
                 database.name(),
@@ -193,7 +194,8 @@ public final class JobScheduler implements JobControl, AutoCloseable {
     } finally {
       lock.unlock();
     }
-    end(runs);
+    runs.forEach(run -> run.stop(terminated()));
+    runs.forEach(JobRun::join);
   }
 
   @Override
@@ -214,7 +216,7 @@ public final class JobScheduler implements JobControl, AutoCloseable {
     return run.key().databaseOid() == databaseOid;
   }
 
-  /** Ends all runs and starts no others. */
+  /** Ends all runs and starts no others. The next scheduler repeats these runs at once. */
   @Override
   public void close() {
     List<JobRun> runs;
@@ -226,12 +228,7 @@ public final class JobScheduler implements JobControl, AutoCloseable {
     } finally {
       lock.unlock();
     }
-    end(runs);
-  }
-
-  private static void end(List<JobRun> runs) {
-    OrreryException reason = terminated();
-    runs.forEach(run -> run.stop(reason));
+    runs.forEach(run -> run.interrupt(terminated()));
     runs.forEach(JobRun::join);
   }
 
@@ -311,16 +308,24 @@ public final class JobScheduler implements JobControl, AutoCloseable {
           : null;
     } catch (OrreryException e) {
       if (e.state() != SqlState.INVALID_CATALOG_NAME) {
-        logOf(e).log("jobs.look.failed state={} message={}", e.state().code(), e.message());
+        LOG.atLevel(levelOf(e))
+            .log("jobs.look.failed state={} message={}", e.state().code(), e.message());
         setAlarm(ofNode, ofNode.clock().wallMicros() + SLEEP_MICROS_MAX);
       }
       return null;
     }
   }
 
-  /** A node that stops, or leads no more, needs nobody's help: the next one runs the jobs. */
-  private static LoggingEventBuilder logOf(OrreryException error) {
-    return error.state() == SqlState.ADMIN_SHUTDOWN ? LOG.atDebug() : LOG.atError();
+  /**
+   * A node that stops, or leads no more, needs nobody's help: the next one runs the jobs. Nor does
+   * a database that was dropped.
+   */
+  static Level levelOf(OrreryException error) {
+    boolean isHarmless =
+        error.state() == SqlState.ADMIN_SHUTDOWN
+            || error.state() == SqlState.INVALID_CATALOG_NAME
+            || DiskErrors.isTakenOver(error);
+    return isHarmless ? Level.DEBUG : Level.ERROR;
   }
 
   private boolean isAnotherLookWanted() {
