@@ -86,6 +86,26 @@ public final class BytesVector extends Vector {
     }
   }
 
+  /**
+   * Lets go of shared bytes that are more than the first {@code rowCount} rows have, by copying the
+   * rows' values. Setting a value would copy all shared bytes. No value may be packed.
+   */
+  public void unshare(int rowCount) {
+    long total = isDataShared ? bytesOf(null, 0, rowCount) : dataUsed;
+    if (total >= dataUsed) {
+      return;
+    }
+    var own = new BytesVector(rowCount);
+    own.gather(this, null, 0, rowCount, 0);
+    System.arraycopy(own.offsets, 0, offsets, 0, rowCount);
+    System.arraycopy(own.lengths, 0, lengths, 0, rowCount);
+    data = own.data;
+    dataUsed = own.dataUsed;
+    isDataShared = false;
+    dictionary = null;
+    codes = null;
+  }
+
   /** Appends the bytes of a row that is not NULL. */
   public void writeTo(int row, ByteSink sink) {
     sink.writeBytes(data(), offsets()[row], lengths()[row]);

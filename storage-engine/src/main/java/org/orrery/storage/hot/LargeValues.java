@@ -76,10 +76,15 @@ final class LargeValues {
       return;
     }
     if (wanted != null) {
+      boolean isFirst = true;
       for (int i = 0; i < wanted.count(); i++) {
         int row = wanted.positions()[i];
         PackedBytes value = get(from + row);
         if (value != null) {
+          if (isFirst) {
+            target.unshare(count);
+            isFirst = false;
+          }
           set(value, target, row);
         }
       }
@@ -92,8 +97,8 @@ final class LargeValues {
     while (end < all.count && all.rows[end] < from + count) {
       total += copiedBytes(all.bytes[end++]);
     }
-    if (total > 0) {
-      target.makeRoom(total);
+    if (end > first) {
+      makeRoom(target, count, total);
     }
     for (int i = first; i < end; i++) {
       set(all.bytes[i], target, all.rows[i] - from);
@@ -109,17 +114,29 @@ final class LargeValues {
       return;
     }
     long total = 0;
+    boolean hasAny = false;
     for (int i = from; i < from + count; i++) {
-      total += copiedBytes(get(rows[i]));
+      PackedBytes value = get(rows[i]);
+      hasAny |= value != null;
+      total += copiedBytes(value);
     }
-    if (total > 0) {
-      target.makeRoom(total);
+    if (!hasAny) {
+      return;
     }
+    makeRoom(target, count, total);
     for (int i = 0; i < count; i++) {
       PackedBytes value = get(rows[from + i]);
       if (value != null) {
         set(value, target, i);
       }
+    }
+  }
+
+  /** The vector may share the small values of a whole slab, which are not to be copied. */
+  private static void makeRoom(BytesVector target, int rowCount, long more) {
+    target.unshare(rowCount);
+    if (more > 0) {
+      target.makeRoom(more);
     }
   }
 

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
+import org.orrery.data.RowSelection;
 
 class BytesColumnTest {
 
@@ -46,6 +49,31 @@ class BytesColumnTest {
       assertThat(text(single, 0)).isEqualTo(expected.get(chosen[i]));
       assertThat(text(gathered, i)).isEqualTo(expected.get(chosen[i]));
     }
+  }
+
+  @Test
+  void readingALargeValueDoesNotCopyTheSmallValuesOfOtherRows() {
+    var column = new BytesColumn(1);
+    var row = new BytesVector(1);
+    for (int i = 0; i < 2000; i++) {
+      row.clear();
+      row.setString(0, String.valueOf(i).repeat(i == 7 ? LargeValues.BYTES_MIN : 100));
+      column.append(i, row, null, 0, 1);
+    }
+    var gathered = new BytesVector(2);
+    var block = new BytesVector(10);
+    var chosen = new BytesVector(10);
+
+    column.gather(new int[] {7, 3}, 0, 2, gathered);
+    column.read(0, 10, block);
+    column.read(0, 10, new RowSelection(new int[] {3, 7}, 2), chosen);
+
+    assertThat(Arrays.asList(text(gathered, 0), text(block, 7), text(chosen, 7)))
+        .containsOnly("7".repeat(LargeValues.BYTES_MIN));
+    assertThat(Arrays.asList(text(gathered, 1), text(block, 3), text(chosen, 3)))
+        .containsOnly("3".repeat(100));
+    assertThat(List.of(gathered, block, chosen))
+        .allSatisfy(each -> assertThat(each.retainedBytes()).isLessThan(20_000));
   }
 
   private static String value(Random random, int largeOneIn) {
