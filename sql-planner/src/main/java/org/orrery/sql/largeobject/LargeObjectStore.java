@@ -134,6 +134,17 @@ final class LargeObjectStore {
         .toList();
   }
 
+  /** The bytes of one page; none if it is missing. */
+  private byte[] page(int oid, long number) {
+    var rows =
+        run(
+            "SELECT data FROM pg_toast.large_object_page WHERE loid = $1 AND page = $2",
+            List.of(OID, INT4),
+            Integer.toUnsignedLong(oid),
+            number);
+    return rows.isEmpty() ? new byte[0] : bytes(rows.getFirst().getFirst());
+  }
+
   /** Length in bytes. Only the last page's data is read. */
   long size(int oid) {
     var last =
@@ -181,8 +192,7 @@ final class LargeObjectStore {
       long number = (offset + done) / PAGE_BYTES;
       int at = (int) ((offset + done) % PAGE_BYTES);
       int count = Math.min(PAGE_BYTES - at, bytes.length - done);
-      List<Page> before = at == 0 && count == PAGE_BYTES ? List.of() : pages(oid, number, number);
-      byte[] old = before.isEmpty() ? new byte[0] : before.getFirst().data();
+      byte[] old = count == PAGE_BYTES ? new byte[0] : page(oid, number);
       byte[] page = Arrays.copyOf(old, Math.max(old.length, at + count));
       System.arraycopy(bytes, done, page, at, count);
       put(oid, number, page);
@@ -209,10 +219,8 @@ final class LargeObjectStore {
     }
     long number = length / PAGE_BYTES;
     int rest = (int) (length % PAGE_BYTES);
-    List<Page> last = rest == 0 ? List.of() : pages(oid, number, number);
     if (rest > 0) {
-      byte[] old = last.isEmpty() ? new byte[0] : last.getFirst().data();
-      put(oid, number, Arrays.copyOf(old, rest));
+      put(oid, number, Arrays.copyOf(page(oid, number), rest));
     }
     removePages(oid, rest == 0 ? number : number + 1);
   }
