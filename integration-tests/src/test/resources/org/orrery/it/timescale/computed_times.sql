@@ -55,6 +55,22 @@ SELECT condition, excluded('m', condition) FROM unnest(ARRAY[
 --> extract(epoch FROM time) > 1e400 | 0 chunks, 0 rows
 --> timestamptz '2026-04-09' - time < '178000000 years' | 0 chunks, 480 rows
 --> time + NULL::interval > now() | 20 chunks, 0 rows
+-- A subquery that bounds the time fails only for a row, follows outer rows, and runs once.
+SELECT count(*) FROM m WHERE value < 0 AND (SELECT time FROM m) - time < '2 hours';
+--> (count int8)
+--> 0
+SELECT count(*) FROM m WHERE (SELECT time FROM m) - time < '2 hours';
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT value, (SELECT count(*) FROM m WHERE (SELECT max(time) FROM m AS n WHERE n.value <= o.value) - time BETWEEN '0' AND '3 hours')
+FROM m AS o WHERE value IN (1, 100, 400) ORDER BY 1;
+--> (value int4, count int8)
+--> 1 | 2
+--> 100 | 4
+--> 400 | 4
+CREATE SEQUENCE calls;
+SELECT count(*), max(nextval('calls')) FROM m WHERE (SELECT timestamptz '2026-04-09' + nextval('calls') * interval '0') - time < '2 hours';
+--> (count int8, max int8)
+--> 1 | 2
 SELECT count(*) FROM m WHERE time AT TIME ZONE 'Nowhere' > '2026-04-08';
 --> ERROR | 22023 | time zone "Nowhere" not recognized
 

@@ -150,7 +150,7 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
 
   /** Values of outer rows are left out: joins have their own ways with such conditions. */
   private static boolean isGiven(Expr value) {
-    return Exprs.isKnownAtStart(value) && Exprs.isFixed(value);
+    return Exprs.isKnownAtStart(value) && !Exprs.has(value, node -> node instanceof Expr.Outer);
   }
 
   private static boolean isPositive(Expr factor) {
