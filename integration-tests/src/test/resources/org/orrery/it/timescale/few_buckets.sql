@@ -37,6 +37,61 @@ GROUP BY place, key ORDER BY place;
 --> time_bucket('6 hours', time)::date | t | t
 --> date_trunc('year', time)::date | t | f
 --> (time AT TIME ZONE ('UTC+' || value))::date | t | f
+-- Numbers and shifted times as keys, of groups and of single rows.
+SELECT key, bool_and(first.answer = every.answer) AS right, bool_and(first.rows_read < 12000) AS few
+FROM unnest(ARRAY[
+    'extract(epoch FROM time)',
+    $$(date_part('epoch', time) * 1000)::bigint$$,
+    'to_timestamp(floor(extract(epoch FROM time) / 3600) * 3600)',
+    $$time_bucket('1 hour', time) + '30 minutes'$$,
+    $$date_trunc('day', time, 'Europe/Berlin')$$,
+    $$date_trunc('hour', time AT TIME ZONE 'Europe/Berlin') AT TIME ZONE 'Europe/Berlin'$$,
+    'extract(epoch FROM time) * -1',
+    '1e12 / extract(epoch FROM time)',
+    $$time + '1 month'$$,
+    $$date_trunc('hour', time, NULL)$$]) WITH ORDINALITY k (key, place),
+  unnest('{ASC,USING >}'::text[]) direction,
+  unnest(ARRAY['SELECT %s, sum(value) FROM m GROUP BY 1', 'SELECT %s, value FROM m']) form,
+  work_of(format(form || ' ORDER BY 1 %s, 2 LIMIT 3', key, direction), 'm') first,
+  work_of(format('WITH g AS MATERIALIZED (' || form || ') SELECT * FROM g ORDER BY 1 %s, 2 LIMIT 3', key, direction), 'm') every
+GROUP BY place, key ORDER BY place;
+--> (key text, right bool, few bool)
+--> extract(epoch FROM time) | t | t
+--> (date_part('epoch', time) * 1000)::bigint | t | t
+--> to_timestamp(floor(extract(epoch FROM time) / 3600) * 3600) | t | t
+--> time_bucket('1 hour', time) + '30 minutes' | t | t
+--> date_trunc('day', time, 'Europe/Berlin') | t | t
+--> date_trunc('hour', time AT TIME ZONE 'Europe/Berlin') AT TIME ZONE 'Europe/Berlin' | t | t
+--> extract(epoch FROM time) * -1 | t | f
+--> 1e12 / extract(epoch FROM time) | t | f
+--> time + '1 month' | t | f
+--> date_trunc('hour', time, NULL) | t | f
+-- A subquery's one value bounds a computed time.
+SELECT answer, rows_read < 12000 AS few
+FROM unnest(ARRAY[
+    $$(SELECT max(time) FROM m) - time < '1 hour'$$,
+    'extract(epoch FROM time) > (SELECT extract(epoch FROM max(time)) - 3600 FROM m)',
+    $$(SELECT max(time) FROM m WHERE false) - time < '1 hour'$$]) condition,
+  work_of('SELECT count(*) FROM m WHERE ' || condition, 'm');
+--> (answer text, few bool)
+--> {(4)} | t
+--> {(4)} | t
+--> {(0)} | t
+-- No expression sees a part of a group.
+SELECT time_bucket('1 day', time) FROM m WHERE time >= '2024-03-01Z' AND time < '2024-10-28Z'
+GROUP BY 1 HAVING 1 / (count(*) / 96) = 1 ORDER BY 1 DESC LIMIT 2;
+--> (time_bucket timestamptz)
+--> 2024-10-27 00:00:00+00
+--> 2024-10-26 00:00:00+00
+-- Clocks went back across midnight, so a day's first minute came before the last hour of the day before.
+CREATE TABLE midnight (time timestamptz NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'time', tsdb.chunk_interval = '100 days');
+INSERT INTO midnight SELECT timestamptz '2010-11-07 02:30:30Z' + i * interval '15 minutes' FROM generate_series(-17000, 10) i;
+--> 17011 rows
+SET TimeZone = 'America/St_Johns';
+SELECT date_trunc('day', time), count(*) FROM midnight WHERE time < '2010-11-10 07:20Z' GROUP BY 1 ORDER BY 1 DESC LIMIT 1;
+--> (date_trunc timestamptz, count int8)
+--> 2010-11-07 00:00:00-03:30 | 8
+SET TimeZone = 'UTC';
 -- The newest local times come before the clocks went back.
 SELECT date_trunc('minute', time AT TIME ZONE 'Europe/Berlin'), count(*) FROM m WHERE time <= '2024-10-27 01:00Z' GROUP BY 1 ORDER BY 1 DESC LIMIT 4;
 --> (date_trunc timestamp, count int8)

@@ -1,23 +1,22 @@
 package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
-import org.orrery.data.Interval;
 import org.orrery.data.LongVector;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -30,17 +29,17 @@ import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
-import org.orrery.sql.function.kernel.Timestamps;
+import org.orrery.sql.exec.sort.ValueOrder;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
-import org.orrery.storage.api.schema.TableSchema;
 
 /**
- * The newest or oldest groups of a hypertable grouped by time, such as the last five minutes.
- * Groups a short time at the end first, and a longer one until there are enough groups that nothing
- * before can belong to. If the first such time has no group, as the future of the newest chunk has
- * none, it begins anew at the first row.
+ * The first rows of a sort by a {@link RisingKey}, such as a hypertable's last five minutes,
+ * grouped or not. Runs the input for a short time at the end first, and for a longer one until
+ * there are enough rows that nothing before can beat or belong to. If the first such time gives no
+ * row, as the future of the newest chunk gives none, it begins anew at the first row.
  */
 public final class TimedGroups implements Operator {
 
@@ -52,68 +51,60 @@ public final class TimedGroups implements Operator {
   /** Each try reads the joined tables anew, so they must be so many times smaller. */
   private static final int JOINED_SHARE = 32;
 
-  /** More than a zone's clocks go back: of instants so far apart, local times are in order. */
-  private static final long CLOCK_MICROS = 26 * Timestamps.HOUR;
-
   private final PhysicalPlan.Sort sort;
-  private final PhysicalPlan.HashAggregate groups;
+  private final RisingKey key;
   private final PhysicalPlan.TableScan scan;
   private final int rowsNeeded;
   private final Operators factory;
   private final int timeColumn;
-  private final int key;
+  private final ValueOrder order;
   private final Supplier<Operator> whole;
   private @Nullable Operator instead;
   private RowStore.@Nullable Reader found;
 
   private TimedGroups(
       PhysicalPlan.Sort sort,
-      PhysicalPlan.HashAggregate groups,
-      PhysicalPlan.TableScan scan,
+      RisingKey key,
       int rowsNeeded,
       Operators factory,
-      int timeColumn,
-      int key,
       Supplier<Operator> whole) {
     this.key = key;
     this.whole = whole;
     this.sort = sort;
-    this.groups = groups;
-    this.scan = scan;
+    this.scan = key.scan();
     this.rowsNeeded = rowsNeeded;
     this.factory = factory;
-    this.timeColumn = timeColumn;
+    this.timeColumn = key.timeColumn();
+    SortKey first = sort.keys().getFirst();
+    this.order = ValueOrder.of(sort.types().get(first.column()), first.lessThan());
   }
 
   /**
-   * The first rows of a sort, in order; null when it is not over groups of time.
+   * The first rows of a sort, in order; null when its first key does not rise with a time.
    *
-   * @param whole makes what groups all rows
+   * @param whole makes what reads all rows
    */
   public static @Nullable Operator of(
       PhysicalPlan.Sort sort, int rowsNeeded, Operators factory, Supplier<Operator> whole) {
+    int column = sort.keys().getFirst().column();
+    RisingKey key = rowsNeeded == 0 ? null : RisingKey.of(sort.input(), column, factory);
+    if (key == null) {
+      return null;
+    }
     PhysicalPlan.HashAggregate groups = groups(sort.input());
-    int key = groups == null ? -1 : keyOf(sort.input(), sort.keys().getFirst().column());
-    PhysicalPlan.TableScan scan = groups == null ? null : scanOf(groups.input());
-    if (groups == null || scan == null || key < 0 || key >= groups.keys().size()) {
-      return null;
-    }
-    TableSchema.Partitioning partitioning = scan.table().partitioning();
-    int time = timeOf(groups.input(), groups.keys().get(key));
-    if (partitioning == null
-        || time < 0
-        || scan.columns().get(time) != scan.table().indexOf(partitioning.timeColumnId())
-        || groups.groupingSets().size() != 1
-        || rowsNeeded == 0
-        || !Plans.isRepeatable(groups.input())
-        // Over joins, an index finds the first values of the time itself.
-        || (Pipelines.scan(groups.input()) == null
-            && !KeySources.of(groups.input(), groups.keys().get(key)).isEmpty())) {
-      return null;
-    }
-    return new TimedGroups(sort, groups, scan, rowsNeeded, factory, time, key, whole);
+    boolean hasBetterWay =
+        groups == null
+            // An index has the order of the time, and perhaps that of an expression.
+            ? key.isTime() || !key.scan().indexes().kept().isEmpty()
+            // Over joins, an index finds the first values of the time itself.
+            : Pipelines.scan(groups.input()) == null
+                && !KeySources.of(sort.input(), column).isEmpty();
+    return hasBetterWay || !Plans.isRepeatable(groups == null ? sort.input() : groups.input())
+        ? null
+        : new TimedGroups(sort, key, rowsNeeded, factory, whole);
   }
 
+  /** The groups that a plan filters and projects; null when it does something else. */
   private static PhysicalPlan.@Nullable HashAggregate groups(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.HashAggregate aggregate -> aggregate;
@@ -123,115 +114,13 @@ public final class TimedGroups implements Operator {
     };
   }
 
-  /** The scan below filters, projections and joins that look its rows up in single tables. */
-  private static PhysicalPlan.@Nullable TableScan scanOf(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.TableScan scan -> scan;
-      case PhysicalPlan.Filter filter -> scanOf(filter.input());
-      case PhysicalPlan.Project project -> scanOf(project.input());
-      case PhysicalPlan.HashJoin join
-          when !join.kind().keepsRight() && Pipelines.scan(join.right()) != null ->
-          scanOf(join.left());
-      default -> null;
-    };
-  }
-
-  /** The column of the groups that a column above them is; -1 when it is something else. */
-  private static int keyOf(PhysicalPlan plan, int column) {
-    return switch (plan) {
-      case PhysicalPlan.Project project ->
-          project.expressions().get(column) instanceof Expr.Input(int index, var _)
-              ? keyOf(project.input(), index)
-              : -1;
-      case PhysicalPlan.Filter filter -> keyOf(filter.input(), column);
-      default -> column;
-    };
-  }
-
-  /**
-   * The column of the scan that a column of its chain is, or is rounded down from, so that it falls
-   * only with a zone's clocks while the other rises; -1 when it is something else.
-   */
-  private static int timeOf(PhysicalPlan plan, int column) {
-    return switch (plan) {
-      case PhysicalPlan.Filter filter -> timeOf(filter.input(), column);
-      case PhysicalPlan.HashJoin join ->
-          column < join.left().types().size() ? timeOf(join.left(), column) : -1;
-      case PhysicalPlan.Project project ->
-          source(project.expressions().get(column)) instanceof Expr.Input(int index, var _)
-              ? timeOf(project.input(), index)
-              : -1;
-      default -> Pipelines.scanColumn(plan, column);
-    };
-  }
-
-  /** The time that an expression rounds or makes local, perhaps in several steps. */
-  private static Expr source(Expr key) {
-    if (key instanceof Expr.Call call) {
-      if (roundsDown(call)) {
-        return source(call.arguments().get(1));
-      }
-      if (isCalendarStep(call)) {
-        return source(call.arguments().getLast());
-      }
-    }
-    return key;
-  }
-
-  /** Whether a call gives the date or the local time of its last argument. */
-  private static boolean isCalendarStep(Expr.Call call) {
-    List<Expr> arguments = call.arguments();
-    return Oids.isBuiltIn(call.function().oid())
-        && switch (call.function().name()) {
-          case "date" -> true;
-          case "timezone" -> call.type() == BuiltinTypes.TIMESTAMP && isGiven(arguments.getFirst());
-          default -> false;
-        };
-  }
-
-  /** Whether the key of a column of the chain counts in days or in local time. */
-  private static boolean isOfCalendar(PhysicalPlan plan, int column) {
-    if (plan instanceof PhysicalPlan.Project project) {
-      Expr key = project.expressions().get(column);
-      return Exprs.has(key, node -> node instanceof Expr.Call call && isCalendarStep(call))
-          || isOfCalendar(project.input(), ((Expr.Input) source(key)).index());
-    }
-    return !(plan instanceof PhysicalPlan.TableScan)
-        && isOfCalendar(Plans.inputs(plan).getFirst(), column);
-  }
-
-  /** Whether a call rounds its second argument, in the same way for all rows. */
-  private static boolean roundsDown(Expr.Call call) {
-    List<Expr> arguments = call.arguments();
-    boolean isRounding =
-        switch (call.function().name()) {
-          case "date_trunc" -> arguments.size() == 2;
-          case "date_bin", "time_bucket" -> true;
-          default -> false;
-        };
-    return isRounding
-        && Oids.isBuiltIn(call.function().oid())
-        && call.type().kind() == PhysicalKind.LONG
-        && arguments.get(1).type().kind() == PhysicalKind.LONG
-        && isGiven(arguments.getFirst())
-        && arguments.stream().skip(2).allMatch(each -> isGiven(each) && hasNoMonths(each));
-  }
-
-  private static boolean isGiven(Expr argument) {
-    return Exprs.isSameForAllRows(argument) && Exprs.isFixed(argument);
-  }
-
-  /** An offset of months moves the last days of a month to one day, and so changes their order. */
-  private static boolean hasNoMonths(Expr argument) {
-    return argument instanceof Expr.Constant(var value, var _)
-        ? !(value instanceof Interval offset) || offset.months() == 0
-        : argument.type().kind() != PhysicalKind.INTERVAL;
-  }
-
   private @Nullable RowStore first() {
     ScanSplits splits = TableScanOperator.splits(scan, factory);
     long rowCount = rowCount(splits);
     if (splits.request() == null || rowCount < ROWS_MIN || joinedRows() > rowCount / JOINED_SHARE) {
+      return null;
+    }
+    if (groups(sort.input()) == null && findsFew()) {
       return null;
     }
     long start = Long.MAX_VALUE;
@@ -241,13 +130,26 @@ public final class TimedGroups implements Operator {
       start = Math.min(start, chunk.rangeStart());
       end = Math.max(end, chunk.rangeEnd() - 1);
     }
+    // Fewer rows than a batch are read no faster. Groups begin by their own width.
+    double rowsTried =
+        groups(sort.input()) == null ? Batch.ROWS_MAX + 2.0 * rowsNeeded : rowsNeeded;
+    long lengthMin = (long) (((double) end - start) / rowCount * rowsTried);
     for (ColumnRange range : splits.request().ranges()) {
       if (range.column() == scan.columns().get(timeColumn)) {
         start = range.low() instanceof Long low ? Math.max(start, low) : start;
         end = range.high() instanceof Long high ? Math.min(end, high) : end;
       }
     }
-    return within(start, end, /* isAtRow= */ false);
+    return within(start, end, lengthMin, /* isAtRow= */ false);
+  }
+
+  /** Whether the scan looks up a rare value, which each try would look up again. */
+  private boolean findsFew() {
+    return scan.bounds().stream()
+            .anyMatch(
+                each ->
+                    each.comparison() == Comparison.EQUAL || each.comparison() == Comparison.ANY)
+        && !factory.findsMany(scan);
   }
 
   private static long rowCount(ScanSplits splits) {
@@ -257,7 +159,7 @@ public final class TimedGroups implements Operator {
   /** How many rows the joined tables have. */
   private long joinedRows() {
     long rows = 0;
-    for (PhysicalPlan link : Pipelines.links(groups.input())) {
+    for (PhysicalPlan link : Pipelines.links(sort.input())) {
       if (link instanceof PhysicalPlan.HashJoin join) {
         PhysicalPlan.TableScan joined = Objects.requireNonNull(Pipelines.scan(join.right()));
         rows += rowCount(TableScanOperator.splits(joined, factory));
@@ -269,36 +171,43 @@ public final class TimedGroups implements Operator {
   /**
    * The first rows of the sort, whose input lies between two times; null when all are to be read.
    *
+   * @param lengthMin the shortest time that is worth a try
    * @param isAtRow whether a row has the time at which the order begins
    */
-  private @Nullable RowStore within(long start, long end, boolean isAtRow) {
+  private @Nullable RowStore within(long start, long end, long lengthMin, boolean isAtRow) {
     boolean isDescending = sort.keys().getFirst().isDescending();
     long all = end - start;
     if (all <= 0 || start == Long.MIN_VALUE) {
       return null;
     }
     long from = isDescending ? end : start;
-    boolean isOfCalendar = isOfCalendar(groups.input(), groups.keys().get(key));
-    long margin =
-        isOfCalendar && scan.columnTypes().get(timeColumn) == BuiltinTypes.TIMESTAMPTZ
-            ? CLOCK_MICROS
-            : 0;
-    long length =
-        isOfCalendar ? calendarWidth(from, all, isDescending) : width(start, end, isDescending);
-    for (length =
-            Math.multiplyHigh(length, rowsNeeded + 1L) != 0 ? all : length * (rowsNeeded + 1L);
+    long margin = key.margin(start, end);
+    long width =
+        key.isRoundedTime() ? width(start, end, isDescending) : otherWidth(from, all, isDescending);
+    // Without groups, the rows of one key may be enough.
+    long keyCount = groups(sort.input()) == null ? 1 : rowsNeeded + 1L;
+    for (long length = Math.max(lengthMin, width > all / keyCount ? all : width * keyCount);
         length > 0 && length < all / GROWTH - margin;
         length *= GROWTH) {
       long edge = isDescending ? from - length : from + length;
-      RowStore found = first(isDescending ? edge - margin : edge + margin, isDescending);
-      if (found.rowCount() >= rowsNeeded && isBeyond(found, key(new long[] {edge})[0])) {
+      Vector ofEdge = keysOf(edge);
+      if (ofEdge == null) {
+        return null;
+      }
+      RowStore found =
+          first(isDescending ? edge - margin : edge + margin, ofEdge.get(0), isDescending);
+      if (found.rowCount() >= rowsNeeded) {
         return found;
       }
       if (found.rowCount() == 0 && !isAtRow) {
         Long time = firstTime();
         return time == null
             ? found
-            : within(isDescending ? start : time, isDescending ? time : end, /* isAtRow= */ true);
+            : within(
+                isDescending ? start : time,
+                isDescending ? time : end,
+                lengthMin,
+                /* isAtRow= */ true);
       }
     }
     return null;
@@ -306,8 +215,8 @@ public final class TimedGroups implements Operator {
 
   /** The time of the scan's first row in the sort's direction; null when it has no row. */
   private @Nullable Long firstTime() {
-    SortKey key = sort.keys().getFirst();
-    var byTime = new SortKey(timeColumn, key.lessThan(), key.isDescending(), key.isDescending());
+    boolean isDescending = sort.keys().getFirst().isDescending();
+    var byTime = new SortKey(timeColumn, earlier(), isDescending, isDescending);
     var one = new Expr.Constant(1L, BuiltinTypes.INT8);
     var first =
         new PhysicalPlan.Limit(new PhysicalPlan.Sort(scan, List.of(byTime)), null, one, List.of());
@@ -317,36 +226,44 @@ public final class TimedGroups implements Operator {
     }
   }
 
+  /** Compares two times, which are longs whatever their type. */
+  private FunctionDef earlier() {
+    return factory.context().session(ScanSpread.class).builtins().functions("int8lt").getFirst();
+  }
+
   /** No less than the time that a whole group at one end of {@code [start, end]} takes. */
   private long width(long start, long end, boolean isDescending) {
     // The group at the end is cut, but its key says where it begins and the one before ends.
-    long begin = key(new long[] {isDescending ? end : start})[0];
-    long from = isDescending ? Math.max(start + 1, begin) - 1 : begin;
-    var times = new long[Long.SIZE - Long.numberOfLeadingZeros(end - start)];
-    for (int i = 0; i < times.length; i++) {
-      long step = 1L << i;
+    if (!(keysOf(isDescending ? end : start) instanceof LongVector begin)) {
+      return end - start;
+    }
+    long from = isDescending ? Math.max(start + 1, begin.getLong(0)) - 1 : begin.getLong(0);
+    var times = new long[Long.SIZE - Long.numberOfLeadingZeros(end - start) + 1];
+    times[0] = from;
+    for (int i = 1; i < times.length; i++) {
+      long step = 1L << (i - 1);
       times[i] = isDescending ? from - Math.min(step, from - start) : from + step;
     }
-    long[] keys = key(times);
-    long own = key(new long[] {from})[0];
-    int first = 0;
-    while (first < keys.length - 1 && keys[first] == own) {
-      first++;
+    Vector keys = keysOf(times);
+    for (int i = 1; keys != null && i < times.length; i++) {
+      if (order.compare(keys, i, keys, 0) != 0) {
+        return 1L << (i - 1);
+      }
     }
-    return 1L << first;
+    return end - start;
   }
 
   /** The same for keys that are no times of the column: a length that spans a whole group. */
-  private long calendarWidth(long from, long all, boolean isDescending) {
+  private long otherWidth(long from, long all, boolean isDescending) {
     var times = new long[Long.SIZE - Long.numberOfLeadingZeros(all) + 1];
     times[0] = from;
     for (int i = 1; i < times.length; i++) {
       long step = 1L << (i - 1);
       times[i] = isDescending ? from - step : from + step;
     }
-    long[] keys = key(times);
-    for (int i = 2; i < keys.length; i++) {
-      if (keys[i - 1] != keys[0] && keys[i] != keys[i - 1]) {
+    Vector keys = keysOf(times);
+    for (int i = 2; keys != null && i < times.length; i++) {
+      if (order.compare(keys, i - 1, keys, 0) != 0 && order.compare(keys, i, keys, i - 1) != 0) {
         return 1L << (i - 1);
       }
     }
@@ -354,56 +271,23 @@ public final class TimedGroups implements Operator {
   }
 
   /**
-   * What rows of some times are grouped by. If a time has no key, as at the end of a type's range,
-   * each gets one that no group is beyond. The error comes again if a row has such a time.
+   * The keys of some times; null if they are NULL or one has none, as at the end of a type's range.
+   * The error comes again if a row has such a time.
    */
-  private long[] key(long[] times) {
-    var columns = new Vector[scan.columns().size()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = Vector.allocate(scan.columnTypes().get(i).kind(), times.length);
-      columns[i].setAllNull(times.length);
-    }
-    var values = new LongVector(times.length);
-    System.arraycopy(times, 0, values.values(), 0, times.length);
-    columns[timeColumn] = values;
-    var rows = new Batch(columns, times.length);
+  private @Nullable Vector keysOf(long... times) {
     try {
-      Vector keys = keyOf(groups.input(), groups.keys().get(key), rows);
-      return Arrays.copyOf(((LongVector) keys).values(), times.length);
+      Vector keys = key.of(times);
+      return IntStream.range(0, times.length).anyMatch(keys::isNull) ? null : keys;
     } catch (OrreryException e) {
       if (!ValueErrors.isOfValue(e)) {
         throw e;
       }
-      var keys = new long[times.length];
-      Arrays.fill(keys, sort.keys().getFirst().isDescending() ? Long.MAX_VALUE : Long.MIN_VALUE);
-      return keys;
+      return null;
     }
   }
 
-  private Vector keyOf(PhysicalPlan plan, int column, Batch rows) {
-    return switch (plan) {
-      case PhysicalPlan.Filter filter -> keyOf(filter.input(), column, rows);
-      case PhysicalPlan.HashJoin join -> keyOf(join.left(), column, rows);
-      case PhysicalPlan.Project project ->
-          switch (project.expressions().get(column)) {
-            case Expr.Input(int index, var _) -> keyOf(project.input(), index, rows);
-            case Expr.Call call -> {
-              var inputs = new Vector[project.input().types().size()];
-              int time = ((Expr.Input) source(call)).index();
-              inputs[time] = keyOf(project.input(), time, rows);
-              yield factory
-                  .expressions()
-                  .compile(call)
-                  .evaluate(new Batch(inputs, rows.rowCount()), null, rows.rowCount());
-            }
-            default -> rows.column(timeColumn);
-          };
-      default -> rows.column(timeColumn);
-    };
-  }
-
-  /** The first rows of the sort over what lies between a time and the end. */
-  private RowStore first(long edge, boolean isDescending) {
+  /** The first rows of the sort, of those between a time and the end that come before a key. */
+  private RowStore first(long edge, @Nullable Object lastKey, boolean isDescending) {
     Comparison side = isDescending ? Comparison.GREATER : Comparison.LESS;
     List<Bound> bounds = new ArrayList<>(scan.bounds());
     Expr.Constant value = new Expr.Constant(edge, scan.columnTypes().get(timeColumn));
@@ -412,13 +296,18 @@ public final class TimedGroups implements Operator {
     List<Expr> pair = List.of(new Expr.Input(timeColumn, value.type()), value);
     var conditions = new ArrayList<Expr>();
     conditions.add(
-        new Expr.Call(
-            sort.keys().getFirst().lessThan(),
-            isDescending ? pair.reversed() : pair,
-            BuiltinTypes.BOOL));
+        new Expr.Call(earlier(), isDescending ? pair.reversed() : pair, BuiltinTypes.BOOL));
     conditions.addAll(scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter()));
     Expr filter = conditions.size() == 1 ? conditions.getFirst() : new Expr.And(conditions);
-    PhysicalPlan input = with(sort.input(), scan.withBounds(bounds).withFilter(filter));
+    // The time cuts the group of the last key, and an expression might fail on a part of a group.
+    Expr own = key.lowest().key();
+    List<Expr> keys = List.of(own, new Expr.Constant(lastKey, own.type()));
+    Expr isBefore =
+        new Expr.Call(
+            sort.keys().getFirst().lessThan(),
+            isDescending ? keys.reversed() : keys,
+            BuiltinTypes.BOOL);
+    PhysicalPlan input = with(sort.input(), scan.withBounds(bounds).withFilter(filter), isBefore);
     var rows = new RowStore(sort.types());
     try (var top =
         new TopOperator(factory.create(input), sort, rowsNeeded, factory.context(), null)) {
@@ -429,41 +318,30 @@ public final class TimedGroups implements Operator {
     return rows;
   }
 
-  /** The same plan over another scan. */
-  private PhysicalPlan with(PhysicalPlan plan, PhysicalPlan.TableScan newScan) {
-    PhysicalPlan other = changed(plan, newScan);
+  /** The same plan over another scan, with a condition on its {@link RisingKey#lowest} level. */
+  @SuppressWarnings("ReferenceEquality") // The level is a place in the plan.
+  private PhysicalPlan with(PhysicalPlan plan, PhysicalPlan.TableScan newScan, Expr condition) {
+    PhysicalPlan other =
+        plan == scan
+            ? newScan
+            : over(plan, with(Plans.inputs(plan).getFirst(), newScan, condition));
     PlanMeasures measures = factory.context().measures();
     if (measures != null) {
       measures.join(other, plan);
     }
-    return other;
+    return plan == key.lowest().plan() ? new PhysicalPlan.Filter(other, condition) : other;
   }
 
-  private PhysicalPlan changed(PhysicalPlan plan, PhysicalPlan.TableScan newScan) {
+  private static PhysicalPlan over(PhysicalPlan plan, PhysicalPlan input) {
     return switch (plan) {
-      case PhysicalPlan.Project project ->
-          new PhysicalPlan.Project(with(project.input(), newScan), project.expressions());
-      case PhysicalPlan.Filter filter ->
-          new PhysicalPlan.Filter(with(filter.input(), newScan), filter.condition());
-      case PhysicalPlan.HashJoin join -> join.with(with(join.left(), newScan), join.right());
-      case PhysicalPlan.HashAggregate aggregate ->
+      case PhysicalPlan.Project project -> new PhysicalPlan.Project(input, project.expressions());
+      case PhysicalPlan.Filter filter -> new PhysicalPlan.Filter(input, filter.condition());
+      case PhysicalPlan.HashJoin join -> join.with(input, join.right());
+      case PhysicalPlan.HashAggregate groups ->
           new PhysicalPlan.HashAggregate(
-              with(aggregate.input(), newScan),
-              aggregate.keys(),
-              aggregate.groupingSets(),
-              aggregate.calls());
-      default -> newScan;
+              input, groups.keys(), groups.groupingSets(), groups.calls());
+      default -> throw Invariant.broken("a key rises through " + plan.getClass().getSimpleName());
     };
-  }
-
-  /** Whether the last row is of a group that no row before the edge belongs to. */
-  private boolean isBeyond(RowStore rows, long edge) {
-    SortKey key = sort.keys().getFirst();
-    int last = rowsNeeded - 1;
-    Vector keys = rows.columnOf(last, key.column());
-    long found = ((LongVector) keys).getLong(RowStore.positionOf(last));
-    return !keys.isNull(RowStore.positionOf(last))
-        && (key.isDescending() ? found > edge : found < edge);
   }
 
   @Override
