@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.rows;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -30,10 +31,17 @@ public final class PagedColumn {
   /** Codes cost time for each position of the target, so fewer rows than this part are copied. */
   private static final int SPARSE_DIVISOR = 16;
 
+  /** Strings of this length are worth a look whether the pages hold few of them, many times. */
+  private static final int LONG_STRING_BYTES = 128;
+
+  /** Such strings become a dictionary at once if each stands for so many rows, on average. */
+  private static final int ROWS_A_RUN_MIN = 16;
+
   private final Vector[] pages;
   private final int rowCount;
   private final boolean mayHaveNulls;
   private final AtomicLong readsBeforeCodes;
+  private final AtomicBoolean hasLookedForRuns = new AtomicBoolean();
   private volatile @Nullable Coded coded;
 
   private record Coded(Dictionary dictionary, int[] codes) {}
@@ -130,6 +138,11 @@ public final class PagedColumn {
       int from = rows[i] & POSITION_MASK;
       bytes += page.isNull(from) ? 0 : page.lengths()[from];
     }
+    if (bytes > (long) LONG_STRING_BYTES * count
+        && !hasLookedForRuns.getAndSet(true)
+        && hasFewRuns()) {
+      coded = interned();
+    }
     target.expect(bytes);
     for (int i = 0; i < count; i++) {
       var page = (BytesVector) page(rows[i]);
@@ -146,16 +159,44 @@ public final class PagedColumn {
     if (coded == null) {
       long left = readsBeforeCodes.addAndGet(-readCount);
       if (left <= 0 && left + readCount > 0 && Vector.retainedBytes(pages) <= CODED_BYTES_MAX) {
-        var strings = new BytesInterner();
-        var codes = new int[rowCount];
-        for (int row = 0; row < rowCount; row++) {
-          var page = (BytesVector) page(row);
-          int position = row & POSITION_MASK;
-          codes[row] = page.isNull(position) ? 0 : strings.id(page, position, false, true);
-        }
-        coded = new Coded(strings.dictionary(), codes);
+        coded = interned();
       }
     }
     return coded;
+  }
+
+  /** Whether most rows share the string of the row before, as those of a constant do. */
+  private boolean hasFewRuns() {
+    long runs = 0;
+    long bytes = 0;
+    for (int row = 0; row < rowCount; row++) {
+      var page = (BytesVector) page(row);
+      int position = row & POSITION_MASK;
+      if (!page.isNull(position) && !repeats(page, position)) {
+        bytes += page.lengths()[position];
+        if (++runs * ROWS_A_RUN_MIN > rowCount || bytes > CODED_BYTES_MAX) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private static boolean repeats(BytesVector page, int position) {
+    return position > 0 && !page.isNull(position - 1) && page.repeats(position);
+  }
+
+  private Coded interned() {
+    var strings = new BytesInterner();
+    var codes = new int[rowCount];
+    for (int row = 0; row < rowCount; row++) {
+      var page = (BytesVector) page(row);
+      int position = row & POSITION_MASK;
+      if (!page.isNull(position)) {
+        codes[row] =
+            repeats(page, position) ? codes[row - 1] : strings.id(page, position, false, true);
+      }
+    }
+    return new Coded(strings.dictionary(), codes);
   }
 }
