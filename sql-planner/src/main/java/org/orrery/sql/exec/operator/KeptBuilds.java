@@ -1,9 +1,13 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.IdentityHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.join.JoinBuild;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -14,6 +18,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TurnedJoins;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.sql.function.FunctionDef;
 
 /**
  * The hash tables and rows of joins that run again and again, as in a recursion or a subquery,
@@ -38,6 +43,9 @@ final class KeptBuilds {
 
   /** The same with a subquery or a nested loop. */
   private static final double LOOP_COST = 1_000;
+
+  /** Storage counts so many rows in about the time of a run. */
+  private static final int FEW_ROWS = 1_024;
 
   private static final double NEVER = Double.POSITIVE_INFINITY;
 
@@ -158,13 +166,11 @@ final class KeptBuilds {
     }
     double rows =
         switch (plan) {
-          case PhysicalPlan.TableScan scan ->
-              context.access().rowsEstimate(scan.table().storageId());
+          case PhysicalPlan.TableScan scan -> rowsRead(scan);
           case PhysicalPlan.SystemScan _ -> SYSTEM_ROWS;
-          case PhysicalPlan.FunctionScan _,
-              PhysicalPlan.ProjectSet _,
-              PhysicalPlan.RecursiveUnion _ ->
-              ofOtherRows;
+          case PhysicalPlan.FunctionScan scan -> giveParts(scan.calls()) ? 0 : ofOtherRows;
+          case PhysicalPlan.ProjectSet sets -> giveParts(sets.calls()) ? 0 : ofOtherRows;
+          case PhysicalPlan.RecursiveUnion _ -> ofOtherRows;
           default -> 0;
         };
     for (PhysicalPlan input : Plans.inputs(plan)) {
@@ -183,6 +189,33 @@ final class KeptBuilds {
       }
     }
     return rows * factor;
+  }
+
+  /** A table's rows, unless storage finds only a few for the scan's own bounds. */
+  private double rowsRead(PhysicalPlan.TableScan scan) {
+    double rows = context.access().rowsEstimate(scan.table().storageId());
+    try {
+      return rows > FEW_ROWS && !Plans.hasSubqueries(scan) && factory.findsAtMost(scan, FEW_ROWS)
+          ? FEW_ROWS
+          : rows;
+    } catch (OrreryException e) {
+      // A bound fails, which counts only for a run that reads the scan.
+      if (ValueErrors.isOfValue(e)) {
+        return NEVER;
+      }
+      throw e;
+    }
+  }
+
+  /** Whether calls only take values apart, as {@code unnest} does, so that their rows end soon. */
+  private static boolean giveParts(List<Expr.Call> calls) {
+    return calls.stream()
+        .map(Expr.Call::function)
+        .allMatch(
+            function ->
+                Oids.isBuiltIn(function.oid())
+                    && function.volatility() == FunctionDef.Volatility.IMMUTABLE
+                    && !function.name().equals("generate_series"));
   }
 
   private static boolean callsRoutine(Expr node) {
