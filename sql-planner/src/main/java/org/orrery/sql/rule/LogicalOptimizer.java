@@ -172,7 +172,8 @@ public final class LogicalOptimizer {
   private static RelNode rewrite(RelNode plan, PlanContext context) {
     RelNode optimized = opened(plan, context);
     // On their way down, conditions have taken in the constant columns and the rows of views.
-    RelNode decided = ConstantConditions.decided(RowFields.taken(optimized), context);
+    RelNode decided =
+        Negations.moved(ConstantConditions.decided(RowFields.taken(optimized), context), context);
     if (!decided.equals(optimized)) {
       optimized = opened(decided, context);
     }

@@ -140,6 +140,21 @@ public final class PlanContext {
     return Oids.isBuiltIn(function.oid()) && "<>".equals(catalog.functions().symbol(function));
   }
 
+  /**
+   * The built-in comparison of the same types as another, by its symbol; null unless both go by one
+   * total order.
+   */
+  @Nullable FunctionDef sibling(FunctionDef comparison, String symbol) {
+    List<SqlType> compared = comparison.argumentTypes();
+    if (!Oids.isBuiltIn(comparison.oid())
+        || (ordering(comparison) == null && !isInequality(comparison))
+        || !compared.stream().allMatch(ScanOrder::isRanged)) {
+      return null;
+    }
+    FunctionDef found = find(symbol, compared.getFirst(), compared.getLast());
+    return found != null && Oids.isBuiltIn(found.oid()) ? found : null;
+  }
+
   /** {@code operand op ANY (array)} or {@code op ALL (array)}. */
   public Expr quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll) {
     SqlType element = Objects.requireNonNull(array.type().element());
