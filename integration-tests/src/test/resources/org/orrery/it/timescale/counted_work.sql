@@ -688,3 +688,22 @@ SELECT answer, rows_read < 200 AS few FROM work_of($$SELECT count(*), sum(id) FR
   ('s' || g)::char(4) AS code FROM generate_series(1, 60) g) wanted USING (hall, code)$$, 'seats');
 --> (answer text, few bool)
 --> {"(59,184527)"} | t
+
+-- A subquery that asks for a key and a range for many outer rows reads its table once.
+CREATE TABLE steps (id int PRIMARY KEY, walker int, at int);
+CREATE INDEX ON steps (walker, at);
+INSERT INTO steps SELECT g, g % 50, g / 50 FROM generate_series(0, 1999) g;
+--> 2000 rows
+SELECT answer, scans < 100 AS few FROM work_of($$SELECT sum((SELECT count(*) FROM steps b
+  WHERE b.walker = a.walker AND b.at BETWEEN a.at - 2 AND a.at)) FROM steps a$$, 'steps');
+--> (answer text, few bool)
+--> {(5850)} | t
+SELECT answer, scans < 100 AS few FROM work_of($$SELECT sum((SELECT b.at FROM steps b WHERE b.walker = a.walker
+  ORDER BY abs(b.at - a.at) LIMIT 1)) FROM steps a$$, 'steps');
+--> (answer text, few bool)
+--> {(39000)} | t
+-- A join in a subquery keeps an input whose arrays are taken apart.
+SELECT answer, scans < 200 AS few FROM work_of($$SELECT count(*) FROM generate_series(1, 600) g, unnest(ARRAY[g, -g]) e
+  JOIN (SELECT DISTINCT unnest(ARRAY[id, at]) AS e FROM steps WHERE walker = 4) x USING (e)$$, 'steps');
+--> (answer text, few bool)
+--> {(50)} | t

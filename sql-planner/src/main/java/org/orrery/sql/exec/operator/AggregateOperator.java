@@ -167,6 +167,11 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     if (listed != null) {
       return read(listed);
     }
+    if (filters.isEmpty()
+        && !EdgeRows.areRepeated(plan, factory)
+        && factory.isInKeptRange(plan.input())) {
+      return read(factory.create(plan.input()));
+    }
     Operator edges = EdgeRows.of(plan, factory, summaries != null);
     if (edges != null) {
       return aggregate(edges, newGroupings(), 0);

@@ -65,6 +65,12 @@ final class EdgeRows implements Operator {
     return new EdgeRows(orders);
   }
 
+  /** Whether a subquery finds each of the rows in an order that it keeps for all outer rows. */
+  static boolean areRepeated(PhysicalPlan.HashAggregate plan, OperatorFactory factory) {
+    List<PhysicalPlan.Sort> sorts = plan.keys().isEmpty() ? factory.edges(plan) : List.of();
+    return !sorts.isEmpty() && sorts.stream().allMatch(sort -> factory.orderOfEdge(sort) != null);
+  }
+
   /** The sorts whose first rows the aggregates need; none when they need other rows too. */
   static List<PhysicalPlan.Sort> sorts(PhysicalPlan.HashAggregate plan) {
     var sorts = new ArrayList<PhysicalPlan.Sort>();

@@ -55,6 +55,7 @@ import org.orrery.sql.exec.top.AnyRow;
 import org.orrery.sql.exec.top.NearestRows;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.RepeatedOrder;
+import org.orrery.sql.exec.top.RepeatedRanges;
 import org.orrery.sql.exec.top.SettledClock;
 import org.orrery.sql.exec.top.SettledOrder;
 import org.orrery.sql.exec.top.TimedGroups;
@@ -98,6 +99,9 @@ public final class OperatorFactory implements Operators {
 
   /** By the node itself: {@link #findsMany}. */
   private @Nullable IdentityHashMap<PhysicalPlan, Boolean> counted;
+
+  /** By the node itself, with the rows that each has read for all outer rows. */
+  private @Nullable IdentityHashMap<PhysicalPlan, RepeatedRanges> ranges;
 
   private @Nullable KeptBuilds builds;
 
@@ -220,8 +224,7 @@ public final class OperatorFactory implements Operators {
   private Operator operator(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.Values values -> new ValuesOperator(values, expressions);
-      case PhysicalPlan.TableScan scan ->
-          new TableScanOperator(scan, this, TableScanOperator.splits(scan, this));
+      case PhysicalPlan.TableScan scan -> scan(scan);
       case PhysicalPlan.SystemScan scan -> new SystemScanOperator(scan, this, List.of());
       case PhysicalPlan.FunctionScan scan -> new FunctionScanOperator(scan, this);
       case PhysicalPlan.Filter filter ->
@@ -257,7 +260,7 @@ public final class OperatorFactory implements Operators {
 
   @Override
   public Operator anyRow(PhysicalPlan plan) {
-    Operator first = pieces == null ? AnyRow.of(plan, this) : null;
+    Operator first = pieces == null && !isInKeptRange(plan) ? AnyRow.of(plan, this) : null;
     return first == null ? create(plan) : first;
   }
 
@@ -480,11 +483,38 @@ public final class OperatorFactory implements Operators {
 
   /** The same for the first row of a sort, if the row around says where it begins; else null. */
   @Nullable Operator firstBeyond(PhysicalPlan.Sort sort) {
-    RepeatedOrder order =
-        context.isParallelSafe()
-            ? null
-            : orders.computeIfAbsent(sort, _ -> RepeatedOrder.ofEdge(sort, this));
+    RepeatedOrder order = orderOfEdge(sort);
     return order == null ? null : order.start();
+  }
+
+  /** What the starts of {@link #firstBeyond} share; null when they share nothing. */
+  @Nullable RepeatedOrder orderOfEdge(PhysicalPlan.Sort sort) {
+    return context.isParallelSafe()
+        ? null
+        : orders.computeIfAbsent(sort, _ -> RepeatedOrder.ofEdge(sort, this));
+  }
+
+  private Operator scan(PhysicalPlan.TableScan scan) {
+    RepeatedRanges kept = ranges(scan);
+    Operator rows = kept == null ? null : kept.start();
+    return rows != null
+        ? rows
+        : new TableScanOperator(scan, this, TableScanOperator.splits(scan, this));
+  }
+
+  /** Whether {@link #create} finds the rows of a chain over a scan in memory, and they are few. */
+  boolean isInKeptRange(PhysicalPlan plan) {
+    RepeatedRanges kept = ranges(plan);
+    return kept != null && kept.isReady();
+  }
+
+  private @Nullable RepeatedRanges ranges(PhysicalPlan plan) {
+    PhysicalPlan.TableScan scan = context.isParallelSafe() ? null : Pipelines.scan(plan);
+    if (scan == null || scan.bounds().isEmpty()) {
+      return null;
+    }
+    ranges = ranges == null ? new IdentityHashMap<>(1) : ranges;
+    return ranges.computeIfAbsent(scan, _ -> new RepeatedRanges(plan, scan, this));
   }
 
   /** The hash tables that serve several runs of their joins. */
@@ -549,6 +579,13 @@ public final class OperatorFactory implements Operators {
   }
 
   private Operator topOfSort(PhysicalPlan.Sort sort, int rows) {
+    // No index has the order of a value that is computed, such as a distance from the row around.
+    boolean isComputed =
+        !sort.keys().isEmpty()
+            && Pipelines.scanColumn(sort.input(), sort.keys().getFirst().column()) < 0;
+    if (isComputed && isInKeptRange(sort.input())) {
+      return new TopOperator(create(sort.input()), sort, rows, context, null);
+    }
     Operator groups = TimedGroups.of(sort, rows, this, () -> topOfAll(sort, rows));
     if (groups != null) {
       return groups;

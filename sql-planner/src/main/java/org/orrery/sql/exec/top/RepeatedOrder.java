@@ -4,14 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
-import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
@@ -24,10 +22,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
-import org.orrery.sql.exec.rows.KeyTable;
-import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
@@ -52,13 +47,7 @@ public final class RepeatedOrder {
   /** The least number of starts where storage knows the rows. */
   private static final int STARTS_MIN_KNOWN = 4;
 
-  /** Rows of a table that are read and sorted in the time of one start in one chunk, roughly. */
-  private static final int ROWS_PER_START = 1024;
-
-  /** The same where a start reads an index of a plain table. */
-  private static final int ROWS_PER_LOOKUP = 256;
-
-  /** The same for each chunk where a start merges the chunks' indexes. */
+  /** Rows that are read and sorted while a start merges the index of one more chunk, roughly. */
   private static final int ROWS_PER_MERGED_CHUNK = 64;
 
   /** The same where only the first rows of keys are looked for, which later queries find kept. */
@@ -74,11 +63,11 @@ public final class RepeatedOrder {
   private final PhysicalPlan.Sort sort;
   private final PhysicalPlan.TableScan scan;
   private final Operators factory;
-  private final List<Integer> keyColumns = new ArrayList<>();
-  private final List<Bound> keyBounds = new ArrayList<>();
+  private final OuterBounds bounds;
+  private final List<Integer> keyColumns;
 
   /** Bounds of the first column that rows are sorted by. */
-  private final List<Bound> edges = new ArrayList<>();
+  private final List<Bound> edges;
 
   private long starts;
   private long startsMin = -1;
@@ -109,18 +98,9 @@ public final class RepeatedOrder {
     this.sort = sort;
     this.scan = scan;
     this.factory = factory;
-    for (Bound bound : scan.bounds()) {
-      int column = scan.columns().indexOf(bound.column());
-      if (column < 0 || !readsAround(bound.value())) {
-        continue;
-      }
-      if (bound.comparison() == Comparison.EQUAL && !keyColumns.contains(column)) {
-        keyColumns.add(column);
-        keyBounds.add(bound);
-      } else if (bound.comparison() != Comparison.ANY && column == sortColumn(0)) {
-        edges.add(bound);
-      }
-    }
+    this.bounds = new OuterBounds(scan);
+    this.keyColumns = bounds.keyColumns();
+    this.edges = bounds.edges(sortColumn(0));
     isHopeless =
         keyColumns.size() + edges.size() == 0
             || scan.withRowIds()
@@ -165,10 +145,6 @@ public final class RepeatedOrder {
     return Pipelines.scanColumn(sort.input(), sort.keys().get(key).column());
   }
 
-  private static boolean readsAround(Expr expression) {
-    return Exprs.has(expression, each -> each instanceof Expr.Outer);
-  }
-
   private static boolean isFixed(@Nullable Expr expression) {
     return expression == null
         || expression instanceof Expr.Constant
@@ -210,21 +186,22 @@ public final class RepeatedOrder {
     readSkipped();
     if (startsMin < 0 && starts >= STARTS_MIN) {
       long rows = 0;
-      List<Split> chunks = TableScanOperator.splits(alone(), factory).all();
+      List<Split> chunks = TableScanOperator.splits(bounds.alone(), factory).all();
       for (Split split : chunks) {
         rows += split.rowsEstimate();
       }
       long opened = opensAllChunks() ? Math.max(1, chunks.size()) : 1;
       boolean isMerged =
           opensAllChunks() && FewRows.leadsOrder(scan.table(), scan.columns().get(sortColumn(0)));
-      int rowsAChunk = isMerged ? ROWS_PER_MERGED_CHUNK : ROWS_PER_START;
-      startsMin = STARTS_MIN + rows / (isLookup() ? ROWS_PER_LOOKUP : rowsAChunk * opened);
+      int rowsAChunk = isMerged ? ROWS_PER_MERGED_CHUNK : OuterBounds.ROWS_PER_START;
+      startsMin =
+          STARTS_MIN + rows / (isLookup() ? OuterBounds.ROWS_PER_LOOKUP : rowsAChunk * opened);
       if (scan.table().partitioning() != null && keyColumns.isEmpty() && !isMerged) {
         startsMin = Math.min(startsMin, STARTS_MIN + STARTS_A_CHUNK * chunks.size());
       }
     }
     if (groups == null && startsMin >= 0 && (starts >= startsMin || hasFewRows())) {
-      groups = read(TableScanOperator.splits(alone(), factory), Long.MAX_VALUE);
+      groups = read(TableScanOperator.splits(bounds.alone(), factory), Long.MAX_VALUE);
       isHopeless = groups == null;
     }
     if (groups == null) {
@@ -244,13 +221,7 @@ public final class RepeatedOrder {
       return false;
     }
     startOfCounting = 2 * starts;
-    PhysicalPlan.TableScan alone = alone();
-    if (alone.bounds().isEmpty()) {
-      return false;
-    }
-    ScanSplits splits = TableScanOperator.splits(alone, factory);
-    return splits.all().size() <= starts
-        && new FewRows(factory.context().access()).hasAtMost(splits, starts * ROWS_PER_LOOKUP);
+    return bounds.hasFewRows(starts, factory);
   }
 
   /** Whether neither the order nor the row around spares a start any chunk of a hypertable. */
@@ -262,19 +233,17 @@ public final class RepeatedOrder {
     int time = scan.table().indexOf(partitioning.timeColumnId());
     return scan.columns().get(sortColumn(0)) != time
         && scan.bounds().stream()
-            .noneMatch(bound -> bound.column() == time && readsAround(bound.value()));
+            .noneMatch(bound -> bound.column() == time && OuterBounds.readsAround(bound.value()));
   }
 
   private boolean isLookup() {
-    return scan.table().partitioning() == null
-        && (keyBounds.isEmpty() ? edges : keyBounds)
-            .stream().anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()));
+    return bounds.isLookup(edges);
   }
 
   /** Whether each chunk finds a key's rows, and storage may not know which ones pass the filter. */
   private boolean isFilteredLookup() {
-    return alone().filter() != null
-        && keyBounds.stream().anyMatch(each -> FewRows.leadsOrder(scan.table(), each.column()));
+    return bounds.alone().filter() != null
+        && keyBounds().stream().anyMatch(each -> FewRows.leadsOrder(scan.table(), each.column()));
   }
 
   /**
@@ -331,14 +300,14 @@ public final class RepeatedOrder {
     return columns;
   }
 
-  /** The scan {@link #alone}, told that the first row of each value is enough. */
+  /** The scan {@link OuterBounds#alone}, told that the first row of each value is enough. */
   private PhysicalPlan toldOfValues() {
     if (sort.keys().size() == 1) {
-      return FirstOfKeys.anyRow(alone(), keysAndEdge());
+      return FirstOfKeys.anyRow(bounds.alone(), keysAndEdge());
     }
     SortKey key = sort.keys().get(1);
     return FirstOfKeys.below(
-        alone(), keysAndEdge(), sortColumn(1), key.isDescending(), key.nullsFirst());
+        bounds.alone(), keysAndEdge(), sortColumn(1), key.isDescending(), key.nullsFirst());
   }
 
   /**
@@ -376,12 +345,12 @@ public final class RepeatedOrder {
 
   /** The bounds that say which values of the row around the keys must have. */
   public List<Bound> keyBounds() {
-    return keyBounds;
+    return bounds.keyBounds();
   }
 
   /** The scan's conditions that read the row around. */
   public List<Expr> conditionsOnAround() {
-    return conditions().stream().filter(RepeatedOrder::readsAround).toList();
+    return bounds.conditionsOnAround();
   }
 
   /** Whether the first row of a group is all that anybody wants of it. */
@@ -399,71 +368,26 @@ public final class RepeatedOrder {
     return request == null || request.firstOf() == null ? null : splits;
   }
 
-  /** The scan {@link #alone}, told that the first row of each key is enough. */
+  /** The scan {@link OuterBounds#alone}, told that the first row of each key is enough. */
   private PhysicalPlan.TableScan told() {
     SortKey key = sort.keys().getFirst();
     return (PhysicalPlan.TableScan)
-        FirstOfKeys.below(alone(), keyColumns, sortColumn(0), key.isDescending(), key.nullsFirst());
-  }
-
-  private List<Expr> conditions() {
-    Expr filter = scan.filter();
-    return filter == null ? List.of() : Exprs.conjuncts(filter);
-  }
-
-  /** The scan without conditions on the row around. */
-  private PhysicalPlan.TableScan alone() {
-    List<Bound> bounds =
-        scan.bounds().stream().filter(bound -> !readsAround(bound.value())).toList();
-    List<Expr> own = conditions().stream().filter(each -> !readsAround(each)).toList();
-    return new PhysicalPlan.TableScan(
-        scan.table(),
-        scan.columns(),
-        scan.columnTypes(),
-        bounds,
-        own.isEmpty() ? null : own.size() == 1 ? own.getFirst() : new Expr.And(own),
-        scan.chunks(),
-        false);
+        FirstOfKeys.below(
+            bounds.alone(), keyColumns, sortColumn(0), key.isDescending(), key.nullsFirst());
   }
 
   /** All rows, grouped and sorted; null when they are too many, do not fit or raise an error. */
   private @Nullable Groups read(ScanSplits splits, long rowsMax) {
-    PhysicalPlan.TableScan alone = alone();
-    QueryMemory.Share memory = factory.context().shareOfExecution("A sort");
-    var rows = new RowStore(scan.columnTypes());
-    try (var input = new TableScanOperator(alone, factory, splits)) {
-      for (Batch batch = input.next(); batch != null; batch = input.next()) {
-        factory.context().checkCancelled();
-        rows.append(batch);
-        memory.set(rows.retainedBytes() + 4L * Integer.BYTES * rows.rowCount());
-        if (memory.isTight() || rows.rowCount() > rowsMax) {
-          memory.close();
-          return null;
-        }
-      }
-    } catch (OrreryException e) {
-      memory.close();
-      // A plain run fails too if a row around leads it to that value.
-      if (ValueErrors.isOfValue(e)) {
-        return null;
-      }
-      throw e;
-    }
-    return new Groups(rows);
+    RowStore rows = bounds.read(splits, rowsMax, factory);
+    return rows == null ? null : new Groups(rows);
   }
 
   /** The table's rows by group and order, and the range that belongs to the current outer row. */
   private final class Groups {
     private final ExecutionContext context = factory.context();
     private final RowStore rows;
-    private final KeyTable keys;
-    private final int[] order;
-
-    /** Where each group begins in {@link #order}, and the last ends. */
-    private final int[] starts;
-
-    private final List<Evaluator> keyValues = compile(keyBounds);
-    private final List<Evaluator> edgeValues = compile(edges);
+    private final KeyGroups groups;
+    private final List<Evaluator> edgeValues = KeyGroups.compile(edges, factory);
     private final RowOrder byFirst;
     private final Source source = new Source();
     private final Operator chain = Pipelines.over(sort.input(), factory, source);
@@ -472,54 +396,20 @@ public final class RepeatedOrder {
 
     Groups(RowStore rows) {
       this.rows = rows;
-      this.keys = new KeyTable(keyColumns.stream().map(scan.columnTypes()::get).toList());
       List<SortKey> sortKeys = scanOrder();
       List<SqlType> types = scan.columnTypes();
       this.byFirst = new RowOrder(sortKeys.subList(0, 1), types);
       int[] sorted = SortedRows.sort(rows, new RowOrder(sortKeys, types)).order();
-      int[] numbers = numbers();
-      this.starts = new int[Math.max(1, keys.count()) + 1];
-      for (int number : numbers) {
-        starts[number + 1]++;
-      }
-      for (int i = 1; i < starts.length; i++) {
-        starts[i] += starts[i - 1];
-      }
-      int[] next = starts.clone();
-      this.order = new int[sorted.length];
-      for (int row : sorted) {
-        order[next[numbers[row]]++] = row;
-      }
+      this.groups = new KeyGroups(rows, sorted, bounds, factory);
       this.offset = LimitOperator.rowsSkipped(limit, factory.expressions());
       this.fetch = LimitOperator.rowsNeeded(limit, factory.expressions());
     }
 
-    private List<Evaluator> compile(List<Bound> bounds) {
-      return factory.expressions().compileAll(bounds.stream().map(Bound::value).toList());
-    }
-
-    /** The group of each row. */
-    private int[] numbers() {
-      var numbers = new int[rows.rowCount()];
-      if (keyColumns.isEmpty()) {
-        return numbers;
-      }
-      var ofPage = new int[Batch.ROWS_MAX];
-      int row = 0;
-      RowStore.Reader reader = rows.reader();
-      for (Batch page = reader.next(); page != null; page = reader.next()) {
-        keys.assign(page.columns(keyColumns), null, page.size(), ofPage);
-        System.arraycopy(ofPage, 0, numbers, row, page.size());
-        row += page.size();
-      }
-      return numbers;
-    }
-
     /** Turns to the rows for the row around that is bound now. */
     void begin() {
-      int group = group();
-      int from = group < 0 ? 0 : starts[group];
-      int to = group < 0 ? 0 : starts[group + 1];
+      int group = groups.current();
+      int from = groups.start(group);
+      int to = groups.end(group);
       for (int i = 0; i < edges.size(); i++) {
         Object value = ExpressionCompiler.evaluateOnce(edgeValues.get(i));
         if (value == null) {
@@ -551,32 +441,13 @@ public final class RepeatedOrder {
       Invariant.check(chain.rewind(), "filters and projections can start over");
     }
 
-    /** The group of the keys' present values; -1 when there is none. */
-    private int group() {
-      if (keyColumns.isEmpty()) {
-        return 0;
-      }
-      var values = new Vector[keyColumns.size()];
-      for (int i = 0; i < values.length; i++) {
-        Object value = ExpressionCompiler.evaluateOnce(keyValues.get(i));
-        if (value == null) {
-          return -1;
-        }
-        values[i] = Vector.allocate(scan.columnTypes().get(keyColumns.get(i)).kind(), 1);
-        values[i].set(0, value);
-      }
-      var number = new int[1];
-      keys.find(values, null, 1, number);
-      return number[0];
-    }
-
     /** The first of some rows that does not come before a value, or comes behind it. */
     private int place(int from, int to, Vector[] bound, boolean isBehind) {
       int low = from;
       int high = to;
       while (low < high) {
         int middle = (low + high) >>> 1;
-        int row = order[middle];
+        int row = groups.order()[middle];
         int compared = byFirst.compare(rows.pageOf(row), RowStore.positionOf(row), bound, 0);
         if (compared < 0 || (isBehind && compared == 0)) {
           low = middle + 1;
@@ -606,13 +477,10 @@ public final class RepeatedOrder {
         if (count <= 0) {
           return null;
         }
-        Vector[] columns = VectorCopy.allocate(rows.types(), count);
-        for (int column = 0; column < columns.length; column++) {
-          rows.gather(column, order, next, count, columns[column]);
-        }
+        Batch batch = groups.batch(groups.order(), next, count);
         next += count;
         size = Math.min(Batch.ROWS_MAX, 4 * size);
-        return new Batch(columns, count);
+        return batch;
       }
 
       /** {@link #begin} has said which rows come next. */

@@ -1,0 +1,115 @@
+package org.orrery.sql.exec.top;
+
+import java.util.List;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.VectorCopy;
+
+/** A scan's rows, grouped by the columns that must be equal to values of the row around. */
+final class KeyGroups {
+
+  /** Stands for a key that no row has. */
+  static final int NONE = -1;
+
+  private final RowStore rows;
+  private final List<Integer> keyColumns;
+  private final List<SqlType> keyTypes;
+  private final KeyTable keys;
+  private final List<Evaluator> keyValues;
+  private final int[] order;
+
+  /** Where each group begins in {@link #order}, and the last ends. */
+  private final int[] starts;
+
+  /** Groups some rows of a store; each group keeps their order. */
+  KeyGroups(RowStore rows, int[] sorted, OuterBounds bounds, Operators factory) {
+    this.rows = rows;
+    this.keyColumns = bounds.keyColumns();
+    this.keyTypes = keyColumns.stream().map(rows.types()::get).toList();
+    this.keys = new KeyTable(keyTypes);
+    this.keyValues = compile(bounds.keyBounds(), factory);
+    int[] numbers = numbers();
+    this.starts = new int[Math.max(1, keys.count()) + 1];
+    for (int row : sorted) {
+      starts[numbers[row] + 1]++;
+    }
+    for (int i = 1; i < starts.length; i++) {
+      starts[i] += starts[i - 1];
+    }
+    int[] next = starts.clone();
+    this.order = new int[sorted.length];
+    for (int row : sorted) {
+      order[next[numbers[row]]++] = row;
+    }
+  }
+
+  static List<Evaluator> compile(List<Bound> bounds, Operators factory) {
+    return factory.expressions().compileAll(bounds.stream().map(Bound::value).toList());
+  }
+
+  /** The group of each row. */
+  private int[] numbers() {
+    var numbers = new int[rows.rowCount()];
+    if (keyColumns.isEmpty()) {
+      return numbers;
+    }
+    var ofPage = new int[Batch.ROWS_MAX];
+    int row = 0;
+    RowStore.Reader reader = rows.reader();
+    for (Batch page = reader.next(); page != null; page = reader.next()) {
+      keys.assign(page.columns(keyColumns), null, page.size(), ofPage);
+      System.arraycopy(ofPage, 0, numbers, row, page.size());
+      row += page.size();
+    }
+    return numbers;
+  }
+
+  /** The numbers of the rows, group after group. */
+  int[] order() {
+    return order;
+  }
+
+  /** The group for the row around that is bound now, or {@link #NONE}. */
+  int current() {
+    if (keyColumns.isEmpty()) {
+      return 0;
+    }
+    Vector[] values = VectorCopy.allocate(keyTypes, 1);
+    for (int i = 0; i < values.length; i++) {
+      Object value = ExpressionCompiler.evaluateOnce(keyValues.get(i));
+      if (value == null) {
+        return NONE;
+      }
+      values[i].set(0, value);
+    }
+    var number = new int[1];
+    keys.find(values, null, 1, number);
+    return number[0];
+  }
+
+  /** Where a group begins in {@link #order}. */
+  int start(int group) {
+    return group == NONE ? 0 : starts[group];
+  }
+
+  /** Where a group ends in {@link #order}. */
+  int end(int group) {
+    return group == NONE ? 0 : starts[group + 1];
+  }
+
+  /** A copy of at most a batch of rows. */
+  Batch batch(int[] numbers, int first, int count) {
+    Vector[] columns = VectorCopy.allocate(rows.types(), count);
+    for (int column = 0; column < columns.length; column++) {
+      rows.gather(column, numbers, first, count, columns[column]);
+    }
+    return new Batch(columns, count);
+  }
+}

@@ -1,0 +1,140 @@
+package org.orrery.sql.exec.top;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.TableScanOperator;
+
+/** What the row around says of a scan's columns, and the scan's rows for all rows around. */
+final class OuterBounds {
+
+  /** Rows of a table that are read and sorted in the time of one start in one chunk, roughly. */
+  static final int ROWS_PER_START = 1024;
+
+  /** The same where a start reads an index of a plain table. */
+  static final int ROWS_PER_LOOKUP = 256;
+
+  /** Memory for each row's place in an order, and for sorting. */
+  private static final long ORDER_BYTES_A_ROW = 4L * Integer.BYTES;
+
+  private final TableScan scan;
+  private final List<Integer> keyColumns = new ArrayList<>();
+  private final List<Bound> keyBounds = new ArrayList<>();
+  private final List<Bound> others = new ArrayList<>();
+
+  OuterBounds(TableScan scan) {
+    this.scan = scan;
+    for (Bound bound : scan.bounds()) {
+      int column = scan.columns().indexOf(bound.column());
+      if (column < 0 || !readsAround(bound.value())) {
+        continue;
+      }
+      if (bound.comparison() == Comparison.EQUAL && !keyColumns.contains(column)) {
+        keyColumns.add(column);
+        keyBounds.add(bound);
+      } else if (bound.comparison() != Comparison.ANY) {
+        others.add(bound);
+      }
+    }
+  }
+
+  static boolean readsAround(Expr expression) {
+    return Exprs.has(expression, each -> each instanceof Expr.Outer);
+  }
+
+  /** The columns that must be equal to values of the row around. */
+  List<Integer> keyColumns() {
+    return keyColumns;
+  }
+
+  /** The bound of each such column. */
+  List<Bound> keyBounds() {
+    return keyBounds;
+  }
+
+  /** The further bounds that the row around sets for a column. */
+  List<Bound> edges(int column) {
+    return others.stream().filter(each -> scan.columns().indexOf(each.column()) == column).toList();
+  }
+
+  /** Whether each start reads an index of a plain table, by its keys or else by these edges. */
+  boolean isLookup(List<Bound> edges) {
+    return scan.table().partitioning() == null
+        && (keyBounds.isEmpty() ? edges : keyBounds)
+            .stream().anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()));
+  }
+
+  /** The scan's conditions that read the row around. */
+  List<Expr> conditionsOnAround() {
+    return conditions().stream().filter(OuterBounds::readsAround).toList();
+  }
+
+  private List<Expr> conditions() {
+    Expr filter = scan.filter();
+    return filter == null ? List.of() : Exprs.conjuncts(filter);
+  }
+
+  /** The scan without conditions on the row around. */
+  TableScan alone() {
+    List<Bound> bounds =
+        scan.bounds().stream().filter(bound -> !readsAround(bound.value())).toList();
+    List<Expr> own = conditions().stream().filter(each -> !readsAround(each)).toList();
+    return new TableScan(
+        scan.table(),
+        scan.columns(),
+        scan.columnTypes(),
+        bounds,
+        own.isEmpty() ? null : own.size() == 1 ? own.getFirst() : new Expr.And(own),
+        scan.chunks(),
+        false);
+  }
+
+  /** Whether the scan's own bounds, such as one device, leave rows that cost less than starts. */
+  boolean hasFewRows(long starts, Operators factory) {
+    TableScan alone = alone();
+    if (alone.bounds().isEmpty()) {
+      return false;
+    }
+    ScanSplits splits = TableScanOperator.splits(alone, factory);
+    return splits.all().size() <= starts
+        && new FewRows(factory.context().access()).hasAtMost(splits, starts * ROWS_PER_LOOKUP);
+  }
+
+  /** The rows of {@link #alone}; null when they are too many, do not fit or raise an error. */
+  @Nullable RowStore read(ScanSplits splits, long rowsMax, Operators factory) {
+    QueryMemory.Share memory = factory.context().shareOfExecution("A sort");
+    var rows = new RowStore(scan.columnTypes());
+    try (var input = new TableScanOperator(alone(), factory, splits)) {
+      for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        factory.context().checkCancelled();
+        rows.append(batch);
+        memory.set(rows.retainedBytes() + ORDER_BYTES_A_ROW * rows.rowCount());
+        if (memory.isTight() || rows.rowCount() > rowsMax) {
+          memory.close();
+          return null;
+        }
+      }
+    } catch (OrreryException e) {
+      memory.close();
+      // A plain run fails too if a row around leads it to that value.
+      if (ValueErrors.isOfValue(e)) {
+        return null;
+      }
+      throw e;
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,281 @@
+package org.orrery.sql.exec.top;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.data.type.TypeOrder;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.storage.api.Split;
+
+/**
+ * The few rows that a subquery reads for each row around it by keys and a range, such as a device's
+ * readings in the hour before. Once the starts have cost as much, it reads the table once, and from
+ * then on finds the rows by a hash table and a binary search. The conditions are tested as ever.
+ * Used by one thread.
+ */
+public final class RepeatedRanges {
+
+  private static final int STARTS_MIN = 16;
+
+  private static final int NO_COLUMN = -1;
+
+  /** The filters and projections over the scan, as far as they are known. */
+  private final PhysicalPlan plan;
+
+  private final TableScan scan;
+  private final Operators factory;
+  private final OuterBounds bounds;
+
+  /** The column of integers or times that the row around bounds best, or {@link #NO_COLUMN}. */
+  private final int rangeColumn;
+
+  private final List<Bound> edges;
+  private long starts;
+  private long startsMin;
+
+  /** The start at which storage is next asked how many rows the scan's own bounds leave. */
+  private long startOfCounting = STARTS_MIN;
+
+  private boolean isHopeless;
+  private @Nullable Ranges ranges;
+
+  /** Serves the scan below a chain of filters and projections. */
+  public RepeatedRanges(PhysicalPlan plan, TableScan scan, Operators factory) {
+    this.plan = plan;
+    this.scan = scan;
+    this.factory = factory;
+    this.bounds = new OuterBounds(scan);
+    int best = NO_COLUMN;
+    for (int column = 0; column < scan.columns().size(); column++) {
+      if (TypeOrder.isOfLongs(scan.columnTypes().get(column))
+          && bounds.edges(column).size() > bounds.edges(best).size()) {
+        best = column;
+      }
+    }
+    this.rangeColumn = best;
+    this.edges = bounds.edges(best);
+  }
+
+  private boolean suits() {
+    List<Integer> keys = bounds.keyColumns();
+    return (!edges.isEmpty() || (!keys.isEmpty() && readsMoreThanKeys()))
+        && keys.stream().map(scan.columnTypes()::get).allMatch(ScanOrder::isKept)
+        && !scan.withRowIds()
+        // A serializable transaction would count all rows as read.
+        && factory.context().snapshot().watch() == null
+        && Plans.isRepeatable(scan)
+        && !Plans.hasSubqueries(scan)
+        // A user's function may raise any error for a row that no run asks for.
+        && !Plans.hasExpression(
+            scan, each -> each instanceof Expr.Call call && call.function().runsStatements());
+  }
+
+  /** Whether the keys alone do not decide the rows; else {@code RowsByKey} has a better way. */
+  private boolean readsMoreThanKeys() {
+    return bounds.conditionsOnAround().size() > bounds.keyColumns().size()
+        || Pipelines.links(plan).stream()
+            .filter(link -> !(link instanceof TableScan))
+            .anyMatch(link -> Exprs.any(Plans.expressions(link), OuterBounds::readsAround));
+  }
+
+  /** The scan's rows for the row around that is bound now; null when a plain run is better. */
+  public @Nullable Operator start() {
+    return isReady() && ranges != null ? ranges.open() : null;
+  }
+
+  /** Counts a start, and tells whether {@link #start} would give rows. */
+  public boolean isReady() {
+    try {
+      if (ranges == null && !isHopeless && ++starts >= STARTS_MIN) {
+        readIfDue();
+      }
+      return ranges != null && !ranges.isOpen && ranges.find();
+    } catch (OrreryException e) {
+      if (!ValueErrors.isOfValue(e)) {
+        throw e;
+      }
+      // A plain run tells whether any row reaches the failing bound.
+      isHopeless = true;
+      return false;
+    }
+  }
+
+  private void readIfDue() {
+    isHopeless = starts == STARTS_MIN && !suits();
+    if (!isHopeless && isDue()) {
+      RowStore rows =
+          bounds.read(TableScanOperator.splits(bounds.alone(), factory), Long.MAX_VALUE, factory);
+      isHopeless = rows == null;
+      ranges = rows == null ? null : new Ranges(rows);
+    }
+  }
+
+  /** Whether the starts so far have cost as much as reading the rows for all does. */
+  private boolean isDue() {
+    if (starts == STARTS_MIN) {
+      long rows =
+          TableScanOperator.splits(bounds.alone(), factory).all().stream()
+              .mapToLong(Split::rowsEstimate)
+              .sum();
+      startsMin =
+          rows
+              / (bounds.isLookup(edges) ? OuterBounds.ROWS_PER_LOOKUP : OuterBounds.ROWS_PER_START);
+    }
+    if (starts >= startsMin) {
+      return true;
+    }
+    if (starts < startOfCounting) {
+      return false;
+    }
+    startOfCounting = 2 * starts;
+    return bounds.hasFewRows(starts, factory);
+  }
+
+  /** The rows for all rows around. As an operator it gives those for the present one. */
+  private final class Ranges implements Operator {
+    private final KeyGroups groups;
+
+    /** The range column's value for each place in the groups' order. */
+    private final long[] values;
+
+    /** Groups are sorted by these values when they are first asked for. */
+    private final BitSet sortedGroups = new BitSet();
+
+    private final RadixSort sort;
+    private final List<Evaluator> edgeValues = KeyGroups.compile(edges, factory);
+    private final Operator chain = Pipelines.over(scan, factory, this);
+    private final int[] numbers = new int[Batch.ROWS_MAX];
+
+    /** The places of the present rows that have not been given yet. */
+    private int from;
+
+    private int to;
+    private boolean isOpen;
+
+    Ranges(RowStore rows) {
+      int[] bounded =
+          IntStream.range(0, rows.rowCount())
+              .filter(
+                  row ->
+                      edges.isEmpty()
+                          || !rows.columnOf(row, rangeColumn).isNull(RowStore.positionOf(row)))
+              .toArray();
+      this.groups = new KeyGroups(rows, bounded, bounds, factory);
+      int[] order = groups.order();
+      this.values = new long[edges.isEmpty() ? 0 : order.length];
+      for (int i = 0; i < values.length; i++) {
+        var column = (LongVector) rows.columnOf(order[i], rangeColumn);
+        values[i] = column.getLong(RowStore.positionOf(order[i]));
+      }
+      this.sort = new RadixSort(order, values);
+    }
+
+    Operator open() {
+      isOpen = true;
+      Invariant.check(chain.rewind(), "a filter can start over");
+      return new Operator() {
+        private long rejectedCount = (long) to - from;
+        private boolean isClosed;
+
+        @Override
+        public @Nullable Batch next() {
+          Batch batch = isClosed ? null : chain.next();
+          rejectedCount -= batch == null ? 0 : batch.size();
+          return batch;
+        }
+
+        @Override
+        public long rejectedCount() {
+          return rejectedCount;
+        }
+
+        @Override
+        public void close() {
+          if (!isClosed) {
+            isClosed = true;
+            isOpen = false;
+          }
+        }
+      };
+    }
+
+    /** Turns to the present rows; false when they are so many that storage reads them sooner. */
+    private boolean find() {
+      int group = groups.current();
+      from = groups.start(group);
+      to = groups.end(group);
+      if (!edges.isEmpty() && from < to && !sortedGroups.get(group)) {
+        sort.sort(from, to);
+        sortedGroups.set(group);
+      }
+      for (int i = 0; i < edges.size() && from < to; i++) {
+        Comparison comparison = edges.get(i).comparison();
+        if (!(ExpressionCompiler.evaluateOnce(edgeValues.get(i)) instanceof Long value)) {
+          to = from;
+        } else if (comparison == Comparison.LESS || comparison == Comparison.LESS_OR_EQUAL) {
+          to = place(value, comparison == Comparison.LESS_OR_EQUAL);
+        } else {
+          from = place(value, comparison == Comparison.GREATER);
+        }
+      }
+      return to - from <= numbers.length;
+    }
+
+    /** The first of the present places whose value is not less than a value, or is greater. */
+    private int place(long value, boolean isBehind) {
+      int low = from;
+      int high = to;
+      while (low < high) {
+        int middle = (low + high) >>> 1;
+        if (values[middle] < value || (isBehind && values[middle] == value)) {
+          low = middle + 1;
+        } else {
+          high = middle;
+        }
+      }
+      return low;
+    }
+
+    @Override
+    public @Nullable Batch next() {
+      factory.context().checkCancelled();
+      int count = to - from;
+      System.arraycopy(groups.order(), from, numbers, 0, count);
+      from = to;
+      // The order of a scan, which sums of floats and lists show.
+      Arrays.sort(numbers, 0, count);
+      return count == 0 ? null : groups.batch(numbers, 0, count);
+    }
+
+    /** {@link #find} has said which rows come next. */
+    @Override
+    public boolean rewind() {
+      return true;
+    }
+
+    @Override
+    public void close() {}
+  }
+}
