@@ -50,3 +50,49 @@ SELECT n FROM words() ORDER BY w;
 --> (n int4)
 --> 2
 --> 1
+
+-- An element takes the array's modifier or domain, and the other elements are left alone.
+CREATE DOMAIN small_price AS numeric(3, 1) CHECK (VALUE > 0);
+CREATE DOMAIN price_pair AS numeric(3, 1)[] CHECK (cardinality(VALUE) < 3);
+CREATE FUNCTION with_elements(change text) RETURNS text LANGUAGE plpgsql AS $$
+BEGIN
+  EXECUTE format($f$DO $d$ DECLARE r record; v varchar(2)[] := '{a}'; d small_price[] := '{1}'; BEGIN
+    SELECT '{1}'::numeric(3, 1)[] AS a, '{1}'::small_price[] AS d, '{1}'::price_pair AS p, '{a}'::char(2)[] AS c INTO r;
+    %s; RAISE NOTICE '%% %% %%', r, v, d; END $d$ $f$, change);
+  RETURN 'done';
+EXCEPTION WHEN OTHERS THEN RETURN SQLSTATE;
+END $$;
+SELECT with_elements('r.a[2] := 1.26; r.d[2] := 1.26; r.p[2] := 1.26; r.c[3] := ''b''; v[0] := ''bc ''; d[2] := 1.26');
+--> NOTICE | 00000 | ("{1.0,1.3}","{1.0,1.3}","{1.0,1.3}","{""a "",NULL,""b ""}") [0:1]={bc,a} {1.0,1.3}
+--> (with_elements text)
+--> done
+SELECT with_elements('r.a := array_append(r.a, 1.26); r.a := r.a || NULL::numeric; v := array_append(v, ''bc ''); r.p := array_append(r.p, 1.26)');
+--> NOTICE | 00000 | ("{1.0,1.3,NULL}",{1.0},"{1.0,1.3}","{""a ""}") {a,bc} {1.0}
+--> (with_elements text)
+--> done
+SELECT with_elements('BEGIN r.a := array_append(r.a, 100); EXCEPTION WHEN OTHERS THEN r.a[3] := 2; END');
+--> NOTICE | 00000 | ("{1.0,NULL,2.0}",{1.0},{1.0},"{""a ""}") {a} {1.0}
+--> (with_elements text)
+--> done
+SELECT change, with_elements(change) FROM unnest(ARRAY['r.a[2] := 100', 'r.d[2] := -1', 'r.d[2] := 100', 'r.p[3] := 1', 'r.c[1] := ''abc''',
+  'v[1] := ''abc''', 'd[1] := 0', 'r.a := array_append(r.a, 100)', 'r.d := array_append(r.d, (-1)::small_price)', 'v := array_append(v, ''abc'')']) change;
+--> (change text, with_elements text)
+--> r.a[2] := 100 | 22003
+--> r.d[2] := -1 | 23514
+--> r.d[2] := 100 | 22003
+--> r.p[3] := 1 | 23514
+--> r.c[1] := 'abc' | 22001
+--> v[1] := 'abc' | 22001
+--> d[1] := 0 | 23514
+--> r.a := array_append(r.a, 100) | 22003
+--> r.d := array_append(r.d, (-1)::small_price) | 23514
+--> v := array_append(v, 'abc') | 22001
+CREATE DOMAIN known_price AS numeric NOT NULL;
+DO $$ DECLARE r record; BEGIN SELECT '{1}'::known_price[] AS a INTO r; r.a[3] := 3; RAISE NOTICE '%', r; END $$;
+--> NOTICE | 00000 | ("{1,NULL,3}")
+DO $$ DECLARE r record; BEGIN
+  SELECT '{}'::numeric(10, 2)[] AS a, '{}'::numeric(10, 2)[] AS b, '{}'::small_price[] AS d INTO r;
+  FOR i IN 1..5000 LOOP r.a[i] := i; r.b := array_append(r.b, i::numeric); r.d[i] := 1; END LOOP;
+  RAISE NOTICE '% % %', r.a[5000], r.b[5000], r.d[5000];
+END $$;
+--> NOTICE | 00000 | 5000.00 5000.00 1.0

@@ -181,14 +181,13 @@ final class Assigner {
     String name = target.field();
     int field = name == null ? Frame.WHOLE : frame.field(number, name);
     SqlType whole = frame.type(number, field).base();
-    SqlType element = whole.element();
-    if (element != null
+    if (whole.element() != null
         && target.path().size() == 1
         && target.path().getFirst() instanceof Subscripts subscripts
         && !subscripts.isSlice()
-        && frame.isUnlimited(number, field)) {
+        && frame.takesSingleElements(number, field)) {
       var places = new SubscriptedValue(frame, queries, whole, null).places(subscripts.all());
-      frame.putElement(number, field, places, frame.convert(value, type, element, -1));
+      frame.putElement(number, field, places, frame.asElement(number, field, value, type));
       return;
     }
     frame.endStretch();

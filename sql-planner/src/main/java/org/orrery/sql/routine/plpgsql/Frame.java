@@ -327,6 +327,25 @@ final class Frame {
     return field == WHOLE || Objects.requireNonNull(shape(number)).domainOid(field) == 0;
   }
 
+  /** Whether an array stays valid if each new element is: no domain is over it or its row. */
+  boolean takesSingleElements(int number, int field) {
+    return variable(number).type().variety() != SqlType.Variety.DOMAIN
+        && declared(number, field).variety() != SqlType.Variety.DOMAIN;
+  }
+
+  /** A value as an element of a variable's or field's array, with its modifier or domain. */
+  @Nullable Object asElement(int number, int field, @Nullable Object value, SqlType type) {
+    SqlType element = Objects.requireNonNull(declared(number, field).element());
+    return convert(value, type, element, element.isConstrained() ? -1 : typmod(number, field));
+  }
+
+  /** The same as {@link #type}, but with a field's domain. */
+  private SqlType declared(int number, int field) {
+    return field == WHOLE
+        ? type(number, field)
+        : conversions.declared(Objects.requireNonNull(shape(number)), field);
+  }
+
   /** Sets a variable that takes the type of its value. */
   void hold(int number, @Nullable Object value, SqlType type) {
     if (heldTypes == null) {

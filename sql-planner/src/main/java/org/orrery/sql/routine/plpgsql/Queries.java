@@ -174,9 +174,9 @@ final class Queries {
                 instanceof Expr.Parameter(int index, SqlType type)
             && type == frame.type(number, field)
             && (isText
-                ? type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR
-                : call.type() == type)
-            && frame.isUnlimited(number, field)
+                ? (type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR)
+                    && frame.isUnlimited(number, field)
+                : call.type() == type && frame.takesSingleElements(number, field))
             && planned.names().is(index, number, field);
     if (!isAppending) {
       return false;
@@ -235,7 +235,8 @@ final class Queries {
     if (array == null || !array.isRow()) {
       return false;
     }
-    array.append(fragment.appended(planned, () -> added, frame).evaluate(planned.names(), frame));
+    Object value = fragment.appended(planned, () -> added, frame).evaluate(planned.names(), frame);
+    array.append(frame.asElement(number, field, value, added.type()));
     return true;
   }
 
