@@ -293,6 +293,8 @@ public final class StoredExpressions {
     if (!Polymorphism.isPolymorphic(type)) {
       RexNode _ = analysis.coercion.required(bound, type, "DEFAULT");
     } else if (bound.type() != BuiltinTypes.UNKNOWN
+        // Earlier versions took any default, and their routines work when all arguments are given.
+        && !analysis.isOfCatalogOrDump()
         && !Polymorphism.isConsistent(analysis.coercion, List.of(bound.type()), List.of(type))) {
       throw OrreryException.of(
               SqlState.DATATYPE_MISMATCH,
