@@ -137,3 +137,62 @@ INSERT INTO numbered (x) SELECT x FROM generate_series(1, 2) g, draws(g) x RETUR
 --> 8 | 7
 --> 11 | 9
 --> 12 | 10
+
+-- So do a trigger, the defaults and RETURNING.
+CREATE FUNCTION number() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.x := drawn(0); RETURN NEW; END';
+CREATE TRIGGER number BEFORE INSERT OR UPDATE ON numbered FOR EACH ROW EXECUTE FUNCTION number();
+INSERT INTO numbered (x) VALUES (0), (0) RETURNING *;
+--> (id bigserial, x int8)
+--> 13 | 14
+--> 15 | 16
+UPDATE numbered SET id = nextval('numbers') WHERE id > 12 RETURNING *;
+--> (id bigserial, x int8)
+--> 17 | 18
+--> 19 | 20
+CREATE TABLE journal (id bigint DEFAULT nextval('numbers'), k int);
+CREATE FUNCTION journaled(k int) RETURNS int LANGUAGE plpgsql AS 'BEGIN INSERT INTO journal (k) VALUES (k); RETURN k; END';
+CREATE TABLE counted (n bigint);
+INSERT INTO counted SELECT journaled(g) FROM generate_series(1, 2) g RETURNING n, nextval('numbers');
+--> (n int8, nextval int8)
+--> 1 | 22
+--> 2 | 24
+CREATE OR REPLACE FUNCTION number() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM journaled(0); RETURN NEW; END';
+INSERT INTO numbered (x) VALUES (0), (0) RETURNING *;
+--> (id bigserial, x int8)
+--> 25 | 0
+--> 27 | 0
+
+-- The functions of an aggregate and of a domain's check see the rows written so far.
+CREATE FUNCTION so_far(state bigint, k int) RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT count(*) FROM counted); END';
+CREATE AGGREGATE all_so_far(int) (SFUNC = so_far, STYPE = bigint);
+CREATE FUNCTION aggregated() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT all_so_far(g) FROM generate_series(1, 2) g); END';
+INSERT INTO counted SELECT aggregated() FROM generate_series(1, 3) RETURNING n;
+--> (n int8)
+--> 2
+--> 3
+--> 4
+CREATE DOMAIN row_count AS bigint CHECK (VALUE = so_far(0, 0));
+CREATE FUNCTION tried(k int) RETURNS bigint LANGUAGE plpgsql AS $$
+BEGIN PERFORM k::row_count; RETURN k; EXCEPTION WHEN check_violation THEN RETURN 0; END $$;
+INSERT INTO counted SELECT tried(g) FROM generate_series(5, 7) g RETURNING n;
+--> (n int8)
+--> 5
+--> 6
+--> 7
+
+-- One function that draws in the input and in RETURNING.
+INSERT INTO counted SELECT drawn(g) FROM generate_series(1, 2) g RETURNING n, drawn(0);
+--> (n int8, drawn int8)
+--> 29 | 30
+--> 31 | 32
+
+-- The function of a cast sees the rows written so far.
+CREATE TYPE boxed AS (n bigint);
+CREATE FUNCTION to_boxed(int) RETURNS boxed LANGUAGE plpgsql AS 'BEGIN RETURN ROW(so_far(0, 0)); END';
+CREATE CAST (int AS boxed) WITH FUNCTION to_boxed;
+CREATE FUNCTION by_cast(k int) RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT (x::boxed).n FROM unnest(ARRAY[k]) x); END';
+INSERT INTO counted SELECT by_cast(g) FROM generate_series(1, 2) g RETURNING n;
+--> (n int8)
+--> 10
+--> 11
+DROP CAST (int AS boxed);

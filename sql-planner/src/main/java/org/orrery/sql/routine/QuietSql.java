@@ -7,15 +7,19 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.setting.IdentifierList;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.Dependency;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.plan.Draws;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
@@ -43,6 +47,7 @@ public final class QuietSql {
 
   private final Catalog catalog;
   private final Set<Integer> read = new HashSet<>();
+  private final Set<Integer> sequences = new HashSet<>();
 
   /** OIDs of the routines that have been judged or are being judged. */
   private final Set<Integer> judged = new HashSet<>();
@@ -52,7 +57,6 @@ public final class QuietSql {
 
   private final BiPredicate<RoutineEntry, QuietSql> isQuietProgram;
   private boolean inserts;
-  private boolean draws;
   private boolean catches;
 
   /**
@@ -67,12 +71,26 @@ public final class QuietSql {
 
   /** What the statements judged so far may do. */
   public StatementTriggers.Quiet found() {
-    return new StatementTriggers.Quiet(Set.copyOf(read), inserts, draws, catches);
+    return new StatementTriggers.Quiet(Set.copyOf(read), inserts, new Draws(sequences), catches);
   }
 
-  /** Notes that a body handles errors. */
-  public void noteHandler() {
+  /** Whether a body may handle errors. It can then tell what the checks of domains have seen. */
+  public boolean isQuietHandler() {
     catches = true;
+    return catalog.definedTypes().stream()
+        .flatMap(type -> catalog.dependencies().dependents(ObjectAddress.of(type)).stream())
+        .filter(edge -> edge.kind() != Dependency.Kind.NORMAL)
+        .map(Dependency::dependent)
+        .filter(part -> part.classOid() == SystemClasses.PG_CONSTRAINT)
+        .allMatch(this::needsQuietRoutines);
+  }
+
+  private boolean needsQuietRoutines(ObjectAddress object) {
+    return catalog.dependencies().needs(object).stream()
+        .filter(QuietSql::isOnRoutine)
+        .flatMap(edge -> Stream.ofNullable(catalog.routine(edge.referenced().oid())))
+        .flatMap(routine -> catalog.functions().functions(routine.name()).stream())
+        .allMatch(this::isQuiet);
   }
 
   /** Whether a statement adds quiet values to a plain table, and sets off no user's routine. */
@@ -102,6 +120,14 @@ public final class QuietSql {
               || kind == SystemClasses.PG_REWRITE
               || graph.needs(part.dependent()).stream().anyMatch(QuietSql::isOnRoutine))) {
         return false;
+      }
+    }
+    for (ColumnEntry column : table.columns()) {
+      for (Dependency edge :
+          graph.needs(ObjectAddress.columnDefault(table.oid(), column.number()))) {
+        if (catalog.relation(edge.referenced().oid()) instanceof SequenceEntry sequence) {
+          sequences.add(sequence.oid());
+        }
       }
     }
     return table.columns().stream().allMatch(each -> each.declaredOid() == each.type().oid());
@@ -215,10 +241,28 @@ public final class QuietSql {
     if (expression == null) {
       return true;
     }
+    if (expression instanceof Expression.FunctionCall call
+        && call.name().getLast().equals("nextval")) {
+      call.arguments().forEach(each -> noteSequence(each.value()));
+    }
     SelectStatement subquery = Operands.subquery(expression);
     return candidates(expression).stream().allMatch(this::isQuiet)
         && (subquery == null || isQuiet(subquery))
         && areQuiet(Operands.of(expression));
+  }
+
+  /** Notes the sequences that an argument may name, whatever the search path is. */
+  private void noteSequence(Expression argument) {
+    Expression value = argument instanceof Expression.TypeCast cast ? cast.operand() : argument;
+    List<String> parts =
+        value instanceof Expression.StringLiteral text
+            ? IdentifierList.splitQualified(text.value())
+            : null;
+    List<Relation> found = parts == null || parts.isEmpty() ? List.of() : named(parts.getLast());
+    found.forEach(each -> sequences.add(each.oid()));
+    if (found.isEmpty()) {
+      sequences.add(Draws.ANY);
+    }
   }
 
   /** The functions that a node may call, whatever the search path and its operands' types are. */
@@ -228,8 +272,16 @@ public final class QuietSql {
       case Expression.OperatorCall call -> candidates(call.operator());
       case Expression.QuantifiedArray test -> candidates(test.operator());
       case Expression.QuantifiedSubquery test -> candidates(test.operator());
+      case Expression.TypeCast cast -> usersCastsTo(cast.type().names().getLast());
       default -> List.of();
     };
+  }
+
+  private List<FunctionDef> usersCastsTo(String typeName) {
+    return catalog.functions().allCasts().stream()
+        .filter(cast -> !Oids.isBuiltIn(cast.oid()) && cast.target().name().equals(typeName))
+        .flatMap(cast -> Stream.ofNullable(cast.function()))
+        .toList();
   }
 
   private List<FunctionDef> candidates(OperatorName operator) {
@@ -239,11 +291,16 @@ public final class QuietSql {
   }
 
   private boolean isQuiet(FunctionDef function) {
+    if (function.implementation() instanceof FunctionDef.Implementation.Aggregate
+        && !Oids.isBuiltIn(function.oid())) {
+      // An aggregate is listed as immutable, whatever its functions are.
+      return !judged.add(function.oid())
+          || needsQuietRoutines(ObjectAddress.function(function.oid()));
+    }
     if (function.volatility() == FunctionDef.Volatility.IMMUTABLE) {
       return true;
     }
     if (!function.runsStatements() && !function.isSetOfUser()) {
-      draws |= function.name().equals("nextval");
       return function.isVolatile() ? BLIND.contains(function.name()) : !mayRunQuery(function);
     }
     RoutineEntry routine = catalog.routine(function.oid());

@@ -183,7 +183,7 @@ final class RowTurns {
         function.isVolatile() && isOfUser(function) ? quiet(function) : null;
     if (!function.isVolatile() || (quiet != null && !quiet.inserts())) {
       hasReader = true;
-      changes += quiet != null && quiet.draws() ? 1 : 0;
+      changes += quiet != null && !quiet.draws().isEmpty() ? 1 : 0;
     } else {
       changes++;
       changesMoreThanSequences |= isOfUser(function) || !function.name().equals("nextval");

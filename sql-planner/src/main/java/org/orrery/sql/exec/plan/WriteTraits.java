@@ -19,6 +19,7 @@ import org.orrery.sql.function.FunctionDef;
  * @param listsOneRow whether the input is a single row of VALUES
  * @param readsByKey whether the input is what a scan finds by the value of a unique key
  * @param hasSubquery whether any of its expressions has one
+ * @param draws the sequences that its own expressions draw from
  */
 public record WriteTraits(
     boolean readsTarget,
@@ -28,10 +29,11 @@ public record WriteTraits(
     boolean callsOnlySets,
     boolean listsOneRow,
     boolean readsByKey,
-    boolean hasSubquery) {
+    boolean hasSubquery,
+    Draws draws) {
 
   private static final WriteTraits NONE =
-      new WriteTraits(false, false, false, List.of(), false, false, false, false);
+      new WriteTraits(false, false, false, List.of(), false, false, false, false, Draws.NONE);
 
   /** The traits of a write of these parts. */
   static WriteTraits of(
@@ -82,7 +84,8 @@ public record WriteTraits(
         callsOnlySets,
         source(input) instanceof PhysicalPlan.Values(var rows) && rows.size() == 1,
         source(input) instanceof PhysicalPlan.TableScan scan && isByKey(scan),
-        hasSubquery[0]);
+        hasSubquery[0],
+        Draws.of(write));
   }
 
   /** Adds users' functions that return a set for each row while former rows are being written. */

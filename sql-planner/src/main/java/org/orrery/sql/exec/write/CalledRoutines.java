@@ -1,6 +1,10 @@
 package org.orrery.sql.exec.write;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import org.orrery.sql.exec.plan.Draws;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.Plans;
@@ -28,26 +32,45 @@ record CalledRoutines(boolean needsRowByRow, boolean runsStatements, boolean ins
     boolean needsRowByRow = false;
     boolean runsStatements = false;
     boolean inserts = false;
+    boolean sharesSequence = false;
+    var drawn = new ArrayList<Draws>(List.of(plan.traits().draws()));
     for (int routineOid : routineOids) {
       StatementTriggers.Quiet quiet = session.quiet(routineOid).orElse(null);
       needsRowByRow |=
           quiet == null || quiet.tables().stream().anyMatch(oid -> writes(target, oid));
       runsStatements |= quiet == null || !quiet.tables().isEmpty() || quiet.catches();
       inserts |= quiet != null && quiet.inserts();
+      if (quiet != null && !quiet.draws().isEmpty()) {
+        sharesSequence |=
+            drawn.stream().anyMatch(quiet.draws()::meet) || isCalledAfterInput(plan, routineOid);
+        drawn.add(quiet.draws());
+      }
     }
-    inserts = inserts && !areCalledByInput(plan);
+    if (!(inserts || sharesSequence) || areCalledByInput(plan)) {
+      return new CalledRoutines(needsRowByRow, runsStatements, false);
+    }
     // In a batch, all calls for one event come before those for the next and after all expressions.
-    needsRowByRow |= inserts && hasSeveralSteps(plan);
+    needsRowByRow |= sharesSequence || hasSeveralSteps(plan);
     return new CalledRoutines(needsRowByRow, runsStatements, inserts);
   }
 
-  /** Whether only the input of an INSERT calls routines. It keeps these calls in their order. */
+  /** Whether only the input of an INSERT makes calls with effects. It keeps them in their order. */
   private static boolean areCalledByInput(Modify plan) {
     return plan.kind() == Modify.Kind.INSERT
         && plan.target().triggered() == null
         && plan.target().tree() == null
         && Plans.expressions(plan).stream()
-            .noneMatch(each -> Exprs.mayWrite(each) || Exprs.hasSubquery(each));
+            .noneMatch(each -> Exprs.has(each, Exprs::changesState) || Exprs.hasSubquery(each));
+  }
+
+  /** Whether a check, ON CONFLICT or RETURNING calls a routine, which the input may call too. */
+  private static boolean isCalledAfterInput(Modify plan, int routineOid) {
+    return Exprs.any(
+        Plans.expressions(plan),
+        each ->
+            Exprs.has(
+                each,
+                node -> node instanceof Expr.Call call && call.function().oid() == routineOid));
   }
 
   private static boolean hasSeveralSteps(Modify plan) {

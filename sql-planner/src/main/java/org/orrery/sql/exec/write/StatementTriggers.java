@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.Draws;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Modify.Kind;
 import org.orrery.sql.exec.plan.TableTarget;
@@ -48,10 +49,10 @@ public interface StatementTriggers extends AutoCloseable {
    *
    * @param tables OIDs of the tables that it may read or insert into
    * @param inserts whether it may insert rows
-   * @param draws whether it may call {@code nextval}
+   * @param draws the sequences that it may draw from
    * @param catches whether it may handle errors
    */
-  record Quiet(Set<Integer> tables, boolean inserts, boolean draws, boolean catches) {}
+  record Quiet(Set<Integer> tables, boolean inserts, Draws draws, boolean catches) {}
 
   /** The statement writes a relation, whose definition must stay until it ends. */
   void writes(int relationOid);

@@ -67,10 +67,8 @@ public final class QuietProgram {
   }
 
   private boolean isQuietBlock(PlpgsqlStatement.Block block) {
-    if (!block.handlers().isEmpty()) {
-      sql.noteHandler();
-    }
-    return block.declared().stream().allMatch(each -> isQuiet(each.initial()))
+    return (block.handlers().isEmpty() || sql.isQuietHandler())
+        && block.declared().stream().allMatch(each -> isQuiet(each.initial()))
         && areQuiet(block.body())
         && block.handlers().stream().allMatch(each -> areQuiet(each.body()));
   }
