@@ -66,6 +66,16 @@ GROUP BY place, key ORDER BY place;
 --> 1e12 / extract(epoch FROM time) | t | f
 --> time + '1 month' | t | f
 --> date_trunc('hour', time, NULL) | t | f
+-- Clocks go back by an hour of the scaled time, which is weeks of the column's.
+SELECT time FROM m ORDER BY to_timestamp(extract(epoch FROM time) / 1000) AT TIME ZONE 'AAA0BBB,J1,J21/1:06' DESC LIMIT 1;
+--> (time timestamptz)
+--> 2024-10-08 03:45:00+00
+-- Rows that an equality finds are looked up once.
+SELECT first.scans = every.scans AS once
+FROM work_of('SELECT value FROM m WHERE value = 9 ORDER BY extract(epoch FROM time) DESC LIMIT 3', 'm') first,
+  work_of('SELECT value FROM m WHERE value = 9', 'm') every;
+--> (once bool)
+--> t
 -- A subquery's one value bounds a computed time.
 SELECT answer, rows_read < 12000 AS few
 FROM unnest(ARRAY[

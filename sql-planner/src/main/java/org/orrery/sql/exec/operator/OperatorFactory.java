@@ -58,7 +58,7 @@ import org.orrery.sql.exec.top.RepeatedOrder;
 import org.orrery.sql.exec.top.RepeatedRanges;
 import org.orrery.sql.exec.top.SettledClock;
 import org.orrery.sql.exec.top.SettledOrder;
-import org.orrery.sql.exec.top.TimedGroups;
+import org.orrery.sql.exec.top.TopByTime;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
 import org.orrery.sql.exec.window.WindowOperator;
@@ -586,9 +586,9 @@ public final class OperatorFactory implements Operators {
     if (isComputed && isInKeptRange(sort.input())) {
       return new TopOperator(create(sort.input()), sort, rows, context, null);
     }
-    Operator groups = TimedGroups.of(sort, rows, this, () -> topOfAll(sort, rows));
-    if (groups != null) {
-      return groups;
+    Operator timed = TopByTime.of(sort, rows, this, each -> topOfAll(each, rows));
+    if (timed != null) {
+      return timed;
     }
     Operator nearest = NearestRows.of(sort, rows, this, () -> topOfAll(sort, rows));
     if (nearest != null) {

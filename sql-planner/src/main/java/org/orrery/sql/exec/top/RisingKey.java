@@ -100,13 +100,19 @@ final class RisingKey {
     var key =
         new RisingKey(
             factory, scan, time, new Level(plan, new Expr.Input(column, plan.types().get(column))));
-    // Nothing says in what unit a whole number counts the hours by which clocks change.
-    return time >= 0
-            && key.follow(plan, column)
-            && !(scan.columnTypes().get(time).isInteger()
-                && key.steps.stream().anyMatch(step -> step.kind().isLocal()))
-        ? key
-        : null;
+    return time >= 0 && key.follow(plan, column) && !key.isLocalOfNumber() ? key : null;
+  }
+
+  /** Nothing says in what unit a number counts the hours by which clocks change. */
+  private boolean isLocalOfNumber() {
+    boolean isLocal = false;
+    for (Step step : steps) {
+      isLocal |= step.kind().isLocal();
+      if (isLocal && Unit.of(step.call().arguments().get(step.argument()).type()) == Unit.NUMBER) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The scan below filters, projections, groups and joins that look its rows up in one table. */
@@ -203,7 +209,9 @@ final class RisingKey {
               ? Kind.LOCAL_ROUNDING
               : Kind.ROUNDING;
       case "date_bin", "time_bucket" ->
-          argument == 1 && arguments.stream().skip(2).allMatch(this::hasNoMonths)
+          argument == 1
+                  && (arguments.size() == 2
+                      || arguments.stream().skip(2).allMatch(this::hasNoMonths))
               ? Kind.ROUNDING
               : null;
       case "timezone" -> Kind.LOCAL;
@@ -290,8 +298,13 @@ final class RisingKey {
 
   /** How far apart two times in {@code [start, end]} must be for their keys to be in order. */
   long margin(long start, long end) {
-    long margin = clockMargin() * steps.stream().filter(step -> step.kind().isLocal()).count();
-    if (steps.stream().anyMatch(step -> step.kind() == Kind.QUOTIENT)) {
+    long margin = 0;
+    boolean hasQuotient = false;
+    for (Step step : steps) {
+      margin += step.kind().isLocal() ? clockMargin() : 0;
+      hasQuotient |= step.kind() == Kind.QUOTIENT;
+    }
+    if (hasQuotient) {
       margin += Math.max(Math.abs(start), Math.abs(end)) >> QUOTIENT_BITS;
       // An epoch counts from another year than a timestamp does.
       margin += isTimestamp() ? Timestamps.SECOND : 0;

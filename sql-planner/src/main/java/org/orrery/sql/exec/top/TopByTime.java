@@ -3,8 +3,7 @@ package org.orrery.sql.exec.top;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -23,6 +22,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeySources;
@@ -41,7 +41,7 @@ import org.orrery.storage.api.Split;
  * there are enough rows that nothing before can beat or belong to. If the first such time gives no
  * row, as the future of the newest chunk gives none, it begins anew at the first row.
  */
-public final class TimedGroups implements Operator {
+public final class TopByTime implements Operator {
 
   /** Less is read as fast. */
   private static final long ROWS_MIN = 16L * Batch.ROWS_MAX;
@@ -58,18 +58,18 @@ public final class TimedGroups implements Operator {
   private final Operators factory;
   private final int timeColumn;
   private final ValueOrder order;
-  private final Supplier<Operator> whole;
+  private final Function<PhysicalPlan.Sort, Operator> top;
   private @Nullable Operator instead;
   private RowStore.@Nullable Reader found;
 
-  private TimedGroups(
+  private TopByTime(
       PhysicalPlan.Sort sort,
       RisingKey key,
       int rowsNeeded,
       Operators factory,
-      Supplier<Operator> whole) {
+      Function<PhysicalPlan.Sort, Operator> top) {
     this.key = key;
-    this.whole = whole;
+    this.top = top;
     this.sort = sort;
     this.scan = key.scan();
     this.rowsNeeded = rowsNeeded;
@@ -82,10 +82,13 @@ public final class TimedGroups implements Operator {
   /**
    * The first rows of a sort, in order; null when its first key does not rise with a time.
    *
-   * @param whole makes what reads all rows
+   * @param top makes what finds the first rows by reading all of a sort's input
    */
   public static @Nullable Operator of(
-      PhysicalPlan.Sort sort, int rowsNeeded, Operators factory, Supplier<Operator> whole) {
+      PhysicalPlan.Sort sort,
+      int rowsNeeded,
+      Operators factory,
+      Function<PhysicalPlan.Sort, Operator> top) {
     int column = sort.keys().getFirst().column();
     RisingKey key = rowsNeeded == 0 ? null : RisingKey.of(sort.input(), column, factory);
     if (key == null) {
@@ -95,13 +98,20 @@ public final class TimedGroups implements Operator {
     boolean hasBetterWay =
         groups == null
             // An index has the order of the time, and perhaps that of an expression.
-            ? key.isTime() || !key.scan().indexes().kept().isEmpty()
+            ? key.isTime() || !key.scan().indexes().kept().isEmpty() || looksUp(key.scan())
             // Over joins, an index finds the first values of the time itself.
             : Pipelines.scan(groups.input()) == null
                 && !KeySources.of(sort.input(), column).isEmpty();
     return hasBetterWay || !Plans.isRepeatable(groups == null ? sort.input() : groups.input())
         ? null
-        : new TimedGroups(sort, key, rowsNeeded, factory, whole);
+        : new TopByTime(sort, key, rowsNeeded, factory, top);
+  }
+
+  /** Whether a scan looks values up, which each try would do again at nearly the whole cost. */
+  private static boolean looksUp(PhysicalPlan.TableScan scan) {
+    return scan.bounds().stream()
+        .anyMatch(
+            each -> each.comparison() == Comparison.EQUAL || each.comparison() == Comparison.ANY);
   }
 
   /** The groups that a plan filters and projects; null when it does something else. */
@@ -118,9 +128,6 @@ public final class TimedGroups implements Operator {
     ScanSplits splits = TableScanOperator.splits(scan, factory);
     long rowCount = rowCount(splits);
     if (splits.request() == null || rowCount < ROWS_MIN || joinedRows() > rowCount / JOINED_SHARE) {
-      return null;
-    }
-    if (groups(sort.input()) == null && findsFew()) {
       return null;
     }
     long start = Long.MAX_VALUE;
@@ -143,17 +150,12 @@ public final class TimedGroups implements Operator {
     return within(start, end, lengthMin, /* isAtRow= */ false);
   }
 
-  /** Whether the scan looks up a rare value, which each try would look up again. */
-  private boolean findsFew() {
-    return scan.bounds().stream()
-            .anyMatch(
-                each ->
-                    each.comparison() == Comparison.EQUAL || each.comparison() == Comparison.ANY)
-        && !factory.findsMany(scan);
-  }
-
   private static long rowCount(ScanSplits splits) {
-    return splits.all().stream().mapToLong(Split::rowsEstimate).sum();
+    long rows = 0;
+    for (Split split : splits.all()) {
+      rows += split.rowsEstimate();
+    }
+    return rows;
   }
 
   /** How many rows the joined tables have. */
@@ -172,7 +174,7 @@ public final class TimedGroups implements Operator {
    * The first rows of the sort, whose input lies between two times; null when all are to be read.
    *
    * @param lengthMin the shortest time that is worth a try
-   * @param isAtRow whether a row has the time at which the order begins
+   * @param isAtRow whether the order begins at {@link #firstTime}
    */
   private @Nullable RowStore within(long start, long end, long lengthMin, boolean isAtRow) {
     boolean isDescending = sort.keys().getFirst().isDescending();
@@ -204,8 +206,8 @@ public final class TimedGroups implements Operator {
         return time == null
             ? found
             : within(
-                isDescending ? start : time,
-                isDescending ? time : end,
+                isDescending ? start : Math.max(start, time),
+                isDescending ? Math.min(end, time) : end,
                 lengthMin,
                 /* isAtRow= */ true);
       }
@@ -213,17 +215,28 @@ public final class TimedGroups implements Operator {
     return null;
   }
 
-  /** The time of the scan's first row in the sort's direction; null when it has no row. */
+  /** A time before which the scan has no row in the sort's direction; null when it has none. */
   private @Nullable Long firstTime() {
     boolean isDescending = sort.keys().getFirst().isDescending();
     var byTime = new SortKey(timeColumn, earlier(), isDescending, isDescending);
     var one = new Expr.Constant(1L, BuiltinTypes.INT8);
+    // To seek a rare row in the order of time costs more than to read all rows in parallel.
+    PhysicalPlan sought = groups(sort.input()) == null ? ofTimeAlone() : scan;
     var first =
-        new PhysicalPlan.Limit(new PhysicalPlan.Sort(scan, List.of(byTime)), null, one, List.of());
+        new PhysicalPlan.Limit(
+            new PhysicalPlan.Sort(sought, List.of(byTime)), null, one, List.of());
     try (Operator rows = factory.create(first)) {
       Batch row = rows.next();
       return row == null ? null : ((LongVector) row.column(timeColumn)).getLong(row.position(0));
     }
+  }
+
+  /** The scan without its conditions, but for the bounds of the time. */
+  private PhysicalPlan.TableScan ofTimeAlone() {
+    int column = scan.columns().get(timeColumn);
+    return scan.withBounds(scan.bounds().stream().filter(each -> each.column() == column).toList())
+        .withFilter(null)
+        .withIndexes(ScanIndexes.NONE);
   }
 
   /** Compares two times, which are longs whatever their type. */
@@ -277,7 +290,12 @@ public final class TimedGroups implements Operator {
   private @Nullable Vector keysOf(long... times) {
     try {
       Vector keys = key.of(times);
-      return IntStream.range(0, times.length).anyMatch(keys::isNull) ? null : keys;
+      for (int i = 0; i < times.length; i++) {
+        if (keys.isNull(i)) {
+          return null;
+        }
+      }
+      return keys;
     } catch (OrreryException e) {
       if (!ValueErrors.isOfValue(e)) {
         throw e;
@@ -309,9 +327,12 @@ public final class TimedGroups implements Operator {
             BuiltinTypes.BOOL);
     PhysicalPlan input = with(sort.input(), scan.withBounds(bounds).withFilter(filter), isBefore);
     var rows = new RowStore(sort.types());
-    try (var top =
-        new TopOperator(factory.create(input), sort, rowsNeeded, factory.context(), null)) {
-      for (Batch batch = top.next(); batch != null; batch = top.next()) {
+    // A short time may hold most rows. Groups are made in parallel anyway.
+    try (Operator best =
+        groups(sort.input()) == null
+            ? top.apply(new PhysicalPlan.Sort(input, sort.keys()))
+            : new TopOperator(factory.create(input), sort, rowsNeeded, factory.context(), null)) {
+      for (Batch batch = best.next(); batch != null; batch = best.next()) {
         rows.append(batch);
       }
     }
@@ -349,7 +370,7 @@ public final class TimedGroups implements Operator {
     if (found == null && instead == null) {
       RowStore rows = first();
       found = rows == null ? null : rows.reader();
-      instead = rows == null ? whole.get() : null;
+      instead = rows == null ? top.apply(sort) : null;
     }
     return instead != null ? instead.next() : found == null ? null : found.next();
   }
