@@ -87,3 +87,15 @@ select k, md5(percentile_disc(array(select g / 100.0::float8 from generate_serie
 select count(*), count(doc), count(distinct doc), sum(length(doc) * place) from (select doc, row_number() over (order by id * 7919 % 3001) as place from (select id, case when id % 500 > 0 then repeat('x', 200 + id / 700) end as doc from many) a) b;
 --> (count int8, count int8, count int8, sum numeric)
 --> 2600 | 2595 | 4 | 679421700
+-- A name that does not exist fails only where an outer row asks for its row.
+create table named as select g as id, case when g = 300 then 'nowhere' else 'pg_class' end as name from generate_series(1, 300) g;
+--> 300 rows
+create index on named (id);
+select sum((select count(*) from named n where n.id < o.id and n.name::regclass::oid > 0)), sum((select n.id from named n where n.id < o.id and n.name::regclass::oid > 0 order by n.id desc limit 1)) from o;
+--> (sum numeric, sum int8)
+--> 7140 | 7140
+select sum((select count(*) from named n where n.id < o.id * 3 and n.name::regclass::oid > 0)) from o;
+--> ERROR | 42P01 | relation "nowhere" does not exist
+select sum((select count(*) from unnest(array[o.id, o.id + 1]) u join (select id, unnest(array[name::regclass]) as r from named) x on x.id = u where r::oid > 0)) from o;
+--> (sum numeric)
+--> 240

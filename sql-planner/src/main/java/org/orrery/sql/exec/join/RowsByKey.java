@@ -248,7 +248,7 @@ public final class RowsByKey implements Subplans.Keyed {
       }
       return true;
     } catch (OrreryException e) {
-      if (!ValueErrors.isOfValue(e)) {
+      if (!ValueErrors.mayWaitForRow(e)) {
         throw e;
       }
       return false;

@@ -200,7 +200,7 @@ final class KeptBuilds {
           : rows;
     } catch (OrreryException e) {
       // A bound fails, which counts only for a run that reads the scan.
-      if (ValueErrors.isOfValue(e)) {
+      if (ValueErrors.mayWaitForRow(e)) {
         return NEVER;
       }
       throw e;

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -13,10 +14,12 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.storage.api.schema.TableSchema;
 
 /** What the row around says of a scan's columns, and the scan's rows for all rows around. */
 final class OuterBounds {
@@ -77,6 +80,29 @@ final class OuterBounds {
             .stream().anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()));
   }
 
+  /**
+   * Whether an index may narrow a start by more of the row around than its keys and these edges.
+   */
+  boolean isNarrowedBeyond(List<Bound> edges) {
+    ScanIndexes.Asked asked = scan.indexes().asked();
+    Stream<Bound> optional =
+        scan.indexes().optional().stream().flatMap(each -> each.bounds().stream());
+    return asked.branchesReadAround()
+        || (asked.tids() != null && readsAround(asked.tids()))
+        || asked.terms().stream().anyMatch(term -> readsAround(term.value()))
+        || Stream.concat(scan.bounds().stream(), optional)
+            .filter(bound -> !keyBounds.contains(bound) && !edges.contains(bound))
+            .anyMatch(bound -> readsAround(bound.value()) && isInIndex(bound.column()));
+  }
+
+  private boolean isInIndex(int column) {
+    TableSchema table = scan.table();
+    int id = table.columns().get(column).columnId();
+    return FewRows.isIndexed(table, column)
+        || table.sortColumnIds().contains(id)
+        || table.indexes().stream().anyMatch(index -> index.contains(id));
+  }
+
   /** The scan's conditions that read the row around. */
   List<Expr> conditionsOnAround() {
     return conditions().stream().filter(OuterBounds::readsAround).toList();
@@ -130,7 +156,7 @@ final class OuterBounds {
     } catch (OrreryException e) {
       memory.close();
       // A plain run fails too if a row around leads it to that value.
-      if (ValueErrors.isOfValue(e)) {
+      if (ValueErrors.mayWaitForRow(e)) {
         return null;
       }
       throw e;

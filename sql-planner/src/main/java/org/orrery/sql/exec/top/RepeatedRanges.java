@@ -39,6 +39,12 @@ public final class RepeatedRanges {
 
   private static final int STARTS_MIN = 16;
 
+  /** So many rows are copied and tested in the time of a lookup, whatever they hold. */
+  private static final int FEW_ROWS = 32;
+
+  /** Storage gives more bytes sooner: it copies only the rows that pass, and are asked for. */
+  private static final long BYTES_A_RUN_MAX = 64 << 10;
+
   private static final int NO_COLUMN = -1;
 
   /** The filters and projections over the scan, as far as they are known. */
@@ -113,7 +119,7 @@ public final class RepeatedRanges {
       }
       return ranges != null && !ranges.isOpen && ranges.find();
     } catch (OrreryException e) {
-      if (!ValueErrors.isOfValue(e)) {
+      if (!ValueErrors.mayWaitForRow(e)) {
         throw e;
       }
       // A plain run tells whether any row reaches the failing bound.
@@ -168,6 +174,9 @@ public final class RepeatedRanges {
     private final Operator chain = Pipelines.over(scan, factory, this);
     private final int[] numbers = new int[Batch.ROWS_MAX];
 
+    /** A run with more rows is left to storage. */
+    private final int rowsMax;
+
     /** The places of the present rows that have not been given yet. */
     private int from;
 
@@ -190,6 +199,9 @@ public final class RepeatedRanges {
         values[i] = column.getLong(RowStore.positionOf(order[i]));
       }
       this.sort = new RadixSort(order, values);
+      long fitting = BYTES_A_RUN_MAX * rows.rowCount() / Math.max(1, rows.retainedBytes());
+      this.rowsMax =
+          bounds.isNarrowedBeyond(edges) ? FEW_ROWS : Math.clamp(fitting, FEW_ROWS, numbers.length);
     }
 
     Operator open() {
@@ -240,7 +252,7 @@ public final class RepeatedRanges {
           from = place(value, comparison == Comparison.GREATER);
         }
       }
-      return to - from <= numbers.length;
+      return to - from <= rowsMax;
     }
 
     /** The first of the present places whose value is not less than a value, or is greater. */
