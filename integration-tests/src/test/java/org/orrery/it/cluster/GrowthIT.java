@@ -122,6 +122,9 @@ class GrowthIT {
     cluster.join("d", List.of("b", "c", "d"));
 
     cluster.add("b", "d");
+    cluster.add("b", "d");
+    assertThat(String.join("", cluster.names().stream().map(cluster::log).toList()))
+        .containsOnlyOnce("cluster.nodes_added");
     var _ = cluster.ask("d", "SELECT orrery.remove_node('a')");
 
     OrreryCluster.eventually("the end of a", () -> !cluster.node("a").isAlive());

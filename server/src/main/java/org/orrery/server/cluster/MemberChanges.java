@@ -146,7 +146,10 @@ final class MemberChanges {
       }
     }
     await(term, () -> node.raft().changeMembers(term, present -> with(present, added)));
-    LOG.info("cluster.nodes_added peers={}", Peers.show(added));
+    if (!added.isEmpty()) {
+      await(term, () -> node.raft().areMembersSettled(term));
+      LOG.info("cluster.nodes_added peers={}", Peers.show(added));
+    }
   }
 
   private static Members with(Members present, List<Peer> learners) {
