@@ -125,6 +125,8 @@ class GrowthIT {
     cluster.add("b", "d");
     assertThat(String.join("", cluster.names().stream().map(cluster::log).toList()))
         .containsOnlyOnce("cluster.nodes_added");
+    // On a machine that stalls, an election may have given the lead back.
+    var _ = cluster.ask("d", "SELECT orrery.drain('a')");
     var _ = cluster.ask("d", "SELECT orrery.remove_node('a')");
 
     OrreryCluster.eventually("the end of a", () -> !cluster.node("a").isAlive());
