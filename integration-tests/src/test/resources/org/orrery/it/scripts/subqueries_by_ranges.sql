@@ -96,6 +96,3 @@ select sum((select count(*) from named n where n.id < o.id and n.name::regclass:
 --> 7140 | 7140
 select sum((select count(*) from named n where n.id < o.id * 3 and n.name::regclass::oid > 0)) from o;
 --> ERROR | 42P01 | relation "nowhere" does not exist
-select sum((select count(*) from unnest(array[o.id, o.id + 1]) u join (select id, unnest(array[name::regclass]) as r from named) x on x.id = u where r::oid > 0)) from o;
---> (sum numeric)
---> 240

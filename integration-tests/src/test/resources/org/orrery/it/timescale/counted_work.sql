@@ -723,3 +723,11 @@ SELECT answer, scans >= 100 AS looked_up FROM unnest(ARRAY['x BETWEEN g - 1 AND 
 --> {(10100)} | t
 --> {(11265000)} | t
 --> {(11265000)} | f
+-- A kept input fails only for rows that an outer row asks for. PostgreSQL's answer depends on its plan here.
+CREATE TABLE named AS SELECT g AS id, CASE WHEN g = 300 THEN 'nowhere' ELSE 'pg_class' END AS name FROM generate_series(1, 300) g;
+--> 300 rows
+CREATE INDEX ON named (id);
+SELECT sum((SELECT count(*) FROM unnest(ARRAY[g, g + 1]) u JOIN (SELECT id, unnest(ARRAY[name::regclass]) AS r FROM named) x ON x.id = u
+  WHERE r::oid > 0)) FROM generate_series(1, 120) g;
+--> (sum numeric)
+--> 240
