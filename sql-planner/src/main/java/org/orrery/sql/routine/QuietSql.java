@@ -19,7 +19,7 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
-import org.orrery.sql.exec.plan.Draws;
+import org.orrery.sql.exec.plan.SequenceDraws;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
@@ -71,7 +71,8 @@ public final class QuietSql {
 
   /** What the statements judged so far may do. */
   public StatementTriggers.Quiet found() {
-    return new StatementTriggers.Quiet(Set.copyOf(read), inserts, new Draws(sequences), catches);
+    return new StatementTriggers.Quiet(
+        Set.copyOf(read), inserts, new SequenceDraws(sequences), catches);
   }
 
   /** Whether a body may handle errors. It can then tell what the checks of domains have seen. */
@@ -261,7 +262,7 @@ public final class QuietSql {
     List<Relation> found = parts == null || parts.isEmpty() ? List.of() : named(parts.getLast());
     found.forEach(each -> sequences.add(each.oid()));
     if (found.isEmpty()) {
-      sequences.add(Draws.ANY);
+      sequences.add(SequenceDraws.ANY);
     }
   }
 

@@ -30,10 +30,11 @@ public record WriteTraits(
     boolean listsOneRow,
     boolean readsByKey,
     boolean hasSubquery,
-    Draws draws) {
+    SequenceDraws draws) {
 
   private static final WriteTraits NONE =
-      new WriteTraits(false, false, false, List.of(), false, false, false, false, Draws.NONE);
+      new WriteTraits(
+          false, false, false, List.of(), false, false, false, false, SequenceDraws.NONE);
 
   /** The traits of a write of these parts. */
   static WriteTraits of(
@@ -85,7 +86,7 @@ public record WriteTraits(
         source(input) instanceof PhysicalPlan.Values(var rows) && rows.size() == 1,
         source(input) instanceof PhysicalPlan.TableScan scan && isByKey(scan),
         hasSubquery[0],
-        Draws.of(write));
+        SequenceDraws.of(write));
   }
 
   /** Adds users' functions that return a set for each row while former rows are being written. */

@@ -3,11 +3,11 @@ package org.orrery.sql.exec.write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.orrery.sql.exec.plan.Draws;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SequenceDraws;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
 
@@ -33,7 +33,7 @@ record CalledRoutines(boolean needsRowByRow, boolean runsStatements, boolean ins
     boolean runsStatements = false;
     boolean inserts = false;
     boolean sharesSequence = false;
-    var drawn = new ArrayList<Draws>(List.of(plan.traits().draws()));
+    var drawn = new ArrayList<SequenceDraws>(List.of(plan.traits().draws()));
     for (int routineOid : routineOids) {
       StatementTriggers.Quiet quiet = session.quiet(routineOid).orElse(null);
       needsRowByRow |=

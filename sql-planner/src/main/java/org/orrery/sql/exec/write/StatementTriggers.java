@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ExecutionContext;
-import org.orrery.sql.exec.plan.Draws;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Modify.Kind;
+import org.orrery.sql.exec.plan.SequenceDraws;
 import org.orrery.sql.exec.plan.TableTarget;
 
 /**
@@ -52,7 +52,7 @@ public interface StatementTriggers extends AutoCloseable {
    * @param draws the sequences that it may draw from
    * @param catches whether it may handle errors
    */
-  record Quiet(Set<Integer> tables, boolean inserts, Draws draws, boolean catches) {}
+  record Quiet(Set<Integer> tables, boolean inserts, SequenceDraws draws, boolean catches) {}
 
   /** The statement writes a relation, whose definition must stay until it ends. */
   void writes(int relationOid);

@@ -9,20 +9,20 @@ import java.util.Set;
  *
  * @param sequences their OIDs, and {@link #ANY} if one is known only when the call is made
  */
-public record Draws(Set<Integer> sequences) {
+public record SequenceDraws(Set<Integer> sequences) {
 
   /** Stands for a sequence that is computed. */
   public static final int ANY = 0;
 
   /** Of what calls no {@code nextval}. */
-  public static final Draws NONE = new Draws(Set.of());
+  public static final SequenceDraws NONE = new SequenceDraws(Set.of());
 
-  public Draws {
+  public SequenceDraws {
     sequences = Set.copyOf(sequences);
   }
 
   /** What a plan draws itself, apart from the routines that it calls. */
-  static Draws of(PhysicalPlan plan) {
+  static SequenceDraws of(PhysicalPlan plan) {
     var sequences = new HashSet<Integer>();
     Plans.visitExpressions(
         plan,
@@ -36,7 +36,7 @@ public record Draws(Set<Integer> sequences) {
                     : ANY);
           }
         });
-    return new Draws(sequences);
+    return new SequenceDraws(sequences);
   }
 
   /** Whether nothing is drawn. */
@@ -45,7 +45,7 @@ public record Draws(Set<Integer> sequences) {
   }
 
   /** Whether both may draw from one sequence, so that the order of their calls shows. */
-  public boolean meet(Draws other) {
+  public boolean meet(SequenceDraws other) {
     return !isEmpty()
         && !other.isEmpty()
         && (sequences.contains(ANY)
