@@ -6,10 +6,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.orrery.sql.node.job.JobScheduler;
 import org.orrery.storage.api.cluster.ClusterAccess;
 import org.orrery.storage.api.cluster.NodeStatus;
 import org.orrery.storage.api.cluster.NodeStatus.Progress;
@@ -43,6 +47,7 @@ class ClusterSqlTest {
               "c", "host-c:7432", Role.LEARNER, State.COPYING, Progress.UNKNOWN, -1, -1, ""));
 
   private final List<String> changes = new ArrayList<>();
+  private final CountDownLatch drainAsked = new CountDownLatch(1);
   private TestEngine engine;
 
   @BeforeEach
@@ -186,6 +191,35 @@ class ClusterSqlTest {
     assertThat(engine.run(definition)).as(definition).containsExactly("a|t");
   }
 
+  /** A run that is repeated at once would drain one leader after the other. */
+  @ParameterizedTest
+  @CsvSource({"a, false", "b, true"})
+  void aJobThatItsOwnDrainCutsOffHasFailed(String drained, boolean isDueAtOnce)
+      throws InterruptedException {
+    assertThat(
+            engine.run(
+                """
+                CREATE PROCEDURE away(job int, config jsonb) LANGUAGE sql
+                AS $$ SELECT orrery.drain('%s'); SELECT pg_sleep(1000) $$;
+                SELECT add_job('away', '1 day')
+                """
+                    .formatted(drained)))
+        .containsExactly("1000");
+
+    try (var jobs = (JobScheduler) engine.sql().jobs()) {
+      jobs.start(engine.sql());
+      drainAsked.await();
+    }
+
+    assertThat(
+            engine.run(
+                """
+                SELECT last_run_status, next_start <= now()
+                FROM timescaledb_information.job_stats WHERE job_id = 1000
+                """))
+        .containsExactly(isDueAtOnce ? "Failed|t" : "Failed|f");
+  }
+
   private final class RecordingCluster implements ClusterAccess {
     @Override
     public List<NodeStatus> nodes() {
@@ -209,6 +243,7 @@ class ClusterSqlTest {
     @Override
     public boolean drain(String name) {
       changes.add("drain " + name);
+      drainAsked.countDown();
       return name.equals("a");
     }
   }

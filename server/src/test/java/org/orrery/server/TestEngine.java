@@ -27,6 +27,7 @@ import org.orrery.sql.builtin.SystemRelations;
 import org.orrery.sql.catalog.SharedCatalog;
 import org.orrery.sql.exec.rows.MemoryPool;
 import org.orrery.sql.exec.rows.SpillFiles;
+import org.orrery.sql.job.JobFunctions;
 import org.orrery.sql.node.NoRows;
 import org.orrery.sql.node.OpenSessions;
 import org.orrery.sql.node.SilentClient;
@@ -75,6 +76,7 @@ public final class TestEngine implements AutoCloseable {
     var contributions = new ArrayList<>(CatalogFunctions.all());
     contributions.addAll(TimeseriesFunctions.management());
     contributions.addAll(InternalFunctions.all());
+    contributions.addAll(JobFunctions.all());
     BuiltinFunctions functions = BuiltinFunctions.with(contributions);
     var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of());
     sql =

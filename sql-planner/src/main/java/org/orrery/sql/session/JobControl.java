@@ -23,4 +23,7 @@ public interface JobControl {
    * @param processId the process id of the session that has deleted the job
    */
   void deleted(int databaseOid, int jobId, int processId);
+
+  /** A session has drained this node. If it runs a job, the end of that run is the job's doing. */
+  void drainedBy(int processId);
 }

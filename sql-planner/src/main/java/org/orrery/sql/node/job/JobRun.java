@@ -46,6 +46,7 @@ final class JobRun {
   private volatile @Nullable SqlSession session;
   private volatile @Nullable OrreryException stopReason;
   private volatile boolean isInterrupted;
+  private volatile boolean isBlamed;
   private volatile boolean hasEnded;
 
   /**
@@ -97,6 +98,11 @@ final class JobRun {
     stop(reason);
   }
 
+  /** Makes an interruption its own failure: repeated at once, it would stop the next server too. */
+  void blame() {
+    isBlamed = true;
+  }
+
   /** Waits for its end. */
   void join() {
     try {
@@ -120,7 +126,7 @@ final class JobRun {
             database,
             access -> {
               var outcome = new JobOutcome(access, node);
-              if (failure != null && isInterrupted) {
+              if (failure != null && isInterrupted && !isBlamed) {
                 outcome.interrupted(job.id(), processId, start, failure);
               } else {
                 outcome.end(job.id(), processId, start, failure);

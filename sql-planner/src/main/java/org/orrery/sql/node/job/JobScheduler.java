@@ -212,6 +212,16 @@ public final class JobScheduler implements JobControl, AutoCloseable {
     }
   }
 
+  @Override
+  public void drainedBy(int processId) {
+    lock.lock();
+    try {
+      running.values().stream().filter(run -> run.processId() == processId).forEach(JobRun::blame);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private static boolean isOf(int databaseOid, JobRun run) {
     return run.key().databaseOid() == databaseOid;
   }

@@ -20,6 +20,7 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.multinode.ChunkTransfer;
 import org.orrery.storage.api.cluster.ClusterAccess;
 
@@ -64,7 +65,14 @@ public final class ClusterFunctions {
             "drain",
             BuiltinTypes.TEXT,
             BuiltinTypes.BOOL,
-            (cluster, _, argument, row) -> cluster.drain(argument.getString(row))));
+            (cluster, context, argument, row) -> {
+              boolean wasLeading = cluster.drain(argument.getString(row));
+              if (wasLeading) {
+                SessionAccess session = SessionAccess.of(context);
+                session.jobs().drainedBy(session.processId());
+              }
+              return wasLeading;
+            }));
     to.add(moveChunk());
   }
 
