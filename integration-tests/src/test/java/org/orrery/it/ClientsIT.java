@@ -280,6 +280,29 @@ class ClientsIT {
   }
 
   @Test
+  void eachFetchMakesTheCallsOfItsOwnRows() throws SQLException {
+    requireNonNull(subject).execute("CREATE SEQUENCE tested");
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement();
+        Statement other = connection.createStatement()) {
+      connection.setAutoCommit(false);
+      statement.setFetchSize(10);
+      try (ResultSet rows =
+          statement.executeQuery(
+              "SELECT g FROM generate_series(1, 500) g WHERE (nextval('tested') + g) % 6 = 0")) {
+        for (int row = 1; row <= 25; row++) {
+          assertThat(rows.next()).isTrue();
+          assertThat(rows.getInt(1)).isEqualTo(3 * row);
+          try (ResultSet calls = other.executeQuery("SELECT currval('tested')")) {
+            assertThat(calls.next()).isTrue();
+            assertThat(calls.getInt(1)).isEqualTo(30 * Math.ceilDiv(row, 10));
+          }
+        }
+      }
+    }
+  }
+
+  @Test
   void batchesInsertAndReturnKeys() throws SQLException {
     requireNonNull(subject).execute("CREATE TABLE batched (a int PRIMARY KEY, b text)");
     try (Connection connection = connect("reWriteBatchedInserts=true");

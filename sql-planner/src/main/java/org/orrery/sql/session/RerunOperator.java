@@ -33,11 +33,19 @@ public final class RerunOperator implements Operator {
   /** Hides from a query what its functions write; 0 for none. */
   private int fence;
 
+  /** How many more rows a cursor's reader has asked for. */
+  private long needed = 1;
+
   /** A statement that starts when its first rows are asked for. */
   public RerunOperator(PlannedStatement planned, ExecutionContext context, boolean isCursor) {
     this.planned = planned;
     this.context = context;
     this.isCursor = isCursor;
+  }
+
+  /** Says how many more rows a cursor's reader has asked for, which may be computed together. */
+  public void need(long rowCount) {
+    needed = Math.min(rowCount, Batch.ROWS_MAX);
   }
 
   /** The execution of the last run. */
@@ -78,7 +86,10 @@ public final class RerunOperator implements Operator {
         context.hideWrites(fence);
       }
       var factory = new OperatorFactory(context);
-      rows = isCursor ? factory.startCursor(planned.plan()) : factory.start(planned.plan());
+      rows =
+          isCursor
+              ? factory.startCursor(planned.plan(), () -> needed)
+              : factory.start(planned.plan());
       if (!isCursor && planned.locksRows() && !planned.isWriting() && !locksFirst(planned.plan())) {
         keepAll(rows);
       }

@@ -62,6 +62,7 @@ import org.orrery.sql.exec.top.TopByTime;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
 import org.orrery.sql.exec.window.WindowOperator;
+import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
 
@@ -166,12 +167,12 @@ public final class OperatorFactory implements Operators {
     return whole(create(plan));
   }
 
-  /** Starts the whole plan of a cursor, whose first rows should come soon. */
-  public Operator startCursor(PhysicalPlan plan) {
+  /** Starts the whole plan of a cursor, whose first {@code needed} rows should come soon. */
+  public Operator startCursor(PhysicalPlan plan, LongSupplier needed) {
     whole = plan;
     isOfCursor = true;
     if (isCounted(plan) && Plans.hasExpression(plan, Exprs::changesState)) {
-      return whole(new NeededRows(this, () -> 1).of(plan));
+      return whole(new NeededRows(this, needed).of(plan));
     }
     return whole(
         isOverSort(plan) && !NeededRows.matter(plan)
@@ -318,7 +319,9 @@ public final class OperatorFactory implements Operators {
   /** The input of expressions, read in advance when they may write what it scans. */
   Operator input(PhysicalPlan input, List<Expr> computed) {
     for (Expr each : computed) {
-      if (Exprs.mayWrite(each) && Plans.scansStorage(input)) {
+      if (Exprs.mayWrite(each)
+          && Exprs.has(each, context.session(StatementTriggers.Source.class)::mayWrite)
+          && Plans.scansStorage(input)) {
         return new KeptInputOperator(input, this);
       }
     }

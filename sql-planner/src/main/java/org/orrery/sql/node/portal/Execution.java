@@ -21,6 +21,9 @@ public interface Execution extends AutoCloseable {
   /** Says, before the first rows, that the client may never ask for all of them. */
   default void mayStopEarly() {}
 
+  /** Says how many more rows the client has asked for. */
+  default void need(long rowCount) {}
+
   /** Has a write that gives no rows send those of a rule's SELECT, as a simple query does. */
   default void showRuleRows(ResultSink sink) {}
 

@@ -185,6 +185,7 @@ public final class Portal implements AutoCloseable {
         if (sent == rowsMax) {
           return sent;
         }
+        running.need(rowsMax - sent);
         batch = running.next();
         given = 0;
         if (batch == null) {

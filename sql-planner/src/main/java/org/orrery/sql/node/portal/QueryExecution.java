@@ -27,6 +27,7 @@ public final class QueryExecution implements Execution {
   private @Nullable Batch first;
   private boolean isDone;
   private long rowsWritten;
+  private long needed = 1;
 
   /**
    * A run that has not begun.
@@ -53,6 +54,11 @@ public final class QueryExecution implements Execution {
         !planned.isWriting()
             && !planned.locksRows()
             && Plans.hasExpression(planned.plan(), Exprs::changesState);
+  }
+
+  @Override
+  public void need(long rowCount) {
+    needed = rowCount;
   }
 
   @Override
@@ -103,6 +109,7 @@ public final class QueryExecution implements Execution {
       close();
       return null;
     }
+    operator.need(needed);
     Batch batch = operator.next();
     if (batch == null) {
       close();
