@@ -21,9 +21,9 @@ import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.rule.PlanContext;
 
 /**
- * Hands a LIMIT down below a window that has the query's order and no partitions. If calls look
+ * Hands a LIMIT down below a window that has the query's order or the opposite one. If calls look
  * only a known number of rows ahead, the window's first rows depend only on the first rows of its
- * input.
+ * input. Its last rows depend only on the last ones if calls look a known number of rows back.
  */
 final class LimitedWindows {
 
@@ -172,6 +172,7 @@ final class LimitedWindows {
       }
       case PhysicalPlan.Window window when suits(window, order) ->
           first(window, wantsPeers || order.size() > window.order().size());
+      case PhysicalPlan.Window window -> last(window, order);
       default -> null;
     };
   }
@@ -184,16 +185,41 @@ final class LimitedWindows {
     // Without an order all rows are peers.
     boolean needsAll =
         isUnordered && (withPeers || window.calls().stream().anyMatch(LimitedWindows::readsPeers));
-    if (ahead == ALL || needsAll || (ahead > 0 && withPeers)) {
+    // The next row of a partition may come at any distance.
+    if (ahead == ALL || needsAll || (ahead > 0 && (withPeers || !window.partition().isEmpty()))) {
       return null;
     }
     // Ties are peers, which a frame may hold.
     PhysicalPlan sorted =
         isUnordered ? window.input() : new PhysicalPlan.Sort(window.input(), window.order());
     var read = new PhysicalPlan.Limit(sorted, null, countAnd(ahead), window.order(), isDense);
-    var computed = new PhysicalPlan.Window(read, List.of(), window.order(), window.calls());
+    var computed =
+        new PhysicalPlan.Window(read, window.partition(), window.order(), window.calls());
     // The rows that are read only to be looked at must not take the place of a peer.
     return ahead == 0 ? computed : new PhysicalPlan.Limit(computed, null, count, List.of());
+  }
+
+  /** The last rows of a window; null when others are wanted, or they depend on all rows. */
+  private @Nullable PhysicalPlan last(PhysicalPlan.Window window, List<SortKey> order) {
+    List<SortKey> keys = order.subList(0, Math.min(order.size(), window.order().size()));
+    List<SortKey> opposite = window.order().stream().map(LimitedWindows::opposite).toList();
+    long behind =
+        window.calls().stream().mapToLong(call -> rowsBehind(call, window.input())).max().orElse(0);
+    if (keys.isEmpty()
+        || !keys.equals(opposite.subList(0, keys.size()))
+        || behind == ALL
+        || !window.partition().isEmpty()
+        || Plans.hasEffects(window.input())) {
+      return null;
+    }
+    // Ties count as one row, so a row that is read only to be looked at ties with no wanted row.
+    var sorted = new PhysicalPlan.Sort(window.input(), keys);
+    var read = new PhysicalPlan.Limit(sorted, null, countAnd(behind), keys, /* isDense= */ true);
+    return new PhysicalPlan.Window(read, List.of(), window.order(), window.calls());
+  }
+
+  private static SortKey opposite(SortKey key) {
+    return new SortKey(key.column(), key.lessThan(), !key.isDescending(), !key.nullsFirst());
   }
 
   /** The count of the wanted rows and some more. */
@@ -212,7 +238,8 @@ final class LimitedWindows {
 
   private static boolean suits(PhysicalPlan.Window window, List<SortKey> order) {
     int common = Math.min(order.size(), window.order().size());
-    return window.partition().isEmpty()
+    // The first rows of all partitions together begin each partition.
+    return (window.partition().isEmpty() || common > 0)
         && order.subList(0, common).equals(window.order().subList(0, common))
         && !Plans.hasEffects(window.input());
   }
@@ -247,6 +274,28 @@ final class LimitedWindows {
       case OFFSET_FOLLOWING ->
           frame.unit() == WindowFrame.Unit.ROWS ? known(frame.end().offset()) : ALL;
       case UNBOUNDED_FOLLOWING -> ALL;
+    };
+  }
+
+  /** How many rows before the current row a call may read, apart from the row's peers. */
+  private static long rowsBehind(WindowCall call, PhysicalPlan input) {
+    if (!(call.function().implementation() instanceof Implementation.Window(var function))) {
+      return rowsBehind(call.frame());
+    }
+    return switch (function) {
+      case FIRST_VALUE, LAST_VALUE, NTH_VALUE -> rowsBehind(call.frame());
+      case LAG -> distance(call, input);
+      case LEAD -> distance(call, input) == ALL ? ALL : 0;
+      case ROW_NUMBER, RANK, DENSE_RANK, NTILE, PERCENT_RANK, CUME_DIST -> ALL;
+    };
+  }
+
+  private static long rowsBehind(WindowFrame<Expr> frame) {
+    return switch (frame.start().kind()) {
+      case UNBOUNDED_FOLLOWING, OFFSET_FOLLOWING, CURRENT_ROW -> 0;
+      case OFFSET_PRECEDING ->
+          frame.unit() == WindowFrame.Unit.RANGE ? ALL : known(frame.start().offset());
+      case UNBOUNDED_PRECEDING -> ALL;
     };
   }
 
