@@ -72,3 +72,57 @@ UPDATE words SET word = 'aa';
 SELECT * FROM orders;
 --> (is_first bool)
 --> t
+
+-- The checks of views and policies see the partition or child that a row is in.
+CREATE TABLE sides (k int PRIMARY KEY, note text) PARTITION BY LIST (k);
+CREATE TABLE near PARTITION OF sides FOR VALUES IN (1, 3);
+CREATE TABLE far (note text, k int NOT NULL);
+ALTER TABLE sides ATTACH PARTITION far FOR VALUES IN (2, 4);
+CREATE VIEW far_only AS SELECT * FROM sides s WHERE EXISTS (SELECT FROM pg_class c WHERE c.oid = s.tableoid AND relname = 'far');
+CREATE VIEW checked AS SELECT * FROM far_only WITH CHECK OPTION;
+INSERT INTO checked VALUES (2, 'a');
+--> 1 row
+INSERT INTO checked VALUES (4, 'b'), (1, 'c');
+--> ERROR | 44000 | new row violates check option for view "far_only"
+--> detail: Failing row contains (1, c).
+INSERT INTO checked VALUES (2, 'd') ON CONFLICT (k) DO UPDATE SET note = 'e';
+--> 1 row
+UPDATE checked SET k = 4;
+--> 1 row
+UPDATE checked SET k = 3;
+--> ERROR | 44000 | new row violates check option for view "far_only"
+--> detail: Failing row contains (3, e).
+CREATE TABLE elder (k int);
+CREATE TABLE younger (own int) INHERITS (elder);
+INSERT INTO younger VALUES (1, 1);
+--> 1 row
+CREATE VIEW young AS SELECT * FROM elder WHERE tableoid = 'younger'::regclass WITH CHECK OPTION;
+UPDATE young SET k = 2;
+--> 1 row
+INSERT INTO young VALUES (3);
+--> ERROR | 44000 | new row violates check option for view "young"
+--> detail: Failing row contains (3).
+CREATE ROLE system_columns_writer;
+GRANT USAGE ON SCHEMA system_columns_of_writes TO system_columns_writer;
+GRANT ALL ON sides TO system_columns_writer;
+ALTER TABLE sides ENABLE ROW LEVEL SECURITY;
+CREATE POLICY near_only ON sides USING (tableoid = 'near'::regclass);
+SET ROLE system_columns_writer;
+INSERT INTO sides VALUES (1, 'f') RETURNING k;
+--> (k int4)
+--> 1
+INSERT INTO sides VALUES (2, 'g');
+--> ERROR | 42501 | new row violates row-level security policy for table "sides"
+INSERT INTO sides VALUES (1, 'h') ON CONFLICT (k) DO UPDATE SET note = 'i';
+--> 1 row
+MERGE INTO sides USING (VALUES (1)) v (k) ON sides.k = v.k WHEN MATCHED THEN UPDATE SET k = 3;
+--> 1 row
+UPDATE sides SET k = 2;
+--> ERROR | 42501 | new row violates row-level security policy for table "sides"
+RESET ROLE;
+SELECT * FROM sides ORDER BY k;
+--> (k int4, note text)
+--> 3 | i
+--> 4 | e
+DROP OWNED BY system_columns_writer;
+DROP ROLE system_columns_writer;

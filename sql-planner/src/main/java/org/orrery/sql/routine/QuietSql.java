@@ -21,6 +21,7 @@ import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.SequenceDraws;
 import org.orrery.sql.exec.write.StatementTriggers;
+import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.inheritance.TableTree;
@@ -146,7 +147,8 @@ public final class QuietSql {
     }
     // A polymorphic function is compiled for the types of each call.
     if (routine.inputTypes().stream().anyMatch(type -> type.category() == 'P')
-        || !hasQuietDefaults(routine)) {
+        || !hasQuietDefaults(routine)
+        || !areImpliedCastsQuiet()) {
       return false;
     }
     return switch (routine.language()) {
@@ -276,6 +278,14 @@ public final class QuietSql {
       case Expression.TypeCast cast -> usersCastsTo(cast.type().names().getLast());
       default -> List.of();
     };
+  }
+
+  /** A text does not show where such casts are called, so any body may call them all. */
+  private boolean areImpliedCastsQuiet() {
+    return catalog.functions().allCasts().stream()
+        .filter(cast -> !Oids.isBuiltIn(cast.oid()) && cast.context() != CastDef.Context.EXPLICIT)
+        .flatMap(cast -> Stream.ofNullable(cast.function()))
+        .allMatch(this::isQuiet);
   }
 
   private List<FunctionDef> usersCastsTo(String typeName) {

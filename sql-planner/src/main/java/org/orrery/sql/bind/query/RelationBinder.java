@@ -40,6 +40,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.exec.plan.KeptExpression;
+import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -376,7 +377,7 @@ public final class RelationBinder {
     var item =
         new Item(name, schema, relation, FromBinder.renamed(name, columns, alias), true, true);
     int width = columns.size();
-    boolean hasRowIds = scan.getRowType().getFieldCount() > width;
+    boolean hasRowIds = scan.getRowType().getFieldCount() > width + Modify.ROW_AT;
     if (relation instanceof SystemRelation system) {
       RexNode row =
           hasRowIds && system.isCatalog() ? analysis.rex.makeInputRef(scan, width + 1) : null;

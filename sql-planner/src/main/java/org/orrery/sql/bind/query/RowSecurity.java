@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rex.RexNode;
@@ -87,9 +88,11 @@ public final class RowSecurity {
   /** What must hold for rows that are there: one permissive policy and all others. */
   private List<RexNode> present(Command command, RelNode rows, Set<CorrelationId> correlations) {
     var conditions = new ArrayList<RexNode>();
-    conditions.add(any(policies.of(command, true), Policy::usingQuery, rows, correlations));
+    Function<@Nullable String, RexNode> binder =
+        query -> condition(query, rows, UnaryOperator.identity(), correlations);
+    conditions.add(any(policies.of(command, true), Policy::usingQuery, binder));
     for (Policy policy : policies.of(command, false)) {
-      conditions.add(condition(policy.usingQuery(), rows, correlations));
+      conditions.add(binder.apply(policy.usingQuery()));
     }
     return conditions;
   }
@@ -97,12 +100,9 @@ public final class RowSecurity {
   private RexNode any(
       List<Policy> permissive,
       Function<Policy, @Nullable String> query,
-      RelNode rows,
-      Set<CorrelationId> correlations) {
+      Function<@Nullable String, RexNode> binder) {
     List<RexNode> conditions =
-        permissive.stream()
-            .map(policy -> condition(query.apply(policy), rows, correlations))
-            .toList();
+        permissive.stream().map(policy -> binder.apply(query.apply(policy))).toList();
     return switch (conditions.size()) {
       case 0 -> analysis.bool(false);
       case 1 -> conditions.getFirst();
@@ -137,16 +137,21 @@ public final class RowSecurity {
   private List<TableTarget.Check> checks(
       Command command, Function<Policy, @Nullable String> query, Rows sort) {
     boolean isOfPresent = sort == Rows.TO_UPDATE || sort == Rows.TO_DELETE;
-    RelNode rows = new RelationBinder(analysis).scan(table, false);
+    CheckedRows checked = CheckedRows.of(analysis, table);
+    RelNode rows = checked.rows();
     var checks = new ArrayList<TableTarget.Check>();
     Set<CorrelationId> correlations = new HashSet<>();
-    RexNode permissive = any(policies.of(command, true), query, rows, correlations);
+    RexNode permissive =
+        any(
+            policies.of(command, true),
+            query,
+            each -> condition(each, rows, checked::placed, correlations));
     checks.add(
         TableTarget.Check.ofPolicy(
             shown("", isOfPresent), lowered(rows, permissive, correlations), sort));
     for (Policy policy : policies.of(command, false)) {
       Set<CorrelationId> own = new HashSet<>();
-      RexNode restriction = condition(query.apply(policy), rows, own);
+      RexNode restriction = condition(query.apply(policy), rows, checked::placed, own);
       checks.add(
           TableTarget.Check.ofPolicy(
               shown("\"" + policy.name() + "\" ", isOfPresent),
@@ -170,19 +175,28 @@ public final class RowSecurity {
   }
 
   /** The condition of a policy over rows that begin with the table's columns. */
-  private RexNode condition(@Nullable String query, RelNode rows, Set<CorrelationId> correlations) {
+  private RexNode condition(
+      @Nullable String query,
+      RelNode rows,
+      UnaryOperator<Item> placed,
+      Set<CorrelationId> correlations) {
     if (query == null) {
       return analysis.bool(true);
     }
     return analysis.policies.inPolicy(
-        table, () -> CatalogExpressions.ofCatalog(analysis, () -> bind(query, rows, correlations)));
+        table,
+        () ->
+            CatalogExpressions.ofCatalog(analysis, () -> bind(query, rows, placed, correlations)));
   }
 
-  private RexNode bind(String query, RelNode rows, Set<CorrelationId> correlations) {
+  private RexNode bind(
+      String query, RelNode rows, UnaryOperator<Item> placed, Set<CorrelationId> correlations) {
     var body = (QueryBody.Select) ViewText.parse(query).body();
     var from = (TableRef.Relation) body.from().getFirst();
     var relations = new RelationBinder(analysis);
-    Item item = relations.named(from, table, name -> relations.item(table, rows, name, null, null));
+    Item item =
+        relations.named(
+            from, table, name -> placed.apply(relations.item(table, rows, name, null, null)));
     Scope scope = Scope.inside(analysis, null);
     // One need not be allowed to read the columns that a policy looks at.
     scope.setItems(List.of(item.withoutOrigin()), rows.getRowType());

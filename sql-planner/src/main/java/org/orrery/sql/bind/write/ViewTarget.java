@@ -32,6 +32,7 @@ import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.bind.analysis.Scope;
 import org.orrery.sql.bind.analysis.Target;
 import org.orrery.sql.bind.expression.ExpressionBinder;
+import org.orrery.sql.bind.query.CheckedRows;
 import org.orrery.sql.bind.query.FromBinder;
 import org.orrery.sql.bind.query.RelationBinder;
 import org.orrery.sql.bind.query.TargetList;
@@ -443,8 +444,9 @@ public final class ViewTarget {
         new ArrayList<>(below == null ? List.<TableTarget.Check>of() : below.checks(isAll));
     Expression where = query.where();
     if (where != null && (isAll || view.checkOption() != ViewEntry.UNCHECKED)) {
-      RelNode rows = new RelationBinder(analysis).scan(table(), false);
-      Scope scope = scope(rows);
+      CheckedRows checked = CheckedRows.of(analysis, table());
+      RelNode rows = checked.rows();
+      Scope scope = scope(rows, false, checked::placed);
       RexNode isTrue =
           analysis.rex.makeCall(SqlStdOperatorTable.IS_TRUE, bound(() -> condition(scope, where)));
       checks.add(

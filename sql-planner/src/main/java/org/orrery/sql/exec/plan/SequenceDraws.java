@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The sequences that a plan or a routine may call {@code nextval} for.
+ * The sequences that a plan or a routine may draw from, read or set.
  *
  * @param sequences their OIDs, and {@link #ANY} if one is known only when the call is made
  */
@@ -14,24 +14,25 @@ public record SequenceDraws(Set<Integer> sequences) {
   /** Stands for a sequence that is computed. */
   public static final int ANY = 0;
 
-  /** Of what calls no {@code nextval}. */
+  /** Of what uses no sequence. */
   public static final SequenceDraws NONE = new SequenceDraws(Set.of());
+
+  private static final Set<String> FUNCTIONS = Set.of("nextval", "currval", "lastval", "setval");
 
   public SequenceDraws {
     sequences = Set.copyOf(sequences);
   }
 
-  /** What a plan draws itself, apart from the routines that it calls. */
+  /** What a plan uses itself, apart from the routines that it calls. */
   static SequenceDraws of(PhysicalPlan plan) {
     var sequences = new HashSet<Integer>();
     Plans.visitExpressions(
         plan,
         node -> {
-          if (node instanceof Expr.Call call
-              && call.function().name().equals("nextval")
-              && call.arguments().size() == 1) {
+          if (node instanceof Expr.Call call && FUNCTIONS.contains(call.function().name())) {
             sequences.add(
-                call.arguments().getFirst() instanceof Expr.Constant(Long oid, var _)
+                !call.arguments().isEmpty()
+                        && call.arguments().getFirst() instanceof Expr.Constant(Long oid, var _)
                     ? oid.intValue()
                     : ANY);
           }
@@ -39,12 +40,12 @@ public record SequenceDraws(Set<Integer> sequences) {
     return new SequenceDraws(sequences);
   }
 
-  /** Whether nothing is drawn. */
+  /** Whether no sequence is used. */
   public boolean isEmpty() {
     return sequences.isEmpty();
   }
 
-  /** Whether both may draw from one sequence, so that the order of their calls shows. */
+  /** Whether both may use one sequence, so that the order of their calls shows. */
   public boolean meet(SequenceDraws other) {
     return !isEmpty()
         && !other.isEmpty()

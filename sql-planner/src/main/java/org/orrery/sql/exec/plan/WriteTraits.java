@@ -19,7 +19,8 @@ import org.orrery.sql.function.FunctionDef;
  * @param listsOneRow whether the input is a single row of VALUES
  * @param readsByKey whether the input is what a scan finds by the value of a unique key
  * @param hasSubquery whether any of its expressions has one
- * @param draws the sequences that its own expressions draw from
+ * @param draws the sequences that its own expressions use
+ * @param sharesSequence whether a check, ON CONFLICT or RETURNING may use a sequence of the input
  */
 public record WriteTraits(
     boolean readsTarget,
@@ -30,11 +31,12 @@ public record WriteTraits(
     boolean listsOneRow,
     boolean readsByKey,
     boolean hasSubquery,
-    SequenceDraws draws) {
+    SequenceDraws draws,
+    boolean sharesSequence) {
 
   private static final WriteTraits NONE =
       new WriteTraits(
-          false, false, false, List.of(), false, false, false, false, SequenceDraws.NONE);
+          false, false, false, List.of(), false, false, false, false, SequenceDraws.NONE, false);
 
   /** The traits of a write of these parts. */
   static WriteTraits of(
@@ -69,6 +71,7 @@ public record WriteTraits(
         });
     boolean callsOnlySets = called.stream().noneMatch(FunctionDef::isVolatile);
     addSetsOfRows(input, called);
+    SequenceDraws draws = SequenceDraws.of(write);
     return new WriteTraits(
         readsTarget,
         Plans.givesRowsOnce(input),
@@ -86,7 +89,14 @@ public record WriteTraits(
         source(input) instanceof PhysicalPlan.Values(var rows) && rows.size() == 1,
         source(input) instanceof PhysicalPlan.TableScan scan && isByKey(scan),
         hasSubquery[0],
-        SequenceDraws.of(write));
+        draws,
+        !draws.isEmpty() && sharesSequence(write));
+  }
+
+  private static boolean sharesSequence(Modify write) {
+    var noRows = new PhysicalPlan.Values(List.of(), List.of());
+    var afterInput = new PhysicalPlan.Project(noRows, Plans.expressions(write));
+    return SequenceDraws.of(write.input()).meet(SequenceDraws.of(afterInput));
   }
 
   /** Adds users' functions that return a set for each row while former rows are being written. */

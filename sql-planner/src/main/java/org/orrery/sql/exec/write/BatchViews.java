@@ -87,4 +87,11 @@ public final class BatchViews {
     Arrays.setAll(positions, i -> (int) keys[from + i]);
     return rows.at(positions, positions.length);
   }
+
+  /** A column that has one OID or transaction number for all rows. */
+  static LongVector filled(Batch rows, int unsigned) {
+    var vector = new LongVector(rows.rowCount());
+    Arrays.fill(vector.values(), Integer.toUnsignedLong(unsigned));
+    return vector;
+  }
 }

@@ -32,7 +32,7 @@ record CalledRoutines(boolean needsRowByRow, boolean runsStatements, boolean ins
     boolean needsRowByRow = false;
     boolean runsStatements = false;
     boolean inserts = false;
-    boolean sharesSequence = false;
+    boolean sharesSequence = plan.traits().sharesSequence();
     var drawn = new ArrayList<SequenceDraws>(List.of(plan.traits().draws()));
     for (int routineOid : routineOids) {
       StatementTriggers.Quiet quiet = session.quiet(routineOid).orElse(null);

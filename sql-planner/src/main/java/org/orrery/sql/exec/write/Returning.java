@@ -67,11 +67,11 @@ final class Returning implements AutoCloseable {
       input[width + Modify.ROW_AT] = names.rows();
     }
     if (plan.target().tree() != null && inputs.contains(width + Modify.TABLE_AT)) {
-      input[width + Modify.TABLE_AT] = filled(rows, tableOid);
+      input[width + Modify.TABLE_AT] = BatchViews.filled(rows, tableOid);
     }
     if (plan.kind() == Modify.Kind.INSERT && inputs.contains(width + Modify.UPDATER_AT)) {
       input[width + Modify.UPDATER_AT] =
-          filled(rows, isUpdated ? (int) context.transaction().number() : 0);
+          BatchViews.filled(rows, isUpdated ? (int) context.transaction().number() : 0);
     }
     Vector[] columns = expressions.evaluate(BatchViews.withColumns(rows, input));
     result.append(BatchViews.withColumns(rows, columns));
@@ -79,12 +79,6 @@ final class Returning implements AutoCloseable {
       result.spill(context.memory().files());
     }
     memory.set(result.retainedBytes());
-  }
-
-  private static LongVector filled(Batch rows, int unsigned) {
-    var vector = new LongVector(rows.rowCount());
-    Arrays.fill(vector.values(), Integer.toUnsignedLong(unsigned));
-    return vector;
   }
 
   /** The result, once all rows are added. */

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.write;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
@@ -19,6 +20,7 @@ import org.orrery.sql.exec.ChunkTables;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.ShownRow;
 import org.orrery.sql.exec.plan.TableTarget;
@@ -38,7 +40,7 @@ final class RowConstraints {
   private static final int SHOWN_BYTES_MAX = 64;
 
   /** A condition, ready to run. */
-  private record Check(TableTarget.Check rule, Evaluator condition) {}
+  private record Check(TableTarget.Check rule, Evaluator condition, boolean readsTableOid) {}
 
   private final ExecutionContext context;
   private final TableTarget table;
@@ -71,12 +73,11 @@ final class RowConstraints {
   private void compile(Write write) {
     for (TableTarget.Check rule : table.checks()) {
       if (rule.isOfPartition() && (isNew() || sort == Rows.ROUTED)) {
-        bounds = new Check(rule, write.compiler().compile(rule.condition()));
+        bounds = compiled(rule, write);
       } else if (rule.rows() == Rows.WRITTEN
           ? isNew()
           : rule.rows() == sort && rule.domain() != null) {
-        (rule.domain() == null ? late : early)
-            .add(new Check(rule, write.compiler().compile(rule.condition())));
+        (rule.domain() == null ? late : early).add(compiled(rule, write));
       }
     }
     late.sort(Comparator.comparing(check -> String.valueOf(check.rule.name())));
@@ -85,9 +86,25 @@ final class RowConstraints {
     }
     for (TableTarget.Check rule : plan.target().checks()) {
       if (rule.rows() == sort && rule.domain() == null) {
-        early.add(new Check(rule, write.compiler().compile(rule.condition())));
+        early.add(compiled(rule, write));
       }
     }
+  }
+
+  private Check compiled(TableTarget.Check rule, Write write) {
+    return new Check(
+        rule,
+        write.compiler().compile(rule.condition()),
+        isOfNamed(rule) && Exprs.inputs(rule.condition()).contains(namedWidth()));
+  }
+
+  /** Whether a rule reads the columns of the named table, and behind them {@code tableoid}. */
+  private static boolean isOfNamed(TableTarget.Check rule) {
+    return rule.origin() != Origin.CONSTRAINT && rule.origin() != Origin.CHUNK;
+  }
+
+  private int namedWidth() {
+    return plan.target().columnTypes().size();
   }
 
   private boolean isNew() {
@@ -135,10 +152,12 @@ final class RowConstraints {
       if (open.size() == 0 || (check.rule.isOfPartition() && !checksBounds)) {
         continue;
       }
-      Batch input =
-          check.rule.origin() == Origin.CONSTRAINT || check.rule.origin() == Origin.CHUNK
-              ? open
-              : layout.named(open);
+      Batch input = isOfNamed(check.rule) ? layout.named(open) : open;
+      if (check.readsTableOid) {
+        Vector[] columns = Arrays.copyOf(input.columns(), namedWidth() + 1);
+        columns[namedWidth()] = BatchViews.filled(input, schema.tableOid());
+        input = BatchViews.withColumns(input, columns);
+      }
       var holds = (LongVector) check.condition.evaluate(input, input.selection(), input.size());
       for (int i = 0; i < before(first, rows); i++) {
         int position = rows.position(i);

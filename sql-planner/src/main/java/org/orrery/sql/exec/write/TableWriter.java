@@ -95,7 +95,7 @@ final class TableWriter implements AutoCloseable {
     return schema.tableOid();
   }
 
-  private RowConstraints constraints(Rows rows) {
+  RowConstraints constraints(Rows rows) {
     RowConstraints known = constraints.get(rows);
     if (known == null) {
       known = new RowConstraints(write, target, layout, rows);
@@ -400,6 +400,13 @@ final class TableWriter implements AutoCloseable {
 
   /** Deletes rows that have left this partition; the statement inserts them into another. */
   private void move(Batch given) {
+    if (given.size() > 1 && triggers != null && triggers.hasAfter(Kind.DELETE)) {
+      // Each row's trigger for INSERT is queued right behind its trigger for DELETE.
+      for (int i = 0; i < given.size(); i++) {
+        move(BatchViews.single(given, given.position(i)));
+      }
+      return;
+    }
     Batch rows = given;
     if (triggers != null && triggers.hasBefore(Kind.DELETE)) {
       // Former rows stand at the indexes of the rows that name them.

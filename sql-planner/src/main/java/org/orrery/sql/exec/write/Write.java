@@ -64,6 +64,8 @@ public final class Write implements AutoCloseable {
   private @Nullable StatementTriggers triggers;
   private StatementTriggers.@Nullable OfRelation namedTriggers;
   private @Nullable PartitionRouter router;
+
+  /** WITH CHECK OPTION of views over a view with INSTEAD OF triggers. */
   private @Nullable RowConstraints viewChecks;
 
   /** The rules of the domains of a view's columns, which rows meet before INSTEAD OF triggers. */
@@ -142,7 +144,9 @@ public final class Write implements AutoCloseable {
   }
 
   private List<KeyChanges> writeAll(Runnable source) {
-    if (hasTriggers() || !plan.traits().volatileRoutines().isEmpty()) {
+    if (hasTriggers()
+        || !plan.traits().volatileRoutines().isEmpty()
+        || plan.traits().sharesSequence()) {
       called = CalledRoutines.of(plan, routines(), sessionTriggers());
     }
     if (hasTriggers() || plan.traits().readsLate() || scansBesideLateLocks()) {
@@ -371,7 +375,10 @@ public final class Write implements AutoCloseable {
             : null;
     Batch passed = namedTriggers == null ? rows : before(namedTriggers, kind, former, rows, null);
     if (passed.size() > 0) {
-      requireViews(kind, passed);
+      if (isCheckedByViews(kind)) {
+        viewChecks = viewChecks == null ? constraintsOfNamed(Rows.SHOWN) : viewChecks;
+        require(viewChecks, passed);
+      }
       returning.add(passed, null, 0, false);
     }
   }
@@ -548,7 +555,9 @@ public final class Write implements AutoCloseable {
       Batch rows,
       @Nullable NewRowIds names) {
     Batch named = table.layout().named(rows);
-    requireViews(event, named);
+    if (isCheckedByViews(event)) {
+      require(table.constraints(Rows.SHOWN), rows);
+    }
     if (namedTriggers != null && namedTriggers.hasTransitions(event)) {
       namedTriggers.capture(
           event,
@@ -559,11 +568,8 @@ public final class Write implements AutoCloseable {
   }
 
   /** WITH CHECK OPTION. */
-  private void requireViews(Kind event, Batch rows) {
-    if (event != Kind.DELETE && hasChecks(Rows.SHOWN)) {
-      viewChecks = viewChecks == null ? constraintsOfNamed(Rows.SHOWN) : viewChecks;
-      require(viewChecks, rows);
-    }
+  private boolean isCheckedByViews(Kind event) {
+    return event != Kind.DELETE && hasChecks(Rows.SHOWN);
   }
 
   private void require(RowConstraints constraints, Batch rows) {
