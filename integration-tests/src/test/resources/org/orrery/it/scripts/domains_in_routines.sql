@@ -45,3 +45,42 @@ select attname, atttypid::regtype::text from pg_attribute where attrelid = 'copi
 --> (attname name, atttypid text)
 --> n | counted
 --> m | counted
+
+-- A field that has its domain already is not checked again, nor are the elements beside a slice.
+CREATE DOMAIN present AS int NOT NULL;
+CREATE TABLE presences (a present, b text);
+CREATE FUNCTION first_presence() RETURNS presences LANGUAGE plpgsql AS $$
+DECLARE r record; BEGIN SELECT * INTO r FROM presences; RETURN r; END $$;
+SELECT * FROM first_presence();
+--> (a int4, b text)
+--> NULL | NULL
+CREATE FUNCTION joined_presences() RETURNS SETOF presences LANGUAGE plpgsql AS $$
+DECLARE r record; BEGIN
+  FOR r IN SELECT p.* FROM (VALUES (1)) v LEFT JOIN presences p ON true LOOP RETURN NEXT r; END LOOP;
+END $$;
+SELECT * FROM joined_presences();
+--> (a int4, b text)
+--> NULL | NULL
+CREATE FUNCTION joined_presence() RETURNS presences LANGUAGE sql AS
+  'SELECT p.* FROM (VALUES (1)) v LEFT JOIN presences p ON true';
+SELECT joined_presence();
+--> (joined_presence presences)
+--> (,)
+CREATE FUNCTION no_presence() RETURNS presences LANGUAGE sql AS 'SELECT NULL::int, NULL::text';
+SELECT no_presence();
+--> ERROR | 23502 | domain present does not allow null values
+--> context: SQL function "no_presence" statement 1
+--> schema: domains_in_routines
+--> type: present
+CREATE FUNCTION sliced(part int[]) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE a present[]; n numeric(3, 1)[]; BEGIN
+  a[1:1] := '{1}'; a[3:3] := part; n[2:3] := '{1.26,2}'; RETURN a::text || n::text;
+END $$;
+SELECT sliced('{3}');
+--> (sliced text)
+--> {1,NULL,3}[2:3]={1.3,2.0}
+SELECT sliced('{NULL}');
+--> ERROR | 23502 | domain present does not allow null values
+--> context: PL/pgSQL function sliced(integer[]) line 3 at assignment
+--> schema: domains_in_routines
+--> type: present

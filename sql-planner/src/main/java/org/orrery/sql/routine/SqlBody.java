@@ -93,13 +93,11 @@ final class SqlBody implements RoutineBody {
   }
 
   private static Row row(List<ResultColumn> columns, Batch batch, int index) {
-    var names = new ArrayList<String>(columns.size());
     var types = new ArrayList<SqlType>(columns.size());
     for (ResultColumn column : columns) {
-      names.add(column.name());
       types.add(column.type());
     }
-    return Row.of(names, types, batch, index);
+    return Row.ofResult(columns, types).with(batch, index);
   }
 
   private @Nullable Object value(

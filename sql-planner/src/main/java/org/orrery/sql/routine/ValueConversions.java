@@ -116,6 +116,14 @@ public final class ValueConversions {
     Row fitted = shape.empty();
     for (int i = 0; i < fitted.values().length; i++) {
       boolean isThere = i < row.values().length;
+      // A value that has the domain already is not checked again: it may be an outer join's NULL.
+      if (isThere
+          && shape.domainOid(i) != 0
+          && shape.domainOid(i) == row.domainOid(i)
+          && shape.types().get(i).equals(row.types().get(i))) {
+        fitted.values()[i] = row.values()[i];
+        continue;
+      }
       fitted.values()[i] =
           field(shape, i, isThere ? row.values()[i] : null, (isThere ? row : shape).types().get(i));
     }

@@ -184,8 +184,13 @@ final class Assigner {
     if (whole.element() != null
         && target.path().size() == 1
         && target.path().getFirst() instanceof Subscripts subscripts
-        && !subscripts.isSlice()
         && frame.takesSingleElements(number, field)) {
+      if (subscripts.isSlice()) {
+        var array = new SubscriptedValue(frame, queries, whole, frame.value(number, field));
+        Object slice = frame.asSlice(number, field, value, type);
+        frame.putArray(number, field, array.with(subscripts.all(), slice, whole));
+        return;
+      }
       var places = new SubscriptedValue(frame, queries, whole, null).places(subscripts.all());
       frame.putElement(number, field, places, frame.asElement(number, field, value, type));
       return;

@@ -339,6 +339,12 @@ final class Frame {
     return convert(value, type, element, element.isConstrained() ? -1 : typmod(number, field));
   }
 
+  /** The same for several elements. */
+  @Nullable Object asSlice(int number, int field, @Nullable Object value, SqlType type) {
+    SqlType array = declared(number, field);
+    return convert(value, type, array, array.isConstrained() ? -1 : typmod(number, field));
+  }
+
   /** The same as {@link #type}, but with a field's domain. */
   private SqlType declared(int number, int field) {
     return field == WHOLE
@@ -411,6 +417,11 @@ final class Frame {
       array = new ExpandedArray(elementType(number, field), null);
     }
     array.put(subscripts, element);
+    putArray(number, field, array);
+  }
+
+  /** Replaces a variable's or field's array by one whose elements fit. */
+  void putArray(int number, int field, @Nullable Object array) {
     holder(number, field)[field == WHOLE ? number : field] = array;
   }
 

@@ -156,10 +156,11 @@ final class Results {
         row = held;
       } else if (result.isComposite() && value.value() != null) {
         boolean isVariable = written == null || written.variable() >= 0;
+        Row whole = written == null ? null : rowOf(written.variable());
         row =
             fitted(
                 frame,
-                row(value.value(), value.type()),
+                whole == null ? row(value.value(), value.type()) : whole,
                 isVariable
                     ? "wrong record type supplied in RETURN NEXT"
                     : "returned record type does not match expected record type");
@@ -175,8 +176,13 @@ final class Results {
 
   /** The row of a variable if its one field has a type, which a set of that type takes; or null. */
   private @Nullable Row onlyField(int variable, SqlType type) {
-    Row row = frame.variable(variable).isRow() ? frame.row(variable) : null;
+    Row row = rowOf(variable);
     return row != null && row.types().equals(List.of(type)) ? row : null;
+  }
+
+  /** The row that a variable holds, with the domains of its fields; null for any other value. */
+  private @Nullable Row rowOf(int variable) {
+    return variable >= 0 && frame.variable(variable).isRow() ? frame.row(variable) : null;
   }
 
   /** RETURN QUERY. */
