@@ -145,3 +145,46 @@ CREATE TABLE lacking_1 PARTITION OF lacking FOR VALUES IN (1);
 CREATE INDEX lacking_a ON ONLY lacking (a);
 CLUSTER lacking USING lacking_a;
 --> ERROR | 0A000 | cannot cluster on invalid index "lacking_a"
+
+-- A change of type builds the invalid indexes of its column, and all if it rewrites the table.
+CREATE TABLE retyped (a varchar(5), b int, c int);
+INSERT INTO retyped VALUES ('x', 1, 1), ('x', 1, 2);
+--> 2 rows
+CREATE UNIQUE INDEX CONCURRENTLY retyped_a ON retyped (a);
+--> ERROR | 23505 | could not create unique index "retyped_a"
+--> detail: Key (a)=(x) is duplicated.
+--> schema: invalid_indexes
+--> table: retyped
+--> constraint: retyped_a
+CREATE UNIQUE INDEX CONCURRENTLY retyped_b ON retyped (b);
+--> ERROR | 23505 | could not create unique index "retyped_b"
+--> detail: Key (b)=(1) is duplicated.
+--> schema: invalid_indexes
+--> table: retyped
+--> constraint: retyped_b
+ALTER TABLE retyped ALTER a TYPE text;
+--> ERROR | 23505 | could not create unique index "retyped_a"
+--> detail: Key (a)=(x) is duplicated.
+--> schema: invalid_indexes
+--> table: retyped
+--> constraint: retyped_a
+ALTER TABLE retyped ALTER c TYPE bigint;
+--> ERROR | 23505 | could not create unique index "retyped_a"
+--> detail: Key (a)=(x) is duplicated.
+--> schema: invalid_indexes
+--> table: retyped
+--> constraint: retyped_a
+DELETE FROM retyped WHERE c = 2;
+--> 1 row
+ALTER TABLE retyped ALTER a TYPE text;
+SELECT indexrelid::regclass::text, indisvalid FROM pg_index WHERE indrelid = 'retyped'::regclass ORDER BY 1;
+--> (indexrelid text, indisvalid bool)
+--> retyped_a | t
+--> retyped_b | f
+ALTER TABLE retyped ALTER c TYPE bigint;
+INSERT INTO retyped VALUES ('y', 1, 3);
+--> ERROR | 23505 | duplicate key value violates unique constraint "retyped_b"
+--> detail: Key (b)=(1) already exists.
+--> schema: invalid_indexes
+--> table: retyped
+--> constraint: retyped_b

@@ -189,3 +189,13 @@ UPDATE twice_over_domain SET again = DEFAULT RETURNING a;
 UPDATE twice_over_domain SET a = DEFAULT RETURNING a;
 --> (a int4)
 --> 7
+
+-- A cast to the type that a column has leaves it updatable.
+CREATE TABLE uncast (a int, b varchar(5));
+CREATE VIEW recast AS SELECT a::int AS same, a::bigint AS wider, b::varchar(5) AS alike, b::varchar(3) AS cut FROM uncast;
+SELECT column_name::text, is_updatable::text FROM information_schema.columns WHERE table_name = 'recast' ORDER BY 1;
+--> (column_name text, is_updatable text)
+--> alike | YES
+--> cut | NO
+--> same | YES
+--> wider | NO

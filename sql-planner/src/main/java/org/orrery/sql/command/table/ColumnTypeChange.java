@@ -122,12 +122,25 @@ final class ColumnTypeChange {
     }
     for (int i = 0; i < tree.size(); i++) {
       try {
-        apply(alteration.current(tree.get(i)), changes.get(i));
+        TableEntry table = alteration.current(tree.get(i));
+        List<IndexEntry> invalid = builtAnew(table, changes.get(i));
+        apply(table, changes.get(i));
+        invalid.forEach(index -> new IndexCommands(session).repair(table, index.oid()));
       } catch (OrreryException e) {
         // The expressions that fail here come from the catalog.
         throw e.at(OrreryException.NO_POSITION);
       }
     }
+  }
+
+  /** The invalid indexes that become valid: all if values change, else those of the columns. */
+  private List<IndexEntry> builtAnew(TableEntry table, List<Change> changes) {
+    return session.catalog().invalidIndexes(table.oid()).stream()
+        .filter(
+            index ->
+                changes.stream()
+                    .anyMatch(each -> !keepsValues(each) || reads(table, index, each.before())))
+        .toList();
   }
 
   /** A column changes only together with all columns that it is inherited from. */

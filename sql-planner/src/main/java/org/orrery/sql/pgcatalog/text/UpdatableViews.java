@@ -117,7 +117,8 @@ public final class UpdatableViews {
     Relation base = read == null ? null : catalog.relation(read.oid());
     var written = new HashSet<Integer>();
     for (int i = 0; base != null && i < view.columns().size(); i++) {
-      int number = columnRead(from, base, query.targets().get(i).expression());
+      int number =
+          columnPassed(from, base, query.targets().get(i).expression(), view.columns().get(i));
       if (number > 0 && columns.test(view.columns().get(i).number())) {
         written.add(number);
       }
@@ -128,6 +129,23 @@ public final class UpdatableViews {
       }
     }
     return events;
+  }
+
+  /** The same as {@link #columnRead}, also behind a cast to the type that the column has. */
+  private static int columnPassed(
+      TableRef.Relation from, Relation base, Expression entry, ColumnEntry shown) {
+    if (!(entry instanceof Expression.TypeCast cast)) {
+      return columnRead(from, base, entry);
+    }
+    int number = columnRead(from, base, cast.operand());
+    boolean isSame =
+        base.columns().stream()
+            .anyMatch(
+                each ->
+                    each.number() == number
+                        && each.declaredOid() == shown.declaredOid()
+                        && each.typmod() == shown.typmod());
+    return isSame ? number : 0;
   }
 
   /** The attribute number of the column that an entry of a view's select list is; else 0. */
