@@ -177,7 +177,7 @@ public final class LogicalOptimizer {
     if (!decided.equals(optimized)) {
       optimized = opened(decided, context);
     }
-    RelNode narrowed = BranchConditions.spread(optimized);
+    RelNode narrowed = LeadingFields.bounded(BranchConditions.spread(optimized), context);
     if (!narrowed.equals(optimized)) {
       optimized = pushed(narrowed, context);
     }

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.orrery.sql.bind.Binder;
 import org.orrery.sql.bind.FakeCatalog;
+import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
@@ -183,6 +184,35 @@ class PlanTest {
       })
   void predicatesStayWhereTheyWouldChangeTheAnswer(String sql) {
     assertThat(bounds(sql)).isEmpty();
+  }
+
+  @Test
+  void rowsThatBeginAlikeAreJoinedByTheirFirstFields() {
+    String sql = "SELECT 1 FROM t JOIN t o ON (t.a, t.b) BETWEEN (o.a, 'a') AND (o.a, 'k')";
+
+    assertThat(bounds(sql)).isEqualTo("b >= constant, b <= constant");
+  }
+
+  @Test
+  void aJoinBetweenTwoRowsHasABand() {
+    var clues = new ArrayList<Clue>();
+
+    Plans.visit(
+        plan("SELECT 1 FROM t JOIN t o ON (t.a, t.b) BETWEEN (o.a, o.b) AND (o.a + 1, o.b)"),
+        node -> {
+          if (node instanceof PhysicalPlan.HashJoin join) {
+            clues.add(Clue.of(join.residual(), join.left().types().size()));
+          }
+        });
+
+    assertThat(clues).singleElement().matches(Clue::isSharp);
+  }
+
+  @Test
+  void aTableBehindALateralFunctionIsJoinedOnce() {
+    String sql = "SELECT 1 FROM t, generate_series(1, t.a) g LEFT JOIN dev ON dev.id = g";
+
+    assertThat(nodes(sql)).containsSubsequence("LEFT hash", "INNER loop");
   }
 
   @ParameterizedTest

@@ -15,6 +15,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -71,6 +72,39 @@ final class OuterBounds {
   /** The further bounds that the row around sets for a column. */
   List<Bound> edges(int column) {
     return others.stream().filter(each -> scan.columns().indexOf(each.column()) == column).toList();
+  }
+
+  /**
+   * Where a comparison of rows, as {@code (a, b) > (x, y)}, makes an order begin: a bound for each
+   * of its first keys. None unless the scan's branches are those of such a comparison.
+   *
+   * @param order whose columns are the scan's, or -1
+   */
+  List<Bound> rowEdge(List<SortKey> order) {
+    var edge = new ArrayList<Bound>();
+    var ties = new ArrayList<Bound>();
+    List<ScanIndexes.Branch> branches = scan.indexes().asked().oneOf();
+    for (int i = 0; i < branches.size(); i++) {
+      List<Bound> bounds = branches.get(i).bounds();
+      if (i >= order.size()
+          || order.get(i).column() < 0
+          || !branches.get(i).switches().isEmpty()
+          || bounds.size() != i + 1
+          || !bounds.subList(0, i).equals(ties)
+          || !begins(bounds.getLast(), order.get(i), i == branches.size() - 1)) {
+        return List.of();
+      }
+      edge.add(bounds.getLast());
+      ties.add(new Bound(bounds.getLast().column(), Comparison.EQUAL, bounds.getLast().value()));
+    }
+    return edge;
+  }
+
+  private boolean begins(Bound bound, SortKey key, boolean mayBeClosed) {
+    Comparison open = key.isDescending() ? Comparison.LESS : Comparison.GREATER;
+    Comparison closed = key.isDescending() ? Comparison.LESS_OR_EQUAL : Comparison.GREATER_OR_EQUAL;
+    return bound.column() == scan.columns().get(key.column())
+        && (bound.comparison() == open || (mayBeClosed && bound.comparison() == closed));
   }
 
   /** Whether each start reads an index of a plain table, by its keys or else by these edges. */

@@ -69,6 +69,9 @@ public final class RepeatedOrder {
   /** Bounds of the first column that rows are sorted by. */
   private final List<Bound> edges;
 
+  /** What a comparison of rows says of the first sort keys, one bound for each; else none. */
+  private final List<Bound> rowEdge;
+
   private long starts;
   private long startsMin = -1;
   private boolean isHopeless;
@@ -101,11 +104,12 @@ public final class RepeatedOrder {
     this.bounds = new OuterBounds(scan);
     this.keyColumns = bounds.keyColumns();
     this.edges = bounds.edges(sortColumn(0));
+    this.rowEdge = bounds.rowEdge(scanOrder());
     isHopeless =
         keyColumns.size() + edges.size() == 0
             || scan.withRowIds()
             // Its branches find a row among many that are equal in the first key.
-            || (scan.indexes().asked().branchesReadAround() && isLookup())
+            || (scan.indexes().asked().branchesReadAround() && isLookup() && rowEdge.isEmpty())
             || factory.context().snapshot().watch() != null
             || !isPlain(sort.input())
             || !isFixed(limit.offset())
@@ -388,7 +392,11 @@ public final class RepeatedOrder {
     private final RowStore rows;
     private final KeyGroups groups;
     private final List<Evaluator> edgeValues = KeyGroups.compile(edges, factory);
-    private final RowOrder byFirst;
+    private final List<Evaluator> rowEdgeValues = KeyGroups.compile(rowEdge, factory);
+
+    /** The orders by the first key, by the first two, and so on. */
+    private final List<RowOrder> byFirst = new ArrayList<>();
+
     private final Source source = new Source();
     private final Operator chain = Pipelines.over(sort.input(), factory, source);
     private final long offset;
@@ -398,7 +406,9 @@ public final class RepeatedOrder {
       this.rows = rows;
       List<SortKey> sortKeys = scanOrder();
       List<SqlType> types = scan.columnTypes();
-      this.byFirst = new RowOrder(sortKeys.subList(0, 1), types);
+      for (int count = 1; count <= Math.max(1, rowEdge.size()); count++) {
+        byFirst.add(new RowOrder(sortKeys.subList(0, count), types));
+      }
       int[] sorted = SortedRows.sort(rows, new RowOrder(sortKeys, types)).order();
       this.groups = new KeyGroups(rows, sorted, bounds, factory);
       this.offset = LimitOperator.rowsSkipped(limit, factory.expressions());
@@ -422,33 +432,57 @@ public final class RepeatedOrder {
         }
         boolean isLow =
             comparison == Comparison.GREATER || comparison == Comparison.GREATER_OR_EQUAL;
-        // As for storage, only a bound of integers or times leaves its own value out.
-        boolean isOpen =
-            value instanceof Long
-                && (comparison == Comparison.GREATER || comparison == Comparison.LESS);
-        Vector[] bound = new Vector[scan.columns().size()];
-        int column = sortColumn(0);
-        bound[column] = Vector.allocate(scan.columnTypes().get(column).kind(), 1);
-        bound[column].set(0, value);
+        boolean isOpen = isOpen(comparison, value);
+        List<Object> bound = List.of(value);
         if (isLow == sort.keys().getFirst().isDescending()) {
           to = place(from, to, bound, !isOpen);
         } else {
           from = place(from, to, bound, isOpen);
         }
       }
+      if (!rowEdge.isEmpty() && from < to) {
+        from = placeOfRow(from, to);
+      }
       source.begin(from, to, Math.min(fetch, Batch.ROWS_MAX));
       // A filter tests its conditions on the row around only when it starts.
       Invariant.check(chain.rewind(), "filters and projections can start over");
     }
 
-    /** The first of some rows that does not come before a value, or comes behind it. */
-    private int place(int from, int to, Vector[] bound, boolean isBehind) {
+    /** As for storage, only a bound of integers or times leaves its own value out. */
+    private static boolean isOpen(Comparison comparison, Object value) {
+      return value instanceof Long
+          && (comparison == Comparison.GREATER || comparison == Comparison.LESS);
+    }
+
+    /** The first of some rows that may pass the comparison of rows. */
+    private int placeOfRow(int from, int to) {
+      var values = new ArrayList<Object>(rowEdgeValues.size());
+      for (Evaluator each : rowEdgeValues) {
+        Object value = ExpressionCompiler.evaluateOnce(each);
+        if (value == null) {
+          // No row passes that is equal in the fields before.
+          return values.isEmpty() ? to : place(from, to, values, true);
+        }
+        values.add(value);
+      }
+      return place(from, to, values, isOpen(rowEdge.getLast().comparison(), values.getLast()));
+    }
+
+    /** The first of some rows that does not come before values of the first keys, or is behind. */
+    private int place(int from, int to, List<Object> values, boolean isBehind) {
+      var bound = new Vector[scan.columns().size()];
+      for (int key = 0; key < values.size(); key++) {
+        int column = sortColumn(key);
+        bound[column] = Vector.allocate(scan.columnTypes().get(column).kind(), 1);
+        bound[column].set(0, values.get(key));
+      }
+      RowOrder order = byFirst.get(values.size() - 1);
       int low = from;
       int high = to;
       while (low < high) {
         int middle = (low + high) >>> 1;
         int row = groups.order()[middle];
-        int compared = byFirst.compare(rows.pageOf(row), RowStore.positionOf(row), bound, 0);
+        int compared = order.compare(rows.pageOf(row), RowStore.positionOf(row), bound, 0);
         if (compared < 0 || (isBehind && compared == 0)) {
           low = middle + 1;
         } else {
