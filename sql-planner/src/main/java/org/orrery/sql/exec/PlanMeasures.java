@@ -1,11 +1,12 @@
 package org.orrery.sql.exec;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -28,7 +29,7 @@ public final class PlanMeasures {
     private final LongAdder removed = new LongAdder();
     private final LongAdder blocks = new LongAdder();
     private final Map<Long, LongAdder> rowsOfChunks = Collections.synchronizedMap(new TreeMap<>());
-    private final List<NodeWork> nodes = new CopyOnWriteArrayList<>();
+    private final List<NodeWork> nodes = new ArrayList<>();
     private int operators;
     private int loops;
     private @Nullable Object lastRun;
@@ -45,8 +46,14 @@ public final class PlanMeasures {
                   rowsOfChunks.computeIfAbsent(chunkId, _ -> new LongAdder()).add(kept));
     }
 
-    /** Notes what became of a node's part of a scan. */
-    public void add(NodeWork work) {
+    /** Notes what became of a node's part of a scan. Parts that fared alike are summed. */
+    public synchronized void add(NodeWork work) {
+      for (int i = 0; i < nodes.size(); i++) {
+        if (nodes.get(i).isAlike(work)) {
+          nodes.set(i, nodes.get(i).plus(work));
+          return;
+        }
+      }
       nodes.add(work);
     }
 
@@ -58,8 +65,8 @@ public final class PlanMeasures {
     }
 
     /** See {@link #add(NodeWork)}. */
-    public List<NodeWork> nodes() {
-      return nodes;
+    public synchronized List<NodeWork> nodes() {
+      return List.copyOf(nodes);
     }
 
     /** One more operator begins; operators of the same run are one loop. */
@@ -141,7 +148,22 @@ public final class PlanMeasures {
       long rows,
       long nanos,
       long bytes,
-      @Nullable String refusal) {}
+      @Nullable String refusal) {
+
+    private boolean isAlike(NodeWork other) {
+      return Objects.equals(node, other.node) && Objects.equals(refusal, other.refusal);
+    }
+
+    private NodeWork plus(NodeWork other) {
+      return new NodeWork(
+          node,
+          chunks + other.chunks,
+          rows + other.rows,
+          nanos + other.nanos,
+          bytes + other.bytes,
+          refusal);
+    }
+  }
 
   /** The measure of a node, made when first asked for. */
   public Measure of(PhysicalPlan node) {
