@@ -218,6 +218,7 @@ public final class Placer implements Runnable {
       update();
       requireFit(plan.ruleOf(chunkId), keepers);
       former = plan.place(chunkId);
+      requireRoom(keepers, former == null ? keepers : former.keepers());
       plan.pin(chunkId, keepers);
     } finally {
       lock.unlock();
@@ -267,6 +268,22 @@ public final class Placer implements Runnable {
     if (keepers.size() < copies || Set.copyOf(keepers).size() < keepers.size()) {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE, "the chunk needs %d different keepers", copies);
+    }
+  }
+
+  /** A node that is nearly full fetches nothing, long before it shows as {@code full}. */
+  private void requireRoom(List<String> keepers, List<String> former) {
+    for (NodeStatus node : term.nodes()) {
+      if (keepers.contains(node.name())
+          && !former.contains(node.name())
+          && node.freeBytes() >= 0
+          && NodeRoom.isNearlyFull(node.freeBytes(), node.volumeBytes())) {
+        throw OrreryException.of(
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                "node \"%s\" has no room for more chunks",
+                node.name())
+            .withHint("Drop chunks or tables, or add space to its volume.");
+      }
     }
   }
 

@@ -411,12 +411,8 @@ class KeeperDeskTest {
   void aCancelledMoveGivesTheChunkItsKeepersBack() throws IOException {
     Placer placer = new Leadership().placer;
     at("x").work();
-    Runnable cancel =
-        () -> {
-          throw OrreryException.of(SqlState.QUERY_CANCELED, "cancelled");
-        };
 
-    assertThatThrownBy(() -> placer.keepOn(1, List.of("x", "a", "b"), cancel))
+    assertThatThrownBy(() -> placer.keepOn(1, List.of("x", "a", "b"), this::cancel))
         .hasMessageContaining("cancelled");
 
     placer.update();
@@ -434,6 +430,25 @@ class KeeperDeskTest {
 
     assertThatThrownBy(() -> term.placer.keepOn(1, List.of("x", "a", "b"), Assertions::fail))
         .hasMessageContaining("node \"x\" takes no chunks now");
+  }
+
+  /** It would fetch nothing, and the move would fail after a minute. */
+  @Test
+  void aNearlyFullNodeOnlyStaysAKeeper() {
+    var term = new Leadership();
+    at("x").work();
+    term.report("x", Role.FOLLOWER, State.STREAMING, 6);
+    term.report("y", Role.FOLLOWER, State.STREAMING, 6);
+
+    assertThatThrownBy(() -> term.placer.keepOn(1, List.of("x", "a", "b"), this::cancel))
+        .hasMessageContaining("node \"x\" has no room for more chunks");
+    assertThatThrownBy(() -> term.placer.keepOn(1, List.of("y", "a", "b"), this::cancel))
+        .as("y keeps the chunk already, so the move begins")
+        .hasMessageContaining("cancelled");
+  }
+
+  private void cancel() {
+    throw OrreryException.of(SqlState.QUERY_CANCELED, "cancelled");
   }
 
   /** A term of node a, whose one hypertable gets chunks when a test asks for their keepers. */
