@@ -221,3 +221,50 @@ SELECT * FROM XMLTABLE('/r/a/@id' PASSING '<r><a id="1"/></r>' COLUMNS id int PA
 SELECT count(*), sum(id) FROM XMLTABLE('/r/a' PASSING (SELECT xmlelement(name r, xmlagg(xmlelement(name a, xmlforest(g AS id)))) FROM generate_series(1, 20000) g) COLUMNS id int);
 --> (count int8, sum int8)
 --> 20000 | 200010000
+
+CREATE TABLE column_path (n serial, path text);
+INSERT INTO column_path (path) VALUES ('count(b)'), ('b[@k="x"]'), ('b[last()]'), ('concat(@id, "/..", b)'), ('name()'),
+  ('normalize-space(.)'), ('sum(.//c)'), ('count(@*)'), ('count(descendant-or-self::*)'), ('p:d[1]/@p:e | p:d[2]'), ('self::a[@id=2]'),
+  ('.//text()'), ('b[c > 1]/c'), ('@id * 2'), ('@id */r/@n'), ('@id div/r/@n'), ('1 - /r/@n'), ('count(//b)'), ('count(../a)'), ('b[/r/@n = 4]'),
+  ('count(preceding-sibling::a)'), ('count(b/ancestor :: *)'), ('lang("de")'), ('string(b/../../@n)'), ('b and (/r)'), ('count(*/*)'), ('(b)[1]//c');
+--> 27 rows
+SELECT path, string_agg(coalesce(v::text, '-'), ' ; ' ORDER BY o) FROM column_path, XMLTABLE(XMLNAMESPACES('u' AS p), '/r/a' PASSING
+  '<r n="4" xml:lang="de" xmlns:p="u">t<a id="8"><b k="x">y<c>1</c></b><b><c>2</c></b></a>u<a id="2" xmlns:q="v"><p:d p:e="f"/> z <![CDATA[<]]></a><a id="4"/></r>'
+  COLUMNS o FOR ORDINALITY, v xml PATH path) GROUP BY n, path ORDER BY n;
+--> (path text, string_agg text)
+--> count(b) | 2 ; 0 ; 0
+--> b[@k="x"] | <b k="x">y<c>1</c></b> ; - ; -
+--> b[last()] | <b><c>2</c></b> ; - ; -
+--> concat(@id, "/..", b) | 8/..y1 ; 2/.. ; 4/..
+--> name() | a ; a ; a
+--> normalize-space(.) | «y12 ; z &lt; ; »
+--> sum(.//c) | 3 ; 0 ; 0
+--> count(@*) | 1 ; 1 ; 1
+--> count(descendant-or-self::*) | 8 ; 4 ; 1
+--> p:d[1]/@p:e ¦ p:d[2] | - ; f ; -
+--> self::a[@id=2] | - ; <a xmlns:q="v" xmlns:p="u" id="2"><p:d p:e="f"/> z <![CDATA[<]]></a> ; -
+--> .//text() | y12 ;  z <![CDATA[<]]> ; -
+--> b[c > 1]/c | <c>2</c> ; - ; -
+--> @id * 2 | 16 ; 4 ; 8
+--> @id */r/@n | 32 ; 8 ; 16
+--> @id div/r/@n | 2 ; 0.5 ; 1
+--> 1 - /r/@n | -3 ; -3 ; -3
+--> count(//b) | 2 ; 2 ; 2
+--> count(../a) | 3 ; 3 ; 3
+--> b[/r/@n = 4] | <b k="x">y<c>1</c></b><b><c>2</c></b> ; - ; -
+--> count(preceding-sibling::a) | 0 ; 1 ; 2
+--> count(b/ancestor :: *) | 2 ; 0 ; 0
+--> lang("de") | true ; true ; true
+--> string(b/../../@n) | «4 ;  ; »
+--> b and (/r) | true ; false ; false
+--> count(*/*) | 2 ; 0 ; 0
+--> (b)[1]//c | <c>1</c> ; - ; -
+SELECT * FROM XMLTABLE('//*' PASSING '<r><a><a/></a>x<b/></r>' COLUMNS below int PATH 'count(.//*)', whole xml PATH '/r', before int PATH 'count(preceding::*)');
+--> (below int4, whole xml, before int4)
+--> 3 | <r><a><a/></a>x<b/></r> | 0
+--> 1 | <r><a><a/></a>x<b/></r> | 0
+--> 0 | <r><a><a/></a>x<b/></r> | 0
+--> 0 | <r><a><a/></a>x<b/></r> | 2
+SELECT count(*), sum(id), sum(n) FROM XMLTABLE('/r/a' PASSING (SELECT xmlelement(name r, xmlagg(xmlelement(name a, xmlforest(g AS id)))) FROM generate_series(1, 5000) g) COLUMNS id int PATH 'id[. > 2]', n int PATH 'string-length(id)');
+--> (count int8, sum int8, sum int8)
+--> 5000 | 12502497 | 18893

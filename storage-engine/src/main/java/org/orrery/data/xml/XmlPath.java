@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.w3c.dom.Document;
+import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.Text;
 
@@ -30,6 +31,7 @@ public final class XmlPath {
 
   private final XPathExpression compiled;
   private final @Nullable ChildPath direct;
+  private final boolean isDownward;
 
   /**
    * An expression.
@@ -45,6 +47,7 @@ public final class XmlPath {
       throw invalid(e);
     }
     this.direct = ChildPath.of(path, evaluator.getNamespaceContext());
+    this.isDownward = direct == null && DownwardPath.is(path);
   }
 
   private static OrreryException invalid(XPathExpressionException e) {
@@ -101,6 +104,21 @@ public final class XmlPath {
     if (direct != null && start.value instanceof Node from && ChildPath.isParent(from)) {
       return direct.find(from).stream().map(Item::new).toList();
     }
+    if (!isDownward || !(start.value instanceof Element element)) {
+      return evaluate(start);
+    }
+    // The JDK reads the whole tree up to the start, so the element is a tree of its own meanwhile.
+    Node parent = element.getParentNode();
+    Node next = element.getNextSibling();
+    parent.removeChild(element);
+    try {
+      return evaluate(start);
+    } finally {
+      parent.insertBefore(element, next);
+    }
+  }
+
+  private List<Item> evaluate(Item start) {
     try {
       XPathEvaluationResult<?> result = compiled.evaluateExpression(start.value);
       if (!(result.value() instanceof XPathNodes nodes)) {
