@@ -140,3 +140,25 @@ SELECT what, count(*) FROM seen GROUP BY what ORDER BY what;
 --> BEFORE INSERT STATEMENT | 1
 --> BEFORE UPDATE ROW | 1
 --> BEFORE UPDATE STATEMENT | 1
+
+-- Sides with one clause that writes, with several and with none.
+CREATE TABLE sided (id int PRIMARY KEY, n int, note text DEFAULT 'new');
+INSERT INTO sided VALUES (1, 1, 'old'), (2, 0, 'old'), (3, NULL, 'old');
+CREATE TABLE asked (id int, n int);
+INSERT INTO asked VALUES (1, 0), (2, 2), (3, NULL), (4, 4), (5, 0), (6, NULL);
+CREATE SEQUENCE turn;
+MERGE INTO sided t USING asked s ON t.id = s.id WHEN MATCHED AND s.n = 0 THEN DO NOTHING WHEN MATCHED THEN UPDATE SET n = 10 / s.n
+  WHEN NOT MATCHED AND s.n <> 0 THEN INSERT VALUES (s.id, 20 / s.n);
+SELECT * FROM sided ORDER BY id;
+MERGE INTO sided t USING asked s ON t.id = s.id WHEN MATCHED THEN UPDATE SET n = 12 / (s.id - 5), note = nextval('turn') > 0
+  WHEN NOT MATCHED THEN INSERT VALUES (s.id, 12 / (s.id - 1));
+SELECT *, currval('turn') FROM sided ORDER BY id;
+INSERT INTO asked VALUES (7, 7), (8, 8);
+MERGE INTO sided t USING asked s ON t.id = s.id WHEN MATCHED THEN UPDATE SET n = 14 / (s.id - 7);
+MERGE INTO sided t USING asked s ON t.id = s.id WHEN MATCHED AND s.n > 0 THEN DELETE WHEN MATCHED THEN UPDATE SET note = 'kept'
+  WHEN NOT MATCHED THEN INSERT VALUES (s.id, s.n);
+SELECT * FROM sided ORDER BY id;
+MERGE INTO sided t USING asked s ON t.id = s.id WHEN NOT MATCHED THEN INSERT VALUES (s.id, 6 / (s.id - 1));
+MERGE INTO sided t USING (VALUES (1), (9)) s (id) ON t.id = s.id WHEN MATCHED THEN DELETE WHEN NOT MATCHED THEN DO NOTHING;
+SELECT * FROM sided ORDER BY id;
+MERGE INTO sided t USING (VALUES (2), (2)) s (id) ON t.id = s.id WHEN MATCHED THEN UPDATE SET n = 0;

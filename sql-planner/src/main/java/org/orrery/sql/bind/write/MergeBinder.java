@@ -80,7 +80,7 @@ public final class MergeBinder {
     checkReachable(merge.whens());
     Joined joined = join(merge, target, outer);
     RelNode chosen = choose(merge.whens(), target, joined);
-    int clause = chosen.getRowType().getFieldCount() - 1;
+    List<RexNode> tests = tests(chosen, merge.whens(), target);
     Set<CorrelationId> correlations = new HashSet<>();
     List<List<RexNode>> rows = rows(merge.whens(), target, joined, correlations);
     var expressions = new ArrayList<RexNode>();
@@ -92,12 +92,11 @@ public final class MergeBinder {
       int column = i;
       expressions.add(
           i < width
-              ? byClause(
-                  chosen, clause, rows, row -> row.get(column), old, target.columns().get(i).type())
+              ? byClause(tests, rows, row -> row.get(column), old, target.columns().get(i).type())
               : old);
       names.add(chosen.getRowType().getFieldNames().get(i));
     }
-    expressions.add(action(chosen, clause, merge.whens()));
+    expressions.add(action(tests, merge.whens()));
     names.add("action");
     RelNode input = Relations.project(chosen, expressions, names, correlations);
     return target.modify(input, Modify.Kind.MERGE, List.of(), joined.matched());
@@ -160,15 +159,10 @@ public final class MergeBinder {
 
   /** The joined rows that some clause writes, with the number of the clause behind them. */
   private RelNode choose(List<MergeWhen> whens, WriteTarget target, Joined joined) {
-    RexNode isMatched =
-        analysis.rex.makeCall(
-            SqlStdOperatorTable.IS_NOT_NULL,
-            analysis.rex.makeInputRef(joined.rel(), target.columns().size()));
-    RexNode isUnmatched = analysis.logic(SqlStdOperatorTable.NOT, List.of(isMatched));
     var branches = new ArrayList<RexNode>();
     for (int i = 0; i < whens.size(); i++) {
       MergeWhen when = whens.get(i);
-      RexNode applies = when.matched() ? isMatched : isUnmatched;
+      RexNode applies = isOfSide(joined.rel(), when, target);
       Expression condition = when.condition();
       if (condition != null) {
         Scope scope = when.matched() ? joined.matched() : joined.unmatched();
@@ -179,9 +173,7 @@ public final class MergeBinder {
       }
       branches.add(applies);
       branches.add(
-          when.action() instanceof MergeAction.DoNothing
-              ? analysis.constant(BuiltinTypes.INT4, null)
-              : analysis.int4(i));
+writes(when) ? analysis.int4(i) : analysis.constant(BuiltinTypes.INT4, null));
     }
     branches.add(analysis.constant(BuiltinTypes.INT4, null));
     var expressions = new ArrayList<RexNode>();
@@ -197,7 +189,43 @@ public final class MergeBinder {
     RexNode isWritten =
         analysis.rex.makeCall(
             SqlStdOperatorTable.IS_NOT_NULL, analysis.rex.makeInputRef(numbered, names.size() - 1));
-    return Relations.filter(numbered, isWritten, Set.of());
+    return writesAll(whens) ? numbered : Relations.filter(numbered, isWritten, Set.of());
+  }
+
+  /** Whether each joined row has a clause that writes it. Only matched rows are always joined. */
+  private static boolean writesAll(List<MergeWhen> whens) {
+    return whens.stream().allMatch(MergeBinder::writes)
+        && endsWithoutCondition(whens, true)
+        && (whens.stream().allMatch(MergeWhen::matched) || endsWithoutCondition(whens, false));
+  }
+
+  private static boolean endsWithoutCondition(List<MergeWhen> whens, boolean matched) {
+    return whens.stream().anyMatch(when -> when.matched() == matched && when.condition() == null);
+  }
+
+  private static boolean writes(MergeWhen when) {
+    return !(when.action() instanceof MergeAction.DoNothing);
+  }
+
+  /** Whether a joined row is matched or not, as a clause wants it. */
+  private RexNode isOfSide(RelNode input, MergeWhen when, WriteTarget target) {
+    return analysis.rex.makeCall(
+        when.matched() ? SqlStdOperatorTable.IS_NOT_NULL : SqlStdOperatorTable.IS_NULL,
+        analysis.rex.makeInputRef(input, target.columns().size()));
+  }
+
+  /**
+   * For each clause, whether it is the one of a chosen row. Every column asks, so the number is
+   * left aside where one clause alone writes the rows of its side.
+   */
+  private List<RexNode> tests(RelNode chosen, List<MergeWhen> whens, WriteTarget target) {
+    var tests = new ArrayList<RexNode>();
+    for (MergeWhen when : whens) {
+      long writers =
+          whens.stream().filter(each -> each.matched() == when.matched() && writes(each)).count();
+      tests.add(writers == 1 ? isOfSide(chosen, when, target) : isClause(chosen, tests.size()));
+    }
+    return tests;
   }
 
   private static void refuseSystemColumns(Expression condition) {
@@ -256,8 +284,7 @@ public final class MergeBinder {
 
   /** What the clause of a row says, or {@code otherwise}. */
   private RexNode byClause(
-      RelNode input,
-      int clause,
+      List<RexNode> tests,
       List<List<RexNode>> rows,
       Choice value,
       RexNode otherwise,
@@ -266,7 +293,7 @@ public final class MergeBinder {
     for (int i = 0; i < rows.size(); i++) {
       RexNode chosen = rows.get(i).isEmpty() ? null : value.of(rows.get(i));
       if (chosen != null) {
-        branches.add(isClause(input, clause, i));
+        branches.add(tests.get(i));
         branches.add(chosen);
       }
     }
@@ -277,14 +304,15 @@ public final class MergeBinder {
     return choice(type, branches);
   }
 
-  private RexNode isClause(RelNode input, int clause, int number) {
+  private RexNode isClause(RelNode input, int number) {
+    int clause = input.getRowType().getFieldCount() - 1;
     var actual =
         new Bound.Value(analysis.rex.makeInputRef(input, clause), BuiltinTypes.INT4, -1, -1);
     var wanted = new Bound.Value(analysis.int4(number), BuiltinTypes.INT4, -1, -1);
     return operators.call(OperatorName.of("="), actual, wanted, -1).rex();
   }
 
-  private RexNode action(RelNode input, int clause, List<MergeWhen> whens) {
+  private RexNode action(List<RexNode> tests, List<MergeWhen> whens) {
     var actions = new ArrayList<List<RexNode>>();
     for (MergeWhen when : whens) {
       actions.add(
@@ -296,8 +324,7 @@ public final class MergeBinder {
           });
     }
     return byClause(
-        input,
-        clause,
+        tests,
         actions,
         List::getFirst,
         analysis.constant(BuiltinTypes.INT4, null),
