@@ -41,6 +41,9 @@ final class LookupLoops {
   /** How many rows of one table pass through a hash join in the time of one look-up. */
   private static final double ROWS_A_LOOKUP = 250;
 
+  /** A row finds its partners by places, ranges or elements in the time of so many by a key. */
+  private static final double KEYS_A_ROW_OF_TERMS = 2;
+
   /**
    * Look-ups before a join's first pair: half as many as pay, as they may be in vain, and at most
    * these.
@@ -148,7 +151,12 @@ final class LookupLoops {
     JoinKind kind = join.kind() == JoinKind.INNER ? JoinKind.INNER : JoinKind.LEFT;
     var loop = new PhysicalPlan.NestedLoop(kind, outer, looked, side.correlation(), null);
     double rowCount = context.estimates().rowsTested(scan);
-    long rowsMax = Math.min(PAIRED_ROWS_MAX, lookupsMax(rowCount) / 2);
+    boolean isByTerms =
+        join.alternatives().getFirst().left().isEmpty()
+            && looked instanceof PhysicalPlan.TableScan found
+            && !found.indexes().asked().terms().isEmpty();
+    long paying = lookupsMax(isByTerms ? rowCount * KEYS_A_ROW_OF_TERMS : rowCount);
+    long rowsMax = Math.min(PAIRED_ROWS_MAX, paying / 2);
     long rejectedMax = scan.filter() == null ? Long.MAX_VALUE : (long) rowCount / 2;
     return join.with(
         new FewOuterRows.Paired(loop, isRight, rowsMax, rowsMax * PAIRS_A_LOOKUP, rejectedMax));
