@@ -172,8 +172,7 @@ public final class MergeBinder {
         applies = analysis.logic(SqlStdOperatorTable.AND, List.of(applies, also));
       }
       branches.add(applies);
-      branches.add(
-writes(when) ? analysis.int4(i) : analysis.constant(BuiltinTypes.INT4, null));
+      branches.add(writes(when) ? analysis.int4(i) : analysis.constant(BuiltinTypes.INT4, null));
     }
     branches.add(analysis.constant(BuiltinTypes.INT4, null));
     var expressions = new ArrayList<RexNode>();

@@ -91,14 +91,16 @@ final class JoinInRounds implements Operator {
 
   /** Whether a plan is such a join, maybe below projections. */
   static boolean suits(PhysicalPlan plan, OperatorFactory factory) {
-    return switch (plan) {
-      case PhysicalPlan.Project project -> suits(project.input(), factory) && isPure(project);
-      case HashJoin join -> suits(turned(join), factory);
-      default -> false;
-    };
+    return belowProjections(plan) instanceof HashJoin join
+        && hasIndexedPartners(turned(join), factory)
+        && Plans.isPure(plan);
   }
 
-  private static boolean suits(HashJoin join, OperatorFactory factory) {
+  static PhysicalPlan belowProjections(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Project project ? belowProjections(project.input()) : plan;
+  }
+
+  private static boolean hasIndexedPartners(HashJoin join, OperatorFactory factory) {
     if (!LeftRowsFirst.isPossible(join)
         || join.kind() == JoinKind.RIGHT_SEMI
         || !isRead(join.right(), true)) {
@@ -110,11 +112,7 @@ final class JoinInRounds implements Operator {
       return false;
     }
     // A right table of few rows is read at once, and its keys may find the left rows.
-    return indexedRows(join, factory) > KeyFilter.LISTED_MAX && isPure(join);
-  }
-
-  static boolean isPure(PhysicalPlan plan) {
-    return Plans.isRepeatable(plan) && !Plans.hasEffects(plan);
+    return indexedRows(join, factory) > KeyFilter.LISTED_MAX;
   }
 
   /** Whether a plan only reads and joins tables. */
@@ -156,7 +154,7 @@ final class JoinInRounds implements Operator {
   /** The rows of a cursor, which may read few or all. */
   static Operator ofCursor(PhysicalPlan plan, OperatorFactory factory) {
     return suits(plan, factory) && needsAllLeftRows(plan, factory)
-        ? of(plan, CURSOR_ROWS, factory)
+        ? ofSuited(plan, CURSOR_ROWS, factory)
         : factory.create(plan);
   }
 
@@ -176,14 +174,20 @@ final class JoinInRounds implements Operator {
 
   /** All rows of a plan, of which the first {@code rows} are likely to be enough. */
   static Operator of(PhysicalPlan plan, long rows, OperatorFactory factory) {
-    if (!suits(plan, factory)
-        || (plan instanceof HashJoin join && rows > roundRowsMax(turned(join), factory))) {
+    return suits(plan, factory) ? ofSuited(plan, rows, factory) : factory.create(plan);
+  }
+
+  /** The same for a plan that {@link #suits}. */
+  private static Operator ofSuited(PhysicalPlan plan, long rows, OperatorFactory factory) {
+    if (plan instanceof HashJoin join && rows > roundRowsMax(turned(join), factory)) {
       return factory.create(plan);
     }
     Operator operator =
         plan instanceof PhysicalPlan.Project project
             ? new ProjectOperator(
-                of(project.input(), rows, factory), project.expressions(), factory.expressions())
+                ofSuited(project.input(), rows, factory),
+                project.expressions(),
+                factory.expressions())
             : joined((HashJoin) plan, rows, factory);
     return MeasuredOperator.of(plan, operator, factory.context(), null);
   }

@@ -51,18 +51,13 @@ final class RightRounds implements Operator {
 
   /** Whether a plan is such a join, maybe below projections. */
   static boolean suits(PhysicalPlan plan, OperatorFactory factory) {
-    return switch (plan) {
-      case PhysicalPlan.Project project ->
-          suits(project.input(), factory) && JoinInRounds.isPure(project);
-      case HashJoin join ->
-          join.kind() == JoinKind.INNER
-              && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY
-              // Rounds of left rows suit better unless a condition takes most of their partners.
-              && !(JoinInRounds.isRead(join.right(), false) && JoinInRounds.suits(plan, factory))
-              && JoinInRounds.isPure(join)
-              && !Plans.readsAround(join);
-      default -> false;
-    };
+    return JoinInRounds.belowProjections(plan) instanceof HashJoin join
+        && join.kind() == JoinKind.INNER
+        && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY
+        // Rounds of left rows suit better unless a condition takes most of their partners.
+        && !(JoinInRounds.isRead(join.right(), false) && JoinInRounds.suits(join, factory))
+        && Plans.isPure(plan)
+        && !Plans.readsAround(join);
   }
 
   /** The rows of the left table, if each that an index finds is a partner; else 0. */

@@ -96,30 +96,54 @@ public final class Exprs {
    * Calls {@code action} for the expression and everything below it, subqueries' plans excluded.
    */
   public static void visit(Expr expression, Consumer<Expr> action) {
-    action.accept(expression);
-    if (isLeaf(expression)) {
-      return;
-    }
-    List<Expr> children =
-        expression instanceof Expr.Call call ? call.arguments() : children(expression);
-    for (int i = 0; i < children.size(); i++) {
-      visit(children.get(i), action);
-    }
-    if (expression instanceof Expr.Constrained constrained) {
-      constrained.rules().forEach(rule -> visitPart(rule.condition(), action));
-    } else if (expression instanceof Expr.ArrayCast cast) {
-      visitPart(cast.element(), action);
-    }
+    boolean _ =
+        has(
+            expression,
+            node -> {
+              action.accept(node);
+              return false;
+            });
   }
 
-  /** Whether any node that {@link #visit} reaches passes a test. */
+  /**
+   * Whether any node that {@link #visit} reaches passes a test. Asked often each time a plan
+   * starts, so it makes no lists of the usual nodes' operands.
+   */
   public static boolean has(Expr expression, Predicate<Expr> test) {
-    if (isLeaf(expression)) {
-      return test.test(expression);
+    if (test.test(expression)) {
+      return true;
     }
-    var found = new boolean[1];
-    visit(expression, node -> found[0] = found[0] || test.test(node));
-    return found[0];
+    if (isLeaf(expression)) {
+      return false;
+    }
+    return switch (expression) {
+      case Expr.Call call -> have(call.arguments(), test);
+      case Expr.Case branches -> hasInBranches(branches, test);
+      case Expr.Constrained constrained ->
+          has(constrained.operand(), test)
+              || constrained.rules().stream().anyMatch(rule -> hasInPart(rule.condition(), test));
+      case Expr.ArrayCast cast -> has(cast.operand(), test) || hasInPart(cast.element(), test);
+      default -> have(children(expression), test);
+    };
+  }
+
+  private static boolean have(List<Expr> expressions, Predicate<Expr> test) {
+    for (int i = 0; i < expressions.size(); i++) {
+      if (has(expressions.get(i), test)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasInBranches(Expr.Case branches, Predicate<Expr> test) {
+    for (int i = 0; i < branches.whens().size(); i++) {
+      Expr.Case.When when = branches.whens().get(i);
+      if (has(when.condition(), test) || has(when.result(), test)) {
+        return true;
+      }
+    }
+    return has(branches.otherwise(), test);
   }
 
   /**
@@ -144,17 +168,9 @@ public final class Exprs {
     return node instanceof Expr.Call call && call.function().isVolatile();
   }
 
-  /**
-   * Visits what reads a value of its expression's operand, which is no input of that expression.
-   */
-  private static void visitPart(Expr part, Consumer<Expr> action) {
-    visit(
-        part,
-        each -> {
-          if (!(each instanceof Expr.Input)) {
-            action.accept(each);
-          }
-        });
+  /** Tests what reads a value of its expression's operand, which is no input of that expression. */
+  private static boolean hasInPart(Expr part, Predicate<Expr> test) {
+    return has(part, node -> !(node instanceof Expr.Input) && test.test(node));
   }
 
   /** Whether an expression is a column, a constant or a parameter, as most are. */
@@ -215,11 +231,12 @@ public final class Exprs {
    * function with effects.
    */
   public static boolean hasEffects(Expr expression) {
-    return has(
-        expression,
-        node ->
-            node instanceof Expr.Call(FunctionDef function, var _, var _)
-                && (function.runsStatements() || function.hasEffects()));
+    return has(expression, Exprs::isCallWithEffects);
+  }
+
+  static boolean isCallWithEffects(Expr node) {
+    return node instanceof Expr.Call(FunctionDef function, var _, var _)
+        && (function.runsStatements() || function.hasEffects());
   }
 
   /** Whether an expression calls {@code current_setting}, which sees what other calls have set. */

@@ -152,47 +152,45 @@ public final class Plans {
    * result that several nodes read.
    */
   public static void visit(PhysicalPlan plan, Consumer<PhysicalPlan> action) {
-    visit(plan, action, new HashSet<>());
-  }
-
-  private static void visit(
-      PhysicalPlan plan, Consumer<PhysicalPlan> action, Set<Integer> results) {
-    if (plan instanceof PhysicalPlan.Spool spool && !results.add(spool.number())) {
-      return;
-    }
-    action.accept(plan);
-    for (PhysicalPlan input : inputs(plan)) {
-      visit(input, action, results);
-    }
-    for (Expr expression : expressions(plan)) {
-      Exprs.visit(
-          expression,
-          node -> {
-            if (node instanceof Expr.Subquery subquery) {
-              // The plan of its membership reads and computes nothing else.
-              visit(subquery.plan(), action, results);
-            }
-          });
-    }
+    boolean _ =
+        has(
+            plan,
+            node -> {
+              action.accept(node);
+              return false;
+            });
   }
 
   /** Calls {@code action} for every expression in a plan, subqueries' plans included. */
   public static void visitExpressions(PhysicalPlan plan, Consumer<Expr> action) {
-    visit(plan, node -> expressions(node).forEach(expression -> Exprs.visit(expression, action)));
+    boolean _ =
+        hasExpression(
+            plan,
+            node -> {
+              action.accept(node);
+              return false;
+            });
   }
 
   /** Whether any node of a plan passes a test, subqueries' plans included. */
   public static boolean has(PhysicalPlan plan, Predicate<PhysicalPlan> test) {
-    var found = new boolean[1];
-    visit(plan, node -> found[0] = found[0] || test.test(node));
-    return found[0];
+    return new PlanSearch(test, null).finds(plan);
   }
 
   /** Whether any part of any expression of a plan passes a test, subqueries' plans included. */
   public static boolean hasExpression(PhysicalPlan plan, Predicate<Expr> test) {
-    var found = new boolean[1];
-    visitExpressions(plan, node -> found[0] = found[0] || test.test(node));
-    return found[0];
+    return new PlanSearch(null, test).finds(plan);
+  }
+
+  /**
+   * Whether a plan is {@linkplain #isRepeatable repeatable} and has no {@link #hasEffects effects}.
+   */
+  public static boolean isPure(PhysicalPlan plan) {
+    return !writesOrHas(plan, node -> Exprs.isVolatileCall(node) || Exprs.isCallWithEffects(node));
+  }
+
+  private static boolean writesOrHas(PhysicalPlan plan, Predicate<Expr> test) {
+    return new PlanSearch(node -> node instanceof Modify, test).finds(plan);
   }
 
   /** Whether expressions of a plan have subqueries. */
@@ -202,7 +200,7 @@ public final class Plans {
 
   /** Whether it matters for how many rows a plan runs; see {@link Exprs#hasEffects}. */
   public static boolean hasEffects(PhysicalPlan plan) {
-    return has(plan, node -> expressions(node).stream().anyMatch(Exprs::hasEffects));
+    return hasExpression(plan, Exprs::isCallWithEffects);
   }
 
   /**
@@ -262,8 +260,7 @@ public final class Plans {
 
   /** Whether running a plan again over the same outer values gives the same rows. */
   public static boolean isRepeatable(PhysicalPlan plan) {
-    return !has(plan, node -> node instanceof Modify)
-        && !hasExpression(plan, Exprs::isVolatileCall);
+    return !writesOrHas(plan, Exprs::isVolatileCall);
   }
 
   /** Whether a plan's rows follow from the statement's text alone. */
@@ -308,8 +305,9 @@ public final class Plans {
 
   /** Whether a plan reads outer columns or the last round of a recursion. */
   public static boolean readsAround(PhysicalPlan plan) {
-    return has(plan, node -> node instanceof PhysicalPlan.WorkTable)
-        || hasExpression(plan, node -> node instanceof Expr.Outer);
+    return new PlanSearch(
+            node -> node instanceof PhysicalPlan.WorkTable, node -> node instanceof Expr.Outer)
+        .finds(plan);
   }
 
   /** Whether no row of a table that a plan scans can come out of it twice. */
@@ -345,8 +343,7 @@ public final class Plans {
 
   /** Whether a plan writes rows, or calls a function that may. */
   public static boolean mayWrite(PhysicalPlan plan) {
-    return has(plan, node -> node instanceof Modify)
-        || hasExpression(plan, node -> node instanceof Expr.Call && Exprs.mayWrite(node));
+    return writesOrHas(plan, node -> node instanceof Expr.Call && Exprs.mayWrite(node));
   }
 
   /** Whether a plan calls a user's function that may write, be it one of many rows. */
