@@ -144,21 +144,59 @@ SELECT what, count(*) FROM seen GROUP BY what ORDER BY what;
 -- Sides with one clause that writes, with several and with none.
 CREATE TABLE sided (id int PRIMARY KEY, n int, note text DEFAULT 'new');
 INSERT INTO sided VALUES (1, 1, 'old'), (2, 0, 'old'), (3, NULL, 'old');
+--> 3 rows
 CREATE TABLE asked (id int, n int);
 INSERT INTO asked VALUES (1, 0), (2, 2), (3, NULL), (4, 4), (5, 0), (6, NULL);
+--> 6 rows
 CREATE SEQUENCE turn;
 MERGE INTO sided t USING asked s ON t.id = s.id WHEN MATCHED AND s.n = 0 THEN DO NOTHING WHEN MATCHED THEN UPDATE SET n = 10 / s.n
   WHEN NOT MATCHED AND s.n <> 0 THEN INSERT VALUES (s.id, 20 / s.n);
+--> 3 rows
 SELECT * FROM sided ORDER BY id;
+--> (id int4, n int4, note text)
+--> 1 | 1 | old
+--> 2 | 5 | old
+--> 3 | NULL | old
+--> 4 | 5 | new
 MERGE INTO sided t USING asked s ON t.id = s.id WHEN MATCHED THEN UPDATE SET n = 12 / (s.id - 5), note = nextval('turn') > 0
   WHEN NOT MATCHED THEN INSERT VALUES (s.id, 12 / (s.id - 1));
+--> 6 rows
 SELECT *, currval('turn') FROM sided ORDER BY id;
+--> (id int4, n int4, note text, currval int8)
+--> 1 | -3 | true | 4
+--> 2 | -4 | true | 4
+--> 3 | -6 | true | 4
+--> 4 | -12 | true | 4
+--> 5 | 3 | new | 4
+--> 6 | 2 | new | 4
 INSERT INTO asked VALUES (7, 7), (8, 8);
+--> 2 rows
 MERGE INTO sided t USING asked s ON t.id = s.id WHEN MATCHED THEN UPDATE SET n = 14 / (s.id - 7);
+--> 6 rows
 MERGE INTO sided t USING asked s ON t.id = s.id WHEN MATCHED AND s.n > 0 THEN DELETE WHEN MATCHED THEN UPDATE SET note = 'kept'
   WHEN NOT MATCHED THEN INSERT VALUES (s.id, s.n);
+--> 8 rows
 SELECT * FROM sided ORDER BY id;
+--> (id int4, n int4, note text)
+--> 1 | -2 | kept
+--> 3 | -3 | kept
+--> 5 | -7 | kept
+--> 6 | -14 | kept
+--> 7 | 7 | new
+--> 8 | 8 | new
 MERGE INTO sided t USING asked s ON t.id = s.id WHEN NOT MATCHED THEN INSERT VALUES (s.id, 6 / (s.id - 1));
+--> 2 rows
 MERGE INTO sided t USING (VALUES (1), (9)) s (id) ON t.id = s.id WHEN MATCHED THEN DELETE WHEN NOT MATCHED THEN DO NOTHING;
+--> 1 row
 SELECT * FROM sided ORDER BY id;
+--> (id int4, n int4, note text)
+--> 2 | 6 | new
+--> 3 | -3 | kept
+--> 4 | 2 | new
+--> 5 | -7 | kept
+--> 6 | -14 | kept
+--> 7 | 7 | new
+--> 8 | 8 | new
 MERGE INTO sided t USING (VALUES (2), (2)) s (id) ON t.id = s.id WHEN MATCHED THEN UPDATE SET n = 0;
+--> ERROR | 21000 | MERGE command cannot affect row a second time
+--> hint: Ensure that not more than one source row matches any one target row.
