@@ -240,7 +240,7 @@ SELECT path, string_agg(coalesce(v::text, '-'), ' ; ' ORDER BY o) FROM column_pa
 --> normalize-space(.) | «y12 ; z &lt; ; »
 --> sum(.//c) | 3 ; 0 ; 0
 --> count(@*) | 1 ; 1 ; 1
---> count(descendant-or-self::*) | 8 ; 4 ; 1
+--> count(descendant-or-self::*) | 5 ; 2 ; 1
 --> p:d[1]/@p:e ¦ p:d[2] | - ; f ; -
 --> self::a[@id=2] | - ; <a xmlns:q="v" xmlns:p="u" id="2"><p:d p:e="f"/> z <![CDATA[<]]></a> ; -
 --> .//text() | y12 ;  z <![CDATA[<]]> ; -
