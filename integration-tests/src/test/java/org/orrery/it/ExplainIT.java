@@ -83,6 +83,18 @@ class ExplainIT extends HypertableSession {
   }
 
   @Test
+  void pointsThatProveToBeFewLookTheirCirclesUp() throws SQLException {
+    execute(
+        "CREATE TABLE zones AS SELECT circle(point(g, 0), 0.25) AS c"
+            + " FROM generate_series(1, 20000) g; CREATE INDEX ON zones USING gist (c);"
+            + " CREATE TABLE sites AS SELECT g AS id, point(g, 0) AS p"
+            + " FROM generate_series(1, 2000) g");
+
+    assertThat(explain("(ANALYZE) SELECT c FROM sites JOIN zones ON c @> p WHERE id <= 60"))
+        .containsPattern("Index Scan using zones_c_idx .* rows=1 loops=60");
+  }
+
+  @Test
   void columnsKeepTheirNamesAboveJoinsAndAggregates() throws SQLException {
     String plan =
         explain(
