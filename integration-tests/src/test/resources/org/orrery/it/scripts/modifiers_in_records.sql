@@ -96,3 +96,24 @@ DO $$ DECLARE r record; BEGIN
   RAISE NOTICE '% % %', r.a[5000], r.b[5000], r.d[5000];
 END $$;
 --> NOTICE | 00000 | 5000.00 5000.00 1.0
+
+-- Checks hold for each assignment of a loop, also when they or what they read change meanwhile.
+CREATE DOMAIN above_zero AS int NOT NULL CHECK (VALUE > 0);
+CREATE DOMAIN below_setting AS int CHECK (VALUE < current_setting('app.most')::int);
+CREATE TYPE gauged AS (a above_zero, b below_setting);
+CREATE FUNCTION gauge() RETURNS text LANGUAGE plpgsql AS $$
+DECLARE r gauged := (1, NULL); seen text := '';
+BEGIN
+  FOR i IN 1..8 LOOP
+    PERFORM set_config('app.most', (10 - i)::text, true);
+    IF i = 6 THEN ALTER DOMAIN above_zero ADD CHECK (VALUE <> 7); END IF;
+    BEGIN r.a := nullif(i - 1, 3); EXCEPTION WHEN OTHERS THEN seen := seen || ' a' || SQLSTATE; END;
+    BEGIN r.b := i; EXCEPTION WHEN OTHERS THEN seen := seen || ' b' || SQLSTATE; END;
+    seen := seen || ' ' || r::text;
+  END LOOP;
+  RETURN seen;
+END $$;
+SET app.most = 9;
+SELECT gauge();
+--> (gauge text)
+--> « a23514 (1,1) (1,2) (2,3) a23502 (2,4) b23514 (4,4) b23514 (5,4) b23514 (6,4) a23514 b23514 (6,4)»

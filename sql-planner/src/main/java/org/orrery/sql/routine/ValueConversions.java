@@ -17,6 +17,7 @@ import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.SessionAccess;
 
@@ -41,17 +42,27 @@ public final class ValueConversions {
   /** A conversion's plan and, if it calls no routine, its evaluator for the client's statement. */
   private static final class Conversion {
     final Expr plan;
-    boolean callsRoutines;
+    final boolean callsRoutines;
     @Nullable Evaluator evaluator;
     @Nullable EvaluationContext statement;
 
-    Conversion(Expr plan, boolean hasRules) {
+    Conversion(Expr plan, SqlType target) {
       this.plan = plan;
-      this.callsRoutines = hasRules;
-      Exprs.visit(
-          plan,
-          node ->
-              callsRoutines |= node instanceof Expr.Call call && call.function().runsStatements());
+      this.callsRoutines =
+          (hasRules(target) && (hasRules(target.base()) || !Exprs.all(plan, Conversion::isFixed)))
+              || Exprs.has(
+                  plan, node -> node instanceof Expr.Call call && call.function().runsStatements());
+    }
+
+    private static boolean hasRules(SqlType type) {
+      return type.isConstrained() || type.isDefined();
+    }
+
+    /** Whether a node itself depends on its operands alone, as most checks of domains do. */
+    private static boolean isFixed(Expr node) {
+      return node instanceof Expr.Call call
+          ? call.function().volatility() == FunctionDef.Volatility.IMMUTABLE
+          : !(node instanceof Expr.TextCast);
     }
   }
 
@@ -204,7 +215,7 @@ public final class ValueConversions {
                   typmod,
                   session.planning());
       session.authorizeCalls(List.of(plan));
-      known = new Conversion(plan, target.isConstrained() || target.isDefined());
+      known = new Conversion(plan, target);
       conversions.put(key, known);
     }
     return known;
