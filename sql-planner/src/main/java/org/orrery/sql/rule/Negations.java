@@ -13,6 +13,7 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PlanShuttle;
@@ -22,7 +23,8 @@ import org.orrery.sql.function.FunctionDef;
 /**
  * Moves NOT into the conditions that tie rows together, so that joins find their keys and ranges:
  * {@code NOT (a.ends <= b.starts OR a.room <> b.room)} is {@code a.ends > b.starts AND a.room =
- * b.room}. Conditions on one table stay as they are written, as a partial index may have them.
+ * b.room}. IS TRUE around them is dropped. Conditions on one table stay as they are written, as a
+ * partial index may have them.
  */
 final class Negations extends PlanShuttle {
 
@@ -66,7 +68,7 @@ final class Negations extends PlanShuttle {
     List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
     var opened = new ArrayList<RexNode>();
     for (RexNode each : conjuncts) {
-      if (each.isA(SqlKind.NOT)
+      if ((each.isA(SqlKind.NOT) || each.isA(SqlKind.IS_TRUE))
           && (isOfJoin
               || SubqueryFinder.hasSubquery(each)
               || OuterValues.isReadBy(each, OuterValues.OF_ANY))) {
@@ -79,7 +81,10 @@ final class Negations extends PlanShuttle {
   }
 
   private void add(RexNode condition, List<RexNode> conjuncts) {
-    if (!condition.isA(SqlKind.NOT)
+    if (condition.isA(SqlKind.IS_TRUE) && !Failures.needsGuard(condition)) {
+      RexNode tested = ((RexCall) condition).getOperands().getFirst();
+      RelOptUtil.conjunctions(tested).forEach(each -> add(each, conjuncts));
+    } else if (!condition.isA(SqlKind.NOT)
         || !(((RexCall) condition).getOperands().getFirst() instanceof RexCall negated)) {
       conjuncts.add(condition);
     } else if (negated.isA(SqlKind.OR)) {

@@ -193,19 +193,30 @@ class PlanTest {
     assertThat(bounds(sql)).isEqualTo("b >= constant, b <= constant");
   }
 
-  @Test
-  void aJoinBetweenTwoRowsHasABand() {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      value = {
+        "(c.time, c.host) BETWEEN (o.time, o.host) AND (o.time + interval '1 s', o.host); true",
+        "c.time - o.time BETWEEN '0' AND '5 min'; true",
+        "abs(extract(epoch FROM c.time - o.time)) < 5; true",
+        "abs(length(c.host) - length(o.host)) < $1; true",
+        "(c.time BETWEEN o.time AND o.time + interval '1 s') IS TRUE; true",
+        "c.host LIKE o.host || '%'; false"
+      })
+  void aJoinWithoutKeysHasAClue(String condition, boolean isSharp) {
     var clues = new ArrayList<Clue>();
 
     Plans.visit(
-        plan("SELECT 1 FROM t JOIN t o ON (t.a, t.b) BETWEEN (o.a, o.b) AND (o.a + 1, o.b)"),
+        plan("SELECT 1 FROM cpu c JOIN cpu o ON " + condition),
         node -> {
           if (node instanceof PhysicalPlan.HashJoin join) {
             clues.add(Clue.of(join.residual(), join.left().types().size()));
           }
         });
 
-    assertThat(clues).singleElement().matches(Clue::isSharp);
+    assertThat(clues).singleElement().returns(isSharp, Clue::isSharp);
   }
 
   @Test

@@ -36,6 +36,7 @@ interface ClueIndex {
           (long) BandIndex.ROW_BYTES * rows.keyOfRow().length > bytesMax
               ? new Several(List.of(), true)
               : new BandIndex(band, rows);
+      case Clue.Prefix(Band band) -> of(band, rows, bytesMax);
       case Clue.Terms terms -> new TermIndex(terms, rows, bytesMax);
       case Clue.AllOf(List<Clue> all) -> new Several(of(all, rows, bytesMax), true);
       case Clue.AnyOf(List<Clue> any) -> new Several(of(any, rows, bytesMax), false);

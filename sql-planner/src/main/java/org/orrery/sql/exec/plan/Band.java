@@ -46,6 +46,78 @@ public record Band(@Nullable Limit below, @Nullable Limit above) implements Clue
       // Two limits from one operator belong together.
       all.addAll(said.size() > 1 ? 0 : all.size(), said);
     }
+    Band band = among(all, leftWidth);
+    if (band != null && band.isSharp()) {
+      return band;
+    }
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
+      List<Ordered> said = differences(conjunct, leftWidth);
+      all.addAll(said.size() > 1 ? 0 : all.size(), said);
+    }
+    return among(all, leftWidth);
+  }
+
+  /**
+   * The band of {@code starts_with(a, b)} or {@code a LIKE b || '%'}; null for other conditions.
+   * Only the first bytes count.
+   */
+  static @Nullable Band ofPrefix(Expr condition, int leftWidth) {
+    if (!(condition instanceof Expr.Call call) || !isPlain(call)) {
+      return null;
+    }
+    boolean isPattern = call.function().name().equals("textlike");
+    if (!isPattern && !call.function().name().equals("starts_with")) {
+      return null;
+    }
+    Expr prefix = call.arguments().getLast();
+    Expr start = prefix;
+    while (start instanceof Expr.Call joined && joined.function().name().equals("textcat")) {
+      start = joined.arguments().getFirst();
+    }
+    Expr text = Ranks.of(call.arguments().getFirst(), prefix.type());
+    // A pattern that begins with a constant most likely begins with a wildcard.
+    return Exprs.inputs(start).isEmpty()
+        ? null
+        : among(
+            List.of(
+                new Ordered(Ranks.ofPrefix(prefix, isPattern, false), text, 'S'),
+                new Ordered(text, Ranks.ofPrefix(prefix, isPattern, true), 'S')),
+            leftWidth);
+  }
+
+  /** What a comparison of a difference says. Left values stay bare, so that they narrow a scan. */
+  private static List<Ordered> differences(Expr condition, int leftWidth) {
+    Matcher comparison =
+        condition instanceof Expr.Call call && isPlain(call)
+            ? COMPARISON.matcher(call.function().name())
+            : null;
+    if (comparison == null || !comparison.matches()) {
+      return List.of();
+    }
+    List<Expr> sides = Exprs.children(condition);
+    List<Expr> ascending = comparison.group(1).equals("l") ? sides : sides.reversed();
+    var said = new ArrayList<Ordered>();
+    for (Difference each : Difference.of(ascending.getFirst(), ascending.getLast())) {
+      char family = each.first().type().category();
+      boolean movesSecond =
+          arePair(each.first(), each.greatestFirst(), leftWidth)
+              || !(arePair(each.second(), each.leastSecond(), leftWidth)
+                  || arePair(each.leastSecond(), each.second(), leftWidth));
+      said.add(
+          movesSecond
+              ? new Ordered(each.first(), each.greatestFirst(), family)
+              : new Ordered(each.leastSecond(), each.second(), family));
+    }
+    return said;
+  }
+
+  private static boolean isPlain(Expr.Call call) {
+    return Oids.isBuiltIn(call.function().oid())
+        && Exprs.isRepeatable(call)
+        && !Exprs.hasEffects(call);
+  }
+
+  private static @Nullable Band among(List<Ordered> all, int leftWidth) {
     List<Ordered> lows =
         all.stream().filter(each -> arePair(each.greater(), each.lesser(), leftWidth)).toList();
     List<Ordered> highs =
@@ -94,11 +166,7 @@ public record Band(@Nullable Limit below, @Nullable Limit above) implements Clue
   /** What holds of ranks when a condition is true. */
   private static List<Ordered> ordered(Expr condition) {
     return switch (condition) {
-      case Expr.Call call
-          when Oids.isBuiltIn(call.function().oid())
-              && Exprs.isRepeatable(call)
-              && !Exprs.hasEffects(call) ->
-          ordered(call.function().name(), call.arguments());
+      case Expr.Call call when isPlain(call) -> ordered(call.function().name(), call.arguments());
       case Expr.Or(List<Expr> both) when both.size() == 2 ->
           openEnded(both.getFirst() instanceof Expr.IsNull ? both.reversed() : both);
       default -> List.of();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What a join's condition says about a row's partners, in a form by which they can be searched. A
  * clue only names candidates: the join still tests its whole condition.
  */
-public sealed interface Clue permits Band, Clue.Terms, Clue.AllOf, Clue.AnyOf {
+public sealed interface Clue permits Band, Clue.Prefix, Clue.Terms, Clue.AllOf, Clue.AnyOf {
 
   /** The clue of a condition over a pair with so many left columns; null when it has none. */
   static @Nullable Clue of(@Nullable Expr condition, int leftWidth) {
@@ -48,6 +48,14 @@ public sealed interface Clue permits Band, Clue.Terms, Clue.AllOf, Clue.AnyOf {
     @Override
     public boolean isSharp() {
       return !(left.value() instanceof Expr.Constant || right.value() instanceof Expr.Constant);
+    }
+  }
+
+  /** A text begins as its partner says. Many texts may have the same first bytes, as URLs do. */
+  record Prefix(Band band) implements Clue {
+    @Override
+    public boolean isSharp() {
+      return false;
     }
   }
 

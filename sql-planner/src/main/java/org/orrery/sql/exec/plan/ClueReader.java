@@ -57,6 +57,10 @@ final class ClueReader {
           clues.add(guards.around(strip));
         }
       }
+      Band prefix = Band.ofPrefix(conjunct, leftWidth);
+      if (prefix != null && ++indexCount <= INDEXES_MAX) {
+        clues.add(new Clue.Prefix(guards.around(prefix)));
+      }
       Clue.Terms terms = terms(conjunct);
       if (terms != null && ++indexCount <= INDEXES_MAX) {
         clues.add(guards.around(terms));

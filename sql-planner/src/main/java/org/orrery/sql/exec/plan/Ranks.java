@@ -93,6 +93,28 @@ final class Ranks {
         BuiltinTypes.INT8);
   }
 
+  /** The least or greatest rank of the texts that begin as a text or a pattern of LIKE does. */
+  static Expr ofPrefix(Expr prefix, boolean isPattern, boolean isLast) {
+    return call(
+        Kernels.toLong(
+            (_, arguments, row) -> {
+              var texts = (BytesVector) arguments[0];
+              int known = 0;
+              while (known < Math.min(Long.BYTES, texts.lengths()[row])
+                  && !(isPattern && isSpecial(texts.data()[texts.offsets()[row] + known]))) {
+                known++;
+              }
+              long open = known == Long.BYTES ? 0 : -1L >>> (Byte.SIZE * known);
+              long leading = rank(texts, row) ^ Long.MIN_VALUE;
+              return (isLast ? leading | open : leading & ~open) ^ Long.MIN_VALUE;
+            }),
+        prefix);
+  }
+
+  private static boolean isSpecial(byte symbol) {
+    return symbol == '%' || symbol == '_' || symbol == '\\';
+  }
+
   /** A rank, or another one where it is NULL. */
   static Expr orElse(Expr rank, long ofNull) {
     return new Expr.Coalesce(
