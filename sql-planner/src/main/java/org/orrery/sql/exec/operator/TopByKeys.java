@@ -54,6 +54,9 @@ final class TopByKeys implements Operator {
    */
   private static final int KEYS_BESIDE_INDEX_MAX = KeyFilter.LISTED_MAX / 8;
 
+  /** Most rows that an index gives for a round, where many of them have the same value. */
+  private static final int REPEATING_ROWS_MAX = 16 * KeyFilter.LISTED_MAX;
+
   private final PhysicalPlan.Sort sort;
   private final SortKey key;
   private final int rowsWanted;
@@ -70,6 +73,10 @@ final class TopByKeys implements Operator {
   private final @Nullable IndexedKey computed;
 
   private final long keysMax;
+
+  /** In the place of {@link #keysMax} once the index's rows have proved to repeat their values. */
+  private long repeatingMax;
+
   private final QueryMemory.Share memory;
   private @Nullable Supplier<@Nullable Batch> result;
   private @Nullable Operator whole;
@@ -147,11 +154,14 @@ final class TopByKeys implements Operator {
       return null;
     }
     long keysMax = Math.min(KeyFilter.LISTED_MAX, (long) tableRows[0] / TABLE_ROWS_A_KEY);
+    long repeatingMax = Math.min(REPEATING_ROWS_MAX, (long) tableRows[0] / TABLE_ROWS_A_KEY);
     if (new FewRows(few.tables()).ignoring(ordered).of(input, List.of())) {
       keysMax = Math.min(keysMax, Math.max(KEYS_BESIDE_INDEX_MAX, 2L * rows));
+      repeatingMax = keysMax;
     }
     var top = new TopByKeys(sort, rows, factory, sources, computed, keysMax);
     top.joined = joined;
+    top.repeatingMax = repeatingMax;
     return top;
   }
 
@@ -208,9 +218,10 @@ final class TopByKeys implements Operator {
     narrowed = joined == null || count > keysMax ? null : joined.narrowed(factory);
     int rounds = 0;
     boolean hasMetTies = false;
-    while (rounds < ROUNDS_MAX && count <= keysMax) {
+    long countMax = keysMax;
+    while (rounds < ROUNDS_MAX && count <= countMax) {
       List<Object> values = firstValues((int) count);
-      if (values == null) {
+      if (values == null || (count > keysMax && values.size() > KeyFilter.LISTED_MAX)) {
         return null;
       }
       RowStore ofTies = values.size() == 1 && !hasMetTies ? byFurtherKeys(count) : null;
@@ -238,7 +249,18 @@ final class TopByKeys implements Operator {
       } else {
         rounds++;
       }
-      count = count * GROWTH_MIN <= keysMax ? Math.min(more, keysMax) : more;
+      // Large groups need many of the index's rows, but few values.
+      double growth = 1.5 * rowsWanted / Math.max(1, rows.rowCount());
+      if (growth * count > keysMax
+          && growth * count <= repeatingMax
+          && growth * values.size() <= KeyFilter.LISTED_MAX
+          && 2 * rows.rowCount() >= values.size()) {
+        countMax = repeatingMax;
+        count = (long) (growth * count);
+      } else {
+        count = count * GROWTH_MIN <= keysMax ? Math.min(more, keysMax) : more;
+        countMax = keysMax;
+      }
     }
     return null;
   }
