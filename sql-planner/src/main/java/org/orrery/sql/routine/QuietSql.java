@@ -21,7 +21,6 @@ import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.SequenceDraws;
 import org.orrery.sql.exec.write.StatementTriggers;
-import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.inheritance.TableTree;
@@ -29,7 +28,6 @@ import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.Operands;
-import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
@@ -45,6 +43,10 @@ public final class QuietSql {
   /** Volatile functions that read no table. */
   private static final Set<String> BLIND =
       Set.of("clock_timestamp", "gen_random_uuid", "nextval", "random", "uuid_generate_v4");
+
+  /** The operators that IN, BETWEEN, CASE, USING, LIKE and their relatives stand for. */
+  private static final List<String> IMPLIED_OPERATORS =
+      List.of("=", "<>", "<", "<=", ">", ">=", "~~", "!~~", "~~*", "!~~*", "~", "!~");
 
   private final Catalog catalog;
   private final Set<Integer> read = new HashSet<>();
@@ -76,9 +78,21 @@ public final class QuietSql {
         Set.copyOf(read), inserts, new SequenceDraws(sequences), catches);
   }
 
-  /** Whether a body may handle errors. It can then tell what the checks of domains have seen. */
-  public boolean isQuietHandler() {
+  /** Notes that a body may handle errors. */
+  public void catches() {
     catches = true;
+  }
+
+  /** Whether all routines are quiet that a body may call without naming them. */
+  public boolean areImpliedCallsQuiet() {
+    return areCastsQuiet()
+        && areDomainsQuiet()
+        && IMPLIED_OPERATORS.stream()
+            .flatMap(symbol -> usersOperators(symbol).stream())
+            .allMatch(this::isQuiet);
+  }
+
+  private boolean areDomainsQuiet() {
     return catalog.definedTypes().stream()
         .flatMap(type -> catalog.dependencies().dependents(ObjectAddress.of(type)).stream())
         .filter(edge -> edge.kind() != Dependency.Kind.NORMAL)
@@ -125,6 +139,10 @@ public final class QuietSql {
       }
     }
     for (ColumnEntry column : table.columns()) {
+      SequenceEntry identity = catalog.identity(table.oid(), column.number());
+      if (identity != null) {
+        sequences.add(identity.oid());
+      }
       for (Dependency edge :
           graph.needs(ObjectAddress.columnDefault(table.oid(), column.number()))) {
         if (catalog.relation(edge.referenced().oid()) instanceof SequenceEntry sequence) {
@@ -147,8 +165,7 @@ public final class QuietSql {
     }
     // A polymorphic function is compiled for the types of each call.
     if (routine.inputTypes().stream().anyMatch(type -> type.category() == 'P')
-        || !hasQuietDefaults(routine)
-        || !areImpliedCastsQuiet()) {
+        || !hasQuietDefaults(routine)) {
       return false;
     }
     return switch (routine.language()) {
@@ -272,33 +289,34 @@ public final class QuietSql {
   private List<FunctionDef> candidates(Expression node) {
     return switch (node) {
       case Expression.FunctionCall call -> catalog.functions().functions(call.name().getLast());
-      case Expression.OperatorCall call -> candidates(call.operator());
-      case Expression.QuantifiedArray test -> candidates(test.operator());
-      case Expression.QuantifiedSubquery test -> candidates(test.operator());
-      case Expression.TypeCast cast -> usersCastsTo(cast.type().names().getLast());
+      case Expression.OperatorCall call -> usersOperators(call.operator().symbol());
+      case Expression.QuantifiedArray test -> usersOperators(test.operator().symbol());
+      case Expression.QuantifiedSubquery test -> usersOperators(test.operator().symbol());
+      case Expression.ColumnRef column when column.names().size() > 1 ->
+          calledAsField(column.names().getLast());
+      case Expression.FieldSelection selection when selection.field() != null ->
+          calledAsField(selection.field());
       default -> List.of();
     };
   }
 
-  /** A text does not show where such casts are called, so any body may call them all. */
-  private boolean areImpliedCastsQuiet() {
+  /** The users' functions that {@code value.name} may call. */
+  private List<FunctionDef> calledAsField(String name) {
+    return catalog.functions().functions(name).stream()
+        .filter(each -> !Oids.isBuiltIn(each.oid()) && !each.argumentTypes().isEmpty())
+        .toList();
+  }
+
+  /** A cast may be implied, or be a part of the cast to a domain or an array. */
+  private boolean areCastsQuiet() {
     return catalog.functions().allCasts().stream()
-        .filter(cast -> !Oids.isBuiltIn(cast.oid()) && cast.context() != CastDef.Context.EXPLICIT)
+        .filter(cast -> !Oids.isBuiltIn(cast.oid()))
         .flatMap(cast -> Stream.ofNullable(cast.function()))
         .allMatch(this::isQuiet);
   }
 
-  private List<FunctionDef> usersCastsTo(String typeName) {
-    return catalog.functions().allCasts().stream()
-        .filter(cast -> !Oids.isBuiltIn(cast.oid()) && cast.target().name().equals(typeName))
-        .flatMap(cast -> Stream.ofNullable(cast.function()))
-        .toList();
-  }
-
-  private List<FunctionDef> candidates(OperatorName operator) {
-    return catalog.functions().usersOperators(operator.symbol()).stream()
-        .map(OperatorDef::function)
-        .toList();
+  private List<FunctionDef> usersOperators(String symbol) {
+    return catalog.functions().usersOperators(symbol).stream().map(OperatorDef::function).toList();
   }
 
   private boolean isQuiet(FunctionDef function) {

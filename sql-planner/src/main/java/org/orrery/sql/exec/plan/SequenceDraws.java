@@ -40,6 +40,13 @@ public record SequenceDraws(Set<Integer> sequences) {
     return new SequenceDraws(sequences);
   }
 
+  /** What either uses. */
+  SequenceDraws and(SequenceDraws other) {
+    var all = new HashSet<>(sequences);
+    all.addAll(other.sequences);
+    return new SequenceDraws(all);
+  }
+
   /** Whether no sequence is used. */
   public boolean isEmpty() {
     return sequences.isEmpty();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.function.FunctionDef;
 
@@ -20,7 +21,7 @@ import org.orrery.sql.function.FunctionDef;
  * @param readsByKey whether the input is what a scan finds by the value of a unique key
  * @param hasSubquery whether any of its expressions has one
  * @param draws the sequences that its own expressions use
- * @param sharesSequence whether a check, ON CONFLICT or RETURNING may use a sequence of the input
+ * @param sharesState whether later steps may see a sequence or setting that the input changes
  */
 public record WriteTraits(
     boolean readsTarget,
@@ -32,7 +33,7 @@ public record WriteTraits(
     boolean readsByKey,
     boolean hasSubquery,
     SequenceDraws draws,
-    boolean sharesSequence) {
+    boolean sharesState) {
 
   private static final WriteTraits NONE =
       new WriteTraits(
@@ -59,8 +60,7 @@ public record WriteTraits(
                     && written.contains(scan.table().storageId()));
     var called = new ArrayList<FunctionDef>();
     var hasSubquery = new boolean[1];
-    Plans.visitExpressions(
-        write,
+    Consumer<Expr> noteCalls =
         node -> {
           hasSubquery[0] |= node instanceof Expr.Subquery;
           if (node instanceof Expr.Call call && call.function().runsStatements()) {
@@ -68,10 +68,14 @@ public record WriteTraits(
           } else if (node instanceof Expr.Subquery subquery && Plans.readsAround(subquery.plan())) {
             Plans.visitExpressions(subquery.plan(), inner -> addSet(inner, called));
           }
-        });
+        };
+    PhysicalPlan later = afterInput(write);
+    Plans.visitExpressions(input, noteCalls);
+    Plans.visitExpressions(later, noteCalls);
     boolean callsOnlySets = called.stream().noneMatch(FunctionDef::isVolatile);
     addSetsOfRows(input, called);
-    SequenceDraws draws = SequenceDraws.of(write);
+    SequenceDraws ofInput = SequenceDraws.of(input);
+    SequenceDraws ofLater = SequenceDraws.of(later);
     return new WriteTraits(
         readsTarget,
         Plans.givesRowsOnce(input),
@@ -89,14 +93,26 @@ public record WriteTraits(
         source(input) instanceof PhysicalPlan.Values(var rows) && rows.size() == 1,
         source(input) instanceof PhysicalPlan.TableScan scan && isByKey(scan),
         hasSubquery[0],
-        draws,
-        !draws.isEmpty() && sharesSequence(write));
+        ofInput.and(ofLater),
+        ofInput.meet(ofLater) || Plans.hasExpression(input, WriteTraits::setsSetting));
   }
 
-  private static boolean sharesSequence(Modify write) {
-    var noRows = new PhysicalPlan.Values(List.of(), List.of());
-    var afterInput = new PhysicalPlan.Project(noRows, Plans.expressions(write));
-    return SequenceDraws.of(write.input()).meet(SequenceDraws.of(afterInput));
+  /** What a write computes for the rows of its input, also in partitions and children. */
+  private static PhysicalPlan afterInput(Modify write) {
+    var expressions = new ArrayList<>(Plans.expressions(write));
+    TreeTarget tree = write.target().tree();
+    for (TreeTarget.Part part : tree == null ? List.<TreeTarget.Part>of() : tree.parts()) {
+      for (TableTarget.Check check : part.target().checks()) {
+        if (!check.isOfPartition()) {
+          expressions.add(check.condition());
+        }
+      }
+    }
+    return new PhysicalPlan.Project(new PhysicalPlan.Values(List.of(), List.of()), expressions);
+  }
+
+  private static boolean setsSetting(Expr node) {
+    return node instanceof Expr.Call call && call.function().name().equals("set_config");
   }
 
   /** Adds users' functions that return a set for each row while former rows are being written. */

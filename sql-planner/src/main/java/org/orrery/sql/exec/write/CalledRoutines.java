@@ -29,10 +29,10 @@ record CalledRoutines(boolean needsRowByRow, boolean runsStatements, boolean ins
   static CalledRoutines of(
       Modify plan, Set<Integer> routineOids, StatementTriggers.Source session) {
     TableTarget target = plan.target();
-    boolean needsRowByRow = false;
+    boolean needsRowByRow = plan.traits().sharesState();
     boolean runsStatements = false;
     boolean inserts = false;
-    boolean sharesSequence = plan.traits().sharesSequence();
+    boolean sharesSequence = false;
     var drawn = new ArrayList<SequenceDraws>(List.of(plan.traits().draws()));
     for (int routineOid : routineOids) {
       StatementTriggers.Quiet quiet = session.quiet(routineOid).orElse(null);

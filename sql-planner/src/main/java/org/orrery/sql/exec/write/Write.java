@@ -146,7 +146,7 @@ public final class Write implements AutoCloseable {
   private List<KeyChanges> writeAll(Runnable source) {
     if (hasTriggers()
         || !plan.traits().volatileRoutines().isEmpty()
-        || plan.traits().sharesSequence()) {
+        || plan.traits().sharesState()) {
       called = CalledRoutines.of(plan, routines(), sessionTriggers());
     }
     if (hasTriggers() || plan.traits().readsLate() || scansBesideLateLocks()) {

@@ -67,8 +67,10 @@ public final class QuietProgram {
   }
 
   private boolean isQuietBlock(PlpgsqlStatement.Block block) {
-    return (block.handlers().isEmpty() || sql.isQuietHandler())
-        && block.declared().stream().allMatch(each -> isQuiet(each.initial()))
+    if (!block.handlers().isEmpty()) {
+      sql.catches();
+    }
+    return block.declared().stream().allMatch(each -> isQuiet(each.initial()))
         && areQuiet(block.body())
         && block.handlers().stream().allMatch(each -> areQuiet(each.body()));
   }

@@ -75,7 +75,7 @@ public final class SessionTriggers implements StatementTriggers.Source {
 
   private static boolean isQuiet(RoutineEntry routine, QuietSql sql) {
     try {
-      return sql.isQuiet(routine);
+      return sql.isQuiet(routine) && sql.areImpliedCallsQuiet();
     } catch (OrreryException e) {
       if (!ValueErrors.mayWaitForRow(e)) {
         throw e;
