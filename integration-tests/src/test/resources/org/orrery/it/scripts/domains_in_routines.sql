@@ -84,3 +84,96 @@ SELECT sliced('{NULL}');
 --> context: PL/pgSQL function sliced(integer[]) line 3 at assignment
 --> schema: domains_in_routines
 --> type: present
+
+-- A BEFORE trigger does not make an UPDATE check the values that both leave alone.
+CREATE DOMAIN few AS int;
+CREATE TABLE legacy (n few, ns few[], touched int);
+INSERT INTO legacy VALUES (50, '{50}', 0);
+--> 1 row
+ALTER DOMAIN few ADD CONSTRAINT small CHECK (VALUE < 10) NOT VALID;
+CREATE FUNCTION touch_legacy() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  CASE NEW.touched
+    WHEN 1 THEN NEW.touched := -1;
+    WHEN 2 THEN NEW.n := 60;
+    WHEN 3 THEN NEW.ns[2] := 60;
+    WHEN 4 THEN NEW := json_populate_record(NEW, '{"n": 60}');
+    WHEN 5 THEN SELECT 60, NEW.ns, 5 INTO NEW;
+    WHEN 6 THEN NEW := ROW(1, '{60}'::int[], 6);
+    WHEN 7 THEN RETURN ROW(60, NEW.ns, 7);
+  END CASE;
+  RETURN NEW;
+END $$;
+CREATE TRIGGER touch BEFORE UPDATE ON legacy FOR EACH ROW EXECUTE FUNCTION touch_legacy();
+UPDATE legacy SET touched = 1 RETURNING n::int, touched;
+--> (n int4, touched int4)
+--> 50 | -1
+UPDATE legacy SET touched = 1, n = 70;
+--> ERROR | 23514 | value for domain few violates check constraint "small"
+--> schema: domains_in_routines
+--> type: few
+--> constraint: small
+UPDATE legacy SET touched = 2;
+--> ERROR | 23514 | value for domain few violates check constraint "small"
+--> context: PL/pgSQL function touch_legacy() line 5 at assignment
+--> schema: domains_in_routines
+--> type: few
+--> constraint: small
+UPDATE legacy SET touched = 3;
+--> ERROR | 23514 | value for domain few violates check constraint "small"
+--> context: PL/pgSQL function touch_legacy() line 6 at assignment
+--> schema: domains_in_routines
+--> type: few
+--> constraint: small
+UPDATE legacy SET touched = 4;
+--> ERROR | 23514 | value for domain few violates check constraint "small"
+--> context: PL/pgSQL function touch_legacy() line 7 at assignment
+--> schema: domains_in_routines
+--> type: few
+--> constraint: small
+DO $$ BEGIN
+  FOR way IN 5..7 LOOP
+    BEGIN UPDATE legacy SET touched = way; EXCEPTION WHEN check_violation OR datatype_mismatch THEN END;
+  END LOOP;
+END $$;
+SELECT n::int, touched FROM legacy;
+--> (n int4, touched int4)
+--> 50 | -1
+
+-- A record keeps its fields' modifiers and domains when it is copied.
+CREATE FUNCTION copied_record(n int) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE r record; q record; BEGIN
+  SELECT 1.2::numeric(3, 1) AS a, 1::few AS b INTO r;
+  q := r; q.a := 1.26; q.b := n;
+  RETURN r::text || q::text;
+END $$;
+SELECT copied_record(2);
+--> (copied_record text)
+--> (1.2,1)(1.3,2)
+SELECT copied_record(20);
+--> ERROR | 23514 | value for domain few violates check constraint "small"
+--> context: PL/pgSQL function copied_record(integer) line 4 at assignment
+--> schema: domains_in_routines
+--> type: few
+--> constraint: small
+
+-- The domains of fields are checked when a text is read as a row.
+CREATE DOMAIN above_zero AS int CHECK (VALUE > 0);
+CREATE TYPE counted_pair AS (a above_zero, b int);
+CREATE FUNCTION pair_of(one text, several text) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE p counted_pair; ps counted_pair[]; BEGIN p := one; ps := several; RETURN p::text || ps::text; END $$;
+SELECT pair_of('(1,1)', '{"(2,2)"}');
+--> (pair_of text)
+--> (1,1){"(2,2)"}
+SELECT pair_of('(0,1)', '{"(2,2)"}');
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> context: PL/pgSQL function pair_of(text,text) line 2 at assignment
+--> schema: domains_in_routines
+--> type: above_zero
+--> constraint: above_zero_check
+SELECT pair_of('(1,1)', '{"(0,2)"}');
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> context: PL/pgSQL function pair_of(text,text) line 2 at assignment
+--> schema: domains_in_routines
+--> type: above_zero
+--> constraint: above_zero_check

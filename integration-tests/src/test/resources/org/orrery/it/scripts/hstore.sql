@@ -160,3 +160,15 @@ FROM (SELECT hstore(array_agg((ARRAY['é', 'z', ''])[1 + g % 3] || g * g), array
   generate_series(0, 50) g, LATERAL (VALUES ((ARRAY['é', 'z', ''])[1 + g % 3] || g * g), ('')) v (k);
 --> (count int8, sum int8, count int8, count int8, count int8, count int8)
 --> 39 | 813 | 40 | 39 | 40 | 39
+
+-- The operator checks the domains of fields, as its function does.
+CREATE DOMAIN above_zero AS int CHECK (VALUE > 0);
+CREATE TYPE counted_pair AS (a above_zero, b int);
+SELECT (ROW(1, 1)::counted_pair #= 'a=>2')::text AS changed;
+--> (changed text)
+--> (2,1)
+SELECT (ROW(1, 1)::counted_pair #= 'a=>0')::text AS changed;
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: public
+--> type: above_zero
+--> constraint: above_zero_check

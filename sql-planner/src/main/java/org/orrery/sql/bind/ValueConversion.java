@@ -7,6 +7,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.DomainRules;
 import org.orrery.sql.function.CastDef.Context;
 
 /**
@@ -35,6 +36,10 @@ public record ValueConversion(RexNode value, RexBuilder rex) {
       converted =
           analysis.coercion.convertOrFail(
               new Bound.Value(text, base, modifier, -1), target, typmod, Context.ASSIGNMENT, -1);
+      if (!target.isConstrained()) {
+        // Its fields or bounds may have domains, which reading a text does not check.
+        converted = DomainRules.constrained(analysis, converted, target);
+      }
     }
     return new ValueConversion(converted.rex(), analysis.rex);
   }

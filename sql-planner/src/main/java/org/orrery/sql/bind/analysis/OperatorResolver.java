@@ -296,6 +296,11 @@ public final class OperatorResolver {
             ? analysis.call(function, kind(match.operator()), match.result(), operands)
             : inlined;
     var value = new Bound.Value(call, match.result(), -1, position);
+    if (DomainRules.fillsRows(function)) {
+      SqlType declared = DomainRules.ofResult(analysis, function, inputs, given);
+      Bound.Value filled = value.as(declared);
+      return DomainRules.constrained(analysis, filled, filled.declared()).as(filled.declared());
+    }
     return match.operator().isUsers() || right.declared().isConstrained()
         ? value.as(DomainRules.ofResult(analysis, function, inputs, given))
         : value;

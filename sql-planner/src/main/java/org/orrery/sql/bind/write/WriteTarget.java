@@ -1,6 +1,7 @@
 package org.orrery.sql.bind.write;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -463,7 +464,10 @@ public final class WriteTarget {
     }
     // A row that moves to a partition meets the partition's triggers for INSERT.
     boolean mayChangeAll = isPart && hasBefore(analysis, table, TriggerEntry.Event.INSERT);
-    IntPredicate isChanged = mayChangeAll ? _ -> true : written::contains;
+    IntPredicate isChanged =
+        mayChangeAll
+            ? _ -> true
+            : i -> changed.contains(i) || (isRewritten && !isCheckedByTriggers(columns().get(i)));
     var checks = new ArrayList<>(TreeBinder.rules(analysis, table, isChanged, isInBounds));
     if (view != null) {
       checks.addAll(view.checks());
@@ -498,6 +502,12 @@ public final class WriteTarget {
             ? new TreeTargets(analysis, table, changed, deciding).write(kind, inserts, deletes)
             : null,
         ShownRow.of(schema, names, given));
+  }
+
+  /** Whether all rules of a column's domains are checked when a BEFORE trigger changes it. */
+  private static boolean isCheckedByTriggers(ColumnEntry column) {
+    SqlType type = column.type();
+    return column.declaredOid() != type.oid() && !requireNonNullElse(type.element(), type).isRow();
   }
 
   private TableTarget.Check bind(TableEntry.CheckEntry check) {

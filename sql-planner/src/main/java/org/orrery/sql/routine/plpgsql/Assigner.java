@@ -107,6 +107,16 @@ final class Assigner {
     if (target.field() != null && frame.shape(target.variable()) == null) {
       throw expression.explained(Frame.notAssigned(frame.variable(target.variable()).name()));
     }
+    int source = expression.variable();
+    Row row = source >= 0 && frame.variable(source).isRow() ? frame.row(source) : null;
+    if (row != null
+        && !row.details().isEmpty()
+        && target.path().isEmpty()
+        && isOneRow(List.of(target))) {
+      // As a value the record would lose the modifiers and domains of its fields.
+      frame.assignRow(target.variable(), row.with(row.values().clone()));
+      return;
+    }
     Queries.Value value = queries.evaluate(expression, target.path().isEmpty() ? target : null);
     if (value == null) {
       return;

@@ -377,6 +377,9 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
       if (row != null) {
         checkStructure(returned);
         applyModifiers(returned);
+        if (event == Event.UPDATE) {
+          checkDomains(row, returned);
+        }
         if (isInPartition != null
             && (trigger.parentOid() != 0 || trigger.tableOid() != table.oid())
             && !Arrays.deepEquals(row.values(), returned.values())
@@ -411,6 +414,21 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
             Routines.of(session)
                 .conversions()
                 .convert(returned.values()[i], types.get(i), types.get(i), typmod);
+      }
+    }
+  }
+
+  /**
+   * Checks the domains of the values that a trigger has changed. An UPDATE does not check the
+   * columns that it leaves alone, since they may break a rule that is NOT VALID.
+   */
+  private void checkDomains(Row given, Row returned) {
+    for (int i = 0; i < types.size(); i++) {
+      int declared = table.columns().get(i).declaredOid();
+      Object value = returned.values()[i];
+      if (declared != types.get(i).oid() && !Objects.deepEquals(value, given.values()[i])) {
+        SqlType domain = Objects.requireNonNull(session.catalog().type(declared));
+        Object _ = Routines.of(session).conversions().convert(value, types.get(i), domain, -1);
       }
     }
   }
