@@ -8,6 +8,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.top.OrderedScanOperator;
+import org.orrery.sql.exec.top.TimeRounds;
 import org.orrery.sql.exec.top.TopOfParts;
 
 /**
@@ -61,7 +62,7 @@ final class EarlyRows implements Operator {
   /** The rows, of which at least so many are read. */
   static Operator of(PhysicalPlan.Sort sort, long rowsNeeded, OperatorFactory factory) {
     return rowsNeeded > Batch.ROWS_MAX - SPARE_ROWS
-        ? OrderedScanOperator.sorted(sort, factory)
+        ? withoutIndex(sort, rowsNeeded, factory)
         : of(sort, (int) rowsNeeded + SPARE_ROWS, false, factory);
   }
 
@@ -69,9 +70,18 @@ final class EarlyRows implements Operator {
       PhysicalPlan.Sort sort, int rowCount, boolean isCursor, OperatorFactory factory) {
     TopOfParts parts = factory.parts(sort, rowCount);
     TopByKeys byKeys = TopByKeys.ifLikely(sort, rowCount, factory);
-    return byKeys != null || (parts != null && parts.areOrdered())
-        ? new EarlyRows(sort, rowCount, isCursor, factory, byKeys)
-        : OrderedScanOperator.sorted(sort, factory);
+    if (byKeys != null || (parts != null && parts.areOrdered())) {
+      return new EarlyRows(sort, rowCount, isCursor, factory, byKeys);
+    }
+    return isCursor
+        ? OrderedScanOperator.sorted(sort, factory)
+        : withoutIndex(sort, rowCount, factory);
+  }
+
+  private static Operator withoutIndex(
+      PhysicalPlan.Sort sort, long rowCount, OperatorFactory factory) {
+    Operator rounds = TimeRounds.of(sort, rowCount, factory, factory::topOfAll);
+    return rounds == null ? OrderedScanOperator.sorted(sort, factory) : rounds;
   }
 
   @Override

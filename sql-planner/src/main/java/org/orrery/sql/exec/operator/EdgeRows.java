@@ -47,9 +47,14 @@ final class EdgeRows implements Operator {
     if (sorts.isEmpty()) {
       return null;
     }
+    // Of rows that tie, first and last take the one that a scan meets first.
+    boolean isAnyTieEnough = plan.calls().stream().allMatch(call -> call.arguments().size() == 1);
     List<Operator> orders = new ArrayList<>();
     for (PhysicalPlan.Sort sort : sorts) {
       Operator order = factory.firstBeyond(sort);
+      if (order == null && isAnyTieEnough) {
+        order = factory.firstByTime(sort, 1);
+      }
       if (order == null) {
         order = factory.firstInOrder(sort, 1, () -> factory.topOfAll(sort, 1));
       }

@@ -58,6 +58,7 @@ import org.orrery.sql.exec.top.RepeatedOrder;
 import org.orrery.sql.exec.top.RepeatedRanges;
 import org.orrery.sql.exec.top.SettledClock;
 import org.orrery.sql.exec.top.SettledOrder;
+import org.orrery.sql.exec.top.TimeOrder;
 import org.orrery.sql.exec.top.TopByTime;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
@@ -94,6 +95,9 @@ public final class OperatorFactory implements Operators {
 
   /** By the node itself, so that each run of a subquery has the same node in its place. */
   private @Nullable IdentityHashMap<PhysicalPlan.Sort, PhysicalPlan.Sort> settled;
+
+  /** By the node itself: the limits that {@link TimeOrder} runs in its place. */
+  private @Nullable IdentityHashMap<PhysicalPlan.Sort, PhysicalPlan.Limit> byTime;
 
   /** By the node itself: {@link #mayPause}, which a subquery would ask at each of its runs. */
   private @Nullable IdentityHashMap<PhysicalPlan, Boolean> pauses;
@@ -589,7 +593,8 @@ public final class OperatorFactory implements Operators {
     if (isComputed && isInKeptRange(sort.input())) {
       return new TopOperator(create(sort.input()), sort, rows, context, null);
     }
-    Operator timed = TopByTime.of(sort, rows, this, each -> topOfAll(each, rows));
+    Operator timed = isComputed ? firstByTime(sort, rows) : null;
+    timed = timed != null ? timed : TopByTime.of(sort, rows, this, each -> topOfAll(each, rows));
     if (timed != null) {
       return timed;
     }
@@ -600,6 +605,12 @@ public final class OperatorFactory implements Operators {
     Supplier<Operator> unordered = () -> TopByKeys.of(sort, rows, this);
     Operator ordered = firstInOrder(sort, rows, unordered);
     return ordered == null ? unordered.get() : ordered;
+  }
+
+  /** The first rows of a sort whose keys rise with a hypertable's time; null for other sorts. */
+  @Nullable Operator firstByTime(PhysicalPlan.Sort sort, int rows) {
+    byTime = byTime == null ? new IdentityHashMap<>(1) : byTime;
+    return TimeOrder.of(sort, rows, this, byTime, each -> topOfAll(each, rows));
   }
 
   /** {@link OrderedScanOperator#first}; also null where that has given up in the last runs. */

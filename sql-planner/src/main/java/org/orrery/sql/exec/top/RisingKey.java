@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.Interval;
 import org.orrery.data.LongVector;
@@ -15,12 +16,19 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.time.InverseEdge.Unit;
 import org.orrery.storage.api.schema.TableSchema;
@@ -191,11 +199,12 @@ final class RisingKey {
     String name = call.function().name();
     SqlType from = arguments.get(argument).type();
     boolean isOfInstant = from == BuiltinTypes.TIMESTAMPTZ;
-    Kind ofCalendar = isOfInstant ? Kind.LOCAL : Kind.EXACT;
+    Kind ofZone = isZoneFixed() ? Kind.EXACT : Kind.LOCAL;
+    Kind ofCalendar = isOfInstant ? ofZone : Kind.EXACT;
     if (arguments.size() == 1) {
       return switch (name) {
         case "date", "timestamp" -> ofCalendar;
-        case "timestamptz" -> from == BuiltinTypes.DATE ? Kind.EXACT : Kind.LOCAL;
+        case "timestamptz" -> from == BuiltinTypes.DATE ? Kind.EXACT : ofZone;
         case "float8", "numeric", "int4", "int8", "to_timestamp" -> Kind.EXACT;
         case "floor", "ceil", "ceiling", "round", "trunc" -> Kind.EXACT;
         default -> null;
@@ -205,7 +214,9 @@ final class RisingKey {
     Matcher scaling = SCALING.matcher(name);
     return switch (scaling.matches() ? scaling.group(1) : name) {
       case "date_trunc" ->
-          isOfInstant && !UNITS_OF_CLOCKS.contains(wordOf(other))
+          isOfInstant
+                  && (ofZone == Kind.LOCAL || arguments.size() > 2)
+                  && !UNITS_OF_CLOCKS.contains(wordOf(other))
               ? Kind.LOCAL_ROUNDING
               : Kind.ROUNDING;
       case "date_bin", "time_bucket" ->
@@ -230,6 +241,11 @@ final class RisingKey {
               : null;
       default -> null;
     };
+  }
+
+  /** Whether the session's clocks never change, as in UTC. */
+  private boolean isZoneFixed() {
+    return factory.context().format().timeZone().isFixed() && factory.keepsSettings();
   }
 
   /** An offset of months moves the last days of a month to one day, and so changes their order. */
@@ -279,6 +295,66 @@ final class RisingKey {
   /** Whether the key is the time itself. */
   boolean isTime() {
     return steps.isEmpty();
+  }
+
+  /** Whether the key never falls, so that it needs no {@link #margin}. */
+  boolean neverFalls() {
+    return steps.stream()
+        .allMatch(step -> step.kind() == Kind.EXACT || step.kind() == Kind.ROUNDING);
+  }
+
+  /** The order of the time, as a column of some plan. */
+  SortKey byTime(int column, boolean isDescending) {
+    return new SortKey(column, earlier(), isDescending, isDescending);
+  }
+
+  /** Compares two times, which are longs whatever their type. */
+  private FunctionDef earlier() {
+    return factory.context().session(ScanSpread.class).builtins().functions("int8lt").getFirst();
+  }
+
+  /** The rows of a scan like {@link #scan} that come before a time, in one of its two orders. */
+  PhysicalPlan.TableScan before(PhysicalPlan.TableScan scan, long edge, boolean isDescending) {
+    Comparison side = isDescending ? Comparison.GREATER : Comparison.LESS;
+    List<Bound> bounds = new ArrayList<>(scan.bounds());
+    Expr.Constant value = new Expr.Constant(edge, scan.columnTypes().get(timeColumn));
+    bounds.add(new Bound(scan.columns().get(timeColumn), side, value));
+    // A bound alone leaves out only whole blocks, and each device may have a block of that time.
+    List<Expr> pair = List.of(new Expr.Input(timeColumn, value.type()), value);
+    var conditions = new ArrayList<Expr>();
+    conditions.add(
+        new Expr.Call(earlier(), isDescending ? pair.reversed() : pair, BuiltinTypes.BOOL));
+    conditions.addAll(scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter()));
+    Expr filter = conditions.size() == 1 ? conditions.getFirst() : new Expr.And(conditions);
+    return scan.withBounds(bounds).withFilter(filter);
+  }
+
+  /** The key's plan over another scan, maybe with a condition on its {@link #lowest} level. */
+  @SuppressWarnings("ReferenceEquality") // The level is a place in the plan.
+  PhysicalPlan with(PhysicalPlan plan, PhysicalPlan.TableScan newScan, @Nullable Expr condition) {
+    PhysicalPlan other =
+        plan == scan
+            ? newScan
+            : withInput(plan, with(Plans.inputs(plan).getFirst(), newScan, condition));
+    PlanMeasures measures = factory.context().measures();
+    if (measures != null) {
+      measures.join(other, plan);
+    }
+    return condition != null && plan == lowest.plan()
+        ? new PhysicalPlan.Filter(other, condition)
+        : other;
+  }
+
+  private static PhysicalPlan withInput(PhysicalPlan plan, PhysicalPlan input) {
+    return switch (plan) {
+      case PhysicalPlan.Project project -> new PhysicalPlan.Project(input, project.expressions());
+      case PhysicalPlan.Filter filter -> new PhysicalPlan.Filter(input, filter.condition());
+      case PhysicalPlan.HashJoin join -> join.with(input, join.right());
+      case PhysicalPlan.HashAggregate groups ->
+          new PhysicalPlan.HashAggregate(
+              input, groups.keys(), groups.groupingSets(), groups.calls());
+      default -> throw Invariant.broken("a key rises through " + plan.getClass().getSimpleName());
+    };
   }
 
   /** Whether the key is the time at which its group begins. */

@@ -1,25 +1,19 @@
 package org.orrery.sql.exec.top;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
@@ -30,7 +24,6 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.sort.ValueOrder;
-import org.orrery.sql.function.FunctionDef;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
@@ -218,7 +211,7 @@ public final class TopByTime implements Operator {
   /** A time before which the scan has no row in the sort's direction; null when it has none. */
   private @Nullable Long firstTime() {
     boolean isDescending = sort.keys().getFirst().isDescending();
-    var byTime = new SortKey(timeColumn, earlier(), isDescending, isDescending);
+    SortKey byTime = key.byTime(timeColumn, isDescending);
     var one = new Expr.Constant(1L, BuiltinTypes.INT8);
     // To seek a rare row in the order of time costs more than to read all rows in parallel.
     PhysicalPlan sought = groups(sort.input()) == null ? ofTimeAlone() : scan;
@@ -237,11 +230,6 @@ public final class TopByTime implements Operator {
     return scan.withBounds(scan.bounds().stream().filter(each -> each.column() == column).toList())
         .withFilter(null)
         .withIndexes(ScanIndexes.NONE);
-  }
-
-  /** Compares two times, which are longs whatever their type. */
-  private FunctionDef earlier() {
-    return factory.context().session(ScanSpread.class).builtins().functions("int8lt").getFirst();
   }
 
   /** No less than the time that a whole group at one end of {@code [start, end]} takes. */
@@ -306,17 +294,6 @@ public final class TopByTime implements Operator {
 
   /** The first rows of the sort, of those between a time and the end that come before a key. */
   private RowStore first(long edge, @Nullable Object lastKey, boolean isDescending) {
-    Comparison side = isDescending ? Comparison.GREATER : Comparison.LESS;
-    List<Bound> bounds = new ArrayList<>(scan.bounds());
-    Expr.Constant value = new Expr.Constant(edge, scan.columnTypes().get(timeColumn));
-    bounds.add(new Bound(scan.columns().get(timeColumn), side, value));
-    // A bound alone leaves out only whole blocks, and each device may have a block of that time.
-    List<Expr> pair = List.of(new Expr.Input(timeColumn, value.type()), value);
-    var conditions = new ArrayList<Expr>();
-    conditions.add(
-        new Expr.Call(earlier(), isDescending ? pair.reversed() : pair, BuiltinTypes.BOOL));
-    conditions.addAll(scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter()));
-    Expr filter = conditions.size() == 1 ? conditions.getFirst() : new Expr.And(conditions);
     // The time cuts the group of the last key, and an expression might fail on a part of a group.
     Expr own = key.lowest().key();
     List<Expr> keys = List.of(own, new Expr.Constant(lastKey, own.type()));
@@ -325,7 +302,7 @@ public final class TopByTime implements Operator {
             sort.keys().getFirst().lessThan(),
             isDescending ? keys.reversed() : keys,
             BuiltinTypes.BOOL);
-    PhysicalPlan input = with(sort.input(), scan.withBounds(bounds).withFilter(filter), isBefore);
+    PhysicalPlan input = key.with(sort.input(), key.before(scan, edge, isDescending), isBefore);
     var rows = new RowStore(sort.types());
     // A short time may hold most rows. Groups are made in parallel anyway.
     try (Operator best =
@@ -337,32 +314,6 @@ public final class TopByTime implements Operator {
       }
     }
     return rows;
-  }
-
-  /** The same plan over another scan, with a condition on its {@link RisingKey#lowest} level. */
-  @SuppressWarnings("ReferenceEquality") // The level is a place in the plan.
-  private PhysicalPlan with(PhysicalPlan plan, PhysicalPlan.TableScan newScan, Expr condition) {
-    PhysicalPlan other =
-        plan == scan
-            ? newScan
-            : over(plan, with(Plans.inputs(plan).getFirst(), newScan, condition));
-    PlanMeasures measures = factory.context().measures();
-    if (measures != null) {
-      measures.join(other, plan);
-    }
-    return plan == key.lowest().plan() ? new PhysicalPlan.Filter(other, condition) : other;
-  }
-
-  private static PhysicalPlan over(PhysicalPlan plan, PhysicalPlan input) {
-    return switch (plan) {
-      case PhysicalPlan.Project project -> new PhysicalPlan.Project(input, project.expressions());
-      case PhysicalPlan.Filter filter -> new PhysicalPlan.Filter(input, filter.condition());
-      case PhysicalPlan.HashJoin join -> join.with(input, join.right());
-      case PhysicalPlan.HashAggregate groups ->
-          new PhysicalPlan.HashAggregate(
-              input, groups.keys(), groups.groupingSets(), groups.calls());
-      default -> throw Invariant.broken("a key rises through " + plan.getClass().getSimpleName());
-    };
   }
 
   @Override

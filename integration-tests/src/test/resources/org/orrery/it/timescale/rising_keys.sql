@@ -1,0 +1,112 @@
+-- Sorts, min and max of expressions that rise with the time, and windows, read only the rows at one end.
+CREATE FUNCTION work_of(query text, relation name, OUT answer text, OUT scans bigint, OUT rows_read bigint) LANGUAGE plpgsql AS $$
+BEGIN
+  SELECT -(seq_scan + coalesce(idx_scan, 0)), -(seq_tup_read + coalesce(idx_tup_fetch, 0)) INTO scans, rows_read
+    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
+  EXECUTE format('SELECT array(SELECT x::text FROM (%s) x)', query) INTO answer;
+  SELECT scans + seq_scan + coalesce(idx_scan, 0), rows_read + seq_tup_read + coalesce(idx_tup_fetch, 0) INTO scans, rows_read
+    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
+END $$;
+CREATE TABLE m (time timestamptz NOT NULL, device int, value int);
+SELECT table_name FROM create_hypertable('m', 'time', chunk_time_interval => interval '2 days');
+--> (table_name name)
+--> m
+CREATE INDEX ON m (device, time);
+-- In St. John's the clocks go back from 00:01 to 23:01 at 02:31 UTC.
+INSERT INTO m SELECT timestamptz '2009-11-01 02:50Z' - i * interval '5 minutes', nullif(i % 4, 0), i % 7 FROM generate_series(0, 5999) i;
+--> 6000 rows
+CREATE TABLE plain AS SELECT * FROM m;
+--> 6000 rows
+CREATE TABLE keys (key text);
+INSERT INTO keys VALUES ('extract(epoch FROM time)'), ($$time_bucket('1 hour', time)$$), ($$time_bucket('1 day', time, 'Asia/Tokyo')$$),
+  ($$date_trunc('day', time)$$), ($$date_trunc('day', time, 'America/St_Johns')$$), ('time::date'), ('time::timestamp'),
+  ($$time AT TIME ZONE 'America/St_Johns'$$), ('floor(extract(epoch FROM time) / 300)'), ($$time + interval '1 day'$$),
+  ('time_bucket(NULL::interval, time)');
+--> 11 rows
+CREATE TABLE forms (form text);
+INSERT INTO forms VALUES ('SELECT min(%1$s), max(%1$s), max(time) FROM %2$s'),
+  ('SELECT max(%s) FROM %s WHERE device = 2'),
+  ('SELECT %s FROM %s ORDER BY 1 DESC LIMIT 3 OFFSET 1'),
+  ('SELECT %s, time FROM %s WHERE value = 3 ORDER BY 1, 2 LIMIT 3'),
+  ($$SELECT %s FROM %s WHERE time > '2009-11-01 02:20Z' ORDER BY 1 LIMIT 2$$),
+  ($$SELECT %s FROM %s WHERE time > '2009-11-01 02:20Z' ORDER BY 1 DESC LIMIT 20$$),
+  ('SELECT l.* FROM generate_series(1, 4) d, LATERAL (SELECT %s FROM %s WHERE device = d ORDER BY 1 DESC LIMIT 1) l ORDER BY d');
+--> 7 rows
+CREATE VIEW compared AS
+SELECT count(*) AS queries, array_agg(format(form, key, 'm')) FILTER (WHERE own.answer <> other.answer) AS wrong,
+  count(*) FILTER (WHERE own.rows_read < 5000) AS reading_few
+FROM keys, forms, work_of(format(form, key, 'm'), 'm') own, work_of(format(form, key, 'plain'), 'plain') other;
+SET TimeZone = 'UTC';
+SELECT * FROM compared;
+--> (queries int8, wrong _text, reading_few int8)
+--> 77 | null | 77
+SET TimeZone = 'America/St_Johns';
+SELECT * FROM compared;
+--> (queries int8, wrong _text, reading_few int8)
+--> 77 | null | 77
+SELECT max(time::date), max(time)::date FROM m;
+--> (max date, max date)
+--> 2009-11-01 | 2009-10-31
+SELECT max(time::date), min(extract(epoch FROM time)) FROM m WHERE value = -1;
+--> (max date, min numeric)
+--> null | null
+SELECT max(time_bucket('-1 hour', time)) FROM m;
+--> ERROR | 22023 | period must be greater than 0
+-- The row around gives the count; keys in two directions.
+SELECT n, array(SELECT extract(epoch FROM time)::int8 FROM m ORDER BY 1 DESC LIMIT n) FROM generate_series(0, 3) n;
+--> (n int4, array _int8)
+--> 0 | {}
+--> 1 | {1257043800}
+--> 2 | {1257043800,1257043500}
+--> 3 | {1257043800,1257043500,1257043200}
+SELECT time FROM m ORDER BY time_bucket('1 hour', time) DESC, time LIMIT 1;
+--> (time timestamptz)
+--> 2009-10-31 23:30:00-02:30
+
+-- Infinite times.
+BEGIN;
+INSERT INTO m VALUES ('infinity', 2, 3), ('-infinity', 2, 3);
+--> 2 rows
+INSERT INTO plain VALUES ('infinity', 2, 3), ('-infinity', 2, 3);
+--> 2 rows
+SELECT queries, wrong FROM compared;
+--> (queries int8, wrong _text)
+--> 77 | null
+ROLLBACK;
+
+-- Windows in the opposite order, and with partitions.
+SELECT call, direction, own.answer = other.answer AS right, own.rows_read < 5000 AS few
+FROM unnest(ARRAY['lag(value, 2) OVER (ORDER BY time)', 'sum(value) OVER (ORDER BY time ROWS 3 PRECEDING)',
+    'sum(value) OVER (ORDER BY time)', 'lag(value) OVER (PARTITION BY device ORDER BY time)',
+    'lead(value) OVER (PARTITION BY device ORDER BY time)']) WITH ORDINALITY c (call, place),
+  unnest('{ASC,DESC}'::text[]) direction,
+  work_of(format('SELECT time, %s FROM m ORDER BY time %s LIMIT 6', call, direction), 'm') own,
+  work_of(format('WITH w AS MATERIALIZED (SELECT time, %s FROM plain) SELECT * FROM w ORDER BY time %s LIMIT 6', call, direction), 'plain') other
+ORDER BY place, direction;
+--> (call text, direction text, right bool, few bool)
+--> lag(value, 2) OVER (ORDER BY time) | ASC | t | t
+--> lag(value, 2) OVER (ORDER BY time) | DESC | t | t
+--> sum(value) OVER (ORDER BY time ROWS 3 PRECEDING) | ASC | t | t
+--> sum(value) OVER (ORDER BY time ROWS 3 PRECEDING) | DESC | t | t
+--> sum(value) OVER (ORDER BY time) | ASC | t | t
+--> sum(value) OVER (ORDER BY time) | DESC | t | f
+--> lag(value) OVER (PARTITION BY device ORDER BY time) | ASC | t | t
+--> lag(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | f
+--> lead(value) OVER (PARTITION BY device ORDER BY time) | ASC | t | f
+--> lead(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | f
+
+-- Ties over several rounds, up to infinite times, and row locks.
+INSERT INTO m SELECT time, i, i % 7 FROM unnest('{-infinity, 2009-01-01Z, 2009-01-02Z, 2010-01-01Z, infinity}'::timestamptz[]) time, generate_series(1, 150) i;
+--> 750 rows
+TRUNCATE plain;
+INSERT INTO plain SELECT * FROM m;
+--> 6750 rows
+SELECT count(*) AS queries, array_agg(format(form, 'm', direction, n)) FILTER (WHERE own.answer <> other.answer) AS wrong
+FROM unnest(ARRAY['SELECT count(*), sum(value) FROM (SELECT * FROM %s ORDER BY time %s FETCH FIRST %s ROWS WITH TIES) x',
+    'SELECT count(*), sum(device) FROM (SELECT * FROM %s WHERE value = 3 ORDER BY time %s, device FETCH FIRST %s ROWS WITH TIES) x',
+    'SELECT count(*), sum(value) FROM (SELECT *, dense_rank() OVER (ORDER BY time %2$s) FROM %1$s) x WHERE dense_rank <= %3$s',
+    'SELECT sum(value) FROM (SELECT * FROM %s ORDER BY time %s, device LIMIT %s FOR UPDATE) x']) form,
+  unnest('{ASC,DESC}'::text[]) direction, unnest('{1, 151, 1100, 6700}'::int[]) n,
+  work_of(format(form, 'm', direction, n), 'm') own, work_of(format(form, 'plain', direction, n), 'plain') other;
+--> (queries int8, wrong _text)
+--> 32 | null
