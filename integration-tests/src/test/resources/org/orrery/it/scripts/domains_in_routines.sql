@@ -177,3 +177,20 @@ SELECT pair_of('(1,1)', '{"(0,2)"}');
 --> schema: domains_in_routines
 --> type: above_zero
 --> constraint: above_zero_check
+SELECT p::text FROM json_to_record('{"p": {"a": 1}}') AS f (p counted_pair);
+--> (p text)
+--> (1,)
+SELECT p::text FROM json_to_record('{}') AS f (p counted_pair);
+--> (p text)
+--> NULL
+SELECT p::text FROM json_to_record('{"p": {"a": 0}}') AS f (p counted_pair);
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: domains_in_routines
+--> type: above_zero
+--> constraint: above_zero_check
+CREATE TYPE held_pair AS (p counted_pair);
+SELECT p::text FROM json_populate_recordset(NULL::held_pair, '[{"p": {"a": 0}}]');
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: domains_in_routines
+--> type: above_zero
+--> constraint: above_zero_check

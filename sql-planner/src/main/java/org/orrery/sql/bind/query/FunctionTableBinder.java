@@ -55,7 +55,7 @@ final class FunctionTableBinder {
    * A column.
    *
    * @param domainOid the domain of its values, or 0
-   * @param isUnchecked whether the domain's rules are yet to be checked
+   * @param isUnchecked whether its domain, or the domains of its parts, are yet to be checked
    * @param isFitted whether its values are yet to be fitted to {@code typmod}
    * @param collation what the function gives it, unless the query defines the column
    */
@@ -273,7 +273,7 @@ final class FunctionTableBinder {
               output.type(),
               typmod,
               domain,
-              isUnchecked && domain != 0,
+              isUnchecked && (domain != 0 || output.type().isDefined()),
               !defined.isEmpty() && typmod >= 0,
               analysis.collations.declared(
                   ColumnCollations.ofAttribute(analysis.catalog, call.type(), output.name())));
@@ -375,7 +375,8 @@ final class FunctionTableBinder {
     var values = new ArrayList<RexNode>();
     for (int i = 0; i < columns.size(); i++) {
       Column column = columns.get(i);
-      SqlType domain = column.isUnchecked() ? analysis.catalog.type(column.domainOid()) : null;
+      int declared = column.domainOid() == 0 ? column.type().oid() : column.domainOid();
+      SqlType domain = column.isUnchecked() ? analysis.catalog.type(declared) : null;
       var given =
           new Bound.Value(
               analysis.rex.makeInputRef(rel, i),
