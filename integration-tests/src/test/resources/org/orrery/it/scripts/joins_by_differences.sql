@@ -76,6 +76,32 @@ SELECT count(*) FROM events e WHERE NOT EXISTS (SELECT FROM marks m WHERE e.at >
 --> (count int8)
 --> 972
 
+-- The same as bounds of a scan for each outer row
+CREATE INDEX ON events (n);
+CREATE INDEX ON events (at);
+CREATE INDEX ON events (day);
+SELECT sum(m.id * (SELECT count(*) FROM events e WHERE abs(e.n - m.n) <= m.slack)) FROM marks m;
+--> (sum numeric)
+--> 48408
+SELECT sum(m.id * (SELECT count(*) FROM events e WHERE m.n - e.n BETWEEN 3 AND 9223372036854775806)) FROM marks m;
+--> (sum numeric)
+--> 5336961
+SELECT sum(m.id * (SELECT count(*) FROM events e WHERE e.day - m.day BETWEEN -2147483648 AND 2)) FROM marks m;
+--> (sum numeric)
+--> 7369215
+SELECT sum(m.id * (SELECT count(*) FROM events e WHERE abs(extract(epoch FROM m.at - e.at)) <= 123)) FROM marks m;
+--> (sum numeric)
+--> 28870
+SELECT sum((SELECT e.id FROM events e WHERE e.at - m.at > '123 s' ORDER BY e.at LIMIT 1)) FROM marks m;
+--> (sum int8)
+--> 79653
+SELECT sum((SELECT count(*) FROM events e WHERE e.id < m.slack AND abs(e.n - -186 / m.slack) < 9)) FROM marks m WHERE m.slack <> 0;
+--> (sum numeric)
+--> 22
+SELECT count(*), sum(e.id) FROM marks m JOIN events e ON e.at - m.at BETWEEN '0' AND '123 s' WHERE m.id IN (3, 4, 5);
+--> (count int8, sum int8)
+--> 6 | 342
+
 -- Beginnings of texts
 SELECT count(*), sum(e.id * m.id) FROM events e JOIN marks m ON e.code LIKE m.prefix || '%';
 --> (count int8, sum int8)

@@ -187,6 +187,13 @@ class PlanTest {
   }
 
   @Test
+  void aDistanceFromTheOuterRowBoundsAScan() {
+    String sql = "SELECT (SELECT count(*) FROM t WHERE abs(t.a - dev.id) < 3) FROM dev";
+
+    assertThat(bounds(sql)).matches("a <= rank\\(outer .*, a >= rank\\(outer .*");
+  }
+
+  @Test
   void rowsThatBeginAlikeAreJoinedByTheirFirstFields() {
     String sql = "SELECT 1 FROM t JOIN t o ON (t.a, t.b) BETWEEN (o.a, 'a') AND (o.a, 'k')";
 

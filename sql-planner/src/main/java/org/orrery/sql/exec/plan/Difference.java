@@ -19,7 +19,7 @@ import org.orrery.sql.function.kernel.SmallNumerics;
  *
  * @param length a {@code bigint} in the unit of the two values. The greatest one stands for any
  */
-record Difference(Expr first, Expr second, Expr length) {
+public record Difference(Expr first, Expr second, Expr length) {
 
   private static final Pattern SUBTRACTION =
       Pattern.compile("int[248]+mi|(?:date|timestamp|timestamptz)_mi");
@@ -32,7 +32,7 @@ record Difference(Expr first, Expr second, Expr length) {
   private static final double ROUNDING = 1e-12;
 
   /** What follows when a value is at most another; nothing unless one of them is a difference. */
-  static List<Difference> of(Expr lesser, Expr greater) {
+  public static List<Difference> of(Expr lesser, Expr greater) {
     List<Expr> signed = arguments(lesser, ABSOLUTE);
     List<Expr> terms = terms(signed.isEmpty() ? lesser : signed.getFirst());
     if (!terms.isEmpty()) {
@@ -97,13 +97,13 @@ record Difference(Expr first, Expr second, Expr length) {
   }
 
   /** A rank that {@link #first} does not exceed. */
-  Expr greatestFirst() {
+  public Expr greatestFirst() {
     return Ranks.call(
         Kernels.longs((value, by) -> by == Long.MAX_VALUE ? by : sum(value, by)), second, length);
   }
 
   /** A rank that {@link #second} is not below. */
-  Expr leastSecond() {
+  public Expr leastSecond() {
     return Ranks.call(
         Kernels.longs((value, by) -> by == Long.MAX_VALUE ? Long.MIN_VALUE : sum(value, -by)),
         first,

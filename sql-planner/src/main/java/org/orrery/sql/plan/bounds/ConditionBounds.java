@@ -8,7 +8,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Difference;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
@@ -227,6 +229,10 @@ public final class ConditionBounds {
         }
         addBound(operands.get(0), comparison, operands.get(1), bounds);
         addBound(operands.get(1), flip(comparison), operands.get(0), bounds);
+        if (Oids.isBuiltIn(function.oid()) && comparison != Comparison.EQUAL) {
+          boolean isLess = comparison == Comparison.LESS || comparison == Comparison.LESS_OR_EQUAL;
+          addDifferences(isLess ? operands : operands.reversed(), bounds);
+        }
         if (!expressions.isEmpty() && function.argumentTypes().getFirst() == BuiltinTypes.CITEXT) {
           Expr left = context.compared(operands.get(0));
           Expr right = context.compared(operands.get(1));
@@ -300,6 +306,23 @@ public final class ConditionBounds {
     Expr value = new Expr.Constant(condition instanceof Expr.Not ? 0L : 1L, BuiltinTypes.BOOL);
     if (flag instanceof Expr.Input || !keptAs(flag).isEmpty()) {
       addBound(flag, Comparison.EQUAL, value, bounds);
+    }
+  }
+
+  /** What a limit of its distance from a value of the outer row says of a column. */
+  private void addDifferences(List<Expr> ascending, List<Bound> bounds) {
+    if (!Exprs.any(ascending, each -> Exprs.has(each, Expr.Outer.class::isInstance))) {
+      return;
+    }
+    for (Difference each : Difference.of(ascending.getFirst(), ascending.getLast())) {
+      addRank(each.first(), Comparison.LESS_OR_EQUAL, each.greatestFirst(), bounds);
+      addRank(each.second(), Comparison.GREATER_OR_EQUAL, each.leastSecond(), bounds);
+    }
+  }
+
+  private void addRank(Expr column, Comparison comparison, Expr rank, List<Bound> bounds) {
+    if (column instanceof Expr.Input(int _, SqlType type)) {
+      addBound(column, comparison, type.isInteger() ? rank : new Expr.Relabel(rank, type), bounds);
     }
   }
 
