@@ -194,3 +194,23 @@ SELECT p::text FROM json_populate_recordset(NULL::held_pair, '[{"p": {"a": 0}}]'
 --> schema: domains_in_routines
 --> type: above_zero
 --> constraint: above_zero_check
+-- A recursive query's column has no domain unless both terms have it. PostgreSQL refuses the query.
+CREATE DOMAIN countdown AS int CHECK (VALUE > 0);
+CREATE TYPE countdown_step AS (remaining countdown);
+DO $$
+DECLARE
+  step countdown_step;
+BEGIN
+  FOR step IN
+    WITH RECURSIVE r(n) AS (SELECT 1::countdown UNION ALL SELECT n - 5 FROM r WHERE n > 0) SELECT n FROM r
+  LOOP
+  END LOOP;
+  RAISE EXCEPTION 'took %', step;
+EXCEPTION WHEN check_violation OR datatype_mismatch THEN
+  NULL;
+END $$;
+WITH RECURSIVE r(n) AS (SELECT 2::countdown UNION ALL SELECT (n - 1)::countdown FROM r WHERE n > 1)
+SELECT n, pg_typeof(n) FROM r;
+--> (n int4, pg_typeof regtype)
+--> 2 | countdown
+--> 1 | countdown

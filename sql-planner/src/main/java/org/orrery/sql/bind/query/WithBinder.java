@@ -305,6 +305,11 @@ public final class WithBinder {
     for (int i = 0; i < columns.size(); i++) {
       Bound value = columns.get(i).value();
       checkType(expression, i, columns.get(i), operands.columns().get(i));
+      if (value instanceof Bound.Value initial
+          && initial.declared() != operands.columns().get(i).value().declared()) {
+        // The rows of the recursive term need not meet the rules of the initial term's domain.
+        columns.set(i, columns.get(i).withValue(initial.as(null)));
+      }
       if (value.type() == BuiltinTypes.RECORD_ARRAY) {
         columns.set(i, columns.get(i).withFields(operands.columns().get(i).fields()));
       }
