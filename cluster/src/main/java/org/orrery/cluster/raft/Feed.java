@@ -214,6 +214,15 @@ final class Feed {
     };
   }
 
+  /** Whether the node acts on all entries, although it may have segments yet to fetch. */
+  boolean actsOnEntries() {
+    return !isSilent()
+        && (outcome == Outcome.TAKEN || outcome == Outcome.BEHIND)
+        && !fitness.isStalled()
+        && fitness.appliedIndex() >= 0
+        && keepsUp();
+  }
+
   NodeStatus.State state() {
     if (isSilent()) {
       return NodeStatus.State.UNREACHABLE;

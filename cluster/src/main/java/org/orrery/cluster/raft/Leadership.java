@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.raft.RaftMessage.Appended;
@@ -319,10 +320,19 @@ final class Leadership {
   }
 
   private boolean isReady(Member member) {
+    return feedOf(member).state() == NodeStatus.State.STREAMING && isInThisTerm(member);
+  }
+
+  private boolean isInThisTerm(Member member) {
     Feed feed = feedOf(member);
-    return feed.state() == NodeStatus.State.STREAMING
-        && feed.incarnation() == member.incarnation()
-        && feed.durableIndex() >= firstIndex;
+    return feed.incarnation() == member.incarnation() && feed.durableIndex() >= firstIndex;
+  }
+
+  private List<Feed> otherVoters(Predicate<Member> condition) {
+    return journal.members().all().stream()
+        .filter(member -> member.votes() && !seat.isSelf(member) && condition.test(member))
+        .map(this::feedOf)
+        .toList();
   }
 
   /**
@@ -330,11 +340,11 @@ final class Leadership {
    * is the next by name, so that leadership goes round, and not back and forth between two nodes.
    */
   @Nullable Feed fittest() {
-    List<Feed> ready =
-        journal.members().all().stream()
-            .filter(member -> member.votes() && !seat.isSelf(member) && isReady(member))
-            .map(this::feedOf)
-            .toList();
+    List<Feed> ready = otherVoters(this::isReady);
+    if (ready.isEmpty() && seat.fitness().isStalled()) {
+      // This node serves nobody. One that lacks segments can: it reads them from their keepers.
+      ready = otherVoters(member -> feedOf(member).actsOnEntries() && isInThisTerm(member));
+    }
     long mostBytes = ready.stream().mapToLong(feed -> feed.fitness().freeBytes()).max().orElse(0);
     return ready.stream()
         .filter(feed -> feed.fitness().freeBytes() >= Math.min(mostBytes, mostBytes / 2))

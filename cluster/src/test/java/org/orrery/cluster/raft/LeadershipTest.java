@@ -22,6 +22,8 @@ class LeadershipTest {
 
   private static final long INCARNATION = 7;
   private static final long STEP_NANOS = 1_000;
+  private static final Fitness FULL = new Fitness(0, true, 0, 100, "", false);
+  private static final Fitness LACKING = new Fitness(1, false, 0, 100, "", true);
 
   private final SimClock clock = new SimClock();
 
@@ -52,6 +54,10 @@ class LeadershipTest {
 
   /** Node "a" leads; the others have its first entry, and have answered in the given order. */
   private Leadership lead(String... followers) throws IOException {
+    return lead(Fitness.UNKNOWN, followers);
+  }
+
+  private Leadership lead(Fitness own, String... followers) throws IOException {
     var files = new SimFileStore();
     var self = new Peer("a", "a:1");
     var members = new Members(List.of(new Member(self, INCARNATION, true)));
@@ -62,7 +68,9 @@ class LeadershipTest {
     journal.assume(members);
     var ballot = new Ballot(1, self, INCARNATION, 1, "a");
     var ballotFile = TwoPlaceFile.create(files, Path.of("j", "ballot"), ballot.encode());
-    var leader = new Leadership(new Seat(journal, ballot, ballotFile, new Wires(), clock), 0);
+    var seat = new Seat(journal, ballot, ballotFile, new Wires(), clock);
+    seat.setFitness(own);
+    var leader = new Leadership(seat, 0);
     answer(leader, followers);
     answer(leader, followers);
     fed.clear();
@@ -156,7 +164,12 @@ class LeadershipTest {
 
   private void answerFull(Leadership leader, String node, Outcome outcome, long index)
       throws IOException {
-    var fitness = new Fitness(0, true, 0, 100, "", false);
+    answerAs(FULL, leader, node, outcome, index);
+  }
+
+  private void answerAs(
+      Fitness fitness, Leadership leader, String node, Outcome outcome, long index)
+      throws IOException {
     Append append = Objects.requireNonNull(latest.get(node));
     leader.answered(node, INCARNATION, new Appended(append.stamp(), outcome, index, fitness));
   }
@@ -186,6 +199,25 @@ class LeadershipTest {
 
     assertThat(leader.canSpare("b", true)).isFalse();
     assertThat(leader.canSpare("c", true)).isTrue();
+  }
+
+  @Test
+  void aFullLeaderHandsOverToANodeThatLacksSegments() throws IOException {
+    Leadership leader = lead(FULL, "b", "c", "d");
+    answerFull(leader, "b", Outcome.TAKEN, 1);
+    answerAs(LACKING, leader, "c", Outcome.COPYING, 1);
+    answerAs(LACKING, leader, "d", Outcome.TAKEN, 1);
+
+    assertThat(leader.fittest()).isNotNull().isSameAs(leader.feed("d"));
+  }
+
+  @Test
+  void aLeaderThatCanServeKeepsItsPlaceWhileTheOthersLackSegments() throws IOException {
+    Leadership leader = lead("b", "c");
+    answerAs(LACKING, leader, "b", Outcome.TAKEN, 1);
+    answerAs(LACKING, leader, "c", Outcome.TAKEN, 1);
+
+    assertThat(leader.fittest()).isNull();
   }
 
   @Test

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
@@ -23,9 +25,12 @@ import org.orrery.cluster.keepers.ForgedReports;
 import org.orrery.cluster.keepers.Homecoming;
 import org.orrery.cluster.keepers.KeptFiles;
 import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftNode;
 import org.orrery.cluster.replica.NodeCalls.Service;
 import org.orrery.cluster.replica.SimCluster.Node;
 import org.orrery.storage.api.cluster.ChunkPlacement.Rule;
+import org.orrery.storage.api.cluster.NodeStatus;
+import org.orrery.storage.api.cluster.NodeStatus.State;
 
 /**
  * Whole members keep, move and give up segments through faults, in simulated time. {@code
@@ -236,6 +241,48 @@ class KeepingSimulationTest {
           for (String name : List.of("a", "b", "c")) {
             shelves.requireAll(shelves.cluster().node(name).disk());
           }
+        });
+  }
+
+  @Test
+  void aFullNodeThatIsElectedGivesWayToOneThatLacksSegments() {
+    var isFetching = new AtomicBoolean(true);
+    simulate(
+        SEED,
+        time ->
+            new Shelves(time) {
+              @Override
+              public NodeCalls calls(NodeCalls calls) {
+                return (peer, service, request) ->
+                    service == Service.READ_SEGMENT && !isFetching.get()
+                        ? CompletableFuture.failedFuture(new IOException("no fetch succeeds"))
+                        : calls.call(peer, service, request);
+              }
+            },
+        4,
+        (shelves, time) -> {
+          settle(shelves);
+          SimCluster cluster = shelves.cluster();
+          cluster.rest();
+          isFetching.set(false);
+          shelves.setRule(0, new Rule(4, Set.of(), Set.of()));
+          shelves.setRule(1, new Rule(4, Set.of(), Set.of()));
+          time.sleep(5_000 * MILLI);
+          SimFileStore disk = cluster.node("b").disk();
+          disk.setVolumeBytes(disk.volumeBytes() - disk.freeBytes() + 200_000);
+          Path large = Ledger.DIRECTORY.resolve("large");
+          RaftNode leader = cluster.node("a").raft();
+          cluster.node("a").member().files(1).open(large, FileStore.Mode.CREATE).close();
+          var _ = leader.propose(1, new Change.Preallocate(large, 600_000).encode());
+          time.sleep(1_000 * MILLI);
+          assertThat(leader.statuses().subList(1, 4))
+              .extracting(NodeStatus::state)
+              .containsExactly(State.FULL, State.COPYING, State.COPYING);
+
+          cluster.node("a").cutPower(true);
+
+          cluster.await("a node that serves", () -> cluster.leader() != null);
+          assertThat(cluster.node("b").view().term()).as("after a's term and b's").isEqualTo(3);
         });
   }
 
