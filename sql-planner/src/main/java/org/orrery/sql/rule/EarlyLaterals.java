@@ -15,6 +15,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.FunctionScanRel;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
@@ -41,7 +42,8 @@ final class EarlyLaterals extends PlanShuttle {
         || !beginsWithFunction(join)
         || !Reevaluation.isRepeatable(join.getCondition())
         || OuterValues.isReadBy(join.getRight(), correlation)
-        || !OuterValues.isRepeatable(join.getRight())) {
+        || !OuterValues.isRepeatable(join.getRight())
+        || hasFallibleColumn(join.getRight())) {
       return moved(lateral);
     }
     RelDataType outer = lateral.getLeft().getRowType();
@@ -57,6 +59,17 @@ final class EarlyLaterals extends PlanShuttle {
         Objects.requireNonNull(condition),
         Set.of(),
         join.getJoinType());
+  }
+
+  /** One join for all outer rows would compute it also for the rows that nothing looks up. */
+  private static boolean hasFallibleColumn(RelNode rows) {
+    return switch (rows) {
+      case LogicalProject project when !project.getProjects().stream().allMatch(Failures::isSafe) ->
+          true;
+      case LogicalJoin _, LogicalProject _, LogicalFilter _ ->
+          rows.getInputs().stream().anyMatch(EarlyLaterals::hasFallibleColumn);
+      default -> false;
+    };
   }
 
   private static boolean beginsWithFunction(RelNode rows) {

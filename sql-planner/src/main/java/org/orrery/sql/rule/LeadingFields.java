@@ -44,13 +44,13 @@ final class LeadingFields extends PlanShuttle {
   public RelNode visit(RelNode node) {
     RelNode visited = super.visit(node);
     if (visited instanceof LogicalFilter filter) {
-      RexNode bounded = bounded(filter.getCondition(), false);
+      RexNode bounded = bounded(filter.getCondition(), filter);
       return bounded == null
           ? filter
           : filter.copy(filter.getTraitSet(), filter.getInput(), bounded);
     }
     if (visited instanceof LogicalJoin join) {
-      RexNode bounded = bounded(join.getCondition(), true);
+      RexNode bounded = bounded(join.getCondition(), join);
       return bounded == null
           ? join
           : join.copy(
@@ -78,13 +78,14 @@ final class LeadingFields extends PlanShuttle {
   }
 
   /** Null when the condition stays as it is. */
-  private @Nullable RexNode bounded(RexNode condition, boolean isOfJoin) {
+  private @Nullable RexNode bounded(RexNode condition, RelNode holder) {
     List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
-    List<RexNode> bounded = bounded(conjuncts, isOfJoin);
+    List<RexNode> bounded = bounded(conjuncts, holder);
     return bounded.equals(conjuncts) ? null : RexUtil.composeConjunction(rex, bounded);
   }
 
-  private List<RexNode> bounded(List<RexNode> conjuncts, boolean isOfJoin) {
+  private List<RexNode> bounded(List<RexNode> conjuncts, RelNode holder) {
+    boolean isOfJoin = holder instanceof LogicalJoin;
     var all = new ArrayList<@Nullable Fields>();
     for (RexNode each : conjuncts) {
       boolean joinsRows =
@@ -97,18 +98,23 @@ final class LeadingFields extends PlanShuttle {
       Fields fields = all.get(i);
       if (fields != null
           && all.stream().anyMatch(fields::opposes)
-          && !Failures.needsGuard(conjuncts.get(i))) {
+          && !Failures.needsGuard(conjuncts.get(i))
+          && fields.ties().stream()
+              .flatMap(tie -> RelOptUtil.conjunctions(tie).stream())
+              .allMatch(part -> ConditionParts.mayStandAlone(part, holder))) {
         bounded.addAll(RelOptUtil.conjunctions(RexUtil.composeDisjunction(rex, fields.ties())));
         isOpened = true;
         continue;
       }
-      if (fields != null && !conjuncts.contains(fields.bound())) {
+      if (fields != null
+          && !conjuncts.contains(fields.bound())
+          && ConditionParts.mayStandAlone(fields.bound(), holder)) {
         // In this place it is computed for the same rows as the OR.
         bounded.add(fields.bound());
       }
       bounded.add(conjuncts.get(i));
     }
-    return isOpened ? bounded(bounded, isOfJoin) : bounded;
+    return isOpened ? bounded(bounded, holder) : bounded;
   }
 
   private @Nullable Fields fields(List<RexNode> branches) {

@@ -45,11 +45,11 @@ final class Negations extends PlanShuttle {
   public RelNode visit(RelNode node) {
     RelNode visited = super.visit(node);
     if (visited instanceof LogicalFilter filter) {
-      RexNode opened = opened(filter.getCondition(), false);
+      RexNode opened = opened(filter.getCondition(), filter);
       return opened == null ? filter : filter.copy(filter.getTraitSet(), filter.getInput(), opened);
     }
     if (visited instanceof LogicalJoin join) {
-      RexNode opened = opened(join.getCondition(), true);
+      RexNode opened = opened(join.getCondition(), join);
       return opened == null
           ? join
           : join.copy(
@@ -64,15 +64,15 @@ final class Negations extends PlanShuttle {
   }
 
   /** Null when the condition stays as it is. */
-  private @Nullable RexNode opened(RexNode condition, boolean isOfJoin) {
+  private @Nullable RexNode opened(RexNode condition, RelNode holder) {
     List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
     var opened = new ArrayList<RexNode>();
     for (RexNode each : conjuncts) {
       if ((each.isA(SqlKind.NOT) || each.isA(SqlKind.IS_TRUE))
-          && (isOfJoin
+          && (holder instanceof LogicalJoin
               || SubqueryFinder.hasSubquery(each)
               || OuterValues.isReadBy(each, OuterValues.OF_ANY))) {
-        add(each, opened);
+        add(each, holder, opened);
       } else {
         opened.add(each);
       }
@@ -80,19 +80,28 @@ final class Negations extends PlanShuttle {
     return opened.equals(conjuncts) ? null : RexUtil.composeConjunction(rex, opened);
   }
 
-  private void add(RexNode condition, List<RexNode> conjuncts) {
+  private void add(RexNode condition, RelNode holder, List<RexNode> conjuncts) {
     if (condition.isA(SqlKind.IS_TRUE) && !Failures.needsGuard(condition)) {
+      var parts = new ArrayList<RexNode>();
       RexNode tested = ((RexCall) condition).getOperands().getFirst();
-      RelOptUtil.conjunctions(tested).forEach(each -> add(each, conjuncts));
+      RelOptUtil.conjunctions(tested).forEach(each -> add(each, holder, parts));
+      boolean isOpened =
+          parts.size() == 1
+              || parts.stream().allMatch(part -> ConditionParts.mayStandAlone(part, holder));
+      conjuncts.addAll(isOpened ? parts : List.of(condition));
     } else if (!condition.isA(SqlKind.NOT)
         || !(((RexCall) condition).getOperands().getFirst() instanceof RexCall negated)) {
       conjuncts.add(condition);
     } else if (negated.isA(SqlKind.OR)) {
       for (RexNode branch : negated.getOperands()) {
-        add(rex.makeCall(condition.getType(), SqlStdOperatorTable.NOT, List.of(branch)), conjuncts);
+        add(
+            rex.makeCall(condition.getType(), SqlStdOperatorTable.NOT, List.of(branch)),
+            holder,
+            conjuncts);
       }
     } else if (negated.isA(SqlKind.NOT)) {
-      RelOptUtil.conjunctions(negated.getOperands().getFirst()).forEach(e -> add(e, conjuncts));
+      RelOptUtil.conjunctions(negated.getOperands().getFirst())
+          .forEach(e -> add(e, holder, conjuncts));
     } else {
       RexNode opposite = opposite(negated);
       conjuncts.add(opposite == null ? condition : opposite);
