@@ -86,3 +86,11 @@ SELECT id, count(*) OVER (PARTITION BY device) FROM w ORDER BY id LIMIT 2;
 --> (id int4, count int8)
 --> 1 | 15
 --> 2 | 15
+-- No expression sees a row that has only a part of its frame: the value of row 55 is 0.
+SELECT * FROM (SELECT id, 100 / sum(v) OVER (ORDER BY id ROWS 5 PRECEDING) AS share FROM w) x ORDER BY id DESC LIMIT 1;
+--> (id int4, share int8)
+--> 60 | 3
+SELECT id, 100 / sum(v) OVER (ORDER BY id ROWS 4 PRECEDING) AS share FROM w ORDER BY id DESC, share LIMIT 2;
+--> (id int4, share int8)
+--> 60 | 3
+--> 59 | 3

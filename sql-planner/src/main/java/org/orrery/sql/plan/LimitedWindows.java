@@ -215,7 +215,11 @@ final class LimitedWindows {
     // Ties count as one row, so a row that is read only to be looked at ties with no wanted row.
     var sorted = new PhysicalPlan.Sort(window.input(), keys);
     var read = new PhysicalPlan.Limit(sorted, null, countAnd(behind), keys, /* isDense= */ true);
-    return new PhysicalPlan.Window(read, List.of(), window.order(), window.calls());
+    var computed = new PhysicalPlan.Window(read, List.of(), window.order(), window.calls());
+    // Such a row has only a part of its frame, and an expression might fail on the result.
+    return behind == 0
+        ? computed
+        : new PhysicalPlan.Limit(new PhysicalPlan.Sort(computed, keys), null, count, keys);
   }
 
   private static SortKey opposite(SortKey key) {
