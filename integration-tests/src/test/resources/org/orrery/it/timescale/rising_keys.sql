@@ -110,3 +110,10 @@ FROM unnest(ARRAY['SELECT count(*), sum(value) FROM (SELECT * FROM %s ORDER BY t
   work_of(format(form, 'm', direction, n), 'm') own, work_of(format(form, 'plain', direction, n), 'plain') other;
 --> (queries int8, wrong _text)
 --> 32 | null
+
+-- Where the search for min finds no row, max does not search again.
+SELECT two.answer, two.rows_read = one.rows_read AS once
+FROM work_of($$SELECT min(time_bucket('1 hour', time)) FROM m WHERE value % 2 = 2$$, 'm') one,
+  work_of($$SELECT min(time_bucket('1 hour', time)), max(time_bucket('1 hour', time)) FROM m WHERE value % 2 = 2$$, 'm') two;
+--> (answer text, once bool)
+--> {"(,)"} | t

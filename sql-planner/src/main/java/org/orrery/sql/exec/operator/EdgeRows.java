@@ -157,15 +157,15 @@ final class EdgeRows implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    while (next < orders.size()) {
-      try (Operator order = orders.get(next++)) {
-        Batch batch = order.next();
-        if (batch != null) {
-          return batch.range(0, 1);
-        }
-      }
+    if (next == orders.size()) {
+      return null;
     }
-    return null;
+    try (Operator order = orders.get(next)) {
+      Batch batch = order.next();
+      // All orders have the same rows, so if one has none, the others need not search.
+      next = batch == null ? orders.size() : next + 1;
+      return batch == null ? null : batch.range(0, 1);
+    }
   }
 
   @Override
