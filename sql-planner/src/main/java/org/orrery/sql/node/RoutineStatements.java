@@ -45,8 +45,6 @@ final class RoutineStatements implements StatementRunner {
         }
       };
 
-  private static final Fetch ONE = new Fetch(false, FetchDirection.FORWARD, 1, "", -1);
-
   private final SqlSession session;
   private final SessionTransaction transaction;
 
@@ -66,9 +64,8 @@ final class RoutineStatements implements StatementRunner {
   }
 
   @Override
-  public Kept plan(
-      PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
-    return session.router().statements().planComposed(statement, sql, types, rowsMax);
+  public Kept plan(PreparableStatement statement, String sql, List<@Nullable SqlType> types) {
+    return session.router().statements().planComposed(statement, sql, types);
   }
 
   @Override
@@ -132,11 +129,13 @@ final class RoutineStatements implements StatementRunner {
       String sql,
       PlannedStatement plan,
       List<@Nullable Object> parameters,
+      @Nullable Snapshot snapshot,
       @Nullable Boolean scroll,
       boolean isHeld) {
     String chosen = freeName(name);
     Portal cursor =
-        declare(chosen, sql, session.router().query(plan, parameters, null).forCursor(), isHeld);
+        declare(
+            chosen, sql, session.router().query(plan, parameters, snapshot).forCursor(), isHeld);
     cursor.remember(new CursorRows(cursor, plan, scroll, session.access().memory()));
     return chosen;
   }
@@ -189,15 +188,16 @@ final class RoutineStatements implements StatementRunner {
   }
 
   @Override
-  public Result next(String cursor) {
+  public Result next(String cursor, int count) {
+    var fetch = new Fetch(false, FetchDirection.FORWARD, count, cursor, -1);
     Portal portal = session.portals().cursor(cursor);
     CursorRows place = portal.rows();
     if (place == null) {
-      return run(new Fetch(false, FetchDirection.FORWARD, 1, cursor, -1), "FETCH", Given.NOTHING);
+      return run(fetch, "FETCH", Given.NOTHING);
     }
     List<ResultColumn> columns = Objects.requireNonNullElse(portal.columns(), List.of());
     var rows = new RowStore(StatementRouter.types(columns));
-    long _ = place.fetch(ONE, rows);
+    long _ = place.fetch(fetch, rows);
     return new Result("FETCH", columns, rows);
   }
 

@@ -62,7 +62,7 @@ final class Statements {
 
   private record Parsed(Dialect dialect, List<ParsedStatement> statements) {}
 
-  private record PlanKey(String sql, List<@Nullable SqlType> types, int rowsMax, PlanBasis basis) {}
+  private record PlanKey(String sql, List<@Nullable SqlType> types, PlanBasis basis) {}
 
   private record NodeKey(int databaseOid, PlanKey key) {}
 
@@ -349,46 +349,37 @@ final class Statements {
     }
     if (DumpedCatalog.isLoading(access.catalog()) && !access.isReadOnly()) {
       new DumpLoading(access.planning().evaluation())
-          .endBefore(planUnlocked(statement, sql, types, 0).privileges());
+          .endBefore(planUnlocked(statement, sql, types).privileges());
     }
-    return planLocked(statement, sql, types, 0, run);
+    return planLocked(statement, sql, types, run);
   }
 
   /** See {@link StatementRunner#plan}. */
   StatementRunner.Kept planComposed(
-      PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
+      PreparableStatement statement, String sql, List<@Nullable SqlType> types) {
     SharedPlan plan =
         sharedPlans.of(
             unnamed.shared(statement, sql, 0),
             () -> statement,
             sql,
             (shared, declared, run) ->
-                planLocked(
-                    (PreparableStatement) shared.statement(),
-                    shared.text(),
-                    declared,
-                    rowsMax,
-                    run));
+                planLocked((PreparableStatement) shared.statement(), shared.text(), declared, run));
     return plan == null
-        ? new StatementRunner.Kept(planLocked(statement, sql, types, rowsMax, Run.ANY), List.of())
+        ? new StatementRunner.Kept(planLocked(statement, sql, types, Run.ANY), List.of())
         : new StatementRunner.Kept(plan.plan(), plan.values());
   }
 
   private PlannedStatement planLocked(
-      PreparableStatement statement,
-      String sql,
-      List<@Nullable SqlType> types,
-      int rowsMax,
-      Run run) {
-    return session
-        .access()
-        .planLocks()
-        .populated(() -> planUnlocked(statement, sql, types, rowsMax), run);
+      PreparableStatement statement, String sql, List<@Nullable SqlType> types, Run run) {
+    return session.access().planLocks().populated(() -> planUnlocked(statement, sql, types), run);
   }
 
   private PlannedStatement planUnlocked(
-      PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
-    return remembered(sql, types, rowsMax, () -> planAnew(statement, types, rowsMax));
+      PreparableStatement statement, String sql, List<@Nullable SqlType> types) {
+    return remembered(
+        sql,
+        types,
+        () -> session.node().planner().plan(statement, types, session.access().planning()));
   }
 
   /** The plan of a prepared CALL, remembered or new. */
@@ -398,17 +389,16 @@ final class Statements {
 
   private PlannedStatement planCall(
       UtilityStatement.Call call, String sql, List<@Nullable SqlType> types) {
-    return remembered(
-        sql, types, 0, () -> new CallCommand(session.access()).plan(call, types, null));
+    return remembered(sql, types, () -> new CallCommand(session.access()).plan(call, types, null));
   }
 
   private PlannedStatement remembered(
-      String sql, List<@Nullable SqlType> types, int rowsMax, Supplier<PlannedStatement> planning) {
+      String sql, List<@Nullable SqlType> types, Supplier<PlannedStatement> planning) {
     RunningSession access = session.access();
     if (sql.length() > PLAN_CHARACTERS_MAX) {
       return planning.get();
     }
-    var key = new PlanKey(sql, types, rowsMax, access.planBasis());
+    var key = new PlanKey(sql, types, access.planBasis());
     CachedPlan cached = plans.get(key);
     Catalog catalog = access.catalog();
     boolean isSame = cached != null && cached.catalog().equals(catalog);
@@ -423,7 +413,7 @@ final class Statements {
     String bare = TokenBuffer.withoutOuterComments(sql);
     PlannedStatement plan =
         bare.length() < sql.length()
-            ? remembered(bare, types, rowsMax, planning)
+            ? remembered(bare, types, planning)
             : ofNode(key, catalog, planning);
     if (!plan.namesPresent()) {
       plans.put(key, new CachedPlan(plan, catalog));
@@ -441,16 +431,6 @@ final class Statements {
     SqlNode node = session.node();
     var nodeKey = new NodeKey(catalog.database().oid(), key);
     return node.sessions().plans().plan(nodeKey, access.planning(), node.clock(), planning);
-  }
-
-  /** Plans a statement; of a query only the first {@code rowsMax} rows, unless that is 0. */
-  private PlannedStatement planAnew(
-      PreparableStatement statement, List<@Nullable SqlType> types, int rowsMax) {
-    PreparableStatement read =
-        rowsMax > 0 && statement instanceof SelectStatement query
-            ? query.first(rowsMax)
-            : statement;
-    return session.node().planner().plan(read, types, session.access().planning());
   }
 
   /** Plans a statement that comes with another, without remembering it. */

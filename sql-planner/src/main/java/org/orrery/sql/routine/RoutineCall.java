@@ -2,12 +2,17 @@ package org.orrery.sql.routine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.collation.SortKeys;
+import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Snapshot;
 
 /**
@@ -29,6 +34,27 @@ public record RoutineCall(
     @Nullable Object[] arguments,
     @Nullable Snapshot snapshot,
     boolean isAtomic) {
+
+  /** Refuses a plan that writes or locks rows, unless the routine is volatile. */
+  public void requireAllowed(PlannedStatement plan) {
+    if (routine.volatility() == Volatility.VOLATILE) {
+      return;
+    }
+    if (plan.isWriting()) {
+      requireVolatile(plan.kind().command());
+    }
+    RowLock lock = plan.locksRows() ? Plans.rowLock(plan.plan()) : null;
+    if (lock != null) {
+      requireVolatile("SELECT " + lock.sql());
+    }
+  }
+
+  /** Refuses a command, unless the routine is volatile. */
+  public void requireVolatile(String command) {
+    if (routine.volatility() != Volatility.VOLATILE) {
+      throw OrreryException.notSupported("%s is not allowed in a non-volatile function", command);
+    }
+  }
 
   /**
    * What a routine gives.

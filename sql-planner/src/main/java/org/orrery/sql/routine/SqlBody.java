@@ -224,9 +224,7 @@ final class SqlBody implements RoutineBody {
     if (!(part.statement() instanceof PreparableStatement statement) || statement.isSelectInto()) {
       if (routine.volatility() != Volatility.VOLATILE
           && !(part.statement() instanceof UtilityStatement.Transaction)) {
-        throw OrreryException.notSupported(
-            "%s is not allowed in a non-volatile function",
-            Contexts.command(part.statement(), part.sql()));
+        call.requireVolatile(Contexts.command(part.statement(), part.sql()));
       }
       isPlanned[0] = true;
       runCommand(part, call);
@@ -238,11 +236,7 @@ final class SqlBody implements RoutineBody {
     PlannedStatement plan =
         part.plan()
             .of(isFirst && statement instanceof SelectStatement query ? query.first(1) : statement);
-    if (plan.kind() != PlannedStatement.Kind.SELECT
-        && routine.volatility() != Volatility.VOLATILE) {
-      throw OrreryException.notSupported(
-          "%s is not allowed in a non-volatile function", plan.kind().command());
-    }
+    call.requireAllowed(plan);
     boolean isWhole = output != null && isWhole(plan, call.result());
     isPlanned[0] = true;
     session.authorize(plan);

@@ -29,10 +29,8 @@ public interface StatementRunner {
   /**
    * Plans the only statement of such a text and locks its relations. The session keeps the plan as
    * it keeps the plans of its client's texts.
-   *
-   * @param rowsMax how many rows of a query are read; 0 for all
    */
-  Kept plan(PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax);
+  Kept plan(PreparableStatement statement, String sql, List<@Nullable SqlType> types);
 
   /**
    * A plan that the session keeps.
@@ -78,6 +76,7 @@ public interface StatementRunner {
    * Opens a cursor that lasts as long as the transaction.
    *
    * @param name null for one to be chosen
+   * @param snapshot what it sees; null for a new snapshot
    * @param scroll what was declared; null for nothing
    * @param isHeld whether it outlasts the transaction, as the cursor of a loop does
    * @return its name
@@ -87,6 +86,7 @@ public interface StatementRunner {
       String sql,
       PlannedStatement plan,
       List<@Nullable Object> parameters,
+      @Nullable Snapshot snapshot,
       @Nullable Boolean scroll,
       boolean isHeld);
 
@@ -105,8 +105,8 @@ public interface StatementRunner {
   /** Closes a cursor if it is open. */
   void closeCursor(String name);
 
-  /** The next row of an open cursor, or none: FETCH, but for what a statement costs. */
-  Result next(String cursor);
+  /** The next rows of an open cursor: FETCH, but for what a statement costs. */
+  Result next(String cursor, int count);
 
   /** Memory for rows that a routine keeps. */
   QueryMemory memory();

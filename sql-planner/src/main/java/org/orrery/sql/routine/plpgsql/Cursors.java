@@ -8,10 +8,10 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.parser.ParsedStatement;
-import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
+import org.orrery.sql.routine.Contexts;
 import org.orrery.sql.routine.Row;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Query;
 import org.orrery.sql.session.Given;
@@ -68,9 +68,15 @@ final class Cursors {
         SqlFragment.parameters(planned, frame));
   }
 
-  /** The next row of a cursor, or none. */
-  StatementRunner.Result next(String cursor) {
-    return frame.session().runner().next(cursor);
+  /** The same for the only statement of EXECUTE. */
+  String openUnnamed(Queries.Composed composed, PreparableStatement query, boolean isHeld) {
+    Queries.Bound bound = queries.within(composed, () -> queries.plan(query, composed, true));
+    return open(new Opening(null, false, isHeld), composed.sql(), bound.plan(), bound.parameters());
+  }
+
+  /** The next rows of a cursor, at most {@code count}. */
+  StatementRunner.Result next(String cursor, int count) {
+    return frame.session().runner().next(cursor, count);
   }
 
   /** How a cursor is to be opened. */
@@ -113,14 +119,20 @@ final class Cursors {
     if (plan.columns() == null) {
       throw Queries.noCursor(plan.kind().command());
     }
+    try {
+      frame.call().requireAllowed(plan);
+    } catch (OrreryException e) {
+      throw Contexts.add(e, "SQL statement \"" + sql + "\"");
+    }
     return frame
         .session()
         .runner()
-        .openCursor(how.name(), sql, plan, parameters, how.scroll(), how.isHeld());
+        .openCursor(
+            how.name(), sql, plan, parameters, frame.call().snapshot(), how.scroll(), how.isHeld());
   }
 
   private String open(Opening how, Queries.Composed composed) {
-    List<ParsedStatement> all = queries.within(composed, () -> PgParser.parse(composed.sql()));
+    List<ParsedStatement> all = queries.parse(composed);
     if (all.size() != 1) {
       throw OrreryException.of(
           SqlState.INVALID_CURSOR_DEFINITION, "cannot open multi-query plan as cursor");
@@ -175,7 +187,7 @@ final class Cursors {
             && count == 1;
     StatementRunner.Result result =
         isNext
-            ? next(name(fetch.cursor()))
+            ? next(name(fetch.cursor()), 1)
             : frame
                 .session()
                 .runner()

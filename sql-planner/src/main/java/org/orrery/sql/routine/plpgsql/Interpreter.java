@@ -14,6 +14,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.UtilityStatement;
@@ -35,6 +36,12 @@ import org.slf4j.LoggerFactory;
 final class Interpreter {
 
   private static final Logger LOG = LoggerFactory.getLogger(Interpreter.class);
+
+  /** Rows of a function's loop that are fetched one by one, before {@link #FETCHED_ROWS} are. */
+  private static final int SINGLE_ROWS = 10;
+
+  /** As in PostgreSQL, so that no row is computed that it would not compute. */
+  private static final int FETCHED_ROWS = 50;
 
   /** How a statement ended. */
   enum End {
@@ -346,14 +353,29 @@ final class Interpreter {
   }
 
   private End rows(ForRows loop) {
-    if (loop.query() instanceof PlpgsqlStatement.Query.OfCursor query) {
-      return rows(loop, query);
-    }
-    if (frame.call().snapshot() == null && isPlainQuery(loop.query()) && mayLeave(loop.body())) {
-      return firstRows(loop);
-    }
+    boolean isHeld = !frame.call().isAtomic();
+    return switch (loop.query()) {
+      case PlpgsqlStatement.Query.OfCursor query -> rows(loop, query);
+      case PlpgsqlStatement.Query.Written(SqlFragment sql) ->
+          LoopExits.readsOnDemand(loop, sql.statement())
+              ? firstRows(loop, cursors.openUnnamed(sql, isHeld))
+              : allRows(loop, queries.run(sql, Long.MAX_VALUE));
+      case PlpgsqlStatement.Query.Dynamic dynamic -> {
+        Queries.Composed composed = queries.compose(dynamic);
+        List<ParsedStatement> all = queries.parse(composed);
+        yield all.size() == 1
+                && all.getFirst().statement() instanceof SelectStatement query
+                && LoopExits.readsOnDemand(loop, query)
+            ? firstRows(loop, cursors.openUnnamed(composed, query, isHeld))
+            : allRows(loop, queries.run(composed, Long.MAX_VALUE));
+      }
+    };
+  }
+
+  /** FOR over rows that have all been computed. */
+  private End allRows(ForRows loop, Queries.Result result) {
     int around = writingLoops;
-    try (Queries.Result result = queries.run(loop.query(), Long.MAX_VALUE)) {
+    try (result) {
       writingLoops += result.isWriting() ? 1 : 0;
       return rows(loop, result);
     } finally {
@@ -361,34 +383,10 @@ final class Interpreter {
     }
   }
 
-  private static boolean isPlainQuery(PlpgsqlStatement.Query query) {
-    return query instanceof PlpgsqlStatement.Query.Written(SqlFragment sql)
-        && sql.statement() instanceof SelectStatement select
-        && select.limit() == null
-        && select.locking().isEmpty()
-        && (select.with() == null || !select.with().isWriting());
-  }
-
-  /** Whether a loop's body has an EXIT or RETURN, not counting those of inner loops and blocks. */
-  private static boolean mayLeave(List<PlpgsqlStatement> body) {
-    for (PlpgsqlStatement each : body) {
-      if (each instanceof PlpgsqlStatement.Return
-          || (each instanceof PlpgsqlStatement.Exit exit && !exit.isContinue())
-          || (each instanceof PlpgsqlStatement.If(int _, var branches, var otherwise)
-              && (mayLeave(otherwise)
-                  || branches.stream().anyMatch(branch -> mayLeave(branch.body()))))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /** FOR over a query whose rows are computed only as far as the loop goes. */
-  private End firstRows(ForRows loop) {
-    SqlFragment query = ((PlpgsqlStatement.Query.Written) loop.query()).sql();
-    String cursor = cursors.openUnnamed(query, !frame.call().isAtomic());
+  private End firstRows(ForRows loop, String cursor) {
     try {
-      return rows(loop, cursor);
+      return rows(loop, cursor, frame.call().isAtomic() ? FETCHED_ROWS : 1);
     } finally {
       frame.session().runner().closeCursor(cursor);
     }
@@ -401,36 +399,44 @@ final class Interpreter {
     String cursor = cursors.open(query.cursor(), query, scroll, !frame.call().isAtomic());
     frame.put(query.cursor(), Frame.text(cursor));
     try {
-      return rows(loop, cursor);
+      return rows(loop, cursor, 1);
     } finally {
       frame.session().runner().closeCursor(cursor);
       frame.put(query.cursor(), before);
     }
   }
 
-  private End rows(ForRows loop, String cursor) {
+  /** Fetches the first rows singly, and the later ones {@code together}. */
+  private End rows(ForRows loop, String cursor, int together) {
     End[] end = {End.NEXT};
-    boolean isAny = false;
+    long fetched = 0;
     boolean goesOn = true;
     while (goesOn) {
       frame.endStretch();
-      StatementRunner.Result next = cursors.next(cursor);
+      StatementRunner.Result next = cursors.next(cursor, fetched < SINGLE_ROWS ? 1 : together);
       Row shape = Row.ofResult(next.columns(), next.rows().types());
-      Batch batch = next.rows().reader().next();
-      if (batch != null) {
-        isAny = true;
-        assigner.assignRow(loop.targets(), shape.with(batch, 0));
-        goesOn = goesOn(loop.name(), runAll(loop.body()), end);
-      } else {
-        goesOn = false;
-        if (!isAny) {
-          assigner.assignNoRow(loop.targets(), shape);
+      fetched += next.rows().rowCount();
+      if (fetched == 0) {
+        assigner.assignNoRow(loop.targets(), shape);
+      }
+      goesOn = next.rows().rowCount() > 0 && runFor(loop, shape, next.rows(), end);
+    }
+    frame.setFound(fetched > 0);
+    return end[0];
+  }
+
+  /** Runs a loop's body for some rows; whether the loop goes on after them. */
+  private boolean runFor(ForRows loop, Row shape, RowStore rows, End[] end) {
+    RowStore.Reader reader = rows.reader();
+    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
+      for (int i = 0; i < batch.size(); i++) {
+        assigner.assignRow(loop.targets(), shape.with(batch, i));
+        if (!goesOn(loop.name(), runAll(loop.body()), end)) {
+          return false;
         }
       }
     }
-
-    frame.setFound(isAny);
-    return end[0];
+    return true;
   }
 
   private End rows(ForRows loop, Queries.Result result) {
@@ -438,20 +444,12 @@ final class Interpreter {
       throw Queries.noCursor(result.command());
     }
     End[] end = {End.NEXT};
-    boolean isAny = false;
-    Row shape = result.shape();
-    RowStore.Reader reader = result.rows().reader();
+    boolean isAny = result.rows().rowCount() > 0;
     frame.endStretch();
-    boolean goesOn = true;
-    for (Batch batch = reader.next(); goesOn && batch != null; batch = reader.next()) {
-      for (int i = 0; goesOn && i < batch.size(); i++) {
-        isAny = true;
-        assigner.assignRow(loop.targets(), shape.with(batch, i));
-        goesOn = goesOn(loop.name(), runAll(loop.body()), end);
-      }
-    }
-    if (!isAny) {
-      assigner.assignNoRow(loop.targets(), shape);
+    if (isAny) {
+      boolean _ = runFor(loop, result.shape(), result.rows(), end);
+    } else {
+      assigner.assignNoRow(loop.targets(), result.shape());
     }
     frame.setFound(isAny);
     return end[0];

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
@@ -23,13 +22,11 @@ import org.orrery.sql.exec.eval.ExpandedArray;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
-import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.CallCommand;
@@ -41,7 +38,6 @@ import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Target;
 import org.orrery.sql.session.Given;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.StatementRunner;
-import org.orrery.storage.api.RowLock;
 
 /** Runs the SQL of one call of a routine. */
 final class Queries {
@@ -68,6 +64,9 @@ final class Queries {
 
   /** A statement made while the routine runs, and its parameters. */
   record Composed(String sql, List<@Nullable SqlType> types, List<@Nullable Object> values) {}
+
+  /** A plan with the values of its parameters. */
+  record Bound(PlannedStatement plan, List<@Nullable Object> parameters) {}
 
   /**
    * The rows of a query, which are in a file when they are many.
@@ -319,19 +318,7 @@ final class Queries {
 
   private long run(
       PlannedStatement plan, List<@Nullable Object> parameters, Consumer<Batch> output) {
-    if (plan.kind() != PlannedStatement.Kind.SELECT
-        && frame.call().routine().volatility() != Volatility.VOLATILE) {
-      throw OrreryException.notSupported(
-          "%s is not allowed in a non-volatile function", plan.kind().command());
-    }
-    RowLock lock =
-        frame.call().routine().volatility() == Volatility.VOLATILE
-            ? null
-            : Plans.rowLock(plan.plan());
-    if (lock != null) {
-      throw OrreryException.notSupported(
-          "SELECT %s is not allowed in a non-volatile function", lock.sql());
-    }
+    frame.call().requireAllowed(plan);
     return frame.session().runner().run(plan, parameters, frame.call().snapshot(), output);
   }
 
@@ -457,10 +444,8 @@ final class Queries {
   }
 
   private Result command(Statement statement, String sql, Given parameters) {
-
     if (frame.call().routine().volatility() != Volatility.VOLATILE) {
-      throw OrreryException.notSupported(
-          "%s is not allowed in a non-volatile function", Contexts.command(statement, sql));
+      frame.call().requireVolatile(Contexts.command(statement, sql));
     }
     StatementRunner.Result result = frame.session().runner().run(statement, sql, parameters);
     return new Result(
@@ -473,7 +458,13 @@ final class Queries {
   /** CALL, whose output arguments are variables. */
   void call(SqlFragment fragment, UtilityStatement.Call call) {
     var command = new CallCommand(frame.session());
-    SqlFragment.Planned planned = within(fragment, () -> fragment.plan(frame));
+    SqlFragment.Planned planned =
+        within(
+            fragment,
+            () -> {
+              frame.call().requireVolatile("CALL");
+              return fragment.plan(frame);
+            });
     PlannedStatement plan = planned.plan();
     RoutineEntry procedure = CallCommand.procedure(plan);
     List<Target> targets =
@@ -516,10 +507,14 @@ final class Queries {
     return new Composed(sql, List.copyOf(types), values);
   }
 
-  /** Runs EXECUTE. */
+  /** The statements of EXECUTE. */
+  List<ParsedStatement> parse(Composed composed) {
+    return within(composed, () -> frame.session().runner().parse(composed.sql()));
+  }
+
+  /** Runs EXECUTE to its end, and keeps at least {@code rowsMax} rows. */
   Result run(Composed composed, long rowsMax) {
-    List<ParsedStatement> all =
-        within(composed, () -> frame.session().runner().parse(composed.sql()));
+    List<ParsedStatement> all = parse(composed);
     for (ParsedStatement parsed : all) {
       if (parsed.statement() instanceof UtilityStatement.Transaction) {
         throw OrreryException.notSupported("EXECUTE of transaction commands is not implemented");
@@ -553,44 +548,42 @@ final class Queries {
     Result last = new Result(null, new RowStore(List.of()), 0, "empty");
     TransitionTables tables = frame.transitionTables();
     for (ParsedStatement parsed : all) {
-      last =
-          parsed.statement() instanceof PreparableStatement statement
-              ? runHere(statement, composed, all.size() == 1, rowsMax)
-              : command(
-                  parsed.statement(),
-                  composed.sql().substring(parsed.start(), parsed.end()),
-                  new Given(known(composed.types()), tables, composed::values));
+      if (parsed.statement() instanceof PreparableStatement statement) {
+        Bound bound = plan(statement, composed, all.size() == 1);
+        last = collected(bound.plan(), bound.parameters(), rowsMax);
+      } else {
+        last =
+            command(
+                parsed.statement(),
+                composed.sql().substring(parsed.start(), parsed.end()),
+                new Given(known(composed.types()), tables, composed::values));
+      }
     }
     return last;
   }
 
   /**
-   * Plans and runs a statement of EXECUTE.
+   * Plans a statement of EXECUTE.
    *
    * @param isAlone whether the text has no other statement, so that it stands for the plan
    */
-  private Result runHere(
-      PreparableStatement statement, Composed composed, boolean isAlone, long rowsMax) {
-    int limit = rowsMax < Integer.MAX_VALUE ? (int) rowsMax : 0;
+  Bound plan(PreparableStatement statement, Composed composed, boolean isAlone) {
     TransitionTables tables = frame.transitionTables();
     PlannedStatement plan;
-    if (isAlone && tables == null) {
+    if (tables != null) {
+      plan = tables.plan(statement, composed.types());
+    } else if (isAlone) {
       StatementRunner.Kept kept =
-          frame.session().runner().plan(statement, composed.sql(), composed.types(), limit);
+          frame.session().runner().plan(statement, composed.sql(), composed.types());
       if (!kept.literals().isEmpty()) {
-        return collected(frame.session().authorize(kept.plan()), kept.literals(), rowsMax);
+        return new Bound(frame.session().authorize(kept.plan()), kept.literals());
       }
       plan = kept.plan();
     } else {
-      PreparableStatement read =
-          limit > 0 && statement instanceof SelectStatement query ? query.first(limit) : statement;
-      plan =
-          tables == null
-              ? frame.session().plan(read, composed.types())
-              : tables.plan(read, composed.types());
+      plan = frame.session().plan(statement, composed.types());
     }
-    return collected(
-        frame.session().authorize(requireParameters(plan, composed)), composed.values(), rowsMax);
+    return new Bound(
+        frame.session().authorize(requireParameters(plan, composed)), composed.values());
   }
 
   /** Refuses a statement of EXECUTE that names more parameters than USING gives. */
@@ -601,15 +594,6 @@ final class Queries {
           .at(Math.max(0, composed.sql().indexOf("$" + count)));
     }
     return plan;
-  }
-
-  /** Runs a query of either form. */
-  Result run(Query query, long rowsMax) {
-    return switch (query) {
-      case Query.Written(SqlFragment sql) -> run(sql, rowsMax);
-      case Query.Dynamic dynamic -> run(compose(dynamic), rowsMax);
-      case Query.OfCursor _ -> throw Invariant.broken("a cursor is opened, not run");
-    };
   }
 
   /** Gives a bound cursor's variables their values. */
