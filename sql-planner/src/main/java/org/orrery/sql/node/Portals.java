@@ -209,6 +209,9 @@ final class Portals {
    * Keeps the rows that started portals have not given yet: they must not see what the transaction
    * writes from now on. The rows are always read in the name of the portal's role: a user's cursor
    * must not call functions with the rights of a SECURITY DEFINER function that writes.
+   *
+   * <p>A query whose functions write is left as it is: its calls would be made too early, and a
+   * rollback to a savepoint would undo them for good.
    */
   void beforeWrite() {
     if (!hasUnreadRows()) {
@@ -231,8 +234,11 @@ final class Portals {
   }
 
   private static boolean hasUnreadRows(Portal portal) {
-    boolean isRunning = portal.execution() instanceof QueryExecution query && query.isQuery();
-    return isRunning && !portal.isDone() && !portal.isGiving();
+    return portal.execution() instanceof QueryExecution query
+        && query.isQuery()
+        && !portal.isDone()
+        && !portal.isGiving()
+        && !query.bearsWrites();
   }
 
   private void keep(Portal portal, int roleOid) {

@@ -33,6 +33,9 @@ public final class RerunOperator implements Operator {
   /** Hides from a query what its functions write; 0 for none. */
   private int fence;
 
+  /** Whether the query sees nothing that its transaction writes from now on. */
+  private boolean isBlind;
+
   /** How many more rows a cursor's reader has asked for. */
   private long needed = 1;
 
@@ -81,10 +84,7 @@ public final class RerunOperator implements Operator {
   private @Nullable Batch run(ExecutionContext execution) {
     context = execution;
     try {
-      if (maySeeOwnCalls()) {
-        fence = context.transaction().fence();
-        context.hideWrites(fence);
-      }
+      prepareForWrites();
       var factory = new OperatorFactory(context);
       rows =
           isCursor
@@ -108,16 +108,34 @@ public final class RerunOperator implements Operator {
   }
 
   /**
-   * Whether a query may read tables, itself or in a stable function, after its volatile functions
-   * have written. A snapshot from before the transaction's first write sees none of its writes.
+   * Whether the transaction may write before the query goes on. That is so if its own functions
+   * write: it is then blind to all later writes.
    */
-  private boolean maySeeOwnCalls() {
+  public boolean bearsWrites() {
+    if (rows == null && !planned.locksRows()) {
+      prepareForWrites();
+    }
+    return isBlind && !planned.locksRows();
+  }
+
+  /**
+   * Sets a fence if a query may read tables, itself or in a stable function, after its volatile
+   * functions have written. A snapshot from before the transaction's first write needs none.
+   */
+  private void prepareForWrites() {
     PhysicalPlan plan = planned.plan();
-    return !planned.isWriting()
-        && context.snapshot().transactionId() != 0
-        && planned.callsWriter()
-        && Plans.hasExpression(plan, context.session(StatementTriggers.Source.class)::mayWrite)
-        && (Plans.scansStorage(plan) || Plans.hasExpression(plan, RerunOperator::sharesSnapshot));
+    if (isBlind
+        || planned.isWriting()
+        || !planned.callsWriter()
+        || !Plans.hasExpression(plan, context.session(StatementTriggers.Source.class)::mayWrite)) {
+      return;
+    }
+    isBlind = true;
+    if (context.snapshot().transactionId() != 0
+        && (Plans.scansStorage(plan) || Plans.hasExpression(plan, RerunOperator::sharesSnapshot))) {
+      fence = context.transaction().fence();
+      context.hideWrites(fence);
+    }
   }
 
   private static boolean sharesSnapshot(Expr node) {
@@ -155,6 +173,7 @@ public final class RerunOperator implements Operator {
       rows = null;
       kept = null;
     }
+    isBlind = false;
     if (fence > 0) {
       int former = fence;
       fence = 0;

@@ -98,9 +98,7 @@ public final class QueryExecution implements Execution {
       return null;
     }
     context.checkCancelled();
-    if (operator == null) {
-      operator = new RerunOperator(planned, context, isCursor);
-    }
+    RerunOperator operator = operator();
     if (planned.columns() == null) {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
         rowsWritten += ((LongVector) batch.column(0)).getLong(batch.position(0));
@@ -115,6 +113,18 @@ public final class QueryExecution implements Execution {
       close();
     }
     return batch;
+  }
+
+  private RerunOperator operator() {
+    if (operator == null) {
+      operator = new RerunOperator(planned, context, isCursor);
+    }
+    return operator;
+  }
+
+  /** Whether the rows that are left may be computed after the transaction has written. */
+  public boolean bearsWrites() {
+    return !isDone && operator().bearsWrites();
   }
 
   private void sendRuleRows(ExecutionContext last) {
