@@ -101,3 +101,55 @@ fetch all held;
 --> 4 | 15
 --> 5 | 15
 close held;
+
+-- The same holds for built-in functions with effects.
+insert into t select generate_series(1, 5);
+--> 5 rows
+create sequence numbers;
+begin;
+insert into t values (6);
+--> 1 row
+declare c cursor for select id, nextval('numbers') from t order by id;
+fetch c;
+--> (id int4, nextval int8)
+--> 1 | 1
+delete from t returning id > 0;
+--> (?column? bool)
+--> t
+--> t
+--> t
+--> t
+--> t
+--> t
+select nextval('numbers');
+--> (nextval int8)
+--> 2
+fetch all c;
+--> (id int4, nextval int8)
+--> 2 | 3
+--> 3 | 4
+--> 4 | 5
+--> 5 | 6
+--> 6 | 7
+rollback;
+do $$ declare x int; begin
+  for x in select id from t where pg_try_advisory_xact_lock(id) loop
+    delete from t where id = x;
+    exit;
+  end loop;
+  insert into log (id) select count(*) from pg_locks where locktype = 'advisory' and pid = pg_backend_pid();
+end $$;
+select calls();
+--> (calls text)
+--> 1
+
+-- No cursor sees what EXPLAIN ANALYZE writes.
+begin;
+insert into t values (6);
+--> 1 row
+declare c cursor for select count(*) from t;
+do $$ begin execute 'explain analyze delete from t'; end $$;
+fetch c;
+--> (count int8)
+--> 5
+rollback;

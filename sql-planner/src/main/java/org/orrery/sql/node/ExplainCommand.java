@@ -85,7 +85,7 @@ final class ExplainCommand {
     long planned = session.node().clock().nanos();
     PlanMeasures measures = new PlanMeasures();
     if (isRun) {
-      run(plan, access.execution(parameters), measures);
+      run(plan, parameters, measures);
     }
     return lines(plan.plan(), parameters, options, measures, started, planned);
   }
@@ -166,12 +166,10 @@ final class ExplainCommand {
     };
   }
 
-  private void run(PlannedStatement plan, ExecutionContext context, PlanMeasures measures) {
-    if (plan.isWriting() && !plan.changesOnlyTemporary(session.access().catalog())) {
-      session.access().checkWritable(plan.kind().command());
-    }
-    context.measure(measures);
-    try (var execution = new QueryExecution(plan, context, session.portals().running())) {
+  private void run(
+      PlannedStatement plan, List<@Nullable Object> parameters, PlanMeasures measures) {
+    try (QueryExecution execution = session.router().query(plan, parameters, null)) {
+      execution.measure(measures);
       Batch batch = execution.next();
       while (batch != null) {
         batch = execution.next();

@@ -210,7 +210,7 @@ final class Portals {
    * writes from now on. The rows are always read in the name of the portal's role: a user's cursor
    * must not call functions with the rights of a SECURITY DEFINER function that writes.
    *
-   * <p>A query whose functions write is left as it is: its calls would be made too early, and a
+   * <p>A query whose calls have effects is left as it is: its calls would be made too early, and a
    * rollback to a savepoint would undo them for good.
    */
   void beforeWrite() {

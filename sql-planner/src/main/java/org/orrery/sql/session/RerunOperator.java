@@ -8,6 +8,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -108,8 +109,8 @@ public final class RerunOperator implements Operator {
   }
 
   /**
-   * Whether the transaction may write before the query goes on. That is so if its own functions
-   * write: it is then blind to all later writes.
+   * Whether the transaction may write before the query goes on. That is so if its own calls have
+   * effects: it is then blind to all later writes.
    */
   public boolean bearsWrites() {
     if (rows == null && !planned.locksRows()) {
@@ -124,10 +125,7 @@ public final class RerunOperator implements Operator {
    */
   private void prepareForWrites() {
     PhysicalPlan plan = planned.plan();
-    if (isBlind
-        || planned.isWriting()
-        || !planned.callsWriter()
-        || !Plans.hasExpression(plan, context.session(StatementTriggers.Source.class)::mayWrite)) {
+    if (isBlind || planned.isWriting() || !hasCallsBetweenWrites()) {
       return;
     }
     isBlind = true;
@@ -136,6 +134,15 @@ public final class RerunOperator implements Operator {
       fence = context.transaction().fence();
       context.hideWrites(fence);
     }
+  }
+
+  /** Whether its functions write, or it is a cursor whose calls must wait for their rows. */
+  private boolean hasCallsBetweenWrites() {
+    PhysicalPlan plan = planned.plan();
+    return (isCursor && Plans.hasExpression(plan, Exprs::changesState))
+        || (planned.callsWriter()
+            && Plans.hasExpression(
+                plan, context.session(StatementTriggers.Source.class)::mayWrite));
   }
 
   private static boolean sharesSnapshot(Expr node) {

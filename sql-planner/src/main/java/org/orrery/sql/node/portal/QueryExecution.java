@@ -8,6 +8,7 @@ import org.orrery.data.LongVector;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.RowStore;
@@ -45,6 +46,11 @@ public final class QueryExecution implements Execution {
   public QueryExecution forCursor() {
     isCursor = true;
     return this;
+  }
+
+  /** Has its operators count their rows and time. */
+  public void measure(PlanMeasures measures) {
+    context.measure(measures);
   }
 
   /** A query then makes its calls with effects only for the rows that are fetched. */
