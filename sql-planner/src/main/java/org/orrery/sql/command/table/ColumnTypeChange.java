@@ -383,6 +383,9 @@ final class ColumnTypeChange {
     changes.forEach(each -> checks.domain(after, each.after()));
     after.checks().stream()
         .filter(TableEntry.CheckEntry::isValidated)
+        .filter(
+            check ->
+                changes.stream().anyMatch(each -> reads(after, check.conditionSql(), each.after())))
         .forEach(check -> checks.check(after, check));
   }
 
@@ -416,8 +419,14 @@ final class ColumnTypeChange {
                 index.keys().stream().map(IndexEntry.Key::expressionSql),
                 Stream.ofNullable(index.predicateSql()))
             .filter(Objects::nonNull)
-            .flatMap(sql -> ColumnReferences.of(sql).stream())
-            // Any other name is the whole row.
+            .anyMatch(sql -> reads(table, sql, column));
+  }
+
+  /** Whether an expression reads a column. A name that is no column's is the whole row. */
+  private static boolean reads(TableEntry table, String sql, ColumnEntry column) {
+    Expression expression = ExpressionSql.parse(sql);
+    return ColumnReferences.hasStar(expression)
+        || ColumnReferences.of(expression).stream()
             .anyMatch(name -> name.equals(column.name()) || table.column(name) == null);
   }
 

@@ -53,6 +53,12 @@ public final class ColumnReferences {
     Operands.of(expression).forEach(operand -> visit(operand, columns));
   }
 
+  /** Whether an expression without subqueries names a whole row as {@code t.*}. */
+  public static boolean hasStar(Expression expression) {
+    return (expression instanceof Expression.ColumnRef column && column.star())
+        || Operands.of(expression).stream().anyMatch(ColumnReferences::hasStar);
+  }
+
   /** Names of the columns that a stored expression reads. */
   public static Set<String> of(String sql) {
     return of(ExpressionSql.parse(sql));
