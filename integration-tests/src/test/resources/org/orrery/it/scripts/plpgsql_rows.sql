@@ -258,3 +258,27 @@ alter table grown add b text default 'new';
 select first_grown();
 --> (first_grown text)
 --> (1,new)
+
+-- A record that holds a row of a named type reads a text as that type.
+create table from_text (a int, b varchar(2));
+create function fives_to_sevens() returns trigger language plpgsql as $$
+begin
+  old := '(1,"a  ")';
+  new := replace(new::text, '5', '7' || old.a);
+  return new;
+end $$;
+create trigger replaced before insert on from_text for each row execute function fives_to_sevens();
+insert into from_text values (5, '5') returning *;
+--> (a int4, b varchar)
+--> 71 | 71
+insert into from_text values (5, '55');
+--> ERROR | 22001 | value too long for type character varying(2)
+--> context: PL/pgSQL function fives_to_sevens() line 4 at assignment
+do $$ declare r record; begin r := row(1, 'a')::from_text; r := '(2,b)'; insert into from_text values (r.a, r.b); end $$;
+do $$ declare r record; begin select * into r from from_text; r := '(2,b)'; end $$;
+--> ERROR | 0A000 | input of anonymous composite types is not implemented
+--> context: PL/pgSQL function inline_code_block line 1 at assignment
+select * from from_text order by a;
+--> (a int4, b varchar)
+--> 2 | b
+--> 71 | 71

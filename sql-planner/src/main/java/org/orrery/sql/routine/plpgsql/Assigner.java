@@ -157,7 +157,7 @@ final class Assigner {
 
   /** The type of what is assigned, without a domain's rules; null when it is not known. */
   private @Nullable SqlType typeOf(Target target) {
-    SqlType type = frame.variable(target.variable()).type();
+    SqlType type = frame.type(target.variable(), Frame.WHOLE);
     if (target.field() != null) {
       Row row = frame.shape(target.variable());
       int index = row == null ? -1 : row.names().indexOf(target.field());

@@ -488,7 +488,9 @@ final class Frame {
       assignRow(number, Row.ofRecord((byte[]) value, type.base(), session().catalog()));
       return;
     }
-    Object converted = convert(value, type, variable.type(), variable.typmod());
+    // A record that holds a row of a named type reads a text as that type.
+    SqlType target = variable.type() == BuiltinTypes.RECORD ? type(number, WHOLE) : variable.type();
+    Object converted = convert(value, type, target, variable.typmod());
     if (converted == null && variable.isNotNull()) {
       throw OrreryException.of(
           SqlState.NULL_VALUE_NOT_ALLOWED,
@@ -498,7 +500,7 @@ final class Frame {
 
     values[number] =
         converted != null && variable.isRow()
-            ? Row.ofRecord((byte[]) converted, variable.type().base())
+            ? Row.ofRecord((byte[]) converted, target.base())
             : converted;
   }
 
