@@ -153,3 +153,15 @@ fetch c;
 --> (count int8)
 --> 5
 rollback;
+
+-- Nor what the query of a new table writes.
+begin;
+insert into t values (6);
+--> 1 row
+declare c cursor for select count(*) from t;
+create table moved as with gone as (delete from t returning *) select * from gone;
+--> 5 rows
+fetch c;
+--> (count int8)
+--> 5
+rollback;

@@ -329,9 +329,7 @@ public final class CopyCommand {
         columns.stream().map(ResultColumn::name).toList(),
         copy.table() == null ? null : Names.relation(session, copy.table()));
     var encoding = new CopyEncoding(session, options, copy.file() == null);
-    if (plan.kind() != PlannedStatement.Kind.SELECT) {
-      session.checkWritable(plan.kind().command());
-    }
+    session.beforeRun(plan);
     boolean isBinary = options.format() == CopyOptions.Format.BINARY;
     var writer =
         new CopyTo(

@@ -27,6 +27,7 @@ import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.dump.LoadedChanges;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.SpillFiles;
 import org.orrery.sql.function.RandomNumbers;
@@ -65,6 +66,7 @@ import org.orrery.sql.session.TemporaryTables;
 import org.orrery.sql.session.Variables;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.sql.table.AlteredTables;
+import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
@@ -570,6 +572,22 @@ final class RunningSession implements SessionAccess {
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "cannot execute %s in a read-only transaction",
           command);
+    }
+  }
+
+  @Override
+  public void beforeRun(PlannedStatement plan) {
+    if (transaction.modes().isReadOnly() && !plan.changesOnlyTemporary(catalog())) {
+      if (plan.isWriting()) {
+        checkWritable(plan.kind().command());
+      }
+      RowLock lock = Plans.rowLock(plan.plan());
+      if (lock != null) {
+        checkWritable("SELECT " + lock.sql());
+      }
+    }
+    if (plan.isWriting()) {
+      session.portals().beforeWrite();
     }
   }
 

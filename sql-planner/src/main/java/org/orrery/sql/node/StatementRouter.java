@@ -35,7 +35,6 @@ import org.orrery.sql.routine.Row;
 import org.orrery.sql.routine.event.EventTriggers;
 import org.orrery.sql.session.Given;
 import org.orrery.sql.session.PlannedStatement;
-import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Snapshot;
 
 /** Sends each statement to what runs it. Thread: the session's. */
@@ -201,7 +200,9 @@ final class StatementRouter {
       }
       case UtilityStatement.Copy copy -> {
         transaction.modes().markRun();
-        portals.beforeWrite();
+        if (copy.from()) {
+          portals.beforeWrite();
+        }
         yield UtilityExecution.done(
             new CopyCommand(session.access(), statements::planInternal).run(copy, receiver));
       }
@@ -295,16 +296,7 @@ final class StatementRouter {
       PlannedStatement plan, List<@Nullable Object> parameters, @Nullable Snapshot snapshot) {
     RunningSession access = session.access();
     access.authorize(plan);
-    if (plan.isWriting()) {
-      if (transaction.modes().isReadOnly() && !plan.changesOnlyTemporary(access.catalog())) {
-        access.checkWritable(plan.kind().command());
-      }
-      portals.beforeWrite();
-    }
-    RowLock lock = transaction.modes().isReadOnly() ? Plans.rowLock(plan.plan()) : null;
-    if (lock != null && !plan.changesOnlyTemporary(access.catalog())) {
-      access.checkWritable("SELECT " + lock.sql());
-    }
+    access.beforeRun(plan);
     transaction.modes().markRun();
     Snapshot read =
         snapshot != null

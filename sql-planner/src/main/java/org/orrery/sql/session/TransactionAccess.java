@@ -117,6 +117,14 @@ public interface TransactionAccess extends SessionInfo {
   void checkWritable(String command);
 
   /**
+   * Precedes each run of a user's plan, and keeps open cursors from seeing what it writes.
+   *
+   * @throws org.orrery.base.error.OrreryException {@code 25006} if it writes or locks rows in a
+   *     read-only transaction
+   */
+  void beforeRun(PlannedStatement plan);
+
+  /**
    * Locks a relation until the transaction ends. The catalog may have changed when the call
    * returns.
    *

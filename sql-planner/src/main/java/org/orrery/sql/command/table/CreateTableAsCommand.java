@@ -71,7 +71,7 @@ public final class CreateTableAsCommand {
     PlannedStatement plan = plan(session, create, query);
     TableCommands.requireTemporary(create.onCommit(), create.persistence(), create.name());
     if (create.withData()) {
-      session.authorize(plan);
+      session.beforeRun(session.authorize(plan));
     }
     TableEntry table = table(session, create, schema, plan);
     session.apply(
