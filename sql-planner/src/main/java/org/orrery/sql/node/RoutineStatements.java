@@ -247,6 +247,15 @@ final class RoutineStatements implements StatementRunner {
   }
 
   @Override
+  public Runnable setWhile(String name, String value) {
+    return name.equalsIgnoreCase("transaction_read_only")
+        ? transaction
+            .modes()
+            .changeReadOnlyWhile(SettingCommands.isOn(session.settings(), name, List.of(value)))
+        : session.settings().setWhile(name, value);
+  }
+
+  @Override
   public void refresh() {
     session.access().refresh();
   }

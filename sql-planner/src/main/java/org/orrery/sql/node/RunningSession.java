@@ -27,7 +27,6 @@ import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.dump.LoadedChanges;
 import org.orrery.sql.exec.ExecutionContext;
-import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.SpillFiles;
 import org.orrery.sql.function.RandomNumbers;
@@ -581,7 +580,7 @@ final class RunningSession implements SessionAccess {
       if (plan.isWriting()) {
         checkWritable(plan.kind().command());
       }
-      RowLock lock = Plans.rowLock(plan.plan());
+      RowLock lock = plan.rowLock();
       if (lock != null) {
         checkWritable("SELECT " + lock.sql());
       }

@@ -86,9 +86,10 @@ final class SettingCommands {
     switch (set.name().toLowerCase(Locale.ROOT)) {
       case "transaction_isolation" ->
           transaction.modes().changeIsolation(isolation(set.name(), parts.getFirst()));
-      case "transaction_read_only" -> transaction.modes().changeReadOnly(isOn(set.name(), parts));
+      case "transaction_read_only" ->
+          transaction.modes().changeReadOnly(isOn(session.settings(), set.name(), parts));
       case "transaction_deferrable" ->
-          transaction.modes().changeDeferrable(isOn(set.name(), parts));
+          transaction.modes().changeDeferrable(isOn(session.settings(), set.name(), parts));
       case "default_transaction_isolation" -> {
         isolation(set.name(), parts.getFirst());
         session.settings().set(set.name(), parts, set.local());
@@ -181,8 +182,8 @@ final class SettingCommands {
     return transaction.modes().checked(level);
   }
 
-  private boolean isOn(String name, List<String> parts) {
-    String checked = session.settings().text(name, parts).toLowerCase(Locale.ROOT);
+  static boolean isOn(SessionSettings settings, String name, List<String> parts) {
+    String checked = settings.text(name, parts).toLowerCase(Locale.ROOT);
     return checked.equals("on")
         || checked.equals("1")
         || "true".startsWith(checked)

@@ -7,7 +7,6 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.RoutineEntry;
-import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.session.PlannedStatement;
@@ -43,7 +42,7 @@ public record RoutineCall(
     if (plan.isWriting()) {
       requireVolatile(plan.kind().command());
     }
-    RowLock lock = plan.locksRows() ? Plans.rowLock(plan.plan()) : null;
+    RowLock lock = plan.rowLock();
     if (lock != null) {
       requireVolatile("SELECT " + lock.sql());
     }

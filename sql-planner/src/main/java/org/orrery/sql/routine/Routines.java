@@ -225,7 +225,7 @@ public final class Routines {
     var undo = new ArrayList<Runnable>();
     try {
       for (RoutineEntry.Setting setting : routine.settings()) {
-        undo.addFirst(session.settings().setWhile(setting.name(), setting.value()));
+        undo.addFirst(session.runner().setWhile(setting.name(), setting.value()));
         if (setting.name().equalsIgnoreCase(RoleSwitch.SESSION)) {
           undo.addFirst(session.settings().setWhile(RoleSwitch.ROLE, RoleSwitch.NONE));
         }

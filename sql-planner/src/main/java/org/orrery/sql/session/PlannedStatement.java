@@ -1,5 +1,6 @@
 package org.orrery.sql.session;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,10 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.privilege.RequiredPrivileges;
+import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.lock.LockMode;
@@ -106,6 +109,19 @@ public record PlannedStatement(
       }
     }
     return false;
+  }
+
+  /** How it or one of its subqueries locks rows; null if none does. */
+  public @Nullable RowLock rowLock() {
+    var found = new ArrayList<RowLock>(0);
+    boolean isLocking =
+        locksRows()
+            && Plans.has(
+                plan,
+                node ->
+                    node instanceof PhysicalPlan.LockRows lock
+                        && found.add(lock.tables().getFirst().lock()));
+    return isLocking ? found.getFirst() : null;
   }
 
   /** Whether it reads or writes a relation. */

@@ -123,6 +123,9 @@ public interface StatementRunner {
   /** Ends the implicit transaction and starts another. */
   void nextTransaction(boolean isCommitted);
 
+  /** Applies a routine's SET clause, until the action that it gives is run. */
+  Runnable setWhile(String name, String value);
+
   /** COMMIT or ROLLBACK of a procedure; {@code isChained} keeps the transaction's modes. */
   void endTransaction(boolean isCommitted, boolean isChained);
 

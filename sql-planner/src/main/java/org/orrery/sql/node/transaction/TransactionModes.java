@@ -115,6 +115,13 @@ public final class TransactionModes {
     setReadOnly(readOnly);
   }
 
+  /** The same until the action that it gives is run. */
+  public Runnable changeReadOnlyWhile(boolean readOnly) {
+    boolean wasReadOnly = isReadOnly;
+    changeReadOnly(readOnly);
+    return () -> setReadOnly(wasReadOnly);
+  }
+
   void setReadOnly(boolean readOnly) {
     isReadOnly = readOnly;
     settings.setFact("transaction_read_only", readOnly ? "on" : "off");
