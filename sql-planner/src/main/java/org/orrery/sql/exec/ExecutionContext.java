@@ -68,7 +68,8 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
    * @param access the tables; null for a fragment, which gets its rows as pieces
    * @param transaction the session's transaction; null for a fragment
    * @param snapshot what this statement sees
-   * @param parameters values as given by {@link org.orrery.data.Vector#get}
+   * @param parameters values as given by {@link org.orrery.data.Vector#get}, or {@link
+   *     ExpandedArray}
    * @param scheduler threads for parallel operators
    * @param memory what operators may hold
    */
@@ -218,7 +219,12 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
 
   /** Value of a parameter, from 0. */
   public @Nullable Object parameter(int index) {
-    return parameters[index];
+    return parameters[index] instanceof ExpandedArray array ? array.toBytes() : parameters[index];
+  }
+
+  /** A parameter that is given as an array with its elements apart; null for any other. */
+  public @Nullable ExpandedArray expandedParameter(int index) {
+    return parameters[index] instanceof ExpandedArray array ? array : null;
   }
 
   /** Binds the row that {@code Outer} expressions of this correlation read. */

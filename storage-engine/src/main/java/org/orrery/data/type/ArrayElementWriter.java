@@ -3,7 +3,6 @@ package org.orrery.data.type;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 
@@ -12,9 +11,6 @@ import org.orrery.data.form.Ascii;
  * See {@link ArrayValue} for the form in memory.
  */
 public final class ArrayElementWriter {
-
-  /** The header of an array with one dimension. */
-  private static final int HEADER_BYTES = 20;
 
   private static final int FLAGS_AT = 4;
   private static final int TYPE_AT = 8;
@@ -87,14 +83,7 @@ public final class ArrayElementWriter {
       return null;
     }
     int end = start + length;
-    int at = place == size ? end : start + HEADER_BYTES;
-    if (place < size && isFixed(stored)) {
-      at += (int) place * (4 + stored.length());
-    } else {
-      for (int i = 0; i < place && at < end; i++) {
-        at += 4 + Ascii.readInt(bytes, at);
-      }
-    }
+    int at = place == size ? end : ArrayElementReader.start(stored, bytes, start, (int) place);
     var sink = new ByteSink(length + 32);
     sink.writeBytes(bytes, start, at - start);
     int lengthAt = sink.length();
@@ -108,12 +97,6 @@ public final class ArrayElementWriter {
       sink.writeBytes(bytes, rest, end - rest);
     }
     return sink;
-  }
-
-  /** Whether all elements that are not NULL have as many bytes as the type says. */
-  private static boolean isFixed(SqlType type) {
-    return type.variety() == SqlType.Variety.BASE
-        && (type.kind() == PhysicalKind.LONG || type.kind() == PhysicalKind.DOUBLE);
   }
 
   /** The subscript after an array's last one; 1 for an array without elements. */

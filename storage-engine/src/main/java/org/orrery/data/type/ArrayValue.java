@@ -137,7 +137,7 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
   }
 
   /** Checks everything before the elements and counts them. */
-  private static int checkHeader(SqlType elementType, byte[] bytes, int offset, int length) {
+  static int checkHeader(SqlType elementType, byte[] bytes, int offset, int length) {
     if (length < HEADER_BYTES) {
       throw TypeErrors.insufficientData();
     }

@@ -12,6 +12,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.type.ArrayElementReader;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
@@ -110,61 +111,61 @@ final class ArrayEvaluators {
   static final class Subscript implements Evaluator {
     private final Evaluator array;
     private final Evaluator[] indexes;
+    private final long[] places;
     private final SqlType elementType;
     private final Scratch scratch;
 
     Subscript(Evaluator array, List<Evaluator> indexes, Expr.Subscript subscript) {
       this.array = array;
       this.indexes = indexes.toArray(Evaluator[]::new);
+      this.places = new long[indexes.size()];
       this.elementType = Objects.requireNonNull(subscript.array().type().element());
       this.scratch = new Scratch(subscript.type().kind());
     }
 
     @Override
     public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
-      Vector arrays = array.evaluate(input, selection, count);
+      var arrays = (BytesVector) array.evaluate(input, selection, count);
       Vector[] positions = Evaluator.evaluateAll(indexes, input, selection, count);
       Vector result = scratch.cleared(Selections.extent(selection, count));
-      ArrayValue value = null;
-      int valueRow = -1;
+      ArrayValue shared = null;
+      int last = -1;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        int element = -1;
-        if (!arrays.isNull(row)) {
-          if (value == null || !((BytesVector) arrays).isAt(row, valueRow)) {
-            value = ArrayValue.read(elementType, (BytesVector) arrays, row);
-            valueRow = row;
-          }
-          element = elementIndex(value, positions, row);
-          if (element >= 0) {
-            result.copyFrom(value.elements(), element, row);
-          }
-        }
-        if (element < 0) {
+        int place =
+            arrays.isNull(row) || !readPlaces(positions, row, places)
+                ? -1
+                : ArrayElementReader.place(elementType, arrays, row, places);
+        if (place < 0) {
           result.setNull(row);
+          continue;
+        }
+        // An array that rows share is taken apart once, unless its elements need no search.
+        if (last < 0 || !arrays.isAt(row, last)) {
+          shared = null;
+        } else if (shared == null && !ArrayElementReader.isEven(elementType, arrays, row)) {
+          shared = ArrayValue.read(elementType, arrays, row);
+        }
+        last = row;
+        if (shared == null) {
+          ArrayElementReader.read(elementType, arrays, row, place, result);
+        } else {
+          result.copyFrom(shared.elements(), place, row);
         }
       }
       return result;
     }
+  }
 
-    /** Row-major index of the addressed element; -1 when out of bounds or an index is NULL. */
-    private static int elementIndex(ArrayValue value, Vector[] positions, int row) {
-      if (value.dimensions() != positions.length) {
-        return -1;
+  /** Reads a row's subscripts into {@code places}; false when one is NULL. */
+  static boolean readPlaces(Vector[] subscripts, int row, long[] places) {
+    for (int i = 0; i < places.length; i++) {
+      if (subscripts[i].isNull(row)) {
+        return false;
       }
-      int element = 0;
-      for (int d = 0; d < positions.length; d++) {
-        if (positions[d].isNull(row)) {
-          return -1;
-        }
-        long offset = ((LongVector) positions[d]).getLong(row) - value.lowerBounds()[d];
-        if (offset < 0 || offset >= value.sizes()[d]) {
-          return -1;
-        }
-        element = element * value.sizes()[d] + (int) offset;
-      }
-      return element;
+      places[i] = ((LongVector) subscripts[i]).getLong(row);
     }
+    return true;
   }
 
   /** ROW(…) in PostgreSQL's binary record format. */

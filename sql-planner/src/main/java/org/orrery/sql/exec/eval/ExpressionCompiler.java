@@ -153,7 +153,10 @@ public final class ExpressionCompiler {
       case Expr.ArrayOf array -> new ArrayEvaluators.Construct(compileAll(array.elements()), array);
       case Expr.Subscript(Expr.Parameter(int index, SqlType _), var places, SqlType type)
           when variables != null ->
-          new VariableElement(variables, index, compileAll(places), type);
+          new VariableElement(() -> variables.array(index), compileAll(places), type);
+      case Expr.Subscript(Expr.Parameter(int index, SqlType _), var places, SqlType type)
+          when context.expandedParameter(index) != null ->
+          new VariableElement(() -> context.expandedParameter(index), compileAll(places), type);
       case Expr.Subscript subscript ->
           new ArrayEvaluators.Subscript(
               compile(subscript.array()), compileAll(subscript.indexes()), subscript);

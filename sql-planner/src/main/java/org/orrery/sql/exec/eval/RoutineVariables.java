@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.eval;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.ExpandedArray;
 
 /** The variables of a routine that are an expression's parameters. */
 public interface RoutineVariables {

@@ -5,6 +5,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.sql.exec.ExpandedArray;
 
 /** An array that a routine's variable has, without its elements. */
 record VariableDimensions(RoutineVariables variables, int parameter, Scratch scratch)

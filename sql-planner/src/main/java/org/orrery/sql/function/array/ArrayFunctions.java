@@ -16,6 +16,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayElementWriter;
+import org.orrery.data.type.ArrayPieces;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -182,6 +183,9 @@ public final class ArrayFunctions {
         return;
       }
     }
+    if (valueAt == 0 && ArrayPieces.prepend(type, a[0], (BytesVector) a[1], row, target)) {
+      return;
+    }
     Object value = a[valueAt].get(row);
     if (a[arrayAt].isNull(row)) {
       ArrayElements.store(type, Arrays.asList(value), 1, target, row);
@@ -209,6 +213,10 @@ public final class ArrayFunctions {
   private static void concatenate(Vector[] a, int row, Vector result) {
     if (a[0].isNull(row) || a[1].isNull(row)) {
       result.copyFrom(a[0].isNull(row) ? a[1] : a[0], row, row);
+      return;
+    }
+    if (ArrayPieces.concatenate(
+        (BytesVector) a[0], (BytesVector) a[1], row, (BytesVector) result)) {
       return;
     }
     ArrayValue left = read(a, 0, row);

@@ -3,9 +3,12 @@ package org.orrery.sql.function.array;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
+import org.orrery.data.type.ArrayElementReader;
+import org.orrery.data.type.ArrayPieces;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -35,8 +38,16 @@ public final class ArraySlices {
         given,
         (_, a, selection, count, result) -> {
           var arrays = new SharedArgument<>(0, (values, row) -> ArrayElements.read(values[0], row));
+          SqlType element = Objects.requireNonNull(array.base().element());
+          int last = -1;
           for (int i = 0; i < count; i++) {
-            slice(arrays, a, selection == null ? i : selection[i], given, (BytesVector) result);
+            int row = selection == null ? i : selection[i];
+            if (isNull(a, row, given)) {
+              result.setNull(row);
+            } else if (!copies(element, a, row, last, given, (BytesVector) result)) {
+              slice(arrays, a, row, given, (BytesVector) result);
+            }
+            last = a[0].isNull(row) ? -1 : row;
           }
         });
   }
@@ -66,20 +77,36 @@ public final class ArraySlices {
         new Implementation.Scalar(kernel));
   }
 
+  private static boolean isNull(Vector[] a, int row, List<Boolean> given) {
+    boolean isNull = a[0].isNull(row);
+    for (int i = 0; i < given.size(); i++) {
+      isNull |= given.get(i) && a[i + 1].isNull(row);
+    }
+    return isNull;
+  }
+
+  /** Copies a slice's bytes, unless each of the rows that share an array would search it. */
+  private static boolean copies(
+      SqlType element, Vector[] a, int row, int last, List<Boolean> given, BytesVector result) {
+    var arrays = (BytesVector) a[0];
+    boolean isShared = last >= 0 && arrays.isAt(row, last);
+    return given.size() == 2
+        && (!isShared || ArrayElementReader.isEven(element, arrays, row))
+        && ArrayPieces.slice(
+            element,
+            arrays,
+            row,
+            Objects.requireNonNullElse(limit(a, row, given, 0), Integer.MIN_VALUE),
+            Objects.requireNonNullElse(limit(a, row, given, 1), Integer.MAX_VALUE),
+            result);
+  }
+
   private static void slice(
       SharedArgument<ArrayValue> arrays,
       Vector[] a,
       int row,
       List<Boolean> given,
       BytesVector result) {
-    boolean isNull = a[0].isNull(row);
-    for (int i = 0; i < given.size(); i++) {
-      isNull |= given.get(i) && a[i + 1].isNull(row);
-    }
-    if (isNull) {
-      result.setNull(row);
-      return;
-    }
     ArrayValue array = arrays.of(a, row);
     int dimensions = array.dimensions();
     if (given.size() / 2 > dimensions) {
@@ -94,11 +121,12 @@ public final class ArraySlices {
       Integer low = limit(a, row, given, 2 * d);
       Integer high = limit(a, row, given, 2 * d + 1);
       lows[d] = low == null ? first : Math.max(first, low);
-      sizes[d] = (high == null ? last : Math.min(last, high)) - lows[d] + 1;
-      if (sizes[d] <= 0) {
+      int end = high == null ? last : Math.min(last, high);
+      if (end < lows[d]) {
         ArrayValue.empty(array.elementType()).store(result, row);
         return;
       }
+      sizes[d] = end - lows[d] + 1;
     }
     cut(array, lows, sizes).store(result, row);
   }

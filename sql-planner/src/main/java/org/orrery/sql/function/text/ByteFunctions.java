@@ -41,7 +41,9 @@ public final class ByteFunctions {
 
   private static void bindParts(Bindings to) {
     to.scalar(
-        bytes((a, row) -> rest(bytesAt(a, 0, row), intAt(a, 1, row))),
+        bytes(
+            (a, row) ->
+                part((BytesVector) a[0], row, Math.max(1, intAt(a, 1, row)), Integer.MAX_VALUE)),
         "substr(bytea,int4)",
         "substring(bytea,int4)");
     to.scalar(
@@ -50,7 +52,7 @@ public final class ByteFunctions {
               if (intAt(a, 2, row) < 0) {
                 throw Errors.negativeLength();
               }
-              return part(bytesAt(a, 0, row), intAt(a, 1, row), intAt(a, 2, row));
+              return part((BytesVector) a[0], row, intAt(a, 1, row), intAt(a, 2, row));
             }),
         "substr(bytea,int4,int4)",
         "substring(bytea,int4,int4)");
@@ -82,10 +84,20 @@ public final class ByteFunctions {
   }
 
   /** From a place counted from 1, cut at both ends of the value. */
+  private static byte[] part(BytesVector values, int row, int from, int length) {
+    return part(values.data(), values.offsets()[row], values.lengths()[row], from, length);
+  }
+
   private static byte[] part(byte[] bytes, int from, int length) {
-    long end = Math.min((long) from + length, bytes.length + 1L);
+    return part(bytes, 0, bytes.length, from, length);
+  }
+
+  private static byte[] part(byte[] bytes, int start, int size, int from, int length) {
+    long end = Math.min((long) from + length, size + 1L);
     int first = Math.max(1, from);
-    return first >= end ? new byte[0] : Arrays.copyOfRange(bytes, first - 1, (int) end - 1);
+    return first >= end
+        ? new byte[0]
+        : Arrays.copyOfRange(bytes, start + first - 1, start + (int) end - 1);
   }
 
   private static long position(byte[] bytes, byte[] wanted) {
@@ -140,8 +152,9 @@ public final class ByteFunctions {
     to.scalar(
         Kernels.toLong(
             (_, a, row) -> {
-              byte[] bytes = bytesAt(a, 0, row);
-              return bytes[index(intAt(a, 1, row), bytes.length)] & 0xff;
+              var values = (BytesVector) a[0];
+              int at = index(intAt(a, 1, row), values.lengths()[row]);
+              return values.data()[values.offsets()[row] + at] & 0xff;
             }),
         "get_byte(bytea,int4)");
     to.scalar(
@@ -155,9 +168,10 @@ public final class ByteFunctions {
     to.scalar(
         Kernels.toLong(
             (_, a, row) -> {
-              byte[] bytes = bytesAt(a, 0, row);
+              var values = (BytesVector) a[0];
               long bit = longAt(a, 1, row);
-              return bytes[index(bit, bytes.length * 8L) / 8] >> (bit % 8) & 1;
+              int at = index(bit, values.lengths()[row] * 8L) / 8;
+              return values.data()[values.offsets()[row] + at] >> (bit % 8) & 1;
             }),
         "get_bit(bytea,int8)");
     to.scalar(

@@ -8,7 +8,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
-import org.orrery.sql.exec.eval.ExpandedArray;
+import org.orrery.sql.exec.ExpandedArray;
 import org.orrery.sql.routine.Routines;
 import org.orrery.sql.routine.Row;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Field;

@@ -13,7 +13,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
-import org.orrery.sql.exec.eval.ExpandedArray;
+import org.orrery.sql.exec.ExpandedArray;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.reference.LaterTypes;
 import org.orrery.sql.routine.RoutineCall;

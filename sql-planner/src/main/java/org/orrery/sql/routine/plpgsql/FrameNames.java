@@ -1,6 +1,7 @@
 package org.orrery.sql.routine.plpgsql;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -16,7 +17,10 @@ import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.WatchedCatalog;
-import org.orrery.sql.exec.eval.ExpandedArray;
+import org.orrery.sql.exec.ExpandedArray;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.routine.Row;
 import org.orrery.sql.session.Variables;
@@ -48,6 +52,9 @@ final class FrameNames implements Variables {
   private final List<Relation> tables = new ArrayList<>();
 
   private final List<Held> held = new ArrayList<>();
+
+  /** The parameters of which the plan reads single elements. */
+  private final BitSet subscripted = new BitSet(0);
 
   private final WatchedCatalog catalog;
   private @Nullable Predicate<Catalog> answers;
@@ -218,6 +225,29 @@ final class FrameNames implements Variables {
     for (int i = 0; i < sources.size(); i++) {
       values.add(value(now, i));
     }
+  }
+
+  /** Notes of which parameters a plan reads single elements. */
+  void noteSubscripts(PhysicalPlan plan) {
+    Plans.visitExpressions(
+        plan,
+        node -> {
+          if (node instanceof Expr.Subscript(Expr.Parameter array, var _, var _)) {
+            subscripted.set(array.index());
+          }
+        });
+  }
+
+  /**
+   * The parameters' values for a statement that ends before a variable can change. Arrays of which
+   * it reads elements stay apart, so that a loop over them does not copy or search them each time.
+   */
+  List<@Nullable Object> lentValues(Frame now) {
+    var values = new ArrayList<@Nullable Object>(sources.size());
+    for (int i = 0; i < sources.size(); i++) {
+      values.add(subscripted.get(i) ? array(now, i) : value(now, i));
+    }
+    return values;
   }
 
   /** Whether a parameter is a variable's field, or the {@link Frame#WHOLE} variable. */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.exec.eval.ExpandedArray;
+import org.orrery.sql.exec.ExpandedArray;
 import org.orrery.sql.exec.plan.Expr;
 
 /**

@@ -18,7 +18,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.exec.ExecutionContext;
-import org.orrery.sql.exec.eval.ExpandedArray;
+import org.orrery.sql.exec.ExpandedArray;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
@@ -252,7 +252,7 @@ final class Queries {
         frame
             .session()
             .execution(
-                SqlFragment.parameters(planned, frame),
+                planned.names().lentValues(frame),
                 frame.call().snapshot() == null
                     ? frame.session().snapshot()
                     : planned
@@ -276,7 +276,7 @@ final class Queries {
     long _ =
         run(
             planned.plan(),
-            SqlFragment.parameters(planned, frame),
+            planned.names().lentValues(frame),
             batch -> {
               for (int i = 0; i < batch.size(); i++) {
                 values.add(batch.column(0).get(batch.position(i)));
@@ -370,7 +370,7 @@ final class Queries {
       return command(fragment.statement(), fragment.sql(), given(names));
     }
     SqlFragment.Planned planned = fragment.plan(frame);
-    return collected(planned.plan(), SqlFragment.parameters(planned, frame), rowsMax);
+    return collected(planned.plan(), planned.names().lentValues(frame), rowsMax);
   }
 
   private Result collected(PlannedStatement plan, List<@Nullable Object> parameters, long rowsMax) {

@@ -390,6 +390,7 @@ final class SqlFragment {
     var names = new FrameNames(frame, scope);
     Catalog known = session.catalog();
     PlannedStatement plan = newPlan(session, names);
+    names.noteSubscripts(plan.plan());
     int width = plan.columns() == null ? 0 : plan.columns().size();
     if (kind == Kind.ASSIGNMENT && width != 1) {
       throw OrreryException.of(

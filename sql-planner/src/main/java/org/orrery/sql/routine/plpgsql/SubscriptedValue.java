@@ -13,7 +13,7 @@ import org.orrery.data.type.ArrayElementWriter;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
-import org.orrery.sql.exec.eval.ExpandedArray;
+import org.orrery.sql.exec.ExpandedArray;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.array.SliceAssignment;
 import org.orrery.sql.function.geometry.ShapeSubscripts;

@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.eval;
+package org.orrery.sql.exec;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,8 @@ import org.orrery.sql.function.kernel.Errors;
 
 /**
  * An array that one variable of a routine owns, with its elements apart: reading, replacing and
- * appending one costs the same however many there are. Thread: the session's.
+ * appending one costs the same however many there are. Thread: the session's. While it is a
+ * parameter of a statement, nothing changes it, and all threads of that statement may read it.
  */
 public final class ExpandedArray {
 
@@ -28,7 +29,7 @@ public final class ExpandedArray {
   private int count;
 
   /** The array as {@link ArrayValue} describes; null after a change. */
-  private byte @Nullable [] bytes;
+  private volatile byte @Nullable [] bytes;
 
   /** Takes an array apart; NULL becomes an empty one. */
   public ExpandedArray(SqlType elementType, byte @Nullable [] bytes) {
@@ -69,7 +70,7 @@ public final class ExpandedArray {
   }
 
   /** Stores everything before the elements, which is all that functions of dimensions read. */
-  void storeHeader(BytesVector target, int row) {
+  public void storeHeader(BytesVector target, int row) {
     var header =
         new ArrayValue(elementType, sizes, lowerBounds, Vector.allocate(elementType.kind(), 0));
     var sink = new ByteSink(64);
