@@ -94,3 +94,31 @@ SELECT id, 100 / sum(v) OVER (ORDER BY id ROWS 4 PRECEDING) AS share FROM w ORDE
 --> (id int4, share int8)
 --> 60 | 3
 --> 59 | 3
+
+-- Neighbours in partitions: far away, missing, tied, and of the partition NULL.
+SELECT id, lag(id) OVER x, lag(id, 3) OVER x, lead(id) OVER x FROM w WINDOW x AS (PARTITION BY device ORDER BY id) ORDER BY id DESC LIMIT 5;
+--> (id int4, lag int4, lag int4, lead int4)
+--> 60 | 56 | 48 | NULL
+--> 59 | 55 | 47 | NULL
+--> 58 | 54 | 46 | NULL
+--> 57 | 53 | 45 | NULL
+--> 56 | 52 | 44 | 60
+SELECT id, lead(id, 2) OVER (PARTITION BY id % 50 ORDER BY id), lead(id) OVER (PARTITION BY id % 50 ORDER BY id) FROM w ORDER BY id LIMIT 3 OFFSET 8;
+--> (id int4, lead int4, lead int4)
+--> 9 | NULL | 59
+--> 10 | NULL | 60
+--> 11 | NULL | NULL
+SELECT id, sum(id) OVER (PARTITION BY id % 2 ORDER BY t GROUPS 2 PRECEDING) FROM w ORDER BY t DESC, id LIMIT 5;
+--> (id int4, sum int8)
+--> 17 | 239
+--> 34 | 152
+--> 51 | 239
+--> 60 | 228
+--> 57 | 224
+SELECT id, 6 / (count(*) OVER (PARTITION BY device ORDER BY id ROWS 1 PRECEDING) - 1) FROM w WHERE id > 4 ORDER BY id DESC LIMIT 0;
+--> (id int4, ?column? int8)
+SELECT * FROM (SELECT id, lead(id, 2) OVER (ORDER BY t, id), dense_rank() OVER (ORDER BY t, id) FROM w) x WHERE dense_rank <= 3 ORDER BY id;
+--> (id int4, lead int4, dense_rank int8)
+--> 1 | 3 | 1
+--> 2 | 4 | 2
+--> 3 | 5 | 3

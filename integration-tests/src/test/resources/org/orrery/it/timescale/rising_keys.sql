@@ -91,9 +91,9 @@ ORDER BY place, direction;
 --> sum(value) OVER (ORDER BY time) | ASC | t | t
 --> sum(value) OVER (ORDER BY time) | DESC | t | f
 --> lag(value) OVER (PARTITION BY device ORDER BY time) | ASC | t | t
---> lag(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | f
---> lead(value) OVER (PARTITION BY device ORDER BY time) | ASC | t | f
---> lead(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | f
+--> lag(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | t
+--> lead(value) OVER (PARTITION BY device ORDER BY time) | ASC | t | t
+--> lead(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | t
 
 -- Ties over several rounds, up to infinite times, and row locks.
 INSERT INTO m SELECT time, i, i % 7 FROM unnest('{-infinity, 2009-01-01Z, 2009-01-02Z, 2010-01-01Z, infinity}'::timestamptz[]) time, generate_series(1, 150) i;
@@ -117,3 +117,27 @@ FROM work_of($$SELECT min(time_bucket('1 hour', time)) FROM m WHERE value % 2 = 
   work_of($$SELECT min(time_bucket('1 hour', time)), max(time_bucket('1 hour', time)) FROM m WHERE value % 2 = 2$$, 'm') two;
 --> (answer text, once bool)
 --> {"(,)"} | t
+
+-- Subqueries for each device of a table without an index on it: the newest buckets read one end, and
+-- searches of all rows soon give way to one pass.
+CREATE TABLE n (time timestamptz NOT NULL, device int, value int) WITH (tsdb.hypertable, tsdb.partition_column = 'time', tsdb.columnstore = false);
+INSERT INTO n SELECT timestamptz '2009-11-01 02:50Z' - i * interval '1 minute', i % 20, i % 7 FROM generate_series(0, 49999) i;
+--> 50000 rows
+ANALYZE n;
+TRUNCATE plain;
+INSERT INTO plain SELECT * FROM n;
+--> 50000 rows
+SELECT place, own.answer = other.answer AS right, own.rows_read < most AS few
+FROM (VALUES
+    (1, 3, 50000, $$SELECT time_bucket('1 hour', time), value FROM %s WHERE device = d ORDER BY 1 DESC, 2 LIMIT 4$$),
+    (2, 3, 75000, $$SELECT time::date, value FROM %s WHERE device = d ORDER BY 1, 2 DESC LIMIT 4$$),
+    (3, 3, 50000, $$SELECT time_bucket('1 hour', time), sum(value) FROM %s WHERE device = d GROUP BY 1 ORDER BY 1 DESC LIMIT 3$$),
+    (4, 21, 500000, $$SELECT sum(value) FROM %s WHERE device = d$$)) c (place, devices, most, form),
+  format('SELECT * FROM generate_series(1, %s) d, LATERAL (%s) l ORDER BY 1, l', devices, form) query,
+  work_of(format(query, 'n'), 'n') own, work_of(format(query, 'plain'), 'plain') other
+ORDER BY place;
+--> (place int4, right bool, few bool)
+--> 1 | t | t
+--> 2 | t | t
+--> 3 | t | t
+--> 4 | t | t

@@ -185,14 +185,16 @@ final class LimitedWindows {
     // Without an order all rows are peers.
     boolean needsAll =
         isUnordered && (withPeers || window.calls().stream().anyMatch(LimitedWindows::readsPeers));
-    // The next row of a partition may come at any distance.
-    if (ahead == ALL || needsAll || (ahead > 0 && (withPeers || !window.partition().isEmpty()))) {
+    if (ahead == ALL || needsAll) {
       return null;
+    }
+    if (withPeers || !window.partition().isEmpty()) {
+      return atEnd(window, window.order(), ahead);
     }
     // Ties are peers, which a frame may hold.
     PhysicalPlan sorted =
         isUnordered ? window.input() : new PhysicalPlan.Sort(window.input(), window.order());
-    var read = new PhysicalPlan.Limit(sorted, null, countAnd(ahead), window.order(), isDense);
+    var read = new PhysicalPlan.Limit(sorted, null, countAnd(ahead), window.order());
     var computed =
         new PhysicalPlan.Window(read, window.partition(), window.order(), window.calls());
     // The rows that are read only to be looked at must not take the place of a peer.
@@ -208,18 +210,25 @@ final class LimitedWindows {
     if (keys.isEmpty()
         || !keys.equals(opposite.subList(0, keys.size()))
         || behind == ALL
-        || !window.partition().isEmpty()
         || Plans.hasEffects(window.input())) {
       return null;
     }
-    // Ties count as one row, so a row that is read only to be looked at ties with no wanted row.
+    return atEnd(window, keys, behind);
+  }
+
+  /** A window's first rows by some keys, with their ties, if calls look only so far beyond them. */
+  private PhysicalPlan atEnd(PhysicalPlan.Window window, List<SortKey> keys, long distance) {
     var sorted = new PhysicalPlan.Sort(window.input(), keys);
-    var read = new PhysicalPlan.Limit(sorted, null, countAnd(behind), keys, /* isDense= */ true);
-    var computed = new PhysicalPlan.Window(read, List.of(), window.order(), window.calls());
-    // Such a row has only a part of its frame, and an expression might fail on the result.
-    return behind == 0
+    var neighbours =
+        distance == 0 ? null : new PhysicalPlan.Limit.Neighbours(window.partition(), distance);
+    var read = new PhysicalPlan.Limit(sorted, null, count, keys, isDense, neighbours);
+    var computed =
+        new PhysicalPlan.Window(read, window.partition(), window.order(), window.calls());
+    // A neighbour has only a part of its frame, and an expression might fail on the result.
+    return neighbours == null
         ? computed
-        : new PhysicalPlan.Limit(new PhysicalPlan.Sort(computed, keys), null, count, keys);
+        : new PhysicalPlan.Limit(
+            new PhysicalPlan.Sort(computed, keys), null, count, keys, isDense, null);
   }
 
   private static SortKey opposite(SortKey key) {

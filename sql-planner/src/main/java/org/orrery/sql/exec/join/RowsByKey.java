@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -64,6 +65,9 @@ public final class RowsByKey implements Subplans.Keyed {
 
   private double runs;
 
+  /** How many rows the runs for single keys have looked at. */
+  private long rowsSearched;
+
   /** How many of the next starts are for rows that {@link #find} has counted. */
   private int countedRuns;
 
@@ -113,7 +117,7 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(double count) {
     runs += count;
-    if (!isRead && !isHopeless && runs > 1 && runs * rowsARun > cost) {
+    if (!isRead && !isHopeless && runs > 1 && Math.max(runs * rowsARun, searchCost()) > cost) {
       isRead = readAll();
       isHopeless = !isRead;
       if (isHopeless) {
@@ -121,6 +125,11 @@ public final class RowsByKey implements Subplans.Keyed {
       }
     }
     return isRead;
+  }
+
+  /** No plan tells how many blocks of a hypertable a key's search leaves out; its runs do. */
+  private double searchCost() {
+    return (double) rowsSearched / Plans.SEARCHES_A_TABLE;
   }
 
   @Override
@@ -170,12 +179,22 @@ public final class RowsByKey implements Subplans.Keyed {
 
   /** The rows for the row around that is bound now. */
   public Operator start() {
+    return start(() -> factory.create(plan.each()), UnaryOperator.identity());
+  }
+
+  /**
+   * What is made of these rows.
+   *
+   * @param alone makes it without the rows for all keys
+   * @param ofKept makes it of the rows that are kept for the key
+   */
+  public Operator start(Supplier<Operator> alone, UnaryOperator<Operator> ofKept) {
     int counted = Math.min(1, countedRuns);
     countedRuns -= counted;
-    if (!isReady(1 - counted)) {
-      return factory.create(plan.each());
+    if (isReady(1 - counted)) {
+      return ofKept.apply(new Run(firstOfBoundRow()));
     }
-    return new Run(firstOfBoundRow());
+    return isHopeless ? alone.get() : new Search(alone.get());
   }
 
   private int firstOfBoundRow() {
@@ -348,6 +367,38 @@ public final class RowsByKey implements Subplans.Keyed {
     return count <= numbers.length
         ? numbers
         : Arrays.copyOf(numbers, Math.max(count, numbers.length * 2));
+  }
+
+  /** A run for one key, which counts the rows that its scans look at. */
+  private final class Search implements Operator {
+    private final Operator input;
+
+    Search(Operator input) {
+      this.input = input;
+    }
+
+    @Override
+    public @Nullable Batch next() {
+      long before = factory.context().scannedRows();
+      Batch batch = input.next();
+      rowsSearched += factory.context().scannedRows() - before;
+      return batch;
+    }
+
+    @Override
+    public void readLate() {
+      input.readLate();
+    }
+
+    @Override
+    public boolean rewind() {
+      return input.rewind();
+    }
+
+    @Override
+    public void close() {
+      input.close();
+    }
   }
 
   /** Gives the rows of one key. */

@@ -48,6 +48,7 @@ import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.FunctionScanOperator;
 import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.NeighboursOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
@@ -401,6 +402,9 @@ public final class OperatorFactory implements Operators {
 
   private Operator limit(PhysicalPlan.Limit planned) {
     PhysicalPlan.Limit limit = LimitOperator.steady(planned, expressions);
+    if (limit.neighbours() != null) {
+      return withNeighbours(limit, limit.neighbours());
+    }
     boolean isCounted = limit.fetch() != null && isCounted(limit.input());
     boolean isOverSort =
         isOverSort(limit.input()) && !(isCounted && NeededRows.isTestedInOrder(limit.input()));
@@ -444,6 +448,17 @@ public final class OperatorFactory implements Operators {
     }
     Operator input = isAnyRowEnough(limit) ? anyRow(limit.input()) : create(limit.input());
     return new LimitOperator(input, limit, expressions);
+  }
+
+  private Operator withNeighbours(
+      PhysicalPlan.Limit limit, PhysicalPlan.Limit.Neighbours neighbours) {
+    long rows = LimitOperator.rowsNeeded(limit, expressions);
+    if (rows > SortOperator.TOP_ROWS_MAX) {
+      // The window sorts its rows itself.
+      return create(((PhysicalPlan.Sort) limit.input()).input());
+    }
+    Operator sorted = overSort(limit.input(), sort -> EarlyRows.atLeast(sort, rows, this));
+    return new NeighboursOperator(sorted, limit, neighbours, rows, context);
   }
 
   /** Whether a limit wants one row of a plain table for each outer row. Chunks keep their order. */
@@ -594,7 +609,7 @@ public final class OperatorFactory implements Operators {
       return new TopOperator(create(sort.input()), sort, rows, context, null);
     }
     Operator timed = isComputed ? firstByTime(sort, rows) : null;
-    timed = timed != null ? timed : TopByTime.of(sort, rows, this, each -> topOfAll(each, rows));
+    timed = timed != null ? timed : topByTime(sort, rows);
     if (timed != null) {
       return timed;
     }
@@ -605,6 +620,17 @@ public final class OperatorFactory implements Operators {
     Supplier<Operator> unordered = () -> TopByKeys.of(sort, rows, this);
     Operator ordered = firstInOrder(sort, rows, unordered);
     return ordered == null ? unordered.get() : ordered;
+  }
+
+  /** {@link TopByTime}, also for a key of the row around that has many rows. */
+  private @Nullable Operator topByTime(PhysicalPlan.Sort sort, int rows) {
+    if (!(sort.input() instanceof PhysicalPlan.KeyedRows byKey) || byKey.isListable()) {
+      return TopByTime.of(sort, rows, this, each -> topOfAll(each, rows));
+    }
+    Operator alone = topByTime(new PhysicalPlan.Sort(byKey.each(), sort.keys()), rows);
+    return alone == null
+        ? null
+        : keyed(byKey).start(() -> alone, kept -> new TopOperator(kept, sort, rows, context, null));
   }
 
   /** The first rows of a sort whose keys rise with a hypertable's time; null for other sorts. */

@@ -278,13 +278,16 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
    * @param fetch rows to keep, int8 without inputs; null (also as a value) for all
    * @param tieKeys for WITH TIES the sort keys, else empty
    * @param isDense whether tied rows count as one; then there is no offset
+   * @param neighbours further rows for a window; then the input is a sort by the tie keys, and
+   *     there is no offset
    */
   record Limit(
       PhysicalPlan input,
       @Nullable Expr offset,
       @Nullable Expr fetch,
       List<SortKey> tieKeys,
-      boolean isDense)
+      boolean isDense,
+      @Nullable Neighbours neighbours)
       implements Node {
     public Limit {
       tieKeys = List.copyOf(tieKeys);
@@ -293,8 +296,14 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
     /** A limit that counts each row. */
     public Limit(
         PhysicalPlan input, @Nullable Expr offset, @Nullable Expr fetch, List<SortKey> tieKeys) {
-      this(input, offset, fetch, tieKeys, false);
+      this(input, offset, fetch, tieKeys, false, null);
     }
+
+    /**
+     * For each partition of the kept rows, at least so many of the sets of ties that follow them.
+     * The limit may give any further rows too.
+     */
+    public record Neighbours(List<SortKey> partition, long distance) {}
 
     @Override
     public List<SqlType> types() {

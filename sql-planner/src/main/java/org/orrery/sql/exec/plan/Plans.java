@@ -21,7 +21,7 @@ public final class Plans {
   private static final double ROWS_A_SCAN = 2_000;
 
   /** A table is searched so often in the time of reading it into a hash table. */
-  private static final double SEARCHES_A_TABLE = 4;
+  public static final double SEARCHES_A_TABLE = 4;
 
   /** So many rows go into a hash table while one more key of a list is looked up. */
   private static final double ROWS_A_LISTED_KEY = 64;

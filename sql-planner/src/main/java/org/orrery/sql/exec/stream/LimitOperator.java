@@ -64,7 +64,8 @@ public final class LimitOperator implements Operator {
         new Expr.Constant(offset, BuiltinTypes.INT8),
         limit.fetch() == null ? null : new Expr.Constant(fetch, BuiltinTypes.INT8),
         limit.tieKeys(),
-        limit.isDense());
+        limit.isDense(),
+        limit.neighbours());
   }
 
   private static boolean isSteady(@Nullable Expr count) {
