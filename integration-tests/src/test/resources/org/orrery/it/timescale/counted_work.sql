@@ -731,3 +731,15 @@ SELECT sum((SELECT count(*) FROM unnest(ARRAY[g, g + 1]) u JOIN (SELECT id, unne
   WHERE r::oid > 0)) FROM generate_series(1, 120) g;
 --> (sum numeric)
 --> 240
+-- Partitions are read once also where no equality ties them to the outer row.
+SELECT answer, scans < 5 AS few FROM unnest(ARRAY[
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM visits v WHERE v.id > 990 AND v.parent BETWEEN p.id AND p.id + 1)',
+  'SELECT count(*) FROM parents p WHERE NOT EXISTS (SELECT FROM visits v WHERE v.parent > p.id)',
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM visits v WHERE v.parent::text::int = p.id)',
+  'SELECT count(*) FROM parents p WHERE p.id IN (SELECT parent FROM visits v WHERE v.id > 850 + p.up)'
+  ]) query, work_of(query, 'late_visits');
+--> (answer text, few bool)
+--> {(10)} | t
+--> {(102)} | t
+--> {(199)} | t
+--> {(99)} | t

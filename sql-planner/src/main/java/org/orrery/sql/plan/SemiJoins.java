@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
@@ -256,16 +257,17 @@ final class SemiJoins {
 
   /**
    * Lets a join with a large table become look-ups if its outer rows prove to be few. A join by
-   * keys alone hands them to its scan, and ends when each has a partner.
+   * keys alone hands them to its scan, and ends when each has a partner. Null for a union whose
+   * rows are looked up, because its join reads all of them even for a few first results.
    */
-  private Lowered orRowByRow(
+  private @Nullable Lowered orRowByRow(
       Lowered joined, RexNode conjunct, SubqueryJoin inner, Lowered input, PhysicalPlan rows) {
     double rowCount = context.estimates().rowsTested(rows);
     if (!(joined.plan() instanceof PhysicalPlan.HashJoin join)
         || join.residual() == null
         || join.ifFew() != null
         || rowCount < LookupLoops.JOINED_ROWS_MIN
-        || Pipelines.scan(rows) == null
+        || !hasOnlyScans(rows, _ -> true)
         || Plans.hasSubqueries(rows)
         || inner.conditions().stream().anyMatch(SubqueryFinder::hasSubquery)) {
       return joined;
@@ -279,16 +281,31 @@ final class SemiJoins {
       return joined;
     }
     Expr test = expressions.over(List.of(input.plan())).lower(exists, input::column);
-    return Exprs.has(test, SemiJoins::isLookedUp)
-        ? joined.over(join.with(new FewOuterRows.Tested(test, LookupLoops.lookupsMax(rowCount))))
-        : joined;
+    if (!Exprs.has(test, SemiJoins::isLookedUp)) {
+      return joined;
+    }
+    return Pipelines.scan(rows) == null
+        ? null
+        : joined.over(join.with(new FewOuterRows.Tested(test, LookupLoops.lookupsMax(rowCount))));
   }
 
-  /** Whether an expression is a subquery whose conditions on the outer row one index answers. */
+  /** Whether an expression is a subquery whose rows an index or a choice of partitions finds. */
   private static boolean isLookedUp(Expr node) {
-    PhysicalPlan.TableScan scan =
-        node instanceof Expr.Subquery subquery ? Pipelines.scan(subquery.plan()) : null;
-    return scan != null && LookupLoops.isAnswered(scan);
+    return node instanceof Expr.Subquery subquery
+        && (hasOnlyScans(subquery.plan(), LookupLoops::isAnswered)
+            || Plans.has(
+                subquery.plan(),
+                each -> each instanceof PhysicalPlan.Append parts && parts.choice() != null));
+  }
+
+  /** Whether a plan filters and projects one such scan, or a union of them, as partitions are. */
+  private static boolean hasOnlyScans(PhysicalPlan plan, Predicate<PhysicalPlan.TableScan> test) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> test.test(scan);
+      case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.Append _ ->
+          Plans.inputs(plan).stream().allMatch(input -> hasOnlyScans(input, test));
+      default -> false;
+    };
   }
 
   /** Whether an index finds the rows of a key, of which the first decides an EXISTS. */

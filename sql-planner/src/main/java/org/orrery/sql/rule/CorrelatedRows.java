@@ -207,7 +207,10 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     return ScanOrder.isKept(left) && (left == right || (left.isInteger() && right.isInteger()));
   }
 
-  /** The branches' conditions as they are, or else with the compared values as further columns. */
+  /**
+   * The branches' conditions as they are, or with the compared values as further columns where only
+   * that gives them a key.
+   */
   private static @Nullable CorrelatedRows union(LogicalUnion union, int correlation) {
     var branches = new ArrayList<CorrelatedRows>();
     for (RelNode each : union.getInputs()) {
@@ -219,20 +222,22 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     }
     int width = union.getRowType().getFieldCount();
     CorrelatedRows plain = united(union, branches, width, correlation);
-    if (plain != null) {
+    if (plain != null && plain.conditions.stream().anyMatch(each -> isOfColumn(each, width))) {
       return plain;
     }
     for (int i = 0; i < branches.size(); i++) {
       CorrelatedRows branch = branches.get(i).withKeys(union.getInput(i), correlation);
       if (branch == null) {
-        return null;
+        return plain;
       }
       branches.set(i, branch);
     }
-    return united(union, branches, width + branches.getFirst().conditions.size(), correlation);
+    CorrelatedRows keyed =
+        united(union, branches, width + branches.getFirst().conditions.size(), correlation);
+    return keyed == null ? plain : keyed;
   }
 
-  /** Equalities that every branch has, and in UNION ALL other conditions beside them. */
+  /** Equalities that every branch has, and in UNION ALL any conditions. */
   private static @Nullable CorrelatedRows united(
       LogicalUnion union, List<CorrelatedRows> branches, int width, int correlation) {
     List<RexNode> common = branches.getFirst().conditions;
@@ -245,9 +250,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
       }
     }
     List<RelNode> inputs = branches.stream().map(CorrelatedRows::rows).toList();
-    long equalities =
-        common.stream().filter(each -> isOfColumn(each, ImmutableBitSet.range(width))).count();
-    return equalities == common.size() || (union.all && equalities > 0)
+    return union.all || common.stream().allMatch(each -> isOfColumn(each, width))
         ? new CorrelatedRows(union.copy(union.getTraitSet(), inputs), common)
         : null;
   }
@@ -256,6 +259,10 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     return rows.getRowType().getFieldList().stream()
         .map(field -> PgRelType.typeOf(field.getType()))
         .toList();
+  }
+
+  private static boolean isOfColumn(RexNode condition, int width) {
+    return isOfColumn(condition, ImmutableBitSet.range(width));
   }
 
   /** Whether a condition says that one of some columns is equal to a value of the outer row. */
