@@ -33,3 +33,7 @@ SELECT l @> l, l @> (l || 0), l @> (l || NULL::int), l <@ (NULL::int || l) FROM 
 SELECT array_agg(split_part('aaaxaa', 'aa', n) ORDER BY n) FROM unnest(ARRAY[-2147483647, -4, -3, -2, -1, 1, 2, 3, 4, 2147483647]) n;
 --> (array_agg _text)
 --> {"","","",ax,"","",ax,"","",""}
+-- A start far from the lower bound.
+SELECT array_position('{1,3}'::int[], 3, -2147483648), array_position('[-2:-1]={1,3}'::int[], 3, 2147483647);
+--> (array_position int4, array_position int4)
+--> 2 | NULL

@@ -468,7 +468,7 @@ public final class ArrayFunctions {
       throw OrreryException.of(
           SqlState.NULL_VALUE_NOT_ALLOWED, "initial position must not be null");
     }
-    int from = hasStart ? intAt(a, 2, row) - low : 0;
+    int from = hasStart ? Math.clamp((long) intAt(a, 2, row) - low, 0, array.count()) : 0;
     int index = indexOf(array, a[1], row, from);
     result.set(row, index < 0 ? null : (Long) (long) (index + low));
   }
