@@ -44,13 +44,26 @@ final class KeeperDesk {
 
   byte[] read(Span span) throws IOException {
     Path path = span.stub().file();
-    if (files.find(path) == null || files.isAway(path)) {
+    KeptFile kept = files.find(path);
+    if (kept == null || kept.away() != null) {
       throw new IOException("it has no copy");
     }
     if (span.offset() < 0 || span.bytes() <= 0 || span.bytes() > KeeperMessages.READ_BYTES_MAX) {
       throw new IOException("no such bytes are shared");
     }
-    try (StoredFile file = files.disk().open(path, FileStore.Mode.READ)) {
+    try {
+      return bytesOf(span);
+    } catch (IOException e) {
+      // The reader turns to another node and meets no damage, so only this node can notice it.
+      if (files.stays(kept)) {
+        verify(kept);
+      }
+      throw e;
+    }
+  }
+
+  private byte[] bytesOf(Span span) throws IOException {
+    try (StoredFile file = files.disk().open(span.stub().file(), FileStore.Mode.READ)) {
       var bytes = new byte[span.bytes()];
       if (!Fingerprint.of(file).equals(span.stub().print())
           || file.read(span.offset(), ByteBuffer.wrap(bytes)) != bytes.length) {

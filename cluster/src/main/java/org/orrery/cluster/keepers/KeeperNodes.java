@@ -32,7 +32,9 @@ public interface KeeperNodes {
   /** The names of all members. */
   List<String> members();
 
-  /** Whether a member is known not to answer. Only the leader knows. */
+  /**
+   * Whether a member is known not to answer. The leader knows by heartbeats, others by their calls.
+   */
   boolean isSilent(String node);
 
   /** Whether this node leads. */

@@ -212,7 +212,7 @@ public final class ClusterMember implements AutoCloseable {
         applier.isStalled(), freeBytes, volumeBytes, options.version(), keeping.isLacking());
     RaftView view = raft.view();
     List<NodeStatus> all = view.isElected() ? raft.statuses() : List.of();
-    nodes.setStatuses(all);
+    nodes.watch(all);
     if (view.isElected()) {
       room = DiskRoom.of(all, volumeBytes);
       if (applier.isStalled()) {

@@ -27,7 +27,7 @@ final class MemberNodes implements KeeperNodes {
 
   private final Ballot identity;
   private final RaftNode raft;
-  private final NodeCalls calls;
+  private final WatchedCalls calls;
   private final Clock clock;
   private final Scheduler scheduler;
 
@@ -44,7 +44,7 @@ final class MemberNodes implements KeeperNodes {
   MemberNodes(Ballot identity, RaftNode raft, NodeCalls calls, Clock clock, Scheduler scheduler) {
     this.identity = identity;
     this.raft = raft;
-    this.calls = calls;
+    this.calls = new WatchedCalls(calls, this::isSilent, clock);
     this.clock = clock;
     this.scheduler = scheduler;
   }
@@ -53,15 +53,24 @@ final class MemberNodes implements KeeperNodes {
     applier = next;
   }
 
-  /** Notes how the members are, as a leader knows them; none on a follower. */
-  void setStatuses(List<NodeStatus> all) {
+  /**
+   * Gives up waiting for members that are lost. One thread, several times a second.
+   *
+   * @param all how the members are, as a leader knows them; none on a follower
+   */
+  void watch(List<NodeStatus> all) {
     statuses = all;
+    calls.watch();
   }
 
   @Override
   public boolean isSilent(String node) {
-    return statuses.stream()
-        .anyMatch(each -> each.name().equals(node) && each.state() == NodeStatus.State.UNREACHABLE);
+    for (NodeStatus each : statuses) {
+      if (each.name().equals(node)) {
+        return each.state() == NodeStatus.State.UNREACHABLE;
+      }
+    }
+    return calls.wasLost(node);
   }
 
   void setListed(Members members) {

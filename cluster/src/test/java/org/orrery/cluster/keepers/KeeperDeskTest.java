@@ -338,6 +338,19 @@ class KeeperDeskTest {
   }
 
   @Test
+  void aKeeperThatCannotGiveItsCopyToAReaderRepairsIt() throws IOException {
+    at("x").work();
+    assertThat(at("a").disk.delete(FILE)).isTrue();
+    at("b").disk.flipBit(FILE, 8L * (CONTENT.length - 60));
+
+    assertThat(AtomicFiles.read(at("x").keeping.readOnlyFiles(), FILE)).isEqualTo(CONTENT);
+    at("a").work();
+    at("b").work();
+
+    assertThat(holders()).containsExactly("a", "b", "y");
+  }
+
+  @Test
   void aFileWhoseCopiesAreAllDamagedIsLost() {
     at("x").work();
     List.of("a", "b", "y").forEach(name -> at(name).disk.flipBit(FILE, 8L * CONTENT.length / 2));

@@ -23,6 +23,7 @@ import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.cluster.keepers.ForgedReports;
 import org.orrery.cluster.keepers.Homecoming;
+import org.orrery.cluster.keepers.Keeping;
 import org.orrery.cluster.keepers.KeptFiles;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
@@ -31,6 +32,7 @@ import org.orrery.cluster.replica.SimCluster.Node;
 import org.orrery.storage.api.cluster.ChunkPlacement.Rule;
 import org.orrery.storage.api.cluster.NodeStatus;
 import org.orrery.storage.api.cluster.NodeStatus.State;
+import org.orrery.storage.chunk.container.SegmentFiles;
 
 /**
  * Whole members keep, move and give up segments through faults, in simulated time. {@code
@@ -240,6 +242,32 @@ class KeepingSimulationTest {
           time.sleep(8_000 * MILLI);
           for (String name : List.of("a", "b", "c")) {
             shelves.requireAll(shelves.cluster().node(name).disk());
+          }
+        });
+  }
+
+  @Test
+  void aKeeperThatHangsDoesNotKeepOthersFromFetching() {
+    simulate(
+        SEED,
+        Shelves::new,
+        5,
+        (shelves, time) -> {
+          settle(shelves);
+          SimCluster cluster = shelves.cluster();
+          cluster.wires().hangCallsTo("e");
+          // Nodes b and c now have copies to give up, which e would have to confirm.
+          shelves.setRule(0, new Rule(3, Set.of("a", "d", "e"), Set.of()));
+          time.sleep(9_000 * MILLI);
+          shelves.setRule(1, new Rule(4, Set.of("a", "b", "c", "d"), Set.of()));
+          time.sleep(4_000 * MILLI);
+
+          for (String name : List.of("a", "b", "c", "d")) {
+            Keeping keeping = cluster.node(name).member().keeping();
+            assertThat(keeping.files().list(Shelves.DIRECTORY))
+                .filteredOn(file -> shelves.tableOf(SegmentFiles.chunkOf(file.toString())) == 1)
+                .isNotEmpty()
+                .noneMatch(file -> keeping.files().isAway(Shelves.DIRECTORY.resolve(file)));
           }
         });
   }

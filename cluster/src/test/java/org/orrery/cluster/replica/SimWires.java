@@ -29,6 +29,8 @@ final class SimWires {
   private final Map<String, Plug> plugs = new HashMap<>();
   private final Set<List<String>> cut = new HashSet<>();
 
+  private final Set<String> hung = new HashSet<>();
+
   /** When the last message on each way arrives. */
   private final Map<List<String>, Long> arrivals = new HashMap<>();
 
@@ -44,12 +46,18 @@ final class SimWires {
     cut.add(List.of(from, to));
   }
 
+  /** Calls to a node get neither an answer nor a refusal, so they last until their deadlines. */
+  void hangCallsTo(String node) {
+    hung.add(node);
+  }
+
   void roughen() {
     isRough = true;
   }
 
   void mend() {
     cut.clear();
+    hung.clear();
     isRough = false;
   }
 
@@ -145,11 +153,15 @@ final class SimWires {
 
     private byte[] carry(Peer peer, Service service, byte[] request) throws IOException {
       time.pause(20 * MILLI);
+      if (hung.contains(peer.name())) {
+        time.sleep(service.deadlineMillis() * MILLI);
+        throw new IOException("no answer in time");
+      }
       Plug target = plugs.get(peer.name());
       if (!isIn() || target == null || cut.contains(List.of(name, peer.name()))) {
         throw new IOException("no answer");
       }
-      return target.member().answer(service, request);
+      return service == Service.DESCRIBE ? new byte[0] : target.member().answer(service, request);
     }
   }
 }
