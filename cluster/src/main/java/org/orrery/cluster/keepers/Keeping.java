@@ -3,6 +3,7 @@ package org.orrery.cluster.keepers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -17,6 +18,7 @@ import org.orrery.cluster.keepers.KeeperMessages.Question;
 import org.orrery.cluster.keepers.KeeperMessages.Span;
 import org.orrery.storage.api.cluster.ChunkPlacement;
 import org.orrery.storage.api.cluster.EverywherePlacement;
+import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.AtomicFiles;
 
 /** This node's part in the keeping of chunks; puts the package together. Safe for all threads. */
@@ -151,6 +153,20 @@ public final class Keeping implements ChunkPlacement {
         throw e;
       }
       return false;
+    }
+  }
+
+  /**
+   * No node has given a sound copy of a damaged segment: checks that it may be given up as lost.
+   *
+   * @param unanswered the nodes that have not said what they have, each with the reason
+   * @throws OrreryException {@code 58030} when one of them is a keeper, and so may have a copy
+   */
+  public void requireAnswered(Path path, Map<String, String> unanswered) {
+    KeeperSet assignment = placement.of(SegmentFiles.chunkOf(path.getFileName().toString()));
+    List<String> keepers = assignment == null ? nodes.members() : assignment.keepers();
+    if (keepers.stream().anyMatch(unanswered::containsKey)) {
+      throw AtomicFiles.error("repair", reads.unreachable(path, unanswered));
     }
   }
 

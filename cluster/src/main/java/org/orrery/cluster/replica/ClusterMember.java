@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.orrery.base.error.OrreryException;
@@ -370,20 +372,24 @@ public final class ClusterMember implements AutoCloseable {
       if (files.isAway(file)) {
         return keeping.repair(file);
       }
+      Map<String, String> unanswered = new TreeMap<>();
       for (NodeStatus node : raft.statuses()) {
-        boolean isOther = !node.name().equals(identity.self().name());
+        if (node.name().equals(identity.self().name())) {
+          continue;
+        }
         try {
-          if (isOther
-              && node.state() != NodeStatus.State.UNREACHABLE
-              && raft.confirm(term)
-              && restoreFrom(new Peer(node.name(), node.address()), file, bytes, crc)) {
+          if (node.state() == NodeStatus.State.UNREACHABLE || !raft.confirm(term)) {
+            unanswered.put(node.name(), "it was not asked");
+          } else if (restoreFrom(new Peer(node.name(), node.address()), file, bytes, crc)) {
             LOG.warn("cluster.file_restored file={} from={}", file, node.name());
             return true;
           }
         } catch (IOException | OrreryException e) {
           LOG.warn("cluster.file_not_restored file={} from={}", file, node.name(), e);
+          unanswered.put(node.name(), String.valueOf(e.getMessage()));
         }
       }
+      keeping.requireAnswered(file, unanswered);
       return false;
     }
   }

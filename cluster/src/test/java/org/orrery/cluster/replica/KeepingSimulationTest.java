@@ -12,10 +12,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.sim.FaultPlan.Kind;
@@ -269,6 +272,37 @@ class KeepingSimulationTest {
                 .isNotEmpty()
                 .noneMatch(file -> keeping.files().isAway(Shelves.DIRECTORY.resolve(file)));
           }
+        });
+  }
+
+  @Test
+  void theLeadersDamagedCopyIsNotLostWhileAKeeperIsDown() {
+    simulate(
+        SEED,
+        Shelves::new,
+        3,
+        (shelves, time) -> {
+          settle(shelves);
+          SimCluster cluster = shelves.cluster();
+          FileStore files = cluster.node("a").member().files(1);
+          Path path = Shelves.DIRECTORY.resolve(files.list(Shelves.DIRECTORY).getFirst());
+          byte[] sound = cluster.node("a").disk().content(path);
+          var crc = new CRC32C();
+          crc.update(sound);
+          BooleanSupplier repair = () -> files.restore(path, sound.length, (int) crc.getValue());
+          cluster.node("a").disk().flipBit(path, 4L * sound.length);
+          cluster.node("b").disk().flipBit(path, 4L * sound.length);
+          cluster.node("c").cutPower(true);
+
+          assertThatThrownBy(repair::getAsBoolean).matches(DiskErrors::isUnreachable);
+
+          cluster.node("c").start();
+          cluster.await("a whole cluster", cluster::isWhole);
+          assertThat(repair.getAsBoolean()).isTrue();
+          assertThat(cluster.node("a").disk().content(path)).isEqualTo(sound);
+
+          cluster.nodes().forEach(node -> node.disk().flipBit(path, 4L * sound.length + 1));
+          assertThat(repair.getAsBoolean()).as("all copies are damaged").isFalse();
         });
   }
 

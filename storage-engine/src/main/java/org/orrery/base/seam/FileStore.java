@@ -57,8 +57,8 @@ public interface FileStore {
    * @param bytes the length, and
    * @param crc the CRC-32C of the sound file
    * @return false when no sound copy is at hand
-   * @throws org.orrery.base.error.OrreryException {@code 58030} when the file is away, and a node
-   *     that does not answer may have a sound copy
+   * @throws org.orrery.base.error.OrreryException {@code 58030} when a node that does not answer
+   *     may have a sound copy
    */
   default boolean restore(Path file, long bytes, int crc) {
     return false;
