@@ -209,21 +209,27 @@ final class PlacementFile {
     } finally {
       lock.unlock();
     }
-    if (present != 0) {
-      try (StoredFile file = shared.open(path, FileStore.Mode.WRITE)) {
-        file.write(at, record(present, changed));
-        file.sync();
-        // A sync returns before the file here is changed, and closing hides the end of the term.
-        long _ = file.length();
-      }
-    } else {
-      Map<Long, KeeperSet> all = new HashMap<>(assignments);
-      changed.forEach((chunkId, assignment) -> put(all, chunkId, assignment));
-      long next = rng.nextLong() | 1;
-      ByteBuffer record = record(next, all);
-      ByteBuffer content = ByteBuffer.allocate(Long.BYTES + record.remaining());
-      AtomicFiles.replace(shared, path, content.putLong(next).put(record).flip());
+    if (present == 0) {
+      writeAnew(shared, changed, rng);
+      return;
     }
+    try (StoredFile file = shared.open(path, FileStore.Mode.WRITE)) {
+      file.write(at, record(present, changed));
+      file.sync();
+      // A sync returns before the file here is changed, and closing hides the end of the term.
+      long _ = file.length();
+    }
+    refresh();
+  }
+
+  /** As {@link #write}, but replaces the file, and so any node's damaged one. */
+  void writeAnew(FileStore shared, Map<Long, KeeperSet> changed, Rng rng) throws IOException {
+    Map<Long, KeeperSet> all = new HashMap<>(assignments);
+    changed.forEach((chunkId, assignment) -> put(all, chunkId, assignment));
+    long next = rng.nextLong() | 1;
+    ByteBuffer record = record(next, all);
+    ByteBuffer content = ByteBuffer.allocate(Long.BYTES + record.remaining());
+    AtomicFiles.replace(shared, path, content.putLong(next).put(record).flip());
     refresh();
   }
 }

@@ -86,6 +86,13 @@ public final class Placer implements Runnable {
   @GuardedBy("lock")
   private long reviewNanos;
 
+  /**
+   * Whether a node may have started since the placement was written anew. If it has met damage in
+   * its file, it reads nothing that is appended: it fetches all chunks, and confirms none.
+   */
+  @GuardedBy("lock")
+  private boolean isRenewalDue = true;
+
   Placer(
       Term term,
       PlacedTables tables,
@@ -159,10 +166,15 @@ public final class Placer implements Runnable {
         var _ = plan.place(++lastChunkId);
       }
       Map<Long, KeeperSet> changes = plan.beginWrite();
-      if (!changes.isEmpty()) {
+      boolean isRenewed = isRenewalDue && !placement.chunkIds().isEmpty();
+      // One try, or a full volume would refuse the short appends too.
+      isRenewalDue = false;
+      if (isRenewed) {
+        placement.writeAnew(term.files(), changes, rng);
+      } else if (!changes.isEmpty()) {
         placement.write(term.files(), changes, rng);
-        plan.written(changes);
       }
+      plan.written(changes);
     } catch (IOException e) {
       throw term.isOver() ? term.deposed() : AtomicFiles.error("write", e);
     } finally {
@@ -186,6 +198,7 @@ public final class Placer implements Runnable {
   private Standing standing(NodeStatus node) {
     boolean isSilent = node.state() == NodeStatus.State.UNREACHABLE;
     long now = clock.nanos();
+    isRenewalDue |= !isSilent && silentSince.containsKey(node.name());
     Long since =
         silentSince.compute(
             node.name(), (_, known) -> isSilent ? Objects.requireNonNullElse(known, now) : null);

@@ -307,6 +307,29 @@ class KeepingSimulationTest {
   }
 
   @Test
+  void aNodeThatStartsWithADamagedPlacementGetsASoundOne() {
+    simulate(
+        SEED,
+        Shelves::new,
+        4,
+        (shelves, time) -> {
+          settle(shelves);
+          SimCluster cluster = shelves.cluster();
+          cluster.rest();
+          cluster.node("d").cutPower(true);
+          cluster.node("d").disk().flipBit(Keeping.PLACEMENT, 8L * 20);
+          time.sleep(1_800 * MILLI);
+
+          settle(shelves);
+          time.sleep(3_000 * MILLI);
+
+          assertThat(cluster.node("d").disk().content(Keeping.PLACEMENT))
+              .isEqualTo(cluster.node("a").disk().content(Keeping.PLACEMENT));
+          settle(shelves);
+        });
+  }
+
+  @Test
   void aFullNodeThatIsElectedGivesWayToOneThatLacksSegments() {
     var isFetching = new AtomicBoolean(true);
     simulate(
