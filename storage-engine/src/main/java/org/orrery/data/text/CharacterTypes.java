@@ -1,5 +1,8 @@
 package org.orrery.data.text;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -10,12 +13,20 @@ import org.orrery.data.form.Typmods;
 /** Lengths of UTF-8 text in characters, as varchar(n), char(n) and name count and cut them. */
 public final class CharacterTypes {
 
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
+
   private CharacterTypes() {}
 
   /** Characters (code points) of UTF-8 text. */
   public static int characters(byte[] text, int offset, int length) {
     int count = 0;
-    for (int at = offset; at < offset + length; at++) {
+    int at = offset;
+    for (; at <= offset + length - Long.BYTES; at += Long.BYTES) {
+      count += charactersOfWord(text, at);
+    }
+    for (; at < offset + length; at++) {
       if ((text[at] & 0xc0) != 0x80) {
         count++;
       }
@@ -29,12 +40,23 @@ public final class CharacterTypes {
       return length;
     }
     int count = 0;
-    for (int at = offset; at < offset + length; at++) {
+    int at = offset;
+    while (count <= characters - Long.BYTES && at <= offset + length - Long.BYTES) {
+      count += charactersOfWord(text, at);
+      at += Long.BYTES;
+    }
+    for (; at < offset + length; at++) {
       if ((text[at] & 0xc0) != 0x80 && count++ == characters) {
         return at - offset;
       }
     }
     return length;
+  }
+
+  /** How many characters begin in eight bytes: all other bytes begin with the bits 10. */
+  private static int charactersOfWord(byte[] text, int at) {
+    long word = (long) WORDS.get(text, at);
+    return Long.BYTES - Long.bitCount(word & ~(word << 1) & HIGH_BITS);
   }
 
   /** The largest length of at most {@code bytesMax} bytes that ends between characters. */

@@ -97,24 +97,6 @@ public final class BitFunctions {
 
   private static void bindParts(Bindings to) {
     to.scalar(
-        Kernels.toText(
-            (_, a, row) -> TextFunctions.substring(textAt(a, 0, row), intAt(a, 1, row), null)),
-        "substring(bit,int4)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) ->
-                TextFunctions.substring(textAt(a, 0, row), intAt(a, 1, row), longAt(a, 2, row))),
-        "substring(bit,int4,int4)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) -> {
-              String put = textAt(a, 1, row);
-              long length = a.length > 3 ? longAt(a, 3, row) : put.length();
-              return TextFunctions.overlay(textAt(a, 0, row), put, intAt(a, 2, row), length);
-            }),
-        "overlay(bit,bit,int4)",
-        "overlay(bit,bit,int4,int4)");
-    to.scalar(
         Kernels.toLong(
             (_, a, row) -> {
               String bits = textAt(a, 0, row);

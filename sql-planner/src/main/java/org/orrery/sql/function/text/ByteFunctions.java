@@ -101,12 +101,7 @@ public final class ByteFunctions {
   }
 
   private static long position(byte[] bytes, byte[] wanted) {
-    for (int at = 0; at + wanted.length <= bytes.length; at++) {
-      if (Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length)) {
-        return at + 1L;
-      }
-    }
-    return 0;
+    return ByteSearch.find(bytes, 0, bytes.length, wanted, 0, wanted.length) + 1L;
   }
 
   private static byte[] rest(byte[] bytes, int from) {

@@ -6,7 +6,6 @@ import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
 import java.util.function.IntUnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
@@ -16,7 +15,6 @@ import org.orrery.data.form.QuotedNames;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** String functions that work on characters; positions count code points from 1. */
@@ -30,8 +28,8 @@ public final class TextFunctions {
   public static void bind(Bindings to) {
     bindLengths(to);
     bindCases(to);
-    bindParts(to);
-    bindTrims(to);
+    TextParts.bind(to);
+    bindPadding(to);
     bindReplacements(to);
     bindCodes(to);
     bindConcatenation(to);
@@ -140,131 +138,11 @@ public final class TextFunctions {
     return result.toString();
   }
 
-  private static void bindParts(Bindings to) {
-    ScalarKernel from =
-        Kernels.toText((_, a, row) -> substring(textAt(a, 0, row), intAt(a, 1, row), null));
-    to.scalar(from, "substr(text,int4)", "substring(text,int4)");
-    ScalarKernel fromFor =
-        Kernels.toText(
-            (_, a, row) -> substring(textAt(a, 0, row), intAt(a, 1, row), longAt(a, 2, row)));
-    to.scalar(fromFor, "substr(text,int4,int4)", "substring(text,int4,int4)");
-    to.scalar(
-        Kernels.toText((_, a, row) -> left(textAt(a, 0, row), intAt(a, 1, row))),
-        "left(text,int4)");
-    to.scalar(
-        Kernels.toText((_, a, row) -> right(textAt(a, 0, row), intAt(a, 1, row))),
-        "right(text,int4)");
-    to.scalar(
-        Kernels.toLong(
-            (_, a, row) -> {
-              String text = textAt(a, 0, row);
-              int at = text.indexOf(textAt(a, 1, row));
-              return at < 0 ? 0 : text.codePointCount(0, at) + 1;
-            }),
-        "strpos(text,text)",
-        "position(text,text)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) -> splitPart(textAt(a, 0, row), textAt(a, 1, row), intAt(a, 2, row))),
-        "split_part(text,text,int4)");
-    to.scalar(
-        Kernels.test((_, a, row) -> textAt(a, 0, row).startsWith(textAt(a, 1, row))),
-        "starts_with(text,text)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) ->
-                overlay(textAt(a, 0, row), textAt(a, 1, row), intAt(a, 2, row), longAt(a, 3, row))),
-        "overlay(text,text,int4,int4)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) -> {
-              String put = textAt(a, 1, row);
-              return overlay(textAt(a, 0, row), put, intAt(a, 2, row), codePoints(put));
-            }),
-        "overlay(text,text,int4)");
+  private static String firstCharacters(String text, int count) {
+    return text.substring(0, text.offsetByCodePoints(0, count));
   }
 
-  static String substring(String text, int start, @Nullable Long length) {
-    int count = codePoints(text);
-    long end = length == null ? count + 1L : (long) start + length;
-    if (length != null && length < 0) {
-      throw Errors.negativeLength();
-    }
-    long first = Math.max(1, start);
-    long last = Math.min(count + 1L, end);
-    return last <= first ? "" : slice(text, (int) first - 1, (int) last - 1);
-  }
-
-  /** Code points from {@code from} to before {@code to}. */
-  private static String slice(String text, int from, int to) {
-    int begin = text.offsetByCodePoints(0, from);
-    return text.substring(begin, text.offsetByCodePoints(begin, to - from));
-  }
-
-  private static String left(String text, int count) {
-    int total = codePoints(text);
-    return slice(text, 0, Math.max(0, Math.min(total, count < 0 ? total + count : count)));
-  }
-
-  private static String right(String text, int count) {
-    int total = codePoints(text);
-    int from =
-        count < 0 ? (int) Math.min(total, Math.abs((long) count)) : Math.max(0, total - count);
-    return slice(text, from, total);
-  }
-
-  private static String splitPart(String text, String separator, int field) {
-    if (field == 0) {
-      throw Errors.invalidParameter("field position must not be zero");
-    }
-    if (separator.isEmpty()) {
-      return field == 1 || field == -1 ? text : "";
-    }
-    int index = field - 1;
-    if (field < 0) {
-      // Separators are found from the left, also where they overlap.
-      index = field + 1;
-      for (int at = text.indexOf(separator);
-          at >= 0;
-          at = text.indexOf(separator, at + separator.length())) {
-        index++;
-      }
-    }
-    int start = 0;
-    for (int i = 0; i < index; i++) {
-      int at = text.indexOf(separator, start);
-      if (at < 0) {
-        return "";
-      }
-      start = at + separator.length();
-    }
-    int end = text.indexOf(separator, start);
-    return index < 0 ? "" : text.substring(start, end < 0 ? text.length() : end);
-  }
-
-  static String overlay(String text, String put, int start, long length) {
-    if (start <= 0) {
-      throw Errors.negativeLength();
-    }
-    long after = start + length;
-    if (after > Integer.MAX_VALUE) {
-      throw Errors.outOfRange("integer");
-    }
-    return substring(text, 1, start - 1L) + put + substring(text, (int) after, null);
-  }
-
-  private static void bindTrims(Bindings to) {
-    for (String[] names : new String[][] {{"btrim", "b"}, {"ltrim", "l"}, {"rtrim", "r"}}) {
-      boolean isLeft = !names[1].equals("r");
-      boolean isRight = !names[1].equals("l");
-      to.scalar(
-          Kernels.toText((_, a, row) -> trim(textAt(a, 0, row), " ", isLeft, isRight)),
-          names[0] + "(text)");
-      to.scalar(
-          Kernels.toText(
-              (_, a, row) -> trim(textAt(a, 0, row), textAt(a, 1, row), isLeft, isRight)),
-          names[0] + "(text,text)");
-    }
+  private static void bindPadding(Bindings to) {
     to.scalar(
         Kernels.toText((_, a, row) -> pad(textAt(a, 0, row), intAt(a, 1, row), " ", true)),
         "lpad(text,int4)");
@@ -281,24 +159,12 @@ public final class TextFunctions {
         "rpad(text,int4,text)");
   }
 
-  private static String trim(String text, String set, boolean isLeft, boolean isRight) {
-    int start = 0;
-    int end = text.length();
-    while (isLeft && start < end && set.indexOf(text.codePointAt(start)) >= 0) {
-      start += Character.charCount(text.codePointAt(start));
-    }
-    while (isRight && start < end && set.indexOf(text.codePointBefore(end)) >= 0) {
-      end -= Character.charCount(text.codePointBefore(end));
-    }
-    return text.substring(start, end);
-  }
-
   private static String pad(String text, int length, String fill, boolean isLeft) {
     int wanted = Math.max(0, length);
     checkLength(wanted);
     int present = codePoints(text);
     if (wanted <= present || fill.isEmpty()) {
-      return slice(text, 0, Math.min(wanted, present));
+      return firstCharacters(text, Math.min(wanted, present));
     }
     int missing = wanted - present;
     int fillLength = codePoints(fill);
@@ -306,7 +172,8 @@ public final class TextFunctions {
     return HeapGuard.allocate(
         4L * wanted,
         () -> {
-          String padding = fill.repeat(missing / fillLength) + slice(fill, 0, missing % fillLength);
+          String padding =
+              fill.repeat(missing / fillLength) + firstCharacters(fill, missing % fillLength);
           return isLeft ? padding + text : text + padding;
         });
   }
@@ -381,13 +248,6 @@ public final class TextFunctions {
   }
 
   private static void bindCodes(Bindings to) {
-    to.scalar(
-        Kernels.toLong(
-            (_, a, row) -> {
-              String text = textAt(a, 0, row);
-              return text.isEmpty() ? 0 : text.codePointAt(0);
-            }),
-        "ascii(text)");
     to.scalar(Kernels.toText((_, a, row) -> character(intAt(a, 0, row))), "chr(int4)");
     to.scalar(Kernels.toText((_, a, row) -> Integer.toHexString(intAt(a, 0, row))), "to_hex(int4)");
     to.scalar(Kernels.toText((_, a, row) -> Long.toHexString(longAt(a, 0, row))), "to_hex(int8)");
