@@ -200,14 +200,17 @@ final class SqlBody implements RoutineBody {
     }
     // PostgreSQL meets the errors of a single statement when it tries to inline the function.
     boolean mayInline =
-        parts.size() == 1
-            && !routine.returnsSet()
-            && !routine.isProcedure()
-            && !routine.isSecurityDefiner()
-            && routine.settings().isEmpty()
-            && routine.returnType() != BuiltinTypes.RECORD
-            && parts.getFirst().statement() instanceof SelectStatement;
+        isPlainQuery() && !routine.returnsSet() && routine.returnType() != BuiltinTypes.RECORD;
     return name + (mayInline ? " during inlining" : " during startup");
+  }
+
+  /** Whether the body is one query that could stand in the place of a call. */
+  private boolean isPlainQuery() {
+    return parts.size() == 1
+        && !routine.isProcedure()
+        && !routine.isSecurityDefiner()
+        && routine.settings().isEmpty()
+        && parts.getFirst().statement() instanceof SelectStatement;
   }
 
   @SuppressWarnings("ReferenceEquality") // A plan that is kept is the same object.
@@ -236,7 +239,10 @@ final class SqlBody implements RoutineBody {
     PlannedStatement plan =
         part.plan()
             .of(isFirst && statement instanceof SelectStatement query ? query.first(1) : statement);
-    call.requireAllowed(plan);
+    // PostgreSQL inlines such a function in FROM, where it may then lock rows.
+    if (plan.isWriting() || !routine.returnsSet() || routine.isStrict() || !isPlainQuery()) {
+      call.requireAllowed(plan);
+    }
     boolean isWhole = output != null && isWhole(plan, call.result());
     isPlanned[0] = true;
     session.authorize(plan);

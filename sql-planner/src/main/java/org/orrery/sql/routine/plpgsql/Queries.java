@@ -242,9 +242,11 @@ final class Queries {
   /** An expression that may run statements, which PostgreSQL runs as a query if it has one. */
   private @Nullable Object called(
       SqlFragment fragment, SqlFragment.Planned planned, Expr expression) {
-    return planned.isSimple()
-        ? evaluate(planned, expression)
-        : Routines.of(frame.session()).at(fragment::place, () -> evaluate(planned, expression));
+    if (planned.isSimple()) {
+      return evaluate(planned, expression);
+    }
+    frame.call().requireAllowed(planned.plan());
+    return Routines.of(frame.session()).at(fragment::place, () -> evaluate(planned, expression));
   }
 
   private @Nullable Object evaluate(SqlFragment.Planned planned, Expr expression) {
