@@ -141,3 +141,32 @@ SELECT * FROM narrowed ORDER BY t;
 --> (t int4, c text)
 --> 1 | a
 --> 11 | b
+
+-- An open cursor keeps its rows when chunks go, also one whose calls have effects.
+CREATE TABLE walked (t int PRIMARY KEY, v int) WITH (tsdb.hypertable, tsdb.partition_column = 't', tsdb.chunk_interval = 1500, tsdb.columnstore = false);
+CREATE SEQUENCE steps;
+CREATE FUNCTION rows_despite(query text, command text) RETURNS int LANGUAGE plpgsql AS $$
+DECLARE c refcursor; r record; n int := 0; chunks regclass[];
+BEGIN
+  INSERT INTO walked SELECT g, 1 FROM generate_series(0, 5999) g;
+  chunks := ARRAY(SELECT show_chunks('walked'));
+  OPEN c NO SCROLL FOR EXECUTE query;
+  LOOP
+    FETCH c INTO r;
+    EXIT WHEN NOT FOUND;
+    IF n = 0 THEN EXECUTE format(command, chunks[3], chunks[4]); END IF;
+    n := n + coalesce(r.v, 0);
+  END LOOP;
+  RAISE 'undone';
+EXCEPTION WHEN raise_exception THEN RETURN n;
+END $$;
+SELECT rows_despite('SELECT v FROM walked', command) AS scanned,
+       rows_despite('SELECT v FROM walked ORDER BY t', command) AS ordered,
+       rows_despite('SELECT (SELECT v FROM walked WHERE t = g), nextval(''steps'') FROM generate_series(0, 5999, 100) g', command) AS counting
+FROM unnest(ARRAY['SELECT drop_chunks(''walked'', 6000)', 'DROP TABLE %s', 'TRUNCATE %s', 'CALL detach_chunk(%L)', 'CALL merge_chunks(%L, %L)']) command;
+--> (scanned int4, ordered int4, counting int4)
+--> 6000 | 6000 | 60
+--> 6000 | 6000 | 60
+--> 6000 | 6000 | 60
+--> 6000 | 6000 | 60
+--> 6000 | 6000 | 60

@@ -214,31 +214,40 @@ final class Portals {
    * rollback to a savepoint would undo them for good.
    */
   void beforeWrite() {
-    if (!hasUnreadRows()) {
+    keepUnread(query -> !query.bearsWrites());
+  }
+
+  /** The same for all queries of a hypertable: no snapshot hides a change of its chunks. */
+  void beforeChunksChange(int tableOid) {
+    keepUnread(query -> query.readsChunksOf(tableOid) || !query.bearsWrites());
+  }
+
+  private void keepUnread(Predicate<QueryExecution> isExposed) {
+    if (!hasUnreadRows(isExposed)) {
       return;
     }
     for (Bound bound : bounds()) {
-      if (hasUnreadRows(bound.portal())) {
+      if (hasUnreadRows(bound.portal(), isExposed)) {
         keep(bound.portal(), bound.roleOid());
       }
     }
   }
 
-  private boolean hasUnreadRows() {
+  private boolean hasUnreadRows(Predicate<QueryExecution> isExposed) {
     for (Bound bound : byName.values()) {
-      if (hasUnreadRows(bound.portal())) {
+      if (hasUnreadRows(bound.portal(), isExposed)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean hasUnreadRows(Portal portal) {
+  private static boolean hasUnreadRows(Portal portal, Predicate<QueryExecution> isExposed) {
     return portal.execution() instanceof QueryExecution query
         && query.isQuery()
         && !portal.isDone()
         && !portal.isGiving()
-        && !query.bearsWrites();
+        && isExposed.test(query);
   }
 
   private void keep(Portal portal, int roleOid) {

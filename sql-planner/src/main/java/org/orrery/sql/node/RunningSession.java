@@ -591,6 +591,11 @@ final class RunningSession implements SessionAccess {
   }
 
   @Override
+  public void beforeChunksChange(int tableOid) {
+    session.portals().beforeChunksChange(tableOid);
+  }
+
+  @Override
   public int processId() {
     return session.client().processId();
   }

@@ -124,6 +124,9 @@ public interface TransactionAccess extends SessionInfo {
    */
   void beforeRun(PlannedStatement plan);
 
+  /** Keeps open cursors from seeing that a command removes, empties or replaces chunks. */
+  void beforeChunksChange(int tableOid);
+
   /**
    * Locks a relation until the transaction ends. The catalog may have changed when the call
    * returns.
@@ -229,7 +232,9 @@ public interface TransactionAccess extends SessionInfo {
    * Locks a chunk that is to be dropped or emptied until the transaction ends. Waits for sessions
    * that have named the chunk or write to its rows; throws as {@link #lock}.
    */
-  default void lockChunk(long chunkId) {
+  default void lockChunk(ChunkRelation chunk) {
+    beforeChunksChange(chunk.table().oid());
+    long chunkId = chunk.info().chunkId();
     LockTag relation = lockTag(catalog().chunkOid(chunkId));
     locks().acquire(relation, LockMode.ACCESS_EXCLUSIVE, Scope.TRANSACTION, true);
     locks().acquire(new LockTag.Chunk(chunkId), LockMode.ACCESS_EXCLUSIVE, Scope.TRANSACTION, true);

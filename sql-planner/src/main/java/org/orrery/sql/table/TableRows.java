@@ -175,7 +175,7 @@ public final class TableRows {
    * allow, once its writers have ended. No trigger of the table fires: one could keep a row.
    */
   public static void delete(SessionAccess session, ChunkRelation chunk) {
-    session.lockChunk(chunk.info().chunkId());
+    session.lockChunk(chunk);
     Statement delete =
         PgParser.parse("DELETE FROM " + chunk.qualifiedName()).getFirst().statement();
     PlannedStatement plan = session.plan((PreparableStatement) delete, List.of(), RowReader.SERVER);

@@ -7,6 +7,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.plan.Exprs;
@@ -131,6 +132,16 @@ public final class QueryExecution implements Execution {
   /** Whether the rows that are left may be computed after the transaction has written. */
   public boolean bearsWrites() {
     return !isDone && operator().bearsWrites();
+  }
+
+  /** Whether it names a hypertable or one of its chunks. */
+  public boolean readsChunksOf(int tableOid) {
+    return planned.uses(tableOid)
+        || planned.dependencies().stream()
+            .anyMatch(
+                each ->
+                    each.relation() instanceof ChunkRelation chunk
+                        && chunk.table().oid() == tableOid);
   }
 
   private void sendRuleRows(ExecutionContext last) {

@@ -108,6 +108,7 @@ public final class ChunkAttachment {
     lockReferenced(hypertable);
     ChunkRelation chunk = Hypertables.chunk(session, oid);
     PendingWork.requireUnwritten(session, hypertable, "detach a chunk of");
+    session.beforeChunksChange(hypertable.oid());
     TableEntry made = tableLike(chunk);
     TableRows.copy(session, chunk, made);
     session.transaction().bequeath(chunk.table().storageId(), made.storageId(), false);
@@ -266,6 +267,7 @@ public final class ChunkAttachment {
   @CanIgnoreReturnValue
   public ChunkRelation attach(ChunkCreation ranges, TableEntry table) {
     PendingWork.requireUnwritten(session, table, "attach");
+    session.beforeChunksChange(ranges.table().oid());
     requireColumns(table, ranges.table());
     if (session.catalog().rowSecurity(table.oid()) != null) {
       throw OrreryException.notSupported(

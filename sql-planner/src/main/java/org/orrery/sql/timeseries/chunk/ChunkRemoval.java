@@ -34,7 +34,7 @@ public final class ChunkRemoval {
   public static void drop(SessionAccess session, List<ChunkRelation> chunks) {
     for (ChunkRelation chunk : chunks) {
       ChunkFreezing.requireThawed(chunk, "drop_chunk");
-      session.lockChunk(chunk.info().chunkId());
+      session.lockChunk(chunk);
     }
     requireUnneeded(session, chunks);
     releaseKeys(session, chunks, List.of());
@@ -85,7 +85,7 @@ public final class ChunkRemoval {
 
   /** Adds to a change the end of a chunk and its entries, whatever becomes of its rows. */
   public static void remove(SessionAccess session, ChunkRelation chunk, CatalogChange change) {
-    session.lockChunk(chunk.info().chunkId());
+    session.lockChunk(chunk);
 
     change.dropChunk(chunk.info().chunkId());
   }

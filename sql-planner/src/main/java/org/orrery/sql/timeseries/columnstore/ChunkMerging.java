@@ -220,6 +220,7 @@ public final class ChunkMerging {
   /** The chunk's hypertable, which no other transaction uses until the transaction ends. */
   private TableEntry locked(ChunkRelation chunk, String verb) {
     PendingWork.requireUnwritten(session, chunk.table(), verb);
+    session.beforeChunksChange(chunk.table().oid());
     Hypertables.locked(
         session, Integer.toUnsignedLong(chunk.table().oid()), LockMode.ACCESS_EXCLUSIVE);
     return Hypertables.hypertable(session, Integer.toUnsignedLong(chunk.table().oid()));
