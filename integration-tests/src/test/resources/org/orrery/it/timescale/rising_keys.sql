@@ -74,7 +74,7 @@ SELECT queries, wrong FROM compared;
 --> 77 | null
 ROLLBACK;
 
--- Windows in the opposite order, and with partitions.
+-- Windows in the opposite order, and with partitions. The table is too small for a search of neighbours.
 SELECT call, direction, own.answer = other.answer AS right, own.rows_read < 5000 AS few
 FROM unnest(ARRAY['lag(value, 2) OVER (ORDER BY time)', 'sum(value) OVER (ORDER BY time ROWS 3 PRECEDING)',
     'sum(value) OVER (ORDER BY time)', 'lag(value) OVER (PARTITION BY device ORDER BY time)',
@@ -91,8 +91,8 @@ ORDER BY place, direction;
 --> sum(value) OVER (ORDER BY time) | ASC | t | t
 --> sum(value) OVER (ORDER BY time) | DESC | t | f
 --> lag(value) OVER (PARTITION BY device ORDER BY time) | ASC | t | t
---> lag(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | t
---> lead(value) OVER (PARTITION BY device ORDER BY time) | ASC | t | t
+--> lag(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | f
+--> lead(value) OVER (PARTITION BY device ORDER BY time) | ASC | t | f
 --> lead(value) OVER (PARTITION BY device ORDER BY time) | DESC | t | t
 
 -- Ties over several rounds, up to infinite times, and row locks.
@@ -129,15 +129,28 @@ INSERT INTO plain SELECT * FROM n;
 --> 50000 rows
 SELECT place, own.answer = other.answer AS right, own.rows_read < most AS few
 FROM (VALUES
-    (1, 3, 50000, $$SELECT time_bucket('1 hour', time), value FROM %s WHERE device = d ORDER BY 1 DESC, 2 LIMIT 4$$),
-    (2, 3, 75000, $$SELECT time::date, value FROM %s WHERE device = d ORDER BY 1, 2 DESC LIMIT 4$$),
-    (3, 3, 50000, $$SELECT time_bucket('1 hour', time), sum(value) FROM %s WHERE device = d GROUP BY 1 ORDER BY 1 DESC LIMIT 3$$),
-    (4, 21, 500000, $$SELECT sum(value) FROM %s WHERE device = d$$)) c (place, devices, most, form),
+    (1, 3, 50000, $$SELECT time_bucket('1 hour', time), sum(value) FROM %s WHERE device = d GROUP BY 1 ORDER BY 1 DESC LIMIT 3$$),
+    (2, 21, 500000, $$SELECT sum(value) FROM %s WHERE device = d$$)) c (place, devices, most, form),
   format('SELECT * FROM generate_series(1, %s) d, LATERAL (%s) l ORDER BY 1, l', devices, form) query,
   work_of(format(query, 'n'), 'n') own, work_of(format(query, 'plain'), 'plain') other
 ORDER BY place;
 --> (place int4, right bool, few bool)
 --> 1 | t | t
 --> 2 | t | t
---> 3 | t | t
---> 4 | t | t
+
+-- Neighbours that are near, and that a new device or partitions of one row lack.
+INSERT INTO n VALUES ('2009-11-01 02:49:30Z', 99, NULL);
+--> 1 rows
+INSERT INTO plain VALUES ('2009-11-01 02:49:30Z', 99, NULL);
+--> 1 rows
+SELECT part, own.answer = other.answer AS right, own.rows_read < 25000 AS few
+FROM unnest(ARRAY['value % 2 = 0 OR value IS NULL', 'nullif(device % 99, 0)', 'device', 'time']) WITH ORDINALITY c (part, place),
+  format('time, lag(time, 2) OVER (PARTITION BY %s ORDER BY time)', part) calls,
+  work_of(format('SELECT %s FROM n ORDER BY time DESC, 2 LIMIT 9', calls), 'n') own,
+  work_of(format('WITH w AS MATERIALIZED (SELECT %s FROM plain) SELECT * FROM w ORDER BY time DESC LIMIT 9', calls), 'plain') other
+ORDER BY place;
+--> (part text, right bool, few bool)
+--> value % 2 = 0 OR value IS NULL | t | t
+--> nullif(device % 99, 0) | t | t
+--> device | t | f
+--> time | t | f

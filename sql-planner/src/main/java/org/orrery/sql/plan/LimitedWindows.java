@@ -13,6 +13,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.plan.WindowCall;
 import org.orrery.sql.exec.plan.WindowFrame;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.ScalarKernel;
@@ -170,15 +171,15 @@ final class LimitedWindows {
             limited(below, order.stream().map(key -> moved(key, outputs)).toList());
         yield input == null ? null : new PhysicalPlan.Project(input, outputs);
       }
-      case PhysicalPlan.Window window when suits(window, order) ->
-          first(window, wantsPeers || order.size() > window.order().size());
+      case PhysicalPlan.Window window when suits(window, order) -> first(window, order);
       case PhysicalPlan.Window window -> last(window, order);
       default -> null;
     };
   }
 
   /** The first rows of a window; null when they depend on all rows. */
-  private @Nullable PhysicalPlan first(PhysicalPlan.Window window, boolean withPeers) {
+  private @Nullable PhysicalPlan first(PhysicalPlan.Window window, List<SortKey> order) {
+    boolean withPeers = wantsPeers || order.size() > window.order().size();
     long ahead =
         window.calls().stream().mapToLong(call -> rowsAhead(call, window.input())).max().orElse(0);
     boolean isUnordered = window.order().isEmpty();
@@ -189,7 +190,7 @@ final class LimitedWindows {
       return null;
     }
     if (withPeers || !window.partition().isEmpty()) {
-      return atEnd(window, window.order(), ahead);
+      return atEnd(window, window.order(), ahead, order);
     }
     // Ties are peers, which a frame may hold.
     PhysicalPlan sorted =
@@ -213,22 +214,37 @@ final class LimitedWindows {
         || Plans.hasEffects(window.input())) {
       return null;
     }
-    return atEnd(window, keys, behind);
+    return atEnd(window, keys, behind, order);
   }
 
   /** A window's first rows by some keys, with their ties, if calls look only so far beyond them. */
-  private PhysicalPlan atEnd(PhysicalPlan.Window window, List<SortKey> keys, long distance) {
+  private @Nullable PhysicalPlan atEnd(
+      PhysicalPlan.Window window, List<SortKey> keys, long distance, List<SortKey> order) {
     var sorted = new PhysicalPlan.Sort(window.input(), keys);
-    var neighbours =
-        distance == 0 ? null : new PhysicalPlan.Limit.Neighbours(window.partition(), distance);
-    var read = new PhysicalPlan.Limit(sorted, null, count, keys, isDense, neighbours);
-    var computed =
-        new PhysicalPlan.Window(read, window.partition(), window.order(), window.calls());
-    // A neighbour has only a part of its frame, and an expression might fail on the result.
-    return neighbours == null
-        ? computed
-        : new PhysicalPlan.Limit(
-            new PhysicalPlan.Sort(computed, keys), null, count, keys, isDense, null);
+    if (distance == 0) {
+      return over(window, new PhysicalPlan.Limit(sorted, null, count, keys, isDense, null));
+    }
+    // A neighbour has only a part of its frame, and an expression might fail on the result: a
+    // second limit drops it.
+    if (window.partition().isEmpty()) {
+      // Ties count as one row, so a neighbour ties with no wanted row.
+      var read = new PhysicalPlan.Limit(sorted, null, countAnd(distance), keys, true, null);
+      var computed = new PhysicalPlan.Sort(over(window, read), keys);
+      return new PhysicalPlan.Limit(computed, null, count, keys, isDense, null);
+    }
+    // The window may get all rows. A limit with ties would sort these again.
+    if (Pipelines.scan(window.input()) == null
+        || order.stream().anyMatch(key -> key.column() < 0)) {
+      return null;
+    }
+    var neighbours = new PhysicalPlan.Limit.Neighbours(window.partition(), distance);
+    var read = new PhysicalPlan.Limit(sorted, null, count, keys, false, neighbours);
+    return new PhysicalPlan.Limit(
+        new PhysicalPlan.Sort(over(window, read), order), null, count, List.of());
+  }
+
+  private static PhysicalPlan over(PhysicalPlan.Window window, PhysicalPlan input) {
+    return new PhysicalPlan.Window(input, window.partition(), window.order(), window.calls());
   }
 
   private static SortKey opposite(SortKey key) {

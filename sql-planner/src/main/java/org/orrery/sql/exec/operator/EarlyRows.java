@@ -59,12 +59,6 @@ final class EarlyRows implements Operator {
     return of(sort, CURSOR_ROWS, true, factory);
   }
 
-  /** The rows, of which so many are read, and then any number. */
-  static Operator atLeast(PhysicalPlan.Sort sort, long rowsNeeded, OperatorFactory factory) {
-    Operator ordered = OrderedScanOperator.atLeast(sort, rowsNeeded, factory);
-    return ordered == null ? withoutIndex(sort, rowsNeeded, factory) : ordered;
-  }
-
   /** The rows, of which at least so many are read. */
   static Operator of(PhysicalPlan.Sort sort, long rowsNeeded, OperatorFactory factory) {
     return rowsNeeded > Batch.ROWS_MAX - SPARE_ROWS

@@ -48,7 +48,6 @@ import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.FunctionScanOperator;
 import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
-import org.orrery.sql.exec.stream.NeighboursOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
@@ -87,9 +86,8 @@ public final class OperatorFactory implements Operators {
   /** By the node itself, with the rows that each has read for all outer rows. */
   private final IdentityHashMap<PhysicalPlan.KeyedRows, RowsByKey> keyed = new IdentityHashMap<>(1);
 
-  /** By the node itself: for how many runs in a row no index has given a sort's first rows. */
-  private final IdentityHashMap<PhysicalPlan.Sort, Integer> missesInOrder =
-      new IdentityHashMap<>(1);
+  /** By the node itself: for how many runs in a row no index or try has given the first rows. */
+  private final IdentityHashMap<PhysicalPlan, Integer> misses = new IdentityHashMap<>(1);
 
   /** Shared queries that are computed as far as they are read, by the numbers of their spools. */
   private final Map<Integer, SharedRows> shared = new HashMap<>();
@@ -403,7 +401,7 @@ public final class OperatorFactory implements Operators {
   private Operator limit(PhysicalPlan.Limit planned) {
     PhysicalPlan.Limit limit = LimitOperator.steady(planned, expressions);
     if (limit.neighbours() != null) {
-      return withNeighbours(limit, limit.neighbours());
+      return new NeighboursOperator(limit, limit.neighbours(), this);
     }
     boolean isCounted = limit.fetch() != null && isCounted(limit.input());
     boolean isOverSort =
@@ -448,17 +446,6 @@ public final class OperatorFactory implements Operators {
     }
     Operator input = isAnyRowEnough(limit) ? anyRow(limit.input()) : create(limit.input());
     return new LimitOperator(input, limit, expressions);
-  }
-
-  private Operator withNeighbours(
-      PhysicalPlan.Limit limit, PhysicalPlan.Limit.Neighbours neighbours) {
-    long rows = LimitOperator.rowsNeeded(limit, expressions);
-    if (rows > SortOperator.TOP_ROWS_MAX) {
-      // The window sorts its rows itself.
-      return create(((PhysicalPlan.Sort) limit.input()).input());
-    }
-    Operator sorted = overSort(limit.input(), sort -> EarlyRows.atLeast(sort, rows, this));
-    return new NeighboursOperator(sorted, limit, neighbours, rows, context);
   }
 
   /** Whether a limit wants one row of a plain table for each outer row. Chunks keep their order. */
@@ -600,7 +587,8 @@ public final class OperatorFactory implements Operators {
     return ordered == null ? EarlyRows.of(sort, rowsNeeded, this) : ordered;
   }
 
-  private Operator topOfSort(PhysicalPlan.Sort sort, int rows) {
+  /** The first rows of a sort, which more may follow. */
+  Operator topOfSort(PhysicalPlan.Sort sort, int rows) {
     // No index has the order of a value that is computed, such as a distance from the row around.
     boolean isComputed =
         !sort.keys().isEmpty()
@@ -627,10 +615,24 @@ public final class OperatorFactory implements Operators {
     if (!(sort.input() instanceof PhysicalPlan.KeyedRows byKey) || byKey.isListable()) {
       return TopByTime.of(sort, rows, this, each -> topOfAll(each, rows));
     }
-    Operator alone = topByTime(new PhysicalPlan.Sort(byKey.each(), sort.keys()), rows);
-    return alone == null
-        ? null
-        : keyed(byKey).start(() -> alone, kept -> new TopOperator(kept, sort, rows, context, null));
+    int missed = missesBefore(byKey);
+    if (missed < 0) {
+      return null;
+    }
+    // A miss unless a try finds the rows.
+    misses.put(byKey, missed + 1);
+    var each = new PhysicalPlan.Sort(byKey.each(), sort.keys());
+    Operator alone =
+        TopByTime.of(each, rows, this, all -> afterMiss(byKey, missed, topOfAll(all, rows)));
+    if (alone == null) {
+      return null;
+    }
+    Supplier<Operator> tried =
+        () -> {
+          misses.remove(byKey);
+          return alone;
+        };
+    return keyed(byKey).start(tried, kept -> new TopOperator(kept, sort, rows, context, null));
   }
 
   /** The first rows of a sort whose keys rise with a hypertable's time; null for other sorts. */
@@ -641,21 +643,28 @@ public final class OperatorFactory implements Operators {
 
   /** {@link OrderedScanOperator#first}; also null where that has given up in the last runs. */
   @Nullable Operator firstInOrder(PhysicalPlan.Sort sort, int rows, Supplier<Operator> unordered) {
-    int misses = missesInOrder.getOrDefault(sort, 0);
-    // After each miss in a row, twice as many runs go without the index.
-    if (Integer.bitCount(misses) > 1) {
-      missesInOrder.put(sort, misses + 1);
-      return null;
+    int missed = missesBefore(sort);
+    return missed < 0
+        ? null
+        : OrderedScanOperator.first(
+            sort, rows, this, () -> afterMiss(sort, missed, unordered.get()));
+  }
+
+  /** For how many runs a plan's short way has not served; -1 if this run does not try it. */
+  private int missesBefore(PhysicalPlan plan) {
+    int missed = misses.getOrDefault(plan, 0);
+    // After each miss in a row, twice as many runs go without a try.
+    if (Integer.bitCount(missed) > 1) {
+      misses.put(plan, missed + 1);
+      return -1;
     }
-    missesInOrder.remove(sort);
-    return OrderedScanOperator.first(
-        sort,
-        rows,
-        this,
-        () -> {
-          missesInOrder.put(sort, misses + 1);
-          return unordered.get();
-        });
+    misses.remove(plan);
+    return missed;
+  }
+
+  private Operator afterMiss(PhysicalPlan plan, int missed, Operator instead) {
+    misses.put(plan, missed + 1);
+    return instead;
   }
 
   /** The first rows of a sort, found without an index. */

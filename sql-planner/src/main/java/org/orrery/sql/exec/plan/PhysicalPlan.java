@@ -301,7 +301,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
 
     /**
      * For each partition of the kept rows, at least so many of the sets of ties that follow them.
-     * The limit may give any further rows too.
+     * The limit may give all rows instead, in any order.
      */
     public record Neighbours(List<SortKey> partition, long distance) {}
 

@@ -14,7 +14,6 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -141,13 +140,7 @@ public final class OrderedScanOperator implements Operator {
 
   /** All rows of a sort for a cursor, which may read few or all; null when no index helps. */
   public static @Nullable Operator ofCursor(PhysicalPlan.Sort sort, Operators factory) {
-    return atLeast(sort, CURSOR_ROWS, factory);
-  }
-
-  /** The same for a reader that reads so many rows, and then any number. */
-  public static @Nullable Operator atLeast(
-      PhysicalPlan.Sort sort, long rowsNeeded, Operators factory) {
-    return of(sort, rowsNeeded, Demand.ANY, factory, () -> sorted(sort, factory));
+    return of(sort, CURSOR_ROWS, Demand.ANY, factory, () -> sorted(sort, factory));
   }
 
   /** All rows of a sort, found without an index. */
@@ -264,9 +257,7 @@ public final class OrderedScanOperator implements Operator {
     rows = new RowStore(types);
     ready = null;
     closeGroup();
-    if (demand == Demand.ANY
-        && Plans.has(
-            sort, node -> node instanceof PhysicalPlan.TableScan scan && scan.withRowIds())) {
+    if (demand == Demand.ANY) {
       factory.context().forgetNamings();
     }
     instead = rowsGiven == 0 ? whole.get() : behind(sort, rowsGiven, factory);

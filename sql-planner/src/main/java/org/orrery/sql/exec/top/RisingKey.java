@@ -9,7 +9,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
-import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Interval;
 import org.orrery.data.LongVector;
@@ -18,7 +17,6 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.PlanMeasures;
-import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.fragment.ScanSpread;
@@ -30,7 +28,6 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.sort.ValueOrder;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.time.InverseEdge.Unit;
@@ -48,9 +45,6 @@ final class RisingKey {
 
   /** A quotient of numerics has 16 digits or more, so its first 40 bits are in order. */
   private static final int QUOTIENT_BITS = 40;
-
-  /** How many times {@link #behindKeyOf} tries together, each twice as far as the last. */
-  private static final int STEPS_AT_ONCE = 8;
 
   private static final Pattern SCALING =
       Pattern.compile("(?:numeric_|float8|int[248]{1,2})(mul|div)");
@@ -394,64 +388,13 @@ final class RisingKey {
     return margin;
   }
 
-  /** Whether the scan looks values up, which costs nearly as much for a short time as for all. */
-  boolean looksUp() {
-    return scan.bounds().stream()
-        .anyMatch(
-            each -> each.comparison() == Comparison.EQUAL || each.comparison() == Comparison.ANY);
-  }
-
-  /**
-   * A time in one direction from another whose key comes later in that direction, at most twice as
-   * far as the nearest such time; null when none is found.
-   */
-  @Nullable Long behindKeyOf(long time, boolean isDescending, ValueOrder order) {
-    // Times that are far away may have no key, so the near ones are tried alone first.
-    for (int bits = 0; bits < Long.SIZE - STEPS_AT_ONCE; bits += STEPS_AT_ONCE) {
-      var times = new long[STEPS_AT_ONCE + 1];
-      times[0] = time;
-      for (int i = 1; i < times.length; i++) {
-        long step = 1L << (bits + i - 1);
-        times[i] = isDescending ? time - step : time + step;
-      }
-      Vector keys = times[STEPS_AT_ONCE] < time == isDescending ? of(times) : null;
-      if (keys == null) {
-        return null;
-      }
-      for (int i = 1; i < times.length; i++) {
-        int compared = order.compare(keys, i, keys, 0);
-        if (isDescending ? compared < 0 : compared > 0) {
-          return times[i];
-        }
-      }
-    }
-    return null;
-  }
-
-  /**
-   * The keys of some times; null if they are NULL or one has none, as at the end of a type's range.
-   * The error comes again if a row has such a time.
-   */
-  @Nullable Vector of(long... times) {
+  /** The keys of some times; fails as a row of such a time would. */
+  Vector of(long... times) {
     var values = new LongVector(times.length);
     System.arraycopy(times, 0, values.values(), 0, times.length);
-    try {
-      Vector keys =
-          factory
-              .expressions()
-              .compile(over(new Expr.Input(0, scan.columnTypes().get(timeColumn))))
-              .evaluate(new Batch(new Vector[] {values}, times.length), null, times.length);
-      for (int i = 0; i < times.length; i++) {
-        if (keys.isNull(i)) {
-          return null;
-        }
-      }
-      return keys;
-    } catch (OrreryException e) {
-      if (!ValueErrors.isOfValue(e)) {
-        throw e;
-      }
-      return null;
-    }
+    return factory
+        .expressions()
+        .compile(over(new Expr.Input(0, scan.columnTypes().get(timeColumn))))
+        .evaluate(new Batch(new Vector[] {values}, times.length), null, times.length);
   }
 }

@@ -16,15 +16,13 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.sort.ValueOrder;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 
 /**
  * The first rows of a hypertable in a sort by {@link RisingKey}s alone, found in the order of the
  * time. If the keys never fall, the first rows by time are the answer. Otherwise only the rows
- * within the keys' margin of them can be better, and a second pass reads these. With other keys
- * behind the first one, that pass also reads all rows that have the first key of the last row.
+ * within the keys' margin of them can be better, and a second pass reads these.
  */
 public final class TimeOrder implements Operator {
 
@@ -84,27 +82,21 @@ public final class TimeOrder implements Operator {
       // The row around gives the count, and the execution would keep a node for each run.
       return null;
     }
-    return keys.size() == sort.keys().size() && keys.stream().allMatch(RisingKey::neverFalls)
+    return keys.stream().allMatch(RisingKey::neverFalls)
         ? new ProjectOperator(factory.create(byTime), columns, factory.expressions())
         : new TimeOrder(sort, keys, byTime, rowsNeeded, factory, top);
   }
 
-  /**
-   * The keys of a sort, if the first is computed and all rise in one direction. Else the first one
-   * alone where {@link TopByTime} does not serve, or none.
-   */
+  /** The keys of a sort; none unless the first is computed and all rise in one direction. */
   private static List<RisingKey> keys(PhysicalPlan.Sort sort, Operators factory) {
-    SortKey first = sort.keys().getFirst();
-    RisingKey leading = RisingKey.of(sort.input(), first.column(), factory);
-    // An index has the order of the time, and perhaps that of an expression.
-    if (leading == null || leading.isTime() || !leading.scan().indexes().kept().isEmpty()) {
-      return List.of();
-    }
-    var keys = new ArrayList<>(List.of(leading));
-    for (SortKey each : sort.keys().subList(1, sort.keys().size())) {
+    var keys = new ArrayList<RisingKey>();
+    for (SortKey each : sort.keys()) {
       RisingKey key = RisingKey.of(sort.input(), each.column(), factory);
-      if (key == null || each.isDescending() != first.isDescending()) {
-        return leading.looksUp() ? List.of(leading) : List.of();
+      if (key == null
+          || each.isDescending() != sort.keys().getFirst().isDescending()
+          // An index has the order of the time, and perhaps that of an expression.
+          || (keys.isEmpty() && (key.isTime() || !key.scan().indexes().kept().isEmpty()))) {
+        return List.of();
       }
       keys.add(key);
     }
@@ -134,12 +126,8 @@ public final class TimeOrder implements Operator {
       return sorted(first);
     }
     int last = rowsNeeded - 1;
-    long found =
+    long time =
         ((LongVector) first.columnOf(last, order.column())).getLong(RowStore.positionOf(last));
-    Long time = keys.size() == sort.keys().size() ? Long.valueOf(found) : behindFirstKey(found);
-    if (time == null) {
-      return top.apply(sort);
-    }
     long margin = 1 + keys.stream().mapToLong(key -> key.margin(time, time)).max().orElseThrow();
     long edge = order.isDescending() ? time - margin : time + margin;
     if (edge < time != order.isDescending()) {
@@ -147,27 +135,9 @@ public final class TimeOrder implements Operator {
       return top.apply(sort);
     }
     RisingKey key = keys.getFirst();
-    PhysicalPlan.TableScan near = key.before(key.scan(), edge, order.isDescending());
-    // The chunks before the first row need not be searched again.
-    long best = ((LongVector) first.columnOf(0, order.column())).getLong(0);
-    if (best != Long.MIN_VALUE && best != Long.MAX_VALUE) {
-      near = key.before(near, order.isDescending() ? best + 1 : best - 1, !order.isDescending());
-    }
-    return top.apply(new PhysicalPlan.Sort(key.with(sort.input(), near, null), sort.keys()));
-  }
-
-  /** A time whose first key is worse than that of all rows up to a time; null if none is known. */
-  private @Nullable Long behindFirstKey(long time) {
-    RisingKey key = keys.getFirst();
-    SortKey first = sort.keys().getFirst();
-    boolean isDescending = first.isDescending();
-    // Where keys may fall, the last row by time need not have the worst one.
-    long margin = key.margin(time, time);
-    long from = isDescending ? time - margin : time + margin;
-    return margin > 0 && from < time != isDescending
-        ? null
-        : key.behindKeyOf(
-            from, isDescending, ValueOrder.of(sort.types().get(first.column()), first.lessThan()));
+    PhysicalPlan near =
+        key.with(sort.input(), key.before(key.scan(), edge, order.isDescending()), null);
+    return top.apply(new PhysicalPlan.Sort(near, sort.keys()));
   }
 
   /** The sort of all the rows that its projection has as input. */

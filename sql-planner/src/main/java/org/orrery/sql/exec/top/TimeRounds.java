@@ -66,12 +66,8 @@ public final class TimeRounds implements Operator {
       long rowCount,
       Operators factory,
       BiFunction<PhysicalPlan.Sort, Integer, Operator> top) {
-    RisingKey key =
-        sort.keys().isEmpty() || Pipelines.scan(sort.input()) == null
-            ? null
-            : RisingKey.of(sort.input(), sort.keys().getFirst().column(), factory);
+    RisingKey key = timeKey(sort, factory);
     return key != null
-            && key.isTime()
             && factory.context().access().rowsEstimate(key.scan().table().storageId())
                 >= TABLE_ROWS_MIN
             && Plans.isRepeatable(sort)
@@ -80,6 +76,19 @@ public final class TimeRounds implements Operator {
             && !Plans.readsAround(sort)
         ? new TimeRounds(sort, key, rowCount, factory, top)
         : null;
+  }
+
+  /** Whether a sort of a hypertable's rows begins with its time. */
+  public static boolean isByTime(PhysicalPlan.Sort sort, Operators factory) {
+    return timeKey(sort, factory) != null;
+  }
+
+  private static @Nullable RisingKey timeKey(PhysicalPlan.Sort sort, Operators factory) {
+    RisingKey key =
+        sort.keys().isEmpty() || Pipelines.scan(sort.input()) == null
+            ? null
+            : RisingKey.of(sort.input(), sort.keys().getFirst().column(), factory);
+    return key != null && key.isTime() ? key : null;
   }
 
   @Override

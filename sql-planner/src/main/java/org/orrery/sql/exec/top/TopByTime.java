@@ -4,14 +4,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.SortKey;
@@ -88,13 +91,20 @@ public final class TopByTime implements Operator {
     boolean hasBetterWay =
         groups == null
             // An index has the order of the time, and perhaps that of an expression.
-            ? key.isTime() || !key.scan().indexes().kept().isEmpty() || key.looksUp()
+            ? key.isTime() || !key.scan().indexes().kept().isEmpty() || looksUp(key.scan())
             // Over joins, an index finds the first values of the time itself.
             : Pipelines.scan(groups.input()) == null
                 && !KeySources.of(sort.input(), column).isEmpty();
     return hasBetterWay || !Plans.isRepeatable(groups == null ? sort.input() : groups.input())
         ? null
         : new TopByTime(sort, key, rowsNeeded, factory, top);
+  }
+
+  /** Whether a scan looks values up, which each try would do again at nearly the whole cost. */
+  private static boolean looksUp(PhysicalPlan.TableScan scan) {
+    return scan.bounds().stream()
+        .anyMatch(
+            each -> each.comparison() == Comparison.EQUAL || each.comparison() == Comparison.ANY);
   }
 
   /** The groups that a plan filters and projects; null when it does something else. */
@@ -175,7 +185,7 @@ public final class TopByTime implements Operator {
         length > 0 && length < all / GROWTH - margin;
         length *= GROWTH) {
       long edge = isDescending ? from - length : from + length;
-      Vector ofEdge = key.of(edge);
+      Vector ofEdge = keysOf(edge);
       if (ofEdge == null) {
         return null;
       }
@@ -225,7 +235,7 @@ public final class TopByTime implements Operator {
   /** No less than the time that a whole group at one end of {@code [start, end]} takes. */
   private long width(long start, long end, boolean isDescending) {
     // The group at the end is cut, but its key says where it begins and the one before ends.
-    if (!(key.of(isDescending ? end : start) instanceof LongVector begin)) {
+    if (!(keysOf(isDescending ? end : start) instanceof LongVector begin)) {
       return end - start;
     }
     long from = isDescending ? Math.max(start + 1, begin.getLong(0)) - 1 : begin.getLong(0);
@@ -235,7 +245,7 @@ public final class TopByTime implements Operator {
       long step = 1L << (i - 1);
       times[i] = isDescending ? from - Math.min(step, from - start) : from + step;
     }
-    Vector keys = key.of(times);
+    Vector keys = keysOf(times);
     for (int i = 1; keys != null && i < times.length; i++) {
       if (order.compare(keys, i, keys, 0) != 0) {
         return 1L << (i - 1);
@@ -252,13 +262,34 @@ public final class TopByTime implements Operator {
       long step = 1L << (i - 1);
       times[i] = isDescending ? from - step : from + step;
     }
-    Vector keys = key.of(times);
+    Vector keys = keysOf(times);
     for (int i = 2; keys != null && i < times.length; i++) {
       if (order.compare(keys, i - 1, keys, 0) != 0 && order.compare(keys, i, keys, i - 1) != 0) {
         return 1L << (i - 1);
       }
     }
     return all;
+  }
+
+  /**
+   * The keys of some times; null if they are NULL or one has none, as at the end of a type's range.
+   * The error comes again if a row has such a time.
+   */
+  private @Nullable Vector keysOf(long... times) {
+    try {
+      Vector keys = key.of(times);
+      for (int i = 0; i < times.length; i++) {
+        if (keys.isNull(i)) {
+          return null;
+        }
+      }
+      return keys;
+    } catch (OrreryException e) {
+      if (!ValueErrors.isOfValue(e)) {
+        throw e;
+      }
+      return null;
+    }
   }
 
   /** The first rows of the sort, of those between a time and the end that come before a key. */
