@@ -110,3 +110,49 @@ SELECT invoice, sum(amount) FROM lines GROUP BY invoice HAVING invoice > 32940 O
 --> (invoice int4, sum int8)
 --> 8759 | 875945
 --> 8758 | 875845
+
+-- Of wide rows, only the page's are read whole.
+CREATE TABLE wide (id int PRIMARY KEY, amount numeric, level float8, kind text, late int, note text);
+INSERT INTO wide SELECT g * 7 % 9001, g, g / 2, 'k' || g % 2, nullif(g % 3, 0), 'note ' || g FROM generate_series(1, 9000) g;
+--> 9000 rows
+DELETE FROM wide WHERE id % 100 = 0;
+--> 90 rows
+SELECT * FROM wide ORDER BY id OFFSET 4157 LIMIT 3;
+--> (id int4, amount numeric, level float8, kind text, late int4, note text)
+--> 4199 | 8315 | 4157 | k1 | 2 | note 8315
+--> 4201 | 1886 | 943 | k0 | 2 | note 1886
+--> 4202 | 3172 | 1586 | k0 | 1 | note 3172
+SELECT * FROM wide ORDER BY id DESC, kind OFFSET 4096 LIMIT 2;
+--> (id int4, amount numeric, level float8, kind text, late int4, note text)
+--> 4862 | 5838 | 2919 | k0 | NULL | note 5838
+--> 4861 | 4552 | 2276 | k0 | 1 | note 4552
+SELECT * FROM wide ORDER BY id OFFSET 8908 LIMIT 5;
+--> (id int4, amount numeric, level float8, kind text, late int4, note text)
+--> 8998 | 5143 | 2571 | k1 | 1 | note 5143
+--> 8999 | 6429 | 3214 | k1 | NULL | note 6429
+SELECT * FROM wide ORDER BY id OFFSET 8910 LIMIT 2;
+--> (id int4, amount numeric, level float8, kind text, late int4, note text)
+SELECT * FROM wide ORDER BY id OFFSET 20000 LIMIT 2;
+--> (id int4, amount numeric, level float8, kind text, late int4, note text)
+SELECT * FROM wide WHERE late = 1 OR id > 99 ORDER BY id OFFSET 5000 LIMIT 2;
+--> (id int4, amount numeric, level float8, kind text, late int4, note text)
+--> 5117 | 731 | 365 | k1 | 2 | note 731
+--> 5118 | 2017 | 1008 | k1 | 1 | note 2017
+
+-- A deferred key may have equal values, and a partial one too.
+CREATE TABLE loose (id int PRIMARY KEY DEFERRABLE INITIALLY DEFERRED, part int NOT NULL, n int, a int, b int, c int);
+CREATE UNIQUE INDEX ON loose (part) WHERE n < 0;
+INSERT INTO loose SELECT g, g / 10, g, 1, 2, 3 FROM generate_series(1, 5000) g;
+--> 5000 rows
+SELECT * FROM loose ORDER BY part, n OFFSET 4503 LIMIT 2;
+--> (id int4, part int4, n int4, a int4, b int4, c int4)
+--> 4504 | 450 | 4504 | 1 | 2 | 3
+--> 4505 | 450 | 4505 | 1 | 2 | 3
+BEGIN;
+UPDATE loose SET id = 4500 WHERE id BETWEEN 4500 AND 4510;
+--> 11 rows
+SELECT * FROM loose ORDER BY id, n OFFSET 4503 LIMIT 2;
+--> (id int4, part int4, n int4, a int4, b int4, c int4)
+--> 4500 | 450 | 4504 | 1 | 2 | 3
+--> 4500 | 450 | 4505 | 1 | 2 | 3
+ROLLBACK;

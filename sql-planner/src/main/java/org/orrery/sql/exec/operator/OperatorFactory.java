@@ -413,6 +413,11 @@ public final class OperatorFactory implements Operators {
       }
       long rows = LimitOperator.rowsNeeded(limit, expressions);
       if (rows <= SortOperator.TOP_ROWS_MAX) {
+        long skipped = context.isParallelSafe() ? LimitOperator.rowsSkipped(limit, expressions) : 0;
+        if (DeepPage.suits(skipped, rows) && !NeededRows.matter(limit.input())) {
+          return overSort(
+              limit.input(), sort -> new DeepPage(sort, (int) skipped, (int) rows, this));
+        }
         Operator top = overSort(limit.input(), sort -> topOfSort(sort, (int) rows));
         return new LimitOperator(top, limit, expressions);
       }

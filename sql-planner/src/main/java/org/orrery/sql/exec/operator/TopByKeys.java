@@ -424,33 +424,9 @@ final class TopByKeys implements Operator {
         computed == null
             ? sort.input()
             : computed.narrowed(sort.input(), Objects.requireNonNull(filters.getFirst().listed()));
-    Operator input = SharedInput.alone(plan, factory, filters);
-    var passing =
-        new Operator() {
-          private final int[] selection = new int[Batch.ROWS_MAX];
-
-          @Override
-          public @Nullable Batch next() {
-            for (Batch batch = input.next(); batch != null; batch = input.next()) {
-              Batch kept = batch;
-              for (KeyFilter filter : filters) {
-                kept =
-                    kept.at(
-                        selection, filter.select(kept, kept.selection(), kept.size(), selection));
-              }
-              if (kept.size() > 0) {
-                return kept;
-              }
-            }
-            return null;
-          }
-
-          @Override
-          public void close() {
-            input.close();
-          }
-        };
-    try (var top = new TopOperator(passing, sort, rowsWanted, factory.context(), null)) {
+    try (var top =
+        new TopOperator(
+            passing(plan, filters, factory), sort, rowsWanted, factory.context(), null)) {
       var rows = new RowStore(sort.types());
       for (Batch batch = top.next(); batch != null; batch = top.next()) {
         rows.append(batch);
@@ -458,6 +434,34 @@ final class TopByKeys implements Operator {
       }
       return rows;
     }
+  }
+
+  /** The rows of a plan that pass filters, which its scans go by. */
+  static Operator passing(PhysicalPlan plan, List<KeyFilter> filters, OperatorFactory factory) {
+    Operator input = SharedInput.alone(plan, factory, filters);
+    return new Operator() {
+      private final int[] selection = new int[Batch.ROWS_MAX];
+
+      @Override
+      public @Nullable Batch next() {
+        for (Batch batch = input.next(); batch != null; batch = input.next()) {
+          Batch kept = batch;
+          for (KeyFilter filter : filters) {
+            kept =
+                kept.at(selection, filter.select(kept, kept.selection(), kept.size(), selection));
+          }
+          if (kept.size() > 0) {
+            return kept;
+          }
+        }
+        return null;
+      }
+
+      @Override
+      public void close() {
+        input.close();
+      }
+    };
   }
 
   @Override
