@@ -2,7 +2,6 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
@@ -133,7 +132,12 @@ final class DeepPage implements Operator {
     try (Operator keys = from(skipped - 1L, ofKey)) {
       for (Batch batch = keys.next(); batch != null; batch = keys.next()) {
         for (int i = 0; i < batch.size(); i++) {
-          values.add(Objects.requireNonNull(batch.column(0).get(batch.position(i))));
+          Object value = batch.column(0).get(batch.position(i));
+          // A snapshot may be older than the column's NOT NULL.
+          if (value == null) {
+            return from(skipped, sort);
+          }
+          values.add(value);
         }
       }
     }
