@@ -69,6 +69,6 @@ class KeptPlansTest {
 
   private PlannedStatement plan(String sql) {
     var statement = (PreparableStatement) PgParser.parse(sql).getFirst().statement();
-    return client.session().access().runner().plan(statement, sql, List.of(), 0).plan();
+    return client.session().access().runner().plan(statement, sql, List.of()).plan();
   }
 }
