@@ -243,3 +243,69 @@ update once set a = 2 returning b;
 alter table once add d int generated always as (twice(a)) stored;
 --> ERROR | 42P17 | generation expression is not immutable
 alter table once add d int generated always as (a + 1) stored;
+
+-- UPDATE computes only the columns whose inputs it assigns; an upsert and MERGE compute all.
+create function coded(int) returns int language plpgsql immutable as 'begin return $1; end';
+create table codes (k int primary key, a int, n int, g int generated always as (coded(a)) stored unique);
+insert into codes values (1, 10, 0), (2, 20, 0), (3, 30, 0);
+--> 3 rows
+create table spread (k int, a int, n int, g int generated always as (coded(a)) stored) partition by list (k);
+create table spread1 (g int generated always as (coded(a)) stored, n int, a int, k int);
+alter table spread attach partition spread1 for values in (1, 2);
+create table spread3 partition of spread for values in (3);
+insert into spread values (1, 10, 0), (2, 20, 0);
+--> 2 rows
+create table elder (a int, n int);
+create table heir (g int generated always as (coded(a)) stored) inherits (elder);
+insert into heir values (10, 0);
+--> 1 row
+create or replace function coded(int) returns int language plpgsql immutable as 'begin return 7; end';
+update codes set n = n + 1;
+--> 3 rows
+insert into codes values (1, 0, 0) on conflict (k) do update set n = 5 returning *;
+--> (k int4, a int4, n int4, g int4)
+--> 1 | 10 | 5 | 7
+merge into codes using (values (2)) v (k) on codes.k = v.k when matched then update set n = 6;
+--> ERROR | 23505 | duplicate key value violates unique constraint "codes_g_key"
+--> detail: Key (g)=(7) already exists.
+--> schema: generated_columns
+--> table: codes
+--> constraint: codes_g_key
+update codes set a = a where k = 3;
+--> ERROR | 23505 | duplicate key value violates unique constraint "codes_g_key"
+--> detail: Key (g)=(7) already exists.
+--> schema: generated_columns
+--> table: codes
+--> constraint: codes_g_key
+select * from codes order by k;
+--> (k int4, a int4, n int4, g int4)
+--> 1 | 10 | 5 | 7
+--> 2 | 20 | 1 | 20
+--> 3 | 30 | 1 | 30
+update codes set a = a where k = 2;
+--> ERROR | 23505 | duplicate key value violates unique constraint "codes_g_key"
+--> detail: Key (g)=(7) already exists.
+--> schema: generated_columns
+--> table: codes
+--> constraint: codes_g_key
+update spread set n = 1 where k = 1 returning *;
+--> (k int4, a int4, n int4, g int4)
+--> 1 | 10 | 1 | 10
+update spread set k = 3 where k = 2 returning *;
+--> (k int4, a int4, n int4, g int4)
+--> 3 | 20 | 0 | 7
+update elder set n = 1;
+--> 1 row
+select * from heir;
+--> (a int4, n int4, g int4)
+--> 10 | 1 | 10
+update elder set a = 1;
+--> 1 row
+select * from heir;
+--> (a int4, n int4, g int4)
+--> 1 | 1 | 7
+create function as_it_is() returns trigger language plpgsql as 'begin return new; end';
+create trigger as_it_is before update on spread1 for each row execute function as_it_is();
+update spread set n = 2 where k = 1 returning *;
+--> (k int4, a int4, n int4, g int4)
+--> 1 | 10 | 2 | 7

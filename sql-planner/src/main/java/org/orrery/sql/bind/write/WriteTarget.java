@@ -451,11 +451,12 @@ public final class WriteTarget {
   private TableTarget newTableTarget(Modify.Kind kind) {
     boolean isRewritten =
         !changed.isEmpty() && hasBefore(analysis, table, TriggerEntry.Event.UPDATE);
-    Set<Integer> written = changed;
-    if (isRewritten) {
-      // A trigger may change any column.
-      written = IntStream.range(0, columns().size()).boxed().collect(Collectors.toSet());
-    }
+    Set<Integer> replaced = replaced(kind);
+    // A trigger may change any column.
+    Set<Integer> written =
+        isRewritten
+            ? IntStream.range(0, columns().size()).boxed().collect(Collectors.toSet())
+            : replaced;
     var names = new ArrayList<String>();
     var types = new ArrayList<SqlType>();
     for (ColumnEntry column : columns()) {
@@ -489,12 +490,10 @@ public final class WriteTarget {
         relation.name(),
         names,
         types,
-        TableExpressionBinder.computed(analysis, table).stream()
-            .map(each -> each.lowered(analysis.rex, analysis.catalog))
-            .toList(),
+        computed(written),
         checks,
         keyColumns,
-        !deletes && keyColumns.stream().noneMatch(changed::contains),
+        !deletes && keyColumns.stream().noneMatch(replaced::contains),
         WatchedKeys.of(analysis.catalog, table, kind, written),
         Tracking.of(analysis.catalog, table, written),
         triggered(),
@@ -502,6 +501,27 @@ public final class WriteTarget {
             ? new TreeTargets(analysis, table, changed, deciding).write(kind, inserts, deletes)
             : null,
         ShownRow.of(schema, names, given));
+  }
+
+  /**
+   * The columns that get new values in updated rows. As in PostgreSQL 15, MERGE and upserts compute
+   * all generated columns anew.
+   */
+  private Set<Integer> replaced(Modify.Kind kind) {
+    boolean computesAll = kind != Modify.Kind.UPDATE && !changed.isEmpty();
+    return IntStream.range(0, columns().size())
+        .filter(i -> changed.contains(i) || (computesAll && columns().get(i).isGenerated()))
+        .boxed()
+        .collect(Collectors.toSet());
+  }
+
+  /** What the table computes of its rows, where updates change only some of its columns. */
+  private List<TableTarget.Computed> computed(Set<Integer> written) {
+    IntPredicate isKept = column -> column < columns().size() && !written.contains(column);
+    return TableExpressionBinder.computed(analysis, table).stream()
+        .map(each -> each.lowered(analysis.rex, analysis.catalog))
+        .map(each -> isKept.test(each.column()) ? each.kept() : each)
+        .toList();
   }
 
   /** Whether all rules of a column's domains are checked when a BEFORE trigger changes it. */

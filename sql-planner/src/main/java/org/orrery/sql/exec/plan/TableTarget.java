@@ -168,8 +168,16 @@ public record TableTarget(
    * @param column its position in the schema; a stored key is behind the table's columns
    * @param type the type of its values
    * @param value over the table's columns, generated ones in place
+   * @param isKept whether updated rows keep their values, since the statement assigns to none of
+   *     the columns that it reads
    */
-  public record Computed(int column, SqlType type, Expr value) {}
+  public record Computed(int column, SqlType type, Expr value, boolean isKept) {
+
+    /** The same column for a statement whose updates leave it as it is. */
+    public Computed kept() {
+      return new Computed(column, type, value, true);
+    }
+  }
 
   /**
    * A CHECK constraint; a row for which it is false is {@code 23514}.

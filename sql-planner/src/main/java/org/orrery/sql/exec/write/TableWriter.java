@@ -107,7 +107,11 @@ final class TableWriter implements AutoCloseable {
   private ComputedColumns computed(Kind kind) {
     ComputedColumns known = kind == Kind.INSERT ? ofInserted : ofUpdated;
     if (known == null) {
-      known = new ComputedColumns(width, target.computed(), write.compiler());
+      List<TableTarget.Computed> columns = target.computed();
+      if (kind == Kind.UPDATE && !columns.isEmpty() && !hasBefore(Kind.UPDATE)) {
+        columns = columns.stream().filter(each -> !each.isKept()).toList();
+      }
+      known = new ComputedColumns(width, columns, write.compiler());
       if (kind == Kind.INSERT) {
         ofInserted = known;
       } else {
