@@ -117,3 +117,33 @@ SET app.most = 9;
 SELECT gauge();
 --> (gauge text)
 --> « a23514 (1,1) (1,2) (2,3) a23502 (2,4) b23514 (4,4) b23514 (5,4) b23514 (6,4) a23514 b23514 (6,4)»
+
+-- A field of a record has its domain, which also chooses among functions.
+CREATE DOMAIN mail AS varchar(9) CHECK (VALUE LIKE '%@%');
+CREATE TABLE members (m mail, more mail[], n int);
+CREATE FUNCTION sort_of(mail) RETURNS text RETURN 'mail';
+CREATE FUNCTION sort_of(varchar) RETURNS text RETURN 'varchar';
+CREATE TABLE sorts (s text);
+CREATE FUNCTION note_sort() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  INSERT INTO sorts VALUES (sort_of(NEW.m) || ' ' || pg_typeof(NEW.more));
+  NEW.m := NEW.m || 'c';
+  NEW.more := NEW.more || NEW.m;
+  RETURN NEW;
+END $$;
+CREATE TRIGGER note_sort BEFORE INSERT ON members FOR EACH ROW EXECUTE FUNCTION note_sort();
+INSERT INTO members VALUES ('a@b', '{x@y}', 1) RETURNING m::text, more::text;
+--> (m text, more text)
+--> a@bc | {x@y,a@bc}
+SELECT * FROM sorts;
+--> (s text)
+--> mail mail[]
+CREATE FUNCTION sorts_of_fields() RETURNS text LANGUAGE plpgsql AS $$
+DECLARE r record; t members;
+BEGIN
+  SELECT * INTO r FROM members;
+  RETURN concat_ws(' ', pg_typeof(r.m), sort_of(r.m), pg_typeof(t.m), pg_typeof(r.more[1]), t);
+END $$;
+SELECT sorts_of_fields();
+--> (sorts_of_fields text)
+--> mail mail mail mail

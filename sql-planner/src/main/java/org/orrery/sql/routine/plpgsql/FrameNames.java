@@ -97,9 +97,7 @@ final class FrameNames implements Variables {
         && frame.isRowOfTrigger(found.variable())) {
       return value(found.variable(), Frame.TABLE_OID, BuiltinTypes.OID, -1);
     }
-    return field < 0 || row == null
-        ? null
-        : value(found.variable(), field, row.types().get(field), row.typmod(field));
+    return field < 0 || row == null ? null : field(found.variable(), row, field);
   }
 
   /** Whether a row's type has got other fields since the row was made. */
@@ -111,9 +109,17 @@ final class FrameNames implements Variables {
   private Variable whole(int variable, Row row) {
     var fields = new ArrayList<Variable.Value>();
     for (int i = 0; i < row.types().size(); i++) {
-      fields.add(value(variable, i, row.types().get(i), row.typmod(i)));
+      fields.add(field(variable, row, i));
     }
     return new Variable.Row(row.names(), fields, RowTypes.current(catalog, row.type()));
+  }
+
+  /** A field of a row, with the domain that it was declared with. */
+  private Variable.Value field(int variable, Row row, int field) {
+    SqlType type = row.types().get(field);
+    SqlType domain = row.domainOid(field) == 0 ? null : catalog.type(row.domainOid(field));
+    SqlType declared = domain != null && domain.base() == type ? domain : type;
+    return value(variable, field, declared, row.typmod(field));
   }
 
   private Variable.Value value(int variable, int field, SqlType type, int typmod) {
