@@ -58,3 +58,22 @@ ALTER TABLE r DROP CONSTRAINT r_a_fkey;
 --> ERROR | 55006 | cannot ALTER TABLE "k" because it has pending trigger events
 ROLLBACK;
 ALTER TABLE r DROP CONSTRAINT r_a_fkey;
+
+-- The query of a command uses its tables too.
+CREATE TABLE source (a int);
+INSERT INTO source VALUES (1);
+--> 1 row
+COPY (SELECT run('TRUNCATE source') FROM source) TO '/dev/null';
+--> ERROR | 55006 | cannot TRUNCATE "source" because it is being used by active queries in this session
+--> context: SQL statement "TRUNCATE source"¶PL/pgSQL function run(text) line 1 at EXECUTE
+CREATE TABLE copied AS SELECT run('ALTER TABLE source ADD b int') FROM source;
+--> ERROR | 55006 | cannot ALTER TABLE "source" because it is being used by active queries in this session
+--> context: SQL statement "ALTER TABLE source ADD b int"¶PL/pgSQL function run(text) line 1 at EXECUTE
+CREATE MATERIALIZED VIEW kept AS SELECT run('TRUNCATE source') FROM source;
+--> ERROR | 55006 | cannot TRUNCATE "source" because it is being used by active queries in this session
+--> context: SQL statement "TRUNCATE source"¶PL/pgSQL function run(text) line 1 at EXECUTE
+CREATE MATERIALIZED VIEW kept AS SELECT run('TRUNCATE source') FROM source WITH NO DATA;
+REFRESH MATERIALIZED VIEW kept;
+--> ERROR | 55006 | cannot TRUNCATE "source" because it is being used by active queries in this session
+--> context: SQL statement "TRUNCATE source"¶PL/pgSQL function run(text) line 1 at EXECUTE
+TRUNCATE source;

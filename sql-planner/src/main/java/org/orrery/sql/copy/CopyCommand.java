@@ -335,18 +335,21 @@ public final class CopyCommand {
         new CopyTo(
             options, columns, format(), encoding.encoded(target.begin(isBinary, columns.size())));
     writer.start();
+    long count = isHypertable(copy) ? 0 : session.whileRunning(plan, () -> write(plan, writer));
+    writer.finish();
+    return count;
+  }
+
+  private long write(PlannedStatement plan, CopyTo writer) {
     long count = 0;
-    if (!isHypertable(copy)) {
-      var execution = session.execution();
-      try (Operator rows = new RerunOperator(plan, execution, false)) {
-        for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-          execution.checkCancelled();
-          writer.write(batch);
-          count += batch.size();
-        }
+    var execution = session.execution();
+    try (Operator rows = new RerunOperator(plan, execution, false)) {
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        execution.checkCancelled();
+        writer.write(batch);
+        count += batch.size();
       }
     }
-    writer.finish();
     return count;
   }
 

@@ -3,6 +3,7 @@ package org.orrery.sql.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -587,6 +588,17 @@ final class RunningSession implements SessionAccess {
     }
     if (plan.isWriting()) {
       session.portals().beforeWrite();
+    }
+  }
+
+  @Override
+  public long whileRunning(PlannedStatement query, LongSupplier rows) {
+    List<PlannedStatement> running = session.portals().running();
+    running.add(query);
+    try {
+      return rows.getAsLong();
+    } finally {
+      running.removeLast();
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
@@ -123,6 +124,13 @@ public interface TransactionAccess extends SessionInfo {
    *     read-only transaction
    */
   void beforeRun(PlannedStatement plan);
+
+  /**
+   * Computes the rows of a command's query, whose functions may not redefine its tables meanwhile.
+   *
+   * @return the count that {@code rows} gives
+   */
+  long whileRunning(PlannedStatement query, LongSupplier rows);
 
   /** Keeps open cursors from seeing that a command removes, empties or replaces chunks. */
   void beforeChunksChange(int tableOid);

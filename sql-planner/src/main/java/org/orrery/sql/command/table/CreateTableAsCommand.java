@@ -85,7 +85,7 @@ public final class CreateTableAsCommand {
     new StorageCommands(session).setLogged(table, create.persistence() != Persistence.UNLOGGED);
     session.temporaryTables().created(table.oid(), create.onCommit());
     return create.withData()
-        ? "SELECT " + filling.applyAsLong(table, plan.plan())
+        ? "SELECT " + session.whileRunning(plan, () -> filling.applyAsLong(table, plan.plan()))
         : "CREATE TABLE AS";
   }
 

@@ -99,7 +99,9 @@ public final class MaterializedViewCommands {
     new StorageCommands(session).setParameters(table.oid(), create.options());
     new StorageCommands(session).setMethod(table.oid(), create.accessMethod());
     new Placement(session).created(table.oid(), table.schemaOid(), create.tablespace());
-    return create.withData() ? "SELECT " + filling.applyAsLong(table, plan.plan()) : CREATE_TAG;
+    return create.withData()
+        ? "SELECT " + session.whileRunning(plan, () -> filling.applyAsLong(table, plan.plan()))
+        : CREATE_TAG;
   }
 
   private long fill(TableEntry table, PhysicalPlan rows) {
@@ -159,7 +161,7 @@ public final class MaterializedViewCommands {
             .dropStorage(table.storageId()));
     session.transaction().bequeath(table.storageId(), storage, view.isPopulated());
     if (plan != null) {
-      fill(fresh, plan.plan());
+      session.whileRunning(plan, () -> fill(fresh, plan.plan()));
     }
   }
 
@@ -197,7 +199,7 @@ public final class MaterializedViewCommands {
   private void replaceRows(TableEntry table, MaterializedViewEntry view) {
     PlannedStatement plan = planForOwner(table, view);
     deleteAll(table);
-    fill(table, plan.plan());
+    session.whileRunning(plan, () -> fill(table, plan.plan()));
   }
 
   private void deleteAll(TableEntry table) {
