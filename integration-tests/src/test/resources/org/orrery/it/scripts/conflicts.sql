@@ -681,3 +681,57 @@ insert into opposites values (2, 1, 1, true, 'x') on conflict (b) where not (s n
 --> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
 insert into opposites values (2, 2, 1, false, 'x') on conflict (c) where s !~ 'z' and not live do nothing;
 --> 1 row
+
+-- An upsert does not update a row that a trigger, a function or a WITH of its statement has written.
+create table tally (k int primary key, n int);
+insert into tally values (1, 0), (2, 0);
+--> 2 rows
+with u as (update tally set n = 1 where k = 1 returning k) insert into tally select k, 5 from u on conflict (k) do update set n = 5;
+--> ERROR | 21000 | ON CONFLICT DO UPDATE command cannot affect row a second time
+--> hint: Ensure that no rows proposed for insertion within the same command have duplicate constrained values.
+with i as (insert into tally values (3, 0) returning k) insert into tally select k, 5 from i on conflict (k) do update set n = 5 where false;
+--> ERROR | 21000 | ON CONFLICT DO UPDATE command cannot affect row a second time
+--> hint: Ensure that no rows proposed for insertion within the same command have duplicate constrained values.
+with i as (insert into tally values (3, 0) returning k) insert into tally select k, 5 from i on conflict (k) do nothing;
+with u as (update tally set n = 1 where k = 1) insert into tally values (1, 5) on conflict (k) do update set n = 5;
+--> 1 row
+with u as (insert into tally values (2, 1) on conflict (k) do update set n = 1) insert into tally values (2, 5) on conflict (k) do update set n = 5;
+--> ERROR | 21000 | ON CONFLICT DO UPDATE command cannot affect row a second time
+--> hint: Ensure that no rows proposed for insertion within the same command have duplicate constrained values.
+create function touched(int) returns int language sql as 'update tally set n = n + 1 where k = $1 returning k';
+insert into tally values (touched(1), 0) on conflict (k) do update set n = 7;
+--> ERROR | 21000 | ON CONFLICT DO UPDATE command cannot affect row a second time
+--> hint: Ensure that no rows proposed for insertion within the same command have duplicate constrained values.
+insert into tally values (2, touched(1)) on conflict (k) do update set n = 7;
+--> 1 row
+create function touch() returns trigger language plpgsql as 'begin perform touched(new.n); return new; end';
+create trigger touch before insert on tally for each row execute function touch();
+insert into tally values (1, 1) on conflict (k) do update set n = 8;
+--> ERROR | 21000 | ON CONFLICT DO UPDATE command cannot affect row a second time
+--> hint: Ensure that no rows proposed for insertion within the same command have duplicate constrained values.
+begin;
+savepoint s;
+insert into tally values (1, 2) on conflict (k) do update set n = 8;
+--> 1 row
+insert into tally values (2, 1) on conflict (k) do update set n = tally.n + 10;
+--> 1 row
+release s;
+insert into tally values (1, 3), (2, 3) on conflict (k) do update set n = tally.n + 100;
+--> 2 rows
+commit;
+create function counted(int) returns int language sql as 'insert into tally values ($1, 0) on conflict (k) do update set n = tally.n + 1; insert into tally values ($1, 0) on conflict (k) do update set n = tally.n + 1 returning n';
+create table seen (n int);
+insert into seen select counted(9) from generate_series(1, 3) returning n;
+--> (n int4)
+--> 1
+--> 3
+--> 5
+create rule twice as on insert to seen do instead (insert into tally values (9, 0) on conflict (k) do update set n = tally.n + 1; insert into tally values (9, 0) on conflict (k) do update set n = tally.n + 1);
+insert into seen values (1);
+--> 1 row
+select * from tally order by k;
+--> (k int4, n int4)
+--> 1 | 109
+--> 2 | 118
+--> 3 | 2
+--> 9 | 7

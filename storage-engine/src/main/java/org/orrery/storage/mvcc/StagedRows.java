@@ -408,6 +408,11 @@ public final class StagedRows {
     return subOf(row) == LATE;
   }
 
+  /** Whether a row was staged by sub-transaction {@code firstSub} or a later one. */
+  public boolean isSince(int row, int firstSub) {
+    return subOf(row) >= firstSub;
+  }
+
   private int subOf(int row) {
     int low = 0;
     int high = runs.length - 1;
