@@ -20,9 +20,13 @@ import org.orrery.storage.api.cluster.ChunkPlacement;
 import org.orrery.storage.api.cluster.EverywherePlacement;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.AtomicFiles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** This node's part in the keeping of chunks; puts the package together. Safe for all threads. */
 public final class Keeping implements ChunkPlacement {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Keeping.class);
 
   /** Where the placement is among the shared files. Nodes of older versions replicate it too. */
   public static final Path PLACEMENT = Path.of("manifest", "placement");
@@ -89,7 +93,7 @@ public final class Keeping implements ChunkPlacement {
 
   /** The files, for readers beside the engine. */
   public FileStore readOnlyFiles() {
-    return new ReadOnlyFiles(files, this::repair);
+    return new ReadOnlyFiles(files, this);
   }
 
   /** The body of the thread that fetches, gives up and scrubs copies until the node stops. */
@@ -139,10 +143,7 @@ public final class Keeping implements ChunkPlacement {
   public boolean repair(Path path) {
     KeptFile file = files.find(path);
     try {
-      if (file != null && file.away() == null) {
-        desk.verify(file);
-      }
-      if (file != null && (file.away() != null || file.isDamaged())) {
+      if (file != null && isSuspect(file)) {
         fetcher.replace(file);
       }
       return file != null;
@@ -154,6 +155,30 @@ public final class Keeping implements ChunkPlacement {
       }
       return false;
     }
+  }
+
+  /** As {@link FileStore#replaceDamaged}. */
+  public boolean replaceDamaged(Path path) {
+    KeptFile file = files.find(path);
+    try {
+      if (file == null || !isSuspect(file)) {
+        return false;
+      }
+      fetcher.replace(file);
+      return true;
+    } catch (IOException | OrreryException e) {
+      LOG.warn("cluster.file_not_restored file={}", path, e);
+      return false;
+    }
+  }
+
+  /** Whether damage that a reader has met may be of the copy that was read. */
+  private boolean isSuspect(KeptFile file) throws IOException {
+    if (file.away() != null) {
+      return true;
+    }
+    desk.verify(file);
+    return file.isDamaged();
   }
 
   /**

@@ -3,7 +3,6 @@ package org.orrery.cluster.keepers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Predicate;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
@@ -17,11 +16,11 @@ import org.orrery.base.seam.StoredFile;
 final class ReadOnlyFiles implements FileStore {
 
   private final KeptFiles files;
-  private final Predicate<Path> repair;
+  private final Keeping keeping;
 
-  ReadOnlyFiles(KeptFiles files, Predicate<Path> repair) {
+  ReadOnlyFiles(KeptFiles files, Keeping keeping) {
     this.files = files;
-    this.repair = repair;
+    this.keeping = keeping;
   }
 
   private static IOException refusal() {
@@ -54,7 +53,7 @@ final class ReadOnlyFiles implements FileStore {
    */
   @Override
   public boolean restore(Path file, long bytes, int crc) {
-    boolean isRepaired = repair.test(file);
+    boolean isRepaired = keeping.repair(file);
     if (!isRepaired && files.find(file) == null) {
       throw OrreryException.of(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -62,6 +61,11 @@ final class ReadOnlyFiles implements FileStore {
           file.getFileName());
     }
     return isRepaired;
+  }
+
+  @Override
+  public boolean replaceDamaged(Path file) {
+    return keeping.replaceDamaged(file);
   }
 
   @Override

@@ -40,4 +40,7 @@ interface Agreement {
 
   /** As {@link org.orrery.base.seam.FileStore#restore}. */
   boolean restore(Path file, long bytes, int crc);
+
+  /** As {@link org.orrery.base.seam.FileStore#replaceDamaged}. */
+  boolean replaceDamaged(Path file);
 }

@@ -392,6 +392,11 @@ public final class ClusterMember implements AutoCloseable {
       keeping.requireAnswered(file, unanswered);
       return false;
     }
+
+    @Override
+    public boolean replaceDamaged(Path file) {
+      return keeping.replaceDamaged(file);
+    }
   }
 
   /** Stops; the files are durable afterwards as far as they have come. */

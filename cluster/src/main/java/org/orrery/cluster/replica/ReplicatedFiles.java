@@ -160,6 +160,11 @@ final class ReplicatedFiles implements FileStore {
   }
 
   @Override
+  public boolean replaceDamaged(Path file) {
+    return agreement.replaceDamaged(file);
+  }
+
+  @Override
   public boolean isAway(Path file) {
     return local.isAway(file);
   }

@@ -193,6 +193,11 @@ public final class SwitchedFiles implements FileStore {
   }
 
   @Override
+  public boolean replaceDamaged(Path file) {
+    return current.replaceDamaged(file);
+  }
+
+  @Override
   public boolean isAway(Path file) {
     return current.isAway(file);
   }

@@ -338,6 +338,20 @@ class KeeperDeskTest {
   }
 
   @Test
+  void onlyADamagedCopyIsReplaced() {
+    FileStore files = at("a").keeping.readOnlyFiles();
+    assertThat(files.replaceDamaged(FILE)).isFalse();
+    at("a").disk.flipBit(FILE, 8L * CONTENT.length / 2);
+
+    assertThat(files.replaceDamaged(FILE)).isTrue();
+    assertThat(at("a").disk.content(FILE)).isEqualTo(CONTENT);
+
+    at("a").disk.flipBit(FILE, 8L * CONTENT.length / 2);
+    machines.values().forEach(each -> each.failure = new IOException("no answer"));
+    assertThat(files.replaceDamaged(FILE)).isFalse();
+  }
+
+  @Test
   void aKeeperThatCannotGiveItsCopyToAReaderRepairsIt() throws IOException {
     at("x").work();
     assertThat(at("a").disk.delete(FILE)).isTrue();

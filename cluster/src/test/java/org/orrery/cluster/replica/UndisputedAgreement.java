@@ -24,4 +24,9 @@ interface UndisputedAgreement extends Agreement {
   default boolean restore(Path file, long bytes, int crc) {
     return false;
   }
+
+  @Override
+  default boolean replaceDamaged(Path file) {
+    return false;
+  }
 }

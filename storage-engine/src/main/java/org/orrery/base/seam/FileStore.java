@@ -64,6 +64,16 @@ public interface FileStore {
     return false;
   }
 
+  /**
+   * Puts another node's copy in place of a segment's index that disagrees with its own checksums.
+   *
+   * @return false when nothing was replaced: the file agrees with them, or no node gives a sound
+   *     copy now
+   */
+  default boolean replaceDamaged(Path file) {
+    return false;
+  }
+
   /** Whether a file is on other nodes only, so that reading it asks one of them. */
   default boolean isAway(Path file) {
     return false;

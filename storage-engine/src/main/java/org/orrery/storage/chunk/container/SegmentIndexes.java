@@ -37,8 +37,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The indexes of one segment: files beside its own, {@code <chunk>-<container>.<columns>.oidx},
  * which no manifest names, since what is in them follows from the segment. A missing one makes
- * reads slower and nothing else; a damaged or outdated one is logged, removed and not used. Files
- * are opened when they are first asked for. Any thread.
+ * reads slower and nothing else. A damaged one is replaced with another node's copy; if there is
+ * none it is removed, as an outdated one is. Files are opened when they are first asked for. Any
+ * thread.
  */
 public final class SegmentIndexes {
 
@@ -52,6 +53,9 @@ public final class SegmentIndexes {
   private final Map<ScanRequest.FirstOf, FirstRows> firstRows = new ConcurrentHashMap<>();
   private final FirstRowsWithin.Kept firstRowsWithin = new FirstRowsWithin.Kept();
   private final DeletedStretches stretches = new DeletedStretches();
+
+  /** Held while damage is looked after: the readers of one query meet it side by side. */
+  private final ReentrantLock mending = new ReentrantLock();
 
   /** Held while files are written, by one thread at a time. */
   private final ReentrantLock building = new ReentrantLock();
@@ -171,6 +175,15 @@ public final class SegmentIndexes {
   }
 
   private @Nullable SegmentIndex open(List<Integer> columnIds) {
+    mending.lock();
+    try {
+      return open(columnIds, true);
+    } finally {
+      mending.unlock();
+    }
+  }
+
+  private @Nullable SegmentIndex open(List<Integer> columnIds, boolean mayReplace) {
     Path path = path(columnIds);
     if (!files.exists(path)) {
       return null;
@@ -187,6 +200,9 @@ public final class SegmentIndexes {
         throw e;
       }
       LOG.error("index.damaged file={}", path.getFileName(), e);
+      if (mayReplace && files.files().replaceDamaged(path)) {
+        return open(columnIds, false);
+      }
     }
     delete(columnIds);
     return null;
@@ -205,10 +221,22 @@ public final class SegmentIndexes {
     return files.path(nameOf(segment.fileName(), columnIds));
   }
 
-  /** Removes an index that was found to be damaged. */
-  public void damaged(List<Integer> columnIds, OrreryException error) {
-    LOG.error("index.damaged file={}", path(columnIds).getFileName(), error);
-    drop(columnIds);
+  /** Replaces or removes an index that was found to be damaged, unless it has a successor. */
+  public void damaged(List<Integer> columnIds, SegmentIndex index, OrreryException error) {
+    mending.lock();
+    try {
+      if (!Optional.of(index).equals(known.get(columnIds))) {
+        return;
+      }
+      LOG.error("index.damaged file={}", path(columnIds).getFileName(), error);
+      if (files.files().replaceDamaged(path(columnIds))) {
+        replace(columnIds, open(columnIds, false));
+      } else {
+        drop(columnIds);
+      }
+    } finally {
+      mending.unlock();
+    }
   }
 
   private void drop(List<Integer> columnIds) {

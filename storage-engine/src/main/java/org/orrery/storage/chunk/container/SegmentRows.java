@@ -261,7 +261,8 @@ final class SegmentRows implements SealedRows {
       try {
         return segment.lookUp(segment.columnIndex(columnId), block, files.decoders());
       } catch (OrreryException e) {
-        throw quarantined(e);
+        return afterRepair(
+            e, () -> segment.lookUp(segment.columnIndex(columnId), block, files.decoders()));
       }
     }
 
@@ -269,11 +270,17 @@ final class SegmentRows implements SealedRows {
     public void copy(
         int columnId, int block, RowSelection rows, Vector target, int[] places, int from) {
       requireSound();
+      int column = segment.columnIndex(columnId);
       try {
-        segment.copy(
-            segment.columnIndex(columnId), block, rows, target, places, from, files.decoders());
+        segment.copy(column, block, rows, target, places, from, files.decoders());
       } catch (OrreryException e) {
-        throw quarantined(e);
+        boolean _ =
+            afterRepair(
+                e,
+                () -> {
+                  segment.copy(column, block, rows, target, places, from, files.decoders());
+                  return true;
+                });
       }
     }
 

@@ -220,7 +220,7 @@ final class SegmentKeys implements AutoCloseable {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
       }
-      rows.indexes().damaged(columnIds, e);
+      rows.indexes().damaged(columnIds, byKey, e);
       return false;
     }
     if (found == null) {

@@ -198,7 +198,7 @@ public final class RowLookup {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
       }
-      rows.indexes().damaged(terms.index(), e);
+      rows.indexes().damaged(terms.index(), index, e);
       return null;
     }
   }
@@ -259,7 +259,7 @@ public final class RowLookup {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
       }
-      rows.indexes().damaged(wanted.index(), e);
+      rows.indexes().damaged(wanted.index(), index, e);
       return null;
     }
   }
