@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.cluster.keepers.KeeperMessages.Span;
 import org.orrery.storage.chunk.container.SegmentFiles;
 
@@ -122,8 +123,20 @@ final class AwayReads implements KeptHandle.Elsewhere {
         if (begin - deadline > 0) {
           break;
         }
+        CompletableFuture<byte[]> answer = span.send(nodes, node);
+        if (ReadWaits.isCancelledBefore(answer)) {
+          // Else statements with short timeouts would ask a node that hangs first for ever.
+          var _ =
+              answer.whenComplete(
+                  (_, failure) -> {
+                    if (failure != null) {
+                      failed(node, begin);
+                    }
+                  });
+          throw unreachable(span.stub().file(), Map.of(node, "the reader was cancelled"));
+        }
         try {
-          return take(span, span.send(nodes, node));
+          return take(span, answer);
         } catch (IOException e) {
           failed(node, begin);
           reasons.put(node, e.getMessage());

@@ -22,6 +22,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
@@ -64,6 +65,9 @@ class KeeperDeskTest {
 
     /** From then on questions about files hang; the others know a second later. */
     private long frozenNanos = Long.MAX_VALUE;
+
+    /** The answer to all reads while the disk hangs. */
+    private @Nullable CompletableFuture<byte[]> hanging;
 
     Machine(String name) throws IOException {
       this.name = name;
@@ -149,6 +153,10 @@ class KeeperDeskTest {
     public CompletableFuture<byte[]> ask(String node, Call call, byte[] request) {
       if (call == Call.INSPECT && clock.nanos() >= at(node).frozenNanos) {
         return new CompletableFuture<>();
+      }
+      CompletableFuture<byte[]> never = at(node).hanging;
+      if (call == Call.READ && never != null) {
+        return never;
       }
       try {
         if (at(node).failure != null) {
@@ -310,6 +318,28 @@ class KeeperDeskTest {
 
     assertThatThrownBy(rows::open).hasMessageContaining("1-1.oseg was removed");
     assertThat(segments.quarantine().segments()).isEmpty();
+  }
+
+  @Test
+  void aCancelEndsAReadAndTheKeeperThatHangsIsAskedLastThen() {
+    at("x").work();
+    var hanging = new CompletableFuture<byte[]>();
+    at("a").hanging = hanging;
+    FileStore files = at("x").keeping.readOnlyFiles();
+    var cancel = OrreryException.of(SqlState.QUERY_CANCELED, "canceled");
+    Runnable checkCancel =
+        () -> {
+          throw cancel;
+        };
+
+    assertThatThrownBy(
+            () -> ReadWaits.cancellable(checkCancel, () -> SegmentReader.open(files, FILE)))
+        .isSameAs(cancel);
+
+    clock.advance(4 * SECOND_NANOS);
+    at("a").hanging = new CompletableFuture<>();
+    hanging.completeExceptionally(new IOException("no answer in time"));
+    ReadWaits.cancellable(checkCancel, () -> SegmentReader.open(files, FILE)).close();
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -85,8 +86,9 @@ class KeepersIT {
 
     awaitShares(FOUR, CHUNKS * 3 / 4);
     assertThat(cluster.ask("d", "SELECT DISTINCT chunks FROM orrery.cluster")).containsExactly("9");
-    assertThat(cluster.ask("d", SUM)).isEqualTo(sum);
     String first = cluster.leader();
+    hangTheDiskOf("d", first);
+    assertThat(cluster.ask("d", SUM)).isEqualTo(sum);
     lookUpBesideTheChunks(first);
     loseLeaderWithItsDisk(first);
     List<String> rest = removeFollower();
@@ -109,6 +111,32 @@ class KeepersIT {
                 .formatted(CHUNKS));
     var _ = cluster.ask("a", "SELECT compress_chunk(c) FROM show_chunks('notes') c");
     sum = cluster.ask("a", SUM);
+  }
+
+  /** Opening a named pipe waits for ever, while the node's heartbeats go on. */
+  private void hangTheDiskOf(String keeper, String leader) throws Exception {
+    cluster.awaitWhole();
+    Map<Path, byte[]> contents = new HashMap<>();
+    for (Path segment : segments(keeper)) {
+      Path file = data(keeper).resolve(segment);
+      contents.put(file, Files.readAllBytes(file));
+      Files.delete(file);
+      assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor()).isZero();
+    }
+
+    try (Connection session = cluster.connect(leader);
+        Statement statement = session.createStatement()) {
+      statement.execute("SET orrery.min_remote_scan_blocks = 0; SET statement_timeout = '60s'");
+      assertThat(RowSet.of(session, SUM).rows()).containsExactly(sum);
+    }
+
+    cluster.node(keeper).kill();
+    for (Map.Entry<Path, byte[]> each : contents.entrySet()) {
+      Files.delete(each.getKey());
+      var _ = Files.write(each.getKey(), each.getValue());
+    }
+    start(keeper, FOUR);
+    cluster.awaitWhole();
   }
 
   /** Keepers find the first rows of the chunks that the leader does not keep. */

@@ -2,6 +2,7 @@ package org.orrery.sql.session;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.data.Batch;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ExecutionContext;
@@ -59,6 +60,19 @@ public final class RerunOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    return ReadWaits.<@Nullable Batch>cancellable(this::checkCancelledInRead, this::nextBatch);
+  }
+
+  /** A thread that writes also applies the log, for all sessions, which no cancel may disturb. */
+  private void checkCancelledInRead() {
+    if (!planned.isWriting()
+        && !planned.locksRows()
+        && !Plans.hasExpression(planned.plan(), Exprs::changesState)) {
+      context.checkCancelled();
+    }
+  }
+
+  private @Nullable Batch nextBatch() {
     if (rows == null) {
       return first();
     }

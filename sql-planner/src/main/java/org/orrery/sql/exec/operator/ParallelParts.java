@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.fragment.ScanSpread;
@@ -74,11 +75,12 @@ final class ParallelParts {
       ScanSplits splits,
       Function<Operator, T> reader) {
     var helpers = new ArrayList<Helper<T>>();
+    Supplier<T> help =
+        () -> ReadWaits.cancellable(context::checkCancelled, () -> part(start, splits, reader));
     splits.onMuch(
         () -> {
           for (int worker = 1; worker < context.scheduler().computeThreads(); worker++) {
-            helpers.add(
-                Helper.ask(context.scheduler().compute(), () -> part(start, splits, reader)));
+            helpers.add(Helper.ask(context.scheduler().compute(), help));
           }
         });
     try {

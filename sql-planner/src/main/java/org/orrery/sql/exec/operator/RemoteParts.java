@@ -41,6 +41,17 @@ final class RemoteParts<T> implements AutoCloseable {
   /** A node is late after this time, and as long again as its share should take. */
   private static final long PATIENCE_NANOS = 50_000_000;
 
+  /**
+   * Files that are away cost more to read here. So their node gets this much more time, and {@link
+   * #AWAY_ROW_NANOS} for each row: this node's own share may be too small to tell what is due.
+   */
+  private static final long AWAY_PATIENCE_NANOS = 500_000_000;
+
+  private static final long AWAY_ROW_NANOS = 250;
+
+  /** It gets so many times that where it cannot race with this node, and its work would be lost. */
+  private static final int UNRACED_FACTOR = 10;
+
   /** Between two looks at a cancel and at the node, while an answer is awaited. */
   private static final long LOOK_NANOS = 20_000_000;
 
@@ -122,7 +133,7 @@ final class RemoteParts<T> implements AutoCloseable {
     long readsBefore = nodes.awayReads();
     watch(() -> true, () -> nodes.awayReads() - readsBefore);
     var parts = new ArrayList<>(readHere());
-    for (Sent each = awaitNext(); each != null; each = awaitNext()) {
+    for (Sent each = awaitNext(1); each != null; each = awaitNext(1)) {
       parts.addAll(partsOf(each));
     }
     // Looking first rows up shows no speed.
@@ -149,7 +160,7 @@ final class RemoteParts<T> implements AutoCloseable {
    * an operator that reads them here. Null when no node is left.
    */
   @Nullable Operator next(Function<T, Operator> rowsOf) {
-    Sent part = awaitNext();
+    Sent part = awaitNext(UNRACED_FACTOR);
     if (part == null) {
       return null;
     }
@@ -160,7 +171,7 @@ final class RemoteParts<T> implements AutoCloseable {
     return rowsOf.apply(decode(part));
   }
 
-  private @Nullable Sent awaitNext() {
+  private @Nullable Sent awaitNext(int awayFactor) {
     if (awaited == sent.size()) {
       return null;
     }
@@ -174,8 +185,11 @@ final class RemoteParts<T> implements AutoCloseable {
       long rows = ownRowsOfChunks.values().stream().mapToLong(Long::longValue).sum();
       note(new NodeWork(nodes.self(), ownRowsOfChunks.size(), rows, now - startNanos, 0, null));
     }
-    await(sent.get(awaited));
-    return sent.get(awaited++);
+    Sent part = sent.get(awaited++);
+    NodeShares.Share share = part.share();
+    long more = share.isKeptHere() ? 0 : AWAY_PATIENCE_NANOS + share.rows() * AWAY_ROW_NANOS;
+    await(part, lateNanos + awayFactor * more);
+    return part;
   }
 
   private List<T> readHere() {
@@ -224,14 +238,11 @@ final class RemoteParts<T> implements AutoCloseable {
     splits.add(shares.of(nodes.self()).openers());
   }
 
-  /**
-   * Waits until a node has answered or is lost. A late one is awaited only if this node lacks its
-   * files.
-   */
-  private void await(Sent part) {
+  /** Waits until a node has answered, is lost or is late. Its disk may hang while it seems well. */
+  private void await(Sent part, long deadlineNanos) {
     while (!part.answer().isDone()) {
       context.checkCancelled();
-      long left = part.share().isKeptHere() ? lateNanos - context.clock().nanos() : LOOK_NANOS;
+      long left = deadlineNanos - context.clock().nanos();
       if (left <= 0) {
         return;
       }

@@ -103,7 +103,9 @@ final class OrderedRuns implements AutoCloseable {
   private boolean addIndex(SealedRows rows, SeenRows seen) {
     SegmentIndex index = rows.indexes().by(columnIds);
     SegmentIndex.Opened opened =
-        index == null ? null : index.open(damage -> rows.indexes().damaged(columnIds, index, damage));
+        index == null
+            ? null
+            : index.open(damage -> rows.indexes().damaged(columnIds, index, damage));
     if (opened == null) {
       return false;
     }
