@@ -1,5 +1,6 @@
 package org.orrery.sql.algebra;
 
+import java.util.List;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
@@ -24,8 +25,20 @@ public record HashKeys(Expr left, Expr right) {
   /** Whether values of two types have keys in common. */
   public static boolean areComparable(SqlType a, SqlType b) {
     return isSame(a, b)
+        || haveSameFields(a, b)
         || ComparedTimes.conversion(a, b) != null
         || ComparedTimes.conversion(b, a) != null;
+  }
+
+  /** Whether two composite types differ only in names, as those of a table and its copy do. */
+  private static boolean haveSameFields(SqlType a, SqlType b) {
+    return a.variety() == SqlType.Variety.COMPOSITE
+        && b.variety() == SqlType.Variety.COMPOSITE
+        && fieldTypes(a).equals(fieldTypes(b));
+  }
+
+  private static List<SqlType> fieldTypes(SqlType composite) {
+    return composite.attributes().stream().map(SqlType.Attribute::type).toList();
   }
 
   /** Whether equal values of the two types are equal keys as they are. */
