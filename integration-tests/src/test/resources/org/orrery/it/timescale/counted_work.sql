@@ -743,3 +743,51 @@ SELECT answer, scans < 5 AS few FROM unnest(ARRAY[
 --> {(102)} | t
 --> {(199)} | t
 --> {(99)} | t
+-- So are they where their own conditions may fail, and so are the rows below a window or DISTINCT ON.
+SELECT answer, scans < 100 AS few FROM unnest(ARRAY[
+  'SELECT FROM visits v WHERE v.parent = p.id AND v.id + 1 > 900',
+  'SELECT FROM (SELECT id - lag(id) OVER (ORDER BY id) AS step, id FROM visits v WHERE v.parent = p.id) x WHERE step + id > 1100',
+  'SELECT FROM (SELECT DISTINCT ON (id / 500) id FROM visits v WHERE v.parent = p.id ORDER BY id / 500, id) x WHERE id > 650',
+  'SELECT FROM (SELECT id, rank() OVER (ORDER BY id DESC) FROM visits v WHERE v.parent = p.id) x WHERE rank = 1 AND id > 10 * p.up'
+  ]) test, work_of('SELECT count(*) FROM parents p WHERE EXISTS (' || test || ')', 'late_visits');
+--> (answer text, few bool)
+--> {(100)} | t
+--> {(99)} | t
+--> {(49)} | t
+--> {(198)} | t
+-- A row that no outer row asks for may fail.
+SELECT count(*) FROM parents p WHERE id > 1 AND EXISTS (SELECT FROM visits v WHERE v.parent = p.id AND 1000 / (v.parent - 1) > 10);
+--> (count int8)
+--> 90
+-- Rows are kept for a list of keys too, and below DISTINCT ON or a join.
+SELECT answer, scans < 100 AS few FROM unnest(ARRAY[
+  'SELECT sum(id) FROM steps WHERE walker = ANY (ARRAY[p.id, NULL, p.up, p.id])',
+  'SELECT sum(id) FROM steps WHERE walker IN (p.id, p.up) AND at > p.id',
+  'SELECT sum(id) FROM (SELECT DISTINCT ON (at) id FROM steps WHERE id BETWEEN p.id AND p.id + 60 ORDER BY at, id DESC) x',
+  'SELECT sum(s.id) FROM steps s JOIN children c ON c.id = s.at WHERE s.id BETWEEN p.id AND p.id + 60'
+  ]) test, work_of('SELECT sum((' || test || ')) FROM parents p', 'steps');
+--> (answer text, few bool)
+--> {(5880000)} | t
+--> {(1951680)} | t
+--> {(129090)} | t
+--> {(3262725)} | t
+-- Rows of two types with the same fields are keys of a hash table.
+CREATE TABLE stock (id int, price numeric);
+CREATE TABLE stock_copy (gone int, number int, cost numeric);
+ALTER TABLE stock_copy DROP COLUMN gone;
+INSERT INTO stock VALUES (1, 1.0), (2, NULL), (3, 3);
+--> 3 rows
+INSERT INTO stock_copy VALUES (1, 1.00), (2, NULL), (3, 4);
+--> 3 rows
+EXPLAIN (COSTS OFF) SELECT id FROM stock a JOIN stock_copy b ON a = b;
+--> (QUERY PLAN text)
+--> Hash Join
+-->   Hash Cond: (ROW(stock.id, stock.price) = ROW(stock_copy.number, stock_copy.cost))
+-->   ->  Seq Scan on stock
+-->   ->  Seq Scan on stock_copy
+SELECT id, number FROM stock a FULL JOIN stock_copy b ON a = b ORDER BY 1, 2;
+--> (id int4, number int4)
+--> 1 | 1
+--> 2 | 2
+--> 3 | null
+--> null | 3

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
@@ -24,6 +25,13 @@ record Lowered(PhysicalPlan plan, int[] columns) {
     var columns = new int[plan.types().size()];
     Arrays.setAll(columns, i -> i);
     return new Lowered(plan, columns);
+  }
+
+  /** The places of so many logical columns in a plan that has only some of them, in order. */
+  static int[] places(ImmutableBitSet present, int width) {
+    var columns = new int[width];
+    Arrays.setAll(columns, i -> present.get(i) ? present.indexOf(i) : ABSENT);
+    return columns;
   }
 
   /** Place of a logical column. */

@@ -3,17 +3,24 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.algebra.DistinctOnRel;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.SubqueryFinder;
+import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -38,7 +45,7 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
   static @Nullable OuterKeys of(RelNode query) {
     CorrelatedRows inner =
         OuterValues.isReadBy(query, OuterValues.OF_ANY)
-            ? CorrelatedRows.of(query, OuterValues.OF_ANY)
+            ? CorrelatedRows.tried(query, OuterValues.OF_ANY)
             : null;
     if (inner == null) {
       return null;
@@ -70,6 +77,29 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
     return new OuterKeys(inner.rows(), values, ofRows, hasLateral(query));
   }
 
+  /**
+   * The rows of a window or DISTINCT ON that keys find, for a filter that asks more than keys of
+   * the row around; else null. They pass the conjuncts that are safe for all keys.
+   */
+  static @Nullable RelNode ofWindowBelow(LogicalFilter filter) {
+    RelNode below = filter.getInput();
+    while (below instanceof LogicalProject project) {
+      below = project.getInput();
+    }
+    if (!(below instanceof WindowRel || below instanceof DistinctOnRel)
+        || !OuterValues.isReadBy(filter.getCondition(), OuterValues.OF_ANY)
+        || of(filter.getInput()) == null
+        || of(filter) != null) {
+      return null;
+    }
+    List<RexNode> own =
+        RelOptUtil.conjunctions(filter.getCondition()).stream()
+            .filter(each -> isOfRowsAlone(each) && !Failures.mayFail(each))
+            .toList();
+    RexNode all = RexUtil.composeConjunction(filter.getCluster().getRexBuilder(), own);
+    return own.isEmpty() ? filter.getInput() : LogicalFilter.create(filter.getInput(), all);
+  }
+
   private static boolean hasLateral(RelNode node) {
     return OuterValues.isReadBy(node, OuterValues.OF_ANY)
         && (node instanceof LogicalCorrelate
@@ -87,21 +117,20 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
    * keys that nobody asks for, so that only listed keys are read.
    */
   double rowsRead(PhysicalPlan all, RowEstimates estimates) {
-    return hasLateral ? Double.POSITIVE_INFINITY : rowsOfWindows(all, estimates);
+    return hasLateral ? Double.POSITIVE_INFINITY : estimates.rows(belowWindow(all));
   }
 
-  /** The rows of a plan, or those that a window or DISTINCT ON reads below its filters. */
-  private static double rowsOfWindows(PhysicalPlan plan, RowEstimates estimates) {
+  /** The input of a window or DISTINCT ON below the filters of a plan; else the plan. */
+  static PhysicalPlan belowWindow(PhysicalPlan plan) {
     PhysicalPlan below = plan;
     while (below instanceof PhysicalPlan.Project || below instanceof PhysicalPlan.Filter) {
       below = Plans.inputs(below).getFirst();
     }
-    return estimates.rows(
-        switch (below) {
-          case PhysicalPlan.Window window -> window.input();
-          case PhysicalPlan.DistinctOn first -> first.input();
-          default -> plan;
-        });
+    return switch (below) {
+      case PhysicalPlan.Window window -> window.input();
+      case PhysicalPlan.DistinctOn first -> first.input();
+      default -> plan;
+    };
   }
 
   /** The equalities, with the columns of {@code rows} where they were lowered to. */

@@ -133,7 +133,10 @@ final class PlanLowering {
         && project.getProjects().stream().anyMatch(e -> OuterValues.isReadBy(e, OuterValues.OF_ANY))
         && project.getProjects().stream().allMatch(Reevaluation::isRepeatable)
         && OuterKeys.of(withoutLimit(project.getInput())) != null) {
-      return keyedBelow(project);
+      // A select list that reads the outer row is computed for that row, from rows found by keys.
+      Lowered rows = keyed(project.getInput(), CorrelatedRows.read(project.getProjects()));
+      return new PhysicalPlan.Project(
+          rows.plan(), expressions.lowerAll(project.getProjects(), rows::column));
     }
     PhysicalPlan each = lower(plan);
     long rowsMax = limitOf(each);
@@ -166,15 +169,12 @@ final class PlanLowering {
         : each;
   }
 
-  /** A select list that reads the outer row is computed for that row, from rows found by keys. */
-  private PhysicalPlan keyedBelow(LogicalProject project) {
-    RelNode input = project.getInput();
-    ImmutableBitSet read = CorrelatedRows.read(project.getProjects());
+  /** The same for some of a plan's columns. */
+  private Lowered keyed(RelNode plan, ImmutableBitSet read) {
     List<RexInputRef> columns =
-        read.asList().stream().map(i -> context.rexBuilder().makeInputRef(input, i)).toList();
-    RelNode rows = LogicalProject.create(input, List.of(), columns, (List<String>) null, Set.of());
-    return new PhysicalPlan.Project(
-        keyed(rows), expressions.lowerAll(project.getProjects(), read::indexOf));
+        read.asList().stream().map(i -> context.rexBuilder().makeInputRef(plan, i)).toList();
+    RelNode rows = LogicalProject.create(plan, List.of(), columns, (List<String>) null, Set.of());
+    return new Lowered(keyed(rows), Lowered.places(read, plan.getRowType().getFieldCount()));
   }
 
   /**
@@ -359,7 +359,8 @@ final class PlanLowering {
       return lower(narrowed, needed);
     }
     ImmutableBitSet used = needed.union(RelOptUtil.InputFinder.bits(filter.getCondition()));
-    Lowered input = lower(filter.getInput(), used);
+    RelNode byKeys = OuterKeys.ofWindowBelow(filter);
+    Lowered input = byKeys == null ? lower(filter.getInput(), used) : keyed(byKeys, used);
     RexNode condition = filter.getCondition();
     if (input.plan() instanceof PhysicalPlan.KeyedRows keyed
         && OuterKeys.isOfRowsAlone(condition)
@@ -613,9 +614,7 @@ final class PlanLowering {
     }
     List<SqlType> types = types(union.getRowType());
     PhysicalPlan all = pruning.union(needed.asList().stream().map(types::get).toList());
-    var columns = new int[types.size()];
-    Arrays.setAll(columns, i -> needed.get(i) ? needed.indexOf(i) : Lowered.ABSENT);
-    return new Lowered(union.all ? all : distinct(all), columns);
+    return new Lowered(union.all ? all : distinct(all), Lowered.places(needed, types.size()));
   }
 
   /** Distinct rows, by all columns. */

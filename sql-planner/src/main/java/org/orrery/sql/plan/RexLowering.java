@@ -360,11 +360,12 @@ final class RexLowering {
         return null;
       }
     }
+    PhysicalPlan read = OuterKeys.belowWindow(rows);
     return new Expr.Subquery.Membership(
         new PhysicalPlan.Project(rows, columns),
         operands,
-        context.estimates().rowsTested(rows),
-        context.estimates().rows(rows),
+        context.estimates().rowsTested(read),
+        context.estimates().rows(read),
         isListable,
         residual);
   }
@@ -413,7 +414,7 @@ final class RexLowering {
     CorrelatedRows inner =
         correlation < 0 || !OuterValues.isRepeatable(rows)
             ? null
-            : CorrelatedRows.of(rows, correlation);
+            : CorrelatedRows.tried(rows, correlation);
     if (inner == null || inner.conditions().isEmpty()) {
       return null;
     }

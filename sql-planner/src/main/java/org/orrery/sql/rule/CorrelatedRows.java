@@ -53,25 +53,40 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
 
   private static final Set<String> SAFE_AGGREGATES = Set.of("count", "min", "max", "sum", "avg");
 
+  /**
+   * Whose values are looked for.
+   *
+   * @param isTried whether the reader starts again row by row when a row that nobody wants fails
+   */
+  private record Outer(int correlation, boolean isTried) {}
+
   /** Takes a subquery apart; null when outer values are read elsewhere than in such conditions. */
   public static @Nullable CorrelatedRows of(RelNode node, int correlation) {
-    if (!OuterValues.isReadBy(node, correlation)) {
+    return of(node, new Outer(correlation, false));
+  }
+
+  /** The same for a reader that starts again row by row when a row that nobody wants fails. */
+  public static @Nullable CorrelatedRows tried(RelNode node, int correlation) {
+    return of(node, new Outer(correlation, true));
+  }
+
+  private static @Nullable CorrelatedRows of(RelNode node, Outer outer) {
+    if (!OuterValues.isReadBy(node, outer.correlation)) {
       return new CorrelatedRows(node, List.of());
     }
+    boolean isOfAny = outer.correlation == OuterValues.OF_ANY;
     return switch (node) {
-      case LogicalFilter filter -> filter(filter, correlation);
-      case LogicalProject project -> project(project, correlation);
-      case LogicalJoin join -> join(join, correlation);
-      // Only a reader of keys starts again row by row when a row that nobody wants fails.
-      case LogicalCorrelate lateral when correlation == OuterValues.OF_ANY -> lateral(lateral);
+      case LogicalFilter filter -> filter(filter, outer);
+      case LogicalProject project -> project(project, outer);
+      case LogicalJoin join -> join(join, outer);
+      case LogicalCorrelate lateral when outer.isTried && isOfAny -> lateral(lateral);
       // Readers of keys find groups in their own way.
-      case LogicalAggregate groups when correlation != OuterValues.OF_ANY ->
-          groups(groups, correlation);
-      case DistinctOnRel first when correlation == OuterValues.OF_ANY -> distinctOn(first);
-      case WindowRel window when correlation == OuterValues.OF_ANY -> window(window);
-      case LogicalUnion union -> union(union, correlation);
+      case LogicalAggregate groups when !isOfAny -> groups(groups, outer);
+      case DistinctOnRel first when outer.isTried -> distinctOn(first, outer);
+      case WindowRel window when outer.isTried -> window(window, outer);
+      case LogicalUnion union -> union(union, outer);
       case LogicalSort sort -> {
-        CorrelatedRows input = of(sort.getInput(), correlation);
+        CorrelatedRows input = of(sort.getInput(), outer);
         yield input == null
             ? null
             : new CorrelatedRows(
@@ -81,34 +96,35 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     };
   }
 
-  private static @Nullable CorrelatedRows filter(LogicalFilter filter, int correlation) {
-    CorrelatedRows input = of(filter.getInput(), correlation);
+  private static @Nullable CorrelatedRows filter(LogicalFilter filter, Outer outer) {
+    CorrelatedRows input = of(filter.getInput(), outer);
     if (input == null) {
       return null;
     }
     var conditions = new ArrayList<RexNode>(input.conditions);
-    List<RexNode> own = separate(filter.getCondition(), correlation, conditions);
+    List<RexNode> own = separate(filter.getCondition(), outer.correlation, conditions);
     RelNode rows = own.isEmpty() ? input.rows : LogicalFilter.create(input.rows, all(own, filter));
     return new CorrelatedRows(rows, conditions);
   }
 
-  private static @Nullable CorrelatedRows project(LogicalProject project, int correlation) {
-    CorrelatedRows input = of(project.getInput(), correlation);
+  private static @Nullable CorrelatedRows project(LogicalProject project, Outer outer) {
+    CorrelatedRows input = of(project.getInput(), outer);
     if (input == null
-        || project.getProjects().stream().anyMatch(e -> OuterValues.isReadBy(e, correlation))) {
+        || project.getProjects().stream()
+            .anyMatch(e -> OuterValues.isReadBy(e, outer.correlation))) {
       return null;
     }
     return input.projected(project.getProjects(), project.getRowType().getFieldNames());
   }
 
   /** Equalities of keys choose whole groups. */
-  private static @Nullable CorrelatedRows groups(LogicalAggregate groups, int correlation) {
-    CorrelatedRows input = of(groups.getInput(), correlation);
+  private static @Nullable CorrelatedRows groups(LogicalAggregate groups, Outer outer) {
+    CorrelatedRows input = of(groups.getInput(), outer);
     ImmutableBitSet keys = groups.getGroupSet();
     if (input == null
         || groups.getGroupSets().size() > 1
         || !input.conditions.stream().allMatch(each -> isOfColumn(each, keys))
-        || !isSafe(groups.copy(groups.getTraitSet(), List.of(input.rows)))) {
+        || !(outer.isTried || isSafe(groups.copy(groups.getTraitSet(), List.of(input.rows))))) {
       return null;
     }
     return new CorrelatedRows(
@@ -117,11 +133,11 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
   }
 
   /** The keys of the outer rows lead the keys of DISTINCT ON. */
-  private static @Nullable CorrelatedRows distinctOn(DistinctOnRel first) {
+  private static @Nullable CorrelatedRows distinctOn(DistinctOnRel first, Outer outer) {
     if (!(first.getInput() instanceof LogicalSort sort)) {
       return null;
     }
-    CorrelatedRows input = keyed(sort.getInput());
+    CorrelatedRows input = keyed(sort.getInput(), outer);
     if (input == null) {
       return null;
     }
@@ -135,8 +151,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
   }
 
   /** The keys of the outer rows partition a window, which would lose the order of its input. */
-  private static @Nullable CorrelatedRows window(WindowRel window) {
-    CorrelatedRows input = isSorted(window.getInput()) ? null : keyed(window.getInput());
+  private static @Nullable CorrelatedRows window(WindowRel window, Outer outer) {
+    CorrelatedRows input = isSorted(window.getInput()) ? null : keyed(window.getInput(), outer);
     if (input == null
         || !window.calls().stream().allMatch(call -> Oids.isBuiltIn(call.function().oid()))) {
       return null;
@@ -154,7 +170,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
             .build();
     RelNode rows = new WindowRel(input.rows, partition, window.order(), window.calls(), columns);
     int further = input.conditions.size();
-    return OuterValues.isReadBy(rows, OuterValues.OF_ANY)
+    return OuterValues.isReadBy(rows, outer.correlation)
         ? null
         : new CorrelatedRows(rows, input.conditions)
             .inOrderOf(window, column -> column < width ? column : column + further);
@@ -165,9 +181,9 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
         || rows.getInputs().stream().anyMatch(CorrelatedRows::isSorted);
   }
 
-  private static @Nullable CorrelatedRows keyed(RelNode node) {
-    CorrelatedRows rows = of(node, OuterValues.OF_ANY);
-    return rows == null ? null : rows.withKeys(node, OuterValues.OF_ANY);
+  private static @Nullable CorrelatedRows keyed(RelNode node, Outer outer) {
+    CorrelatedRows rows = of(node, outer);
+    return rows == null ? null : rows.withKeys(node, outer.correlation);
   }
 
   /**
@@ -211,41 +227,41 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
    * The branches' conditions as they are, or with the compared values as further columns where only
    * that gives them a key.
    */
-  private static @Nullable CorrelatedRows union(LogicalUnion union, int correlation) {
+  private static @Nullable CorrelatedRows union(LogicalUnion union, Outer outer) {
     var branches = new ArrayList<CorrelatedRows>();
     for (RelNode each : union.getInputs()) {
-      CorrelatedRows branch = of(each, correlation);
+      CorrelatedRows branch = of(each, outer);
       if (branch == null) {
         return null;
       }
       branches.add(branch);
     }
     int width = union.getRowType().getFieldCount();
-    CorrelatedRows plain = united(union, branches, width, correlation);
+    CorrelatedRows plain = united(union, branches, width, outer);
     if (plain != null && plain.conditions.stream().anyMatch(each -> isOfColumn(each, width))) {
       return plain;
     }
     for (int i = 0; i < branches.size(); i++) {
-      CorrelatedRows branch = branches.get(i).withKeys(union.getInput(i), correlation);
+      CorrelatedRows branch = branches.get(i).withKeys(union.getInput(i), outer.correlation);
       if (branch == null) {
         return plain;
       }
       branches.set(i, branch);
     }
     CorrelatedRows keyed =
-        united(union, branches, width + branches.getFirst().conditions.size(), correlation);
+        united(union, branches, width + branches.getFirst().conditions.size(), outer);
     return keyed == null ? plain : keyed;
   }
 
   /** Equalities that every branch has, and in UNION ALL any conditions. */
   private static @Nullable CorrelatedRows united(
-      LogicalUnion union, List<CorrelatedRows> branches, int width, int correlation) {
+      LogicalUnion union, List<CorrelatedRows> branches, int width, Outer outer) {
     List<RexNode> common = branches.getFirst().conditions;
     for (CorrelatedRows branch : branches) {
       if (branch.rows.getRowType().getFieldCount() != width
           || !branch.conditions.equals(common)
           || !branch.types().equals(branches.getFirst().types())
-          || (correlation != OuterValues.OF_ANY && !isSafe(branch.rows))) {
+          || (!outer.isTried && !isSafe(branch.rows))) {
         return null;
       }
     }
@@ -328,16 +344,16 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
         });
   }
 
-  private static @Nullable CorrelatedRows join(LogicalJoin join, int correlation) {
+  private static @Nullable CorrelatedRows join(LogicalJoin join, Outer outer) {
     boolean isInner = join.getJoinType() == JoinRelType.INNER;
     if (!isInner
         && (join.getJoinType() != JoinRelType.LEFT
-            || OuterValues.isReadBy(join.getRight(), correlation)
-            || OuterValues.isReadBy(join.getCondition(), correlation))) {
+            || OuterValues.isReadBy(join.getRight(), outer.correlation)
+            || OuterValues.isReadBy(join.getCondition(), outer.correlation))) {
       return null;
     }
-    CorrelatedRows left = of(join.getLeft(), correlation);
-    CorrelatedRows right = of(join.getRight(), correlation);
+    CorrelatedRows left = of(join.getLeft(), outer);
+    CorrelatedRows right = of(join.getRight(), outer);
     if (left == null || right == null) {
       return null;
     }
@@ -348,7 +364,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     right.conditions.forEach(
         condition -> conditions.add(RexUtil.shift(condition, leftWidth + further)));
     var correlated = new ArrayList<RexNode>();
-    List<RexNode> own = separate(join.getCondition(), correlation, correlated);
+    List<RexNode> own = separate(join.getCondition(), outer.correlation, correlated);
     correlated.forEach(condition -> conditions.add(moved(condition, places)));
     RelNode rows =
         LogicalJoin.create(
@@ -363,7 +379,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
 
   /** A LATERAL whose right side reads only its left row is joined with the rows for all. */
   private static @Nullable CorrelatedRows lateral(LogicalCorrelate lateral) {
-    CorrelatedRows left = of(lateral.getLeft(), OuterValues.OF_ANY);
+    CorrelatedRows left = tried(lateral.getLeft(), OuterValues.OF_ANY);
     if (left == null || !lateral.getJoinType().projectsRight() || depth(lateral) > LATERALS_MAX) {
       return null;
     }

@@ -306,7 +306,7 @@ final class SubqueryEvaluator implements Evaluator {
       members = members(membership.plan());
       return true;
     } catch (OrreryException e) {
-      if (!ValueErrors.isOfValue(e)) {
+      if (!ValueErrors.mayWaitForRow(e)) {
         throw e;
       }
       // The runs for each row tell whether any outer row asks for the failing row.

@@ -233,6 +233,7 @@ final class SharedInput implements AutoCloseable {
   private @Nullable Chain unmeasured(
       PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted, List<ColumnRange> kept) {
     return switch (plan) {
+      case PhysicalPlan.TableScan scan when bound == null && factory.isInKeptRange(scan) -> null;
       case PhysicalPlan.TableScan scan -> {
         List<ColumnRange> ranges = KeyFilter.ranges(filters, scan);
         if (!kept.isEmpty()) {

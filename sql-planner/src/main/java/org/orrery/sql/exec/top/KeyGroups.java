@@ -1,6 +1,8 @@
 package org.orrery.sql.exec.top;
 
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -11,6 +13,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
+import org.orrery.sql.exec.scan.ScanBounds;
 
 /** A scan's rows, grouped by the columns that must be equal to values of the row around. */
 final class KeyGroups {
@@ -25,6 +28,9 @@ final class KeyGroups {
   private final List<Evaluator> keyValues;
   private final int[] order;
 
+  /** The type of the last key's values, if they are a list. */
+  private final @Nullable SqlType listType;
+
   /** Where each group begins in {@link #order}, and the last ends. */
   private final int[] starts;
 
@@ -35,6 +41,7 @@ final class KeyGroups {
     this.keyTypes = keyColumns.stream().map(rows.types()::get).toList();
     this.keys = new KeyTable(keyTypes);
     this.keyValues = compile(bounds.keyBounds(), factory);
+    this.listType = bounds.hasList() ? bounds.keyBounds().getLast().value().type() : null;
     int[] numbers = numbers();
     this.starts = new int[Math.max(1, keys.count()) + 1];
     for (int row : sorted) {
@@ -76,22 +83,50 @@ final class KeyGroups {
     return order;
   }
 
-  /** The group for the row around that is bound now, or {@link #NONE}. */
+  /** The one group for the row around that is bound now, or {@link #NONE}. */
   int current() {
+    return find(1, List.of())[0];
+  }
+
+  /** The groups for that row, each of them once; null when its list is longer than a batch. */
+  int @Nullable [] allCurrent() {
+    if (listType == null) {
+      return find(1, List.of());
+    }
+    List<Object> listed =
+        ExpressionCompiler.evaluateOnce(keyValues.getLast()) instanceof byte[] array
+            ? ScanBounds.elements(listType, array)
+            : List.of();
+    if (listed.isEmpty() || listed.size() > Batch.ROWS_MAX) {
+      return listed.isEmpty() ? new int[0] : null;
+    }
+    int[] found = find(listed.size(), listed);
+    Arrays.sort(found);
+    for (int i = found.length - 1; i > 0; i--) {
+      found[i] = found[i] == found[i - 1] ? NONE : found[i];
+    }
+    return found;
+  }
+
+  /** The groups of so many keys, which differ in their last values if these are listed. */
+  private int[] find(int count, List<Object> listed) {
+    var found = new int[count];
     if (keyColumns.isEmpty()) {
-      return 0;
+      return found;
     }
-    Vector[] values = VectorCopy.allocate(keyTypes, 1);
-    for (int i = 0; i < values.length; i++) {
-      Object value = ExpressionCompiler.evaluateOnce(keyValues.get(i));
-      if (value == null) {
-        return NONE;
+    Vector[] values = VectorCopy.allocate(keyTypes, count);
+    for (int key = 0; key < values.length; key++) {
+      boolean isListed = !listed.isEmpty() && key == values.length - 1;
+      Object value = isListed ? null : ExpressionCompiler.evaluateOnce(keyValues.get(key));
+      if (value == null && !isListed) {
+        return new int[] {NONE};
       }
-      values[i].set(0, value);
+      for (int i = 0; i < count; i++) {
+        values[key].set(i, isListed ? listed.get(i) : value);
+      }
     }
-    var number = new int[1];
-    keys.find(values, null, 1, number);
-    return number[0];
+    keys.find(values, null, count, found);
+    return found;
   }
 
   /** Where a group begins in {@link #order}. */

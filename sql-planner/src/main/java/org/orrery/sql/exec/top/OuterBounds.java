@@ -15,6 +15,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -53,6 +54,29 @@ final class OuterBounds {
         others.add(bound);
       }
     }
+  }
+
+  /** The same where the last key may be one of a list, as in {@code device = ANY (outer.ids)}. */
+  static OuterBounds withList(TableScan scan) {
+    var bounds = new OuterBounds(scan);
+    for (Bound bound : scan.bounds()) {
+      int column = scan.columns().indexOf(bound.column());
+      if (bound.comparison() == Comparison.ANY
+          && column >= 0
+          && readsAround(bound.value())
+          && ScanOrder.isKept(scan.columnTypes().get(column))
+          && !bounds.keyColumns.contains(column)) {
+        bounds.keyColumns.add(column);
+        bounds.keyBounds.add(bound);
+        break;
+      }
+    }
+    return bounds;
+  }
+
+  /** Whether the last key is one of a list. */
+  boolean hasList() {
+    return !keyBounds.isEmpty() && keyBounds.getLast().comparison() == Comparison.ANY;
   }
 
   static boolean readsAround(Expr expression) {

@@ -72,7 +72,7 @@ public final class RepeatedRanges {
     this.plan = plan;
     this.scan = scan;
     this.factory = factory;
-    this.bounds = new OuterBounds(scan);
+    this.bounds = OuterBounds.withList(scan);
     int best = NO_COLUMN;
     for (int column = 0; column < scan.columns().size(); column++) {
       if (TypeOrder.isOfLongs(scan.columnTypes().get(column))
@@ -100,7 +100,8 @@ public final class RepeatedRanges {
 
   /** Whether the keys alone do not decide the rows; else {@code RowsByKey} has a better way. */
   private boolean readsMoreThanKeys() {
-    return bounds.conditionsOnAround().size() > bounds.keyColumns().size()
+    return bounds.hasList()
+        || bounds.conditionsOnAround().size() > bounds.keyColumns().size()
         || Pipelines.links(plan).stream()
             .filter(link -> !(link instanceof TableScan))
             .anyMatch(link -> Exprs.any(Plans.expressions(link), OuterBounds::readsAround));
@@ -177,7 +178,10 @@ public final class RepeatedRanges {
     /** A run with more rows is left to storage. */
     private final int rowsMax;
 
-    /** The places of the present rows that have not been given yet. */
+    /** So many {@link #numbers} are of present rows that have not been given yet. */
+    private int count;
+
+    /** The places of these rows in one group. */
     private int from;
 
     private int to;
@@ -208,7 +212,7 @@ public final class RepeatedRanges {
       isOpen = true;
       Invariant.check(chain.rewind(), "a filter can start over");
       return new Operator() {
-        private long rejectedCount = (long) to - from;
+        private long rejectedCount = count;
         private boolean isClosed;
 
         @Override
@@ -235,7 +239,21 @@ public final class RepeatedRanges {
 
     /** Turns to the present rows; false when they are so many that storage reads them sooner. */
     private boolean find() {
-      int group = groups.current();
+      int[] found = groups.allCurrent();
+      count = 0;
+      for (int i = 0; found != null && i < found.length; i++) {
+        narrow(found[i]);
+        if (to - from > rowsMax - count) {
+          return false;
+        }
+        System.arraycopy(groups.order(), from, numbers, count, to - from);
+        count += to - from;
+      }
+      return found != null;
+    }
+
+    /** Turns to the present rows of a group. */
+    private void narrow(int group) {
       from = groups.start(group);
       to = groups.end(group);
       if (!edges.isEmpty() && from < to && !sortedGroups.get(group)) {
@@ -252,7 +270,6 @@ public final class RepeatedRanges {
           from = place(value, comparison == Comparison.GREATER);
         }
       }
-      return to - from <= rowsMax;
     }
 
     /** The first of the present places whose value is not less than a value, or is greater. */
@@ -273,12 +290,11 @@ public final class RepeatedRanges {
     @Override
     public @Nullable Batch next() {
       factory.context().checkCancelled();
-      int count = to - from;
-      System.arraycopy(groups.order(), from, numbers, 0, count);
-      from = to;
+      int given = count;
+      count = 0;
       // The order of a scan, which sums of floats and lists show.
-      Arrays.sort(numbers, 0, count);
-      return count == 0 ? null : groups.batch(numbers, 0, count);
+      Arrays.sort(numbers, 0, given);
+      return given == 0 ? null : groups.batch(numbers, 0, given);
     }
 
     /** {@link #find} has said which rows come next. */
