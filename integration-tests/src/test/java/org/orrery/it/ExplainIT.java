@@ -69,6 +69,18 @@ class ExplainIT extends HypertableSession {
   }
 
   @Test
+  void anIndexOnAnExpressionShowsItAsItIsWritten() throws SQLException {
+    execute(
+        "CREATE FUNCTION negated(int) RETURNS int LANGUAGE plpgsql IMMUTABLE"
+            + " AS 'BEGIN RETURN -$1; END'",
+        "CREATE TABLE signed AS SELECT g AS n FROM generate_series(1, 5000) g",
+        "CREATE INDEX ON signed (negated(n))");
+
+    assertThat(explain("SELECT n FROM signed WHERE negated(n) = 7"))
+        .contains("Index Cond: (negated(n) = 7)");
+  }
+
+  @Test
   void aQueueThatReadsTheClockLooksItsFirstRowsUp() throws SQLException {
     execute(
         "CREATE TABLE queue AS SELECT g AS id, now() + (g % 2 * 2 - 1) * interval '1 day' AS due"

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.exec.CurrentRow;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.group.BlockSummaries;
@@ -21,8 +22,11 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.storage.api.Split;
+import org.orrery.storage.api.schema.ColumnSchema;
+import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 
 /** Describes physical plans under the names that PostgreSQL and TimescaleDB give nodes. */
@@ -236,11 +240,25 @@ final class PlanDescriber {
     String value = names.text(bound.value(), List.of());
     return "(%s %s %s)"
         .formatted(
-            Deparser.identifier(scan.table().columns().get(bound.column()).name()),
+            key(scan.table(), bound.column()),
             symbol(bound.comparison()),
             bound.comparison() == PhysicalPlan.TableScan.Comparison.ANY
                 ? "(" + value + ")"
                 : value);
+  }
+
+  /** What a column of storage holds: the expression of an index, or a column by its name. */
+  private String key(TableSchema table, int position) {
+    ColumnSchema column = table.columns().get(position);
+    for (IndexEntry index : catalog.indexes(table.tableOid())) {
+      for (IndexEntry.Key key : index.keys()) {
+        String sql = key.expressionSql();
+        if (sql != null && key.storedAs() == column.columnId()) {
+          return StoredText.shown(factory.context(), sql);
+        }
+      }
+    }
+    return Deparser.identifier(column.name());
   }
 
   private void addFilter(
