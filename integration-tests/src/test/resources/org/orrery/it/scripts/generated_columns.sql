@@ -309,3 +309,52 @@ create trigger as_it_is before update on spread1 for each row execute function a
 update spread set n = 2 where k = 1 returning *;
 --> (k int4, a int4, n int4, g int4)
 --> 1 | 10 | 2 | 7
+
+-- A short SQL function counts by its body, in a generated column, an index and a partition key.
+create function tidy(t text) returns text language sql as 'select lower(trim(t))';
+create function half(n int) returns int stable return n / 2;
+create table people (name text, n int, h int generated always as (half(n)) stored);
+insert into people values (' Ann', 4), ('Bob ', 7);
+--> 2 rows
+create unique index on people (tidy(name));
+create index on people (n) where half(n) > 2;
+alter table people add t text generated always as (tidy(name)) stored;
+insert into people values ('ANN', 1);
+--> ERROR | 23505 | duplicate key value violates unique constraint "people_tidy_idx"
+--> detail: Key (tidy(name))=(ann) already exists.
+--> schema: generated_columns
+--> table: people
+--> constraint: people_tidy_idx
+insert into people values ('BOB', 9) on conflict (tidy(name)) do update set n = excluded.n;
+--> 1 row
+alter table people alter name set default 'x', add r float8 default random();
+select name, n, h, t from people where tidy(name) = 'bob' and half(n) > 2;
+--> (name text, n int4, h int4, t text)
+--> «Bob » | 9 | 4 | bob
+create table halves (n int) partition by list (half(n));
+create table halves1 partition of halves for values in (1);
+insert into halves values (2), (3);
+--> 2 rows
+insert into halves values (4);
+--> ERROR | 23514 | no partition of relation "halves" found for row
+--> detail: Partition key of the failing row contains (half(n)) = (2).
+--> schema: generated_columns
+--> table: halves
+select * from halves where half(n) = 1 order by n;
+--> (n int4)
+--> 2
+--> 3
+create function today(n int) returns date language sql as 'select current_date + n';
+create index on people (today(n));
+--> ERROR | 42P17 | functions in index expression must be marked IMMUTABLE
+create function shown(n int) returns text language sql as 'select to_timestamp(n)::text';
+create index on people (n) where shown(n) = '';
+--> ERROR | 42P17 | functions in index predicate must be marked IMMUTABLE
+create function guarded(n int) returns int language sql security definer as 'select n';
+create index on people (guarded(n));
+--> ERROR | 42P17 | functions in index expression must be marked IMMUTABLE
+create function looked_up(n int) returns int language sql as 'select (select n)';
+alter table people add l int generated always as (looked_up(n)) stored;
+--> ERROR | 42P17 | generation expression is not immutable
+create index on people ((half(n) + random()));
+--> ERROR | 42P17 | functions in index expression must be marked IMMUTABLE

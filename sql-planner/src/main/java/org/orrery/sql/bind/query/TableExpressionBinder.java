@@ -16,6 +16,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.RowFields;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
@@ -108,7 +109,7 @@ public final class TableExpressionBinder {
       if (value != null && column.isGenerated()) {
         // Only here: a function may be declared otherwise later, and the column stays.
         Bound bound = bindGenerated(analysis, table, value);
-        if (Volatility.isMutable(analysis.coercion.value(bound).rex())) {
+        if (isMutable(analysis, table, value, analysis.coercion.value(bound).rex())) {
           throw OrreryException.of(
               SqlState.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
         }
@@ -144,6 +145,25 @@ public final class TableExpressionBinder {
         : CatalogExpressions.ofCatalog(
             analysis,
             () -> convertDefault(analysis, column, CatalogExpressions.bindDefault(analysis, sql)));
+  }
+
+  /**
+   * Whether an expression over a table's row may give another value next time. As in PostgreSQL, a
+   * short SQL function counts by its body if it is not declared IMMUTABLE.
+   *
+   * @param bound the expression with its calls as they are written, converted to its type
+   */
+  public static boolean isMutable(
+      Analysis analysis, TableEntry table, Expression written, RexNode bound) {
+    if (!Volatility.isMutable(bound)) {
+      return false;
+    }
+    Scope scope = RelationBinder.scopeOf(analysis, table);
+    Bound inlined = ExpressionBinder.plain(scope, Clause.WHERE).bind(written);
+    Bound.Value converted =
+        analysis.coercion.tryConvert(
+            inlined, PgRelType.typeOf(bound.getType()), -1, Context.ASSIGNMENT);
+    return converted == null || Volatility.isMutable(converted.rex());
   }
 
   /** What storage's columns hold beside what is written, in their order. */

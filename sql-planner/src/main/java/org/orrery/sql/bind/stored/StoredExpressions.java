@@ -22,9 +22,9 @@ import org.orrery.sql.bind.analysis.Polymorphism;
 import org.orrery.sql.bind.analysis.Scope;
 import org.orrery.sql.bind.analysis.StoredConstants;
 import org.orrery.sql.bind.analysis.StoredNames;
-import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.bind.query.RelationBinder;
+import org.orrery.sql.bind.query.TableExpressionBinder;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.Expr;
@@ -159,7 +159,7 @@ public final class StoredExpressions {
         isPredicate
             ? analysis.coercion.condition(bound, "WHERE")
             : analysis.coercion.value(bound).rex();
-    if (Volatility.isMutable(value)) {
+    if (TableExpressionBinder.isMutable(analysis, table, written, value)) {
       throw OrreryException.of(
           SqlState.INVALID_OBJECT_DEFINITION,
           "functions in index %s must be marked IMMUTABLE",
@@ -217,7 +217,7 @@ public final class StoredExpressions {
             .at(position);
       }
     }
-    if (Volatility.isMutable(value)) {
+    if (TableExpressionBinder.isMutable(analysis, table, written, value)) {
       throw invalidKey("functions in partition key expression must be marked IMMUTABLE");
     }
     if (RelOptUtil.InputFinder.bits(value).isEmpty()) {
