@@ -167,6 +167,33 @@ class AggregatesIT extends HypertableSession {
   }
 
   @Test
+  void aRefreshInBatchesThatHasWaitedDoesNotFailUnderRepeatableRead() throws Exception {
+    execute(DAYS.formatted("true", ""), "INSERT INTO readings VALUES ('2026-01-01', 'a', 100)");
+    try (Connection other = subject().connect();
+        Statement waiting = other.createStatement();
+        ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      waiting.execute("SET default_transaction_isolation = 'repeatable read'");
+      execute("BEGIN", "TRUNCATE days");
+      Future<Boolean> refresh =
+          thread.submit(
+              () ->
+                  waiting.execute(
+                      "CALL refresh_continuous_aggregate('days', NULL, NULL, options =>"
+                          + " '{\"buckets_per_batch\": 2}')"));
+      try {
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> !rows("SELECT FROM pg_locks WHERE NOT granted").isEmpty());
+      } finally {
+        execute("COMMIT");
+      }
+
+      refresh.get();
+    }
+    assertRows("SELECT count(*), sum(s) FROM days", "5|145");
+  }
+
+  @Test
   void anOpenRefreshLetsWritersAndRefreshesOfOtherHypertablesCommit() throws SQLException {
     execute(
         DAYS.formatted("true", ""),

@@ -70,8 +70,7 @@ public final class AggregateRefresh {
     nextTransaction();
     var batches = new RefreshBatches(writable, options);
     if (!writable.isEmpty() && options.bucketsPerBatch() > 0) {
-      // It may be another one by now.
-      aggregate = aggregate.current(session).withSourcesLocked(session);
+      aggregate = locked(aggregate, writable);
       batches.split(aggregate, invalid(aggregate, writable, options.isForced()), filled(aggregate));
     }
     boolean isAny = false;
@@ -79,11 +78,7 @@ public final class AggregateRefresh {
       if (isAny) {
         nextTransaction();
       }
-      aggregate = aggregate.current(session);
-      session.lock(aggregate.view(), LockMode.SHARE_UPDATE_EXCLUSIVE);
-      session.lock(aggregate.table(), LockMode.ROW_EXCLUSIVE);
-      aggregate = aggregate.withSourcesLocked(session);
-      plans.beginBatch();
+      aggregate = locked(aggregate, batch);
       // One batch tidies the whole log. If all did, their cost would be the square of its length.
       Window tidied = batch.equals(batches.all().getFirst()) ? Window.ALL : batch;
       List<Window> ranges = Window.fewer(take(aggregate, batch, tidied, options.isForced()));
@@ -105,6 +100,20 @@ public final class AggregateRefresh {
     } else if (!batches.leavesOlder()) {
       new Watermark(session, aggregate).raise();
     }
+  }
+
+  /**
+   * Locks all that the computation of a window uses, and gives the aggregate as it is then. This
+   * comes before a transaction's first snapshot, which is its only one under REPEATABLE READ.
+   */
+  private ContinuousAggregate locked(ContinuousAggregate earlier, Window window) {
+    ContinuousAggregate current = earlier.current(session);
+    session.lock(current.view(), LockMode.SHARE_UPDATE_EXCLUSIVE);
+    session.lock(current.table(), LockMode.ROW_EXCLUSIVE);
+    ContinuousAggregate aggregate = current.withSourcesLocked(session);
+    plans.beginBatch();
+    session.maintain(aggregate.view(), () -> plans.of(aggregate, window));
+    return aggregate;
   }
 
   /** The owner must still be allowed to read what the aggregate shows. */
@@ -221,8 +230,6 @@ public final class AggregateRefresh {
    */
   private List<Window> take(
       ContinuousAggregate aggregate, Window window, Window tidied, boolean isForced) {
-    // Locks all tables before the snapshot is taken, so that it is of the storage that is read.
-    session.maintain(aggregate.view(), () -> plans.of(aggregate, window));
     SqlType time = aggregate.time();
     StateTable log = StateTable.invalidations(session);
     Snapshot snapshot = session.snapshot();
