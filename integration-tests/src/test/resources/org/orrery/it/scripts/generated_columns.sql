@@ -358,3 +358,6 @@ alter table people add l int generated always as (looked_up(n)) stored;
 --> ERROR | 42P17 | generation expression is not immutable
 create index on people ((half(n) + random()));
 --> ERROR | 42P17 | functions in index expression must be marked IMMUTABLE
+create index on people (quote_literal(n), quote_nullable(n));
+create index on people (quote_literal(to_timestamp(n)));
+--> ERROR | 42P17 | functions in index expression must be marked IMMUTABLE

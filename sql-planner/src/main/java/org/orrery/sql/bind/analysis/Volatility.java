@@ -20,7 +20,8 @@ import org.orrery.sql.plan.SharedResult;
 public final class Volatility {
 
   /** PostgreSQL replaces these by a cast to text, so they are as mutable as that cast. */
-  private static final Set<String> CONCATENATIONS = Set.of("textanycat", "anytextcat");
+  private static final Set<String> CASTING_TO_TEXT =
+      Set.of("textanycat", "anytextcat", "quote_literal", "quote_nullable");
 
   private Volatility() {}
 
@@ -46,7 +47,7 @@ public final class Volatility {
             found[0] |=
                 switch (call.getOperator()) {
                   case PgOperator operator
-                      when CONCATENATIONS.contains(operator.function().name()) ->
+                      when CASTING_TO_TEXT.contains(operator.function().name()) ->
                       call.getOperands().stream()
                           .map(each -> PgRelType.typeOf(each.getType()))
                           .anyMatch(type -> dependsOnSettings(type) || type.isDefined());
