@@ -302,3 +302,16 @@ table t;
 --> 7 | seven
 --> 5 | z
 --> 5 | z
+
+-- A parameter's default is converted as by an assignment.
+CREATE FUNCTION is_today(d date DEFAULT now()) RETURNS bool RETURN d = current_date;
+CREATE FUNCTION assigned(n int DEFAULT 1.5, t text DEFAULT 1 + 1, a int[] DEFAULT ARRAY[2.5], s smallint DEFAULT 1) RETURNS text
+  LANGUAGE plpgsql AS $$BEGIN RETURN concat_ws(' ', n, t, a, s); END$$;
+SELECT is_today(), assigned(), assigned(t => 'x');
+--> (is_today bool, assigned text, assigned text)
+--> t | 2 2 {3} 1 | 2 x {3} 1
+CREATE SEQUENCE drawn;
+CREATE PROCEDURE draw(INOUT n int DEFAULT nextval('drawn')) LANGUAGE sql AS 'SELECT n';
+CALL draw();
+--> (n int4)
+--> 1

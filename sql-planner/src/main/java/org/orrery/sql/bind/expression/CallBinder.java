@@ -463,10 +463,16 @@ public final class CallBinder {
         domain);
   }
 
-  /** The default of an input, bound from its SQL text. */
+  /** The default of an input, bound from its SQL text and converted as by an assignment. */
   private Bound defaultOf(FunctionDef function, int input) {
     int first = function.argumentTypes().size() - function.defaults().size();
-    return CatalogExpressions.bindDefault(analysis, function.defaults().get(input - first));
+    Bound value = CatalogExpressions.bindDefault(analysis, function.defaults().get(input - first));
+    SqlType type = function.argumentTypes().get(input);
+    boolean takesAnyType =
+        Polymorphism.isPolymorphic(type) || type == BuiltinTypes.ANY || type == BuiltinTypes.RECORD;
+    Bound converted =
+        takesAnyType ? null : analysis.coercion.tryConvert(value, type, -1, Context.ASSIGNMENT);
+    return converted == null ? value : converted;
   }
 
   private Bound cast(FunctionCall call, Bound argument) {
