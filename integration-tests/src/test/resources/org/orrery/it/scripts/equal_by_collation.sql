@@ -75,3 +75,22 @@ INSERT INTO excluding (x) VALUES ('A');
 --> schema: equal_by_collation
 --> table: excluding
 --> constraint: excluding_x_excl
+
+-- An aggregate of a group's key gets the key's values.
+SELECT lower(min(tag)), string_agg(tag, ',' ORDER BY tag COLLATE "C"), count(tag) FROM tags GROUP BY tag ORDER BY tag;
+--> (lower text, string_agg text, count int8)
+--> blue | Blue,blue | 2
+--> green | green | 1
+--> red | RED,Red,red | 3
+--> NULL | NULL | 0
+SELECT array_agg(tag ORDER BY tag COLLATE "C") FROM tags WHERE shelf = 2 GROUP BY ROLLUP (tag) ORDER BY grouping(tag), tag;
+--> (array_agg _text)
+--> {Blue}
+--> {green}
+--> {NULL}
+--> {Blue,green,NULL}
+SELECT tag, tag::text AS copy, max(tag::text) FROM tags WHERE shelf = 2 GROUP BY tag, tag::text ORDER BY tag;
+--> (tag text, copy text, max text)
+--> Blue | Blue | Blue
+--> green | green | green
+--> NULL | NULL | NULL

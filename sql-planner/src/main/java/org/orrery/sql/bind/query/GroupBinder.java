@@ -53,6 +53,7 @@ final class GroupBinder {
   private final List<RexNode> keys;
   private final List<List<Integer>> sets;
   private final Map<Integer, RexNode> computed = new HashMap<>();
+  private Map<Integer, RexNode> sortKeys = Map.of();
   private @Nullable RelNode aggregate;
 
   /** The keys as {@link GroupKeyForms} writes them; null while only equal expressions match. */
@@ -118,17 +119,15 @@ final class GroupBinder {
   RelNode build(RelNode input, Set<CorrelationId> correlations) {
     var columns = new LinkedHashMap<RexNode, Integer>();
     keys.forEach(key -> columns.put(key, columns.size()));
+    sortKeys = sortKeys();
     var nodes = new ArrayList<AggregateCall>();
     var pending = new ArrayList<PendingCall>();
     for (AggregateCalls.Call call : calls.calls()) {
       pending.add(prepare(call, input, columns));
     }
-    Map<Integer, RexNode> sortKeys = sortKeys();
     var values = new ArrayList<PendingCall>();
     for (int key : sortKeys.keySet()) {
-      // The key's own column gets the sort key; a relabelled copy keeps the value.
-      RexNode value = analysis.relabel(keys.get(key), PgRelType.typeOf(keys.get(key).getType()));
-      values.add(prepare(analysis.collations.representative(value), input, columns));
+      values.add(prepare(analysis.collations.representative(keys.get(key)), input, columns));
     }
     var expressions = new ArrayList<RexNode>(columns.keySet());
     sortKeys.forEach(expressions::set);
@@ -150,7 +149,7 @@ final class GroupBinder {
               : LogicalAggregate.create(project, List.of(), all, round, nodes));
     }
     RelNode groups = rounds.size() == 1 ? rounds.getFirst() : LogicalUnion.create(rounds, true);
-    aggregate = sortKeys.isEmpty() ? groups : withValues(groups, sortKeys.keySet());
+    aggregate = sortKeys.isEmpty() ? groups : withValues(groups);
     return aggregate;
   }
 
@@ -231,20 +230,20 @@ final class GroupBinder {
 
   /** What rows are grouped by in the place of texts of nondeterministic collations, by key. */
   private Map<Integer, RexNode> sortKeys() {
-    var sortKeys = new LinkedHashMap<Integer, RexNode>();
+    var byKey = new LinkedHashMap<Integer, RexNode>();
     for (int i = 0; i < keys.size(); i++) {
       RexNode grouped = analysis.collations.grouped(keys.get(i));
       if (!grouped.equals(keys.get(i))) {
-        sortKeys.put(i, grouped);
+        byKey.put(i, grouped);
       }
     }
-    return sortKeys;
+    return byKey;
   }
 
   /** Puts the values, which are the last columns, in the places of their sort keys. */
-  private RelNode withValues(RelNode groups, Set<Integer> sortKeys) {
+  private RelNode withValues(RelNode groups) {
     var columns = new ArrayList<RexNode>(analysis.rex.identityProjects(groups.getRowType()));
-    for (int key : List.copyOf(sortKeys).reversed()) {
+    for (int key : List.copyOf(sortKeys.keySet()).reversed()) {
       RexNode isGrouped = analysis.rex.makeCall(SqlStdOperatorTable.IS_NOT_NULL, columns.get(key));
       RexNode value = columns.removeLast();
       RexNode none = analysis.constant(PgRelType.typeOf(value.getType()), null);
@@ -308,10 +307,14 @@ final class GroupBinder {
         call, analysis.relType(call.type()), arguments, filterColumn, RelCollations.of(order));
   }
 
-  /** The column of an expression; aggregates share no volatile one from before {@code first}. */
+  /**
+   * The column of an expression. Aggregates share no volatile one from before {@code first}, and
+   * none that gets a sort key in the place of its value: they read a relabelled copy.
+   */
   private int column(RexNode expression, Map<RexNode, Integer> columns, int first) {
     RexNode own = expression;
-    while (columns.getOrDefault(own, first) < first && Volatility.isVolatile(own)) {
+    while (columns.getOrDefault(own, first) < first
+        && (Volatility.isVolatile(own) || sortKeys.containsKey(columns.get(own)))) {
       own = analysis.relabel(own, PgRelType.typeOf(own.getType()));
     }
     return columns.computeIfAbsent(own, _ -> columns.size());
