@@ -81,8 +81,12 @@ final class AwayReads implements KeptHandle.Elsewhere {
   /** A node has failed a call that began at some time. */
   void failed(String node, long beginNanos) {
     if (clock.nanos() - beginNanos > SLOW_NANOS) {
-      shunnedUntil.put(node, clock.nanos() + SHUNNED_NANOS);
+      shun(node);
     }
+  }
+
+  void shun(String node) {
+    shunnedUntil.put(node, clock.nanos() + SHUNNED_NANOS);
   }
 
   @Override

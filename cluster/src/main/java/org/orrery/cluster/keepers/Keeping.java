@@ -111,6 +111,11 @@ public final class Keeping implements ChunkPlacement {
     return reads.count();
   }
 
+  /** Has other nodes asked for bytes before this one, for a while. */
+  public void askLast(String node) {
+    reads.shun(node);
+  }
+
   /** Answers another node. */
   public byte[] answer(KeeperNodes.Call call, byte[] request) throws IOException {
     return switch (call) {

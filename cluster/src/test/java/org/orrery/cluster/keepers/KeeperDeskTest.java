@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -340,6 +341,20 @@ class KeeperDeskTest {
     at("a").hanging = new CompletableFuture<>();
     hanging.completeExceptionally(new IOException("no answer in time"));
     ReadWaits.cancellable(checkCancel, () -> SegmentReader.open(files, FILE)).close();
+  }
+
+  @Test
+  void aKeeperThatWasLateForAScanIsAskedLast() {
+    at("x").work();
+    Keeping keeping = at("x").keeping;
+    keeping.askLast("a");
+    keeping.askLast("b");
+    var isAsked = new AtomicBoolean();
+    afterY = () -> isAsked.set(true);
+
+    SegmentReader.open(keeping.readOnlyFiles(), FILE).close();
+
+    assertThat(isAsked).isTrue();
   }
 
   @Test

@@ -99,6 +99,11 @@ final class ScanService implements ScanNodes, NodeCalls.Handler {
   }
 
   @Override
+  public void askLast(String node) {
+    member.keeping().askLast(node);
+  }
+
+  @Override
   public NodePaces paces() {
     return paces;
   }

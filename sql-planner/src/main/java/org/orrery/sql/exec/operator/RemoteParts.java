@@ -189,6 +189,9 @@ final class RemoteParts<T> implements AutoCloseable {
     NodeShares.Share share = part.share();
     long more = share.isKeptHere() ? 0 : AWAY_PATIENCE_NANOS + share.rows() * AWAY_ROW_NANOS;
     await(part, lateNanos + awayFactor * more);
+    if (!share.isKeptHere() && !part.answer().isDone()) {
+      nodes.askLast(part.node());
+    }
     return part;
   }
 

@@ -18,6 +18,9 @@ public interface ScanNodes {
   /** How often this node has asked others for bytes of segments, for all statements together. */
   long awayReads();
 
+  /** A node is late: for a while, other keepers are asked for bytes before it. */
+  void askLast(String node);
+
   /** In which proportions nodes should share a scan. */
   NodePaces paces();
 
