@@ -18,6 +18,7 @@ final class Savepoints {
   /** An action to run when a sub-transaction is undone. */
   private record Undo(int sub, Runnable action) {}
 
+  /** In the order of their sub-transactions. */
   private final List<Undo> undos = new ArrayList<>();
 
   /** Numbers of savepoints that may be rolled back to, in their order. */
@@ -108,11 +109,12 @@ final class Savepoints {
 
   /** Runs the actions of a sub-transaction and of all later ones, once. */
   void runUndos(int firstSub) {
-    for (Undo each : undos) {
-      if (each.sub >= firstSub) {
-        each.action.run();
-      }
+    int from = undos.size();
+    while (from > 0 && undos.get(from - 1).sub >= firstSub) {
+      from--;
     }
-    undos.removeIf(each -> each.sub >= firstSub);
+    List<Undo> undone = undos.subList(from, undos.size());
+    undone.forEach(each -> each.action.run());
+    undone.clear();
   }
 }

@@ -1,7 +1,9 @@
 package org.orrery.storage.mvcc;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
@@ -14,12 +16,12 @@ import org.roaringbitmap.RoaringBitmap;
  * Rows that an open transaction wants to delete, as bitmaps: the upper half of a row id is a {@link
  * Part}'s key, the lower halves are its rows. They are kept in layers, each of a sub-transaction
  * and the log index that began it; layers of one sub-transaction are merged by size, so adding
- * costs logarithms and many rows cost little more than a bit each. Immutable.
+ * costs logarithms and many rows cost little more than a bit each. The layers form a stack, so a rollback or a release costs by what it takes off. Immutable.
  */
 public final class StagedDeletes {
 
   /** None. */
-  public static final StagedDeletes EMPTY = new StagedDeletes(new Layer[0], Mark.first());
+  public static final StagedDeletes EMPTY = new StagedDeletes();
 
   /**
    * Rows of one key.
@@ -53,6 +55,11 @@ public final class StagedDeletes {
         size += parts.get(i).rows.getLongCardinality();
       }
       return size;
+    }
+
+    /** Whether an earlier layer is not much larger, so that both are merged. */
+    boolean takesIn(Layer earlier) {
+      return earlier.size() <= 2 * size();
     }
 
     /** Both, under this one's sub-transaction. */
@@ -105,49 +112,94 @@ public final class StagedDeletes {
     }
   }
 
-  /** Up to so many layers are searched one by one. */
-  private static final int FEW_LAYERS = 32;
-
-  private final Layer[] layers;
+  /** All layers but the last; null only for {@link #EMPTY}. */
+  private final @Nullable StagedDeletes before;
 
   /**
-   * The same rows for searches. Many savepoints that are never released leave many layers; here
-   * these are merged by size, whatever their sub-transactions.
+   * The same rows for searches. Many savepoints that are never released leave many layers; here all
+   * but the last one are merged by size, whatever their sub-transactions.
    */
   private final Layer[] searched;
 
+  private final int subMax;
+
+  /** The layers of {@link StagedRows#LATE}, which come first; null without any. */
+  private final @Nullable StagedDeletes late;
+
   private final Mark mark;
 
-  private StagedDeletes(Layer[] layers, Mark mark) {
-    this(layers, layers.length > FEW_LAYERS ? merged(layers) : layers, mark);
+  /** {@link #searched} with the last layer merged too, once another has been put on it. */
+  private volatile Layer @Nullable [] merged;
+
+  private StagedDeletes() {
+    this.before = null;
+    this.searched = new Layer[0];
+    this.merged = searched;
+    this.subMax = Integer.MIN_VALUE;
+    this.late = null;
+    this.mark = Mark.first();
   }
 
-  private StagedDeletes(Layer[] layers, Layer[] searched, Mark mark) {
-    this.layers = layers;
-    this.searched = searched;
+  private StagedDeletes(StagedDeletes before, Layer last, Mark mark) {
+    Layer[] below = before.merged();
+    this.before = before;
+    this.searched = Arrays.copyOf(below, below.length + 1);
+    this.searched[below.length] = last;
+    this.subMax = Math.max(before.subMax, last.sub);
+    this.late = subMax == StagedRows.LATE ? this : before.late;
     this.mark = mark;
   }
 
-  private static Layer[] merged(Layer[] layers) {
-    var merged = new Layer[0];
-    for (Layer layer : layers) {
-      merged = appended(merged, layer, true);
-    }
-    return merged;
+  private Layer last() {
+    return searched[searched.length - 1];
   }
 
-  /** Layers and one more, which takes in the last ones that are not much larger. */
-  private static Layer[] appended(Layer[] layers, Layer last, boolean mixesSubs) {
-    Layer added = last;
-    int kept = layers.length;
-    while (kept > 0
-        && (mixesSubs || layers[kept - 1].sub == last.sub)
-        && layers[kept - 1].size() <= 2 * added.size()) {
-      added = layers[--kept].and(added);
+  private StagedDeletes before() {
+    return before == null ? this : before;
+  }
+
+  private Layer[] merged() {
+    Layer[] known = merged;
+    if (known == null) {
+      Layer added = last();
+      int kept = searched.length - 1;
+      while (kept > 0 && added.takesIn(searched[kept - 1])) {
+        added = searched[--kept].and(added);
+      }
+      known = kept == searched.length - 1 ? searched : Arrays.copyOf(searched, kept + 1);
+      known[kept] = added;
+      merged = known;
     }
-    Layer[] next = Arrays.copyOf(layers, kept + 1);
-    next[kept] = added;
-    return next;
+    return known;
+  }
+
+  /** These and a layer, which takes in the last ones of its sub-transaction if they are small. */
+  private StagedDeletes with(Layer layer, Mark nextMark) {
+    Layer added = layer;
+    StagedDeletes kept = this;
+    while (!kept.isEmpty() && kept.last().sub == layer.sub && added.takesIn(kept.last())) {
+      added = kept.last().and(added);
+      kept = kept.before();
+    }
+    return new StagedDeletes(kept, added, nextMark);
+  }
+
+  /** The layers below all of sub-transactions from {@code firstSub} on; collects the others. */
+  private StagedDeletes below(int firstSub, Deque<Layer> others) {
+    StagedDeletes rest = this;
+    while (!rest.isEmpty() && rest.subMax >= firstSub) {
+      others.addFirst(rest.last());
+      rest = rest.before();
+    }
+    return rest;
+  }
+
+  private StagedDeletes withAll(Iterable<Layer> layers) {
+    StagedDeletes all = this;
+    for (Layer layer : layers) {
+      all = new StagedDeletes(all, layer, Mark.first());
+    }
+    return all;
   }
 
   /** Names these rows without holding them. */
@@ -157,12 +209,14 @@ public final class StagedDeletes {
 
   /** The deletes in these layers, oldest first. */
   public static StagedDeletes of(List<Layer> layers) {
-    return layers.isEmpty() ? EMPTY : new StagedDeletes(layers.toArray(Layer[]::new), Mark.first());
+    return EMPTY.withAll(layers);
   }
 
   /** The layers, oldest first. */
   public List<Layer> layers() {
-    return List.of(layers);
+    var layers = new ArrayDeque<Layer>(searched.length);
+    StagedDeletes _ = below(Integer.MIN_VALUE, layers);
+    return List.copyOf(layers);
   }
 
   /** These and more; {@code rowIds} need no order. */
@@ -170,12 +224,7 @@ public final class StagedDeletes {
     if (rowIds.length == 0) {
       return this;
     }
-    var added = new Layer(sub, index, parts(rowIds));
-    Layer[] next = appended(layers, added, false);
-    Mark nextMark = isEmpty() ? Mark.first() : mark.next();
-    return layers.length > FEW_LAYERS && next.length > FEW_LAYERS
-        ? new StagedDeletes(next, appended(searched, added, true), nextMark)
-        : new StagedDeletes(next, nextMark);
+    return with(new Layer(sub, index, parts(rowIds)), isEmpty() ? Mark.first() : mark.next());
   }
 
   private static List<Part> parts(long[] rowIds) {
@@ -207,53 +256,42 @@ public final class StagedDeletes {
    * {@code index}.
    */
   StagedDeletes hide(int firstSub, long index) {
-    List<Layer> left =
-        Arrays.stream(layers)
-            .filter(layer -> layer.sub < firstSub || layer.index >= index)
-            .toList();
-    return left.size() == layers.length ? this : of(left);
+    var later = new ArrayDeque<Layer>();
+    StagedDeletes kept = below(firstSub, later);
+    return later.removeIf(layer -> layer.sub >= firstSub && layer.index < index)
+        ? kept.withAll(later)
+        : this;
   }
 
-  /** Whether {@link StagedRows#LATE} has deleted rows. Its layers come first. */
-  boolean hasLate() {
-    return layers.length > 0 && layers[0].sub == StagedRows.LATE;
+  /** Whether {@link StagedRows#LATE} has deleted rows. */
+  public boolean hasLate() {
+    return late != null;
   }
 
   /** Whether {@link StagedRows#LATE} has deleted a row. */
   public boolean isLate(long rowId) {
-    for (int i = 0; i < layers.length && layers[i].sub == StagedRows.LATE; i++) {
-      for (Part part : layers[i].parts) {
-        if (part.key == rowId >>> 32 && part.rows.contains((int) rowId)) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return late != null && late.contains(rowId);
   }
 
   StagedDeletes withoutLate() {
     return hasLate()
-        ? of(Arrays.stream(layers).filter(layer -> layer.sub != StagedRows.LATE).toList())
+        ? of(layers().stream().filter(layer -> layer.sub != StagedRows.LATE).toList())
         : this;
   }
 
   /** Gives {@code sub} the deletes that later sub-transactions staged before {@code index}. */
   StagedDeletes join(int sub, long index) {
-    var next = new ArrayList<Layer>(layers.length);
-    for (Layer layer : layers) {
+    var later = new ArrayDeque<Layer>();
+    StagedDeletes next = below(sub + 1, later);
+    while (!later.isEmpty()) {
+      Layer layer = later.removeFirst();
       boolean isJoined = layer.sub > sub && layer.index < index;
-      var added = isJoined ? new Layer(sub, layer.index, layer.parts) : layer;
-      while (!next.isEmpty()
-          && next.getLast().sub == added.sub
-          && next.getLast().size() <= 2 * added.size()) {
-        added = next.removeLast().and(added);
-      }
-      next.add(added);
+      next =
+          next.with(
+              isJoined ? new Layer(sub, layer.index, layer.parts) : layer,
+              later.isEmpty() ? mark : Mark.first());
     }
-    Layer[] joined = next.toArray(Layer[]::new);
-    return isEmpty()
-        ? EMPTY
-        : new StagedDeletes(joined, joined.length > FEW_LAYERS ? searched : joined, mark);
+    return next;
   }
 
   /** Gives rows their new ids. */
@@ -266,7 +304,7 @@ public final class StagedDeletes {
   /** These deletes with other row ids. Rows whose new id is {@code -1} are left out. */
   public StagedDeletes translate(Names names) {
     var next = new ArrayList<Layer>();
-    for (Layer layer : layers) {
+    for (Layer layer : layers()) {
       Layer translated = translate(layer, names);
       if (!translated.parts.isEmpty()) {
         next.add(translated);
@@ -341,16 +379,16 @@ public final class StagedDeletes {
 
   /** The id of the row if there is just one; else -1. */
   public long onlyRow() {
-    if (layers.length != 1 || layers[0].size() != 1 || layers[0].parts.size() != 1) {
+    if (searched.length != 1 || last().size() != 1 || last().parts.size() != 1) {
       return -1;
     }
-    Part part = layers[0].parts.getFirst();
+    Part part = last().parts.getFirst();
     return part.first() | Integer.toUnsignedLong(part.rows.first());
   }
 
   /** Whether there are none. */
   public boolean isEmpty() {
-    return layers.length == 0;
+    return before == null;
   }
 
   /** How many there are. */

@@ -1,6 +1,5 @@
 package org.orrery.storage.mvcc;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +57,19 @@ public final class StagedRows {
    * @param sub the sub-transaction; -1 when it was rolled back
    * @param firstIndex log index of the entry that brought the first
    */
-  public record Run(int end, int sub, long firstIndex) {}
+  public record Run(int end, int sub, long firstIndex) {
+
+    private Run of(int newSub) {
+      return new Run(end, newSub, firstIndex);
+    }
+  }
 
   private final long transactionId;
   private final StagedNumbers numbers;
   private final int sealedRows;
   private final long sealedIndex;
   private final Part[] parts;
-  private final Run[] runs;
+  private final StagedRuns runs;
   private final StagedDeletes deletes;
 
   private StagedRows(
@@ -74,7 +78,7 @@ public final class StagedRows {
       int sealedRows,
       long sealedIndex,
       Part[] parts,
-      Run[] runs,
+      StagedRuns runs,
       StagedDeletes deletes) {
     this.transactionId = transactionId;
     this.numbers = numbers;
@@ -88,7 +92,7 @@ public final class StagedRows {
   /** Nothing yet. */
   public static StagedRows begin(long transactionId) {
     return new StagedRows(
-        transactionId, new StagedNumbers(), 0, 0, new Part[0], new Run[0], StagedDeletes.EMPTY);
+        transactionId, new StagedNumbers(), 0, 0, new Part[0], StagedRuns.NONE, StagedDeletes.EMPTY);
   }
 
   /**
@@ -106,7 +110,7 @@ public final class StagedRows {
         sealedRows,
         sealedIndex,
         new Part[0],
-        runs.toArray(Run[]::new),
+        StagedRuns.of(runs),
         deletes);
   }
 
@@ -131,62 +135,35 @@ public final class StagedRows {
         sealedRows,
         sealedIndex,
         nextParts,
-        extended(runs, sub, index, nextParts[last].end(), sealedRows),
+        runs.with(new Run(nextParts[last].end(), sub, index), sealedRows),
         deletes);
-  }
-
-  /** The runs with rows up to {@code end}; rows in segments keep runs of their own. */
-  private static Run[] extended(Run[] runs, int sub, long index, int end, int sealedRows) {
-    int last = runs.length - 1;
-    if (last >= 0 && runs[last].sub == sub && runs[last].end != sealedRows) {
-      Run[] next = runs.clone();
-      next[last] = new Run(end, sub, runs[last].firstIndex);
-      return next;
-    }
-    Run[] next = Arrays.copyOf(runs, runs.length + 1);
-    next[runs.length] = new Run(end, sub, index);
-    return next;
   }
 
   /** These and deletes. */
   public StagedRows withDeletes(int sub, long index, long[] rowIds) {
-    return withDeletes(deletes.with(rowIds, sub, index));
-  }
-
-  /** The same rows with other deletes. */
-  private StagedRows withDeletes(StagedDeletes newDeletes) {
-    return new StagedRows(transactionId, numbers, sealedRows, sealedIndex, parts, runs, newDeletes);
+    return with(runs, deletes.with(rowIds, sub, index));
   }
 
   /**
    * Without what sub-transactions from {@code firstSub} on staged before log index {@code index}.
    */
   public StagedRows hide(int firstSub, long index) {
-    Run[] newRuns = runs.clone();
-    for (int i = 0; i < newRuns.length; i++) {
-      Run run = newRuns[i];
-      if (run.sub >= firstSub && run.firstIndex < index) {
-        newRuns[i] = new Run(run.end, HIDDEN, run.firstIndex);
-      }
-    }
-    return new StagedRows(
-        transactionId,
-        numbers,
-        sealedRows,
-        sealedIndex,
-        parts,
-        newRuns,
-        deletes.hide(firstSub, index));
+    return with(moved(firstSub, index, HIDDEN), deletes.hide(firstSub, index));
+  }
+
+  /** Gives {@code sub} the runs that those from {@code firstSub} on began before {@code index}. */
+  private StagedRuns moved(int firstSub, long index, int sub) {
+    return runs.changed(
+        firstSub, run -> run.sub >= firstSub && run.firstIndex < index ? run.of(sub) : run, sealedRows);
+  }
+
+  private StagedRows with(StagedRuns newRuns, StagedDeletes newDeletes) {
+    return new StagedRows(transactionId, numbers, sealedRows, sealedIndex, parts, newRuns, newDeletes);
   }
 
   /** Whether {@link #LATE} has staged anything. */
   public boolean hasLate() {
-    for (Run run : runs) {
-      if (run.sub == LATE) {
-        return true;
-      }
-    }
-    return deletes.hasLate();
+    return deletes.hasLate() || runs.toList().stream().anyMatch(run -> run.sub == LATE);
   }
 
   /** Without what {@link #LATE} has staged. */
@@ -194,12 +171,7 @@ public final class StagedRows {
     if (!hasLate()) {
       return this;
     }
-    Run[] newRuns = new Run[runs.length];
-    Arrays.setAll(
-        newRuns,
-        i -> runs[i].sub == LATE ? new Run(runs[i].end, HIDDEN, runs[i].firstIndex) : runs[i]);
-    return new StagedRows(
-        transactionId, numbers, sealedRows, sealedIndex, parts, newRuns, deletes.withoutLate());
+    return with(runs.changed(LATE, run -> run.sub == LATE ? run.of(HIDDEN) : run, sealedRows), deletes.withoutLate());
   }
 
   /**
@@ -207,25 +179,7 @@ public final class StagedRows {
    * nobody can undo them alone any more, and so runs and layers stay few.
    */
   public StagedRows join(int sub, long index) {
-    var newRuns = new ArrayList<Run>(runs.length);
-    for (Run run : runs) {
-      boolean isJoined = run.sub > sub && run.firstIndex < index;
-      Run next = isJoined ? new Run(run.end, sub, run.firstIndex) : run;
-      Run last = newRuns.isEmpty() ? null : newRuns.getLast();
-      if (last != null && last.sub == next.sub && last.end != sealedRows) {
-        newRuns.set(newRuns.size() - 1, new Run(next.end, next.sub, last.firstIndex));
-      } else {
-        newRuns.add(next);
-      }
-    }
-    return new StagedRows(
-        transactionId,
-        numbers,
-        sealedRows,
-        sealedIndex,
-        parts,
-        newRuns.toArray(Run[]::new),
-        deletes.join(sub, index));
+    return with(moved(sub + 1, index, sub), deletes.join(sub, index));
   }
 
   /**
@@ -233,7 +187,7 @@ public final class StagedRows {
    * left out.
    */
   public StagedRows translate(StagedDeletes.Names names) {
-    return deletes.isEmpty() ? this : withDeletes(deletes.translate(names));
+    return deletes.isEmpty() ? this : with(runs, deletes.translate(names));
   }
 
   /** Takes batches of another schema from now on. */
@@ -272,7 +226,7 @@ public final class StagedRows {
   /** Whether a part's rows may change places: nobody knows their numbers, and they share a run. */
   public boolean isSortable(Part part) {
     return !numbers.areKept()
-        && Arrays.stream(runs).noneMatch(run -> run.end > part.first() && run.end < part.end())
+        && runs.through(part.first()).last().end >= part.end()
         && deletes.within(TupleIds.STAGED | part.first(), part.count()).isEmpty();
   }
 
@@ -285,7 +239,7 @@ public final class StagedRows {
         oldest.end(),
         oldest.frozenIndex(),
         Arrays.copyOfRange(parts, 1, parts.length),
-        splitAt(oldest.end()),
+        runs.splitAt(oldest.end()),
         deletes);
   }
 
@@ -299,22 +253,8 @@ public final class StagedRows {
         end,
         index,
         parts,
-        extended(runs, sub, index, end, sealedRows),
+        runs.with(new Run(end, sub, index), sealedRows),
         deletes);
-  }
-
-  private Run[] splitAt(int row) {
-    Run[] next = new Run[runs.length + 1];
-    int count = 0;
-    int start = 0;
-    for (Run run : runs) {
-      if (start < row && row < run.end) {
-        next[count++] = new Run(row, run.sub, run.firstIndex);
-      }
-      next[count++] = run;
-      start = run.end;
-    }
-    return Arrays.copyOf(next, count);
   }
 
   /** How many rows are in pending segments. */
@@ -334,7 +274,7 @@ public final class StagedRows {
 
   /** The runs of the rows in pending segments. */
   public List<Run> sealedRuns() {
-    return Arrays.stream(runs).filter(run -> run.end <= sealedRows).toList();
+    return runs.toList().stream().filter(run -> run.end <= sealedRows).toList();
   }
 
   // ---------------------------------------------------------------- looking
@@ -390,8 +330,8 @@ public final class StagedRows {
 
   /** Whether rollbacks to savepoints have undone all of it. */
   public boolean isUndone() {
-    for (Run run : runs) {
-      if (run.sub != HIDDEN) {
+    for (StagedRuns each = runs; !each.isEmpty(); each = each.before()) {
+      if (each.last().sub != HIDDEN) {
         return false;
       }
     }
@@ -414,17 +354,7 @@ public final class StagedRows {
   }
 
   private int subOf(int row) {
-    int low = 0;
-    int high = runs.length - 1;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (runs[middle].end > row) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return runs[low].sub;
+    return runs.through(row).last().sub;
   }
 
   /**
@@ -432,26 +362,20 @@ public final class StagedRows {
    * hidden; other bits are left as they are.
    */
   public void mark(int from, int to, long[] mask) {
-    int start = 0;
-    for (Run run : runs) {
-      if (start >= to) {
-        return;
-      }
+    for (StagedRuns each = runs.through(to - 1); each.last().end > from; each = each.before()) {
+      Run run = each.last();
       if (run.sub != HIDDEN) {
-        VersionRuns.setRange(mask, Math.max(start, from) - from, Math.min(run.end, to) - from);
+        VersionRuns.setRange(mask, Math.max(each.start(), from) - from, Math.min(run.end, to) - from);
       }
-      start = run.end;
     }
   }
 
-  /** Shows the ranges {@code [from, to)} of rows that are hidden. */
+  /** Shows the ranges {@code [from, to)} of rows that are hidden, the last one first. */
   public void forHidden(RangeVisitor visitor) {
-    int start = 0;
-    for (Run run : runs) {
-      if (run.sub == HIDDEN) {
-        visitor.visit(start, run.end);
+    for (StagedRuns each = runs; !each.isEmpty(); each = each.before()) {
+      if (each.last().sub == HIDDEN) {
+        visitor.visit(each.start(), each.last().end);
       }
-      start = run.end;
     }
   }
 

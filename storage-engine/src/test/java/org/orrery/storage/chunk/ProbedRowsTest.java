@@ -7,6 +7,10 @@ import static org.orrery.storage.chunk.Tables.batch;
 import java.lang.ref.WeakReference;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.key.KeyMatches;
@@ -36,6 +40,31 @@ class ProbedRowsTest {
 
     assertThat(rows.refersTo(null)).isTrue();
     assertThat(probed()).isEqualTo(KeyMatches.Kind.COMMITTED);
+  }
+
+  /** Looking at all former rows each time would take minutes. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aKeyThatIsWrittenAgainAndAgainDoesNotCostItsFormerRows(boolean isUndone) {
+    long index = 0;
+    for (int row = 0; row < 60_000; row++) {
+      assertThat(probe.probe(batch(ROW), 7).kind(0)).isEqualTo(KeyMatches.Kind.NONE);
+      shard.chunk.applyStage(++index, 7, 1, batch(ROW));
+      long at = ++index;
+      long[] ids = {RowIds.staged(row)};
+      shard.chunk.applyToStaged(
+          7, staged -> isUndone ? staged.hide(1, at) : staged.withDeletes(1, at, ids));
+    }
+  }
+
+  @Test
+  void aKeyThatIsYoungerThanItsRowsFindsTheOlderOfTwo() {
+    shard.chunk.applyStage(1, 7, 0, batch(ROW));
+    shard.chunk.applyStage(2, 7, 0, batch(ROW));
+    shard.chunk.applyToStaged(7, staged -> staged.withDeletes(0, 3, new long[] {RowIds.staged(1)}));
+
+    assertThat(probe.probe(batch(ROW), 7).kind(0)).isEqualTo(KeyMatches.Kind.OWN);
   }
 
   @Test

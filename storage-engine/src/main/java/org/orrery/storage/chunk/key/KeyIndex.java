@@ -35,6 +35,9 @@ final class KeyIndex {
   private int[] hashes = new int[2];
   private int rowCount;
 
+  /** How many rows it has begun with, which may be older than the key. */
+  private int firstRowCount;
+
   KeyIndex(HotRows rows, TableSchema schema, UniqueKey key) {
     columns = new HotColumn[key.columnIds().size()];
     oneRow = new Vector[columns.length];
@@ -60,6 +63,9 @@ final class KeyIndex {
   void catchUp(int count, @Nullable DeletedRows deleted) {
     if (count <= rowCount) {
       return;
+    }
+    if (rowCount == 0) {
+      firstRowCount = count;
     }
     if (count - rowCount <= SINGLY_MAX) {
       while (rowCount < count) {
@@ -145,6 +151,26 @@ final class KeyIndex {
   /** The next older row with the same key. */
   int findOlder(int row, KeyEncoder wanted, int hash) {
     return findFrom(older[row], wanted, hash);
+  }
+
+  /** Whether a row is known to have come when the key was there, so that it was checked. */
+  boolean isChecked(int row) {
+    return row >= firstRowCount;
+  }
+
+  /** Takes out a row that {@link #find} or {@link #findOlder} has given. */
+  void remove(int row) {
+    int slot = hashes[row] & (heads.length - 1);
+    if (heads[slot] == row) {
+      heads[slot] = older[row];
+    } else {
+      int newer = heads[slot];
+      while (older[newer] != row) {
+        newer = older[newer];
+      }
+      older[newer] = older[row];
+    }
+    older[row] = KEYLESS;
   }
 
   private int findFrom(int start, KeyEncoder wanted, int hash) {

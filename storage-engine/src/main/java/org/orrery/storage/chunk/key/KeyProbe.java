@@ -334,12 +334,23 @@ public final class KeyProbe implements AutoCloseable {
       return found == null ? new KeyIndex(rows, version.schema(), key) : found;
     }
 
+    /**
+     * A key that a transaction writes again and again must not cost all its former rows. So undone
+     * rows leave the index, and a checked row ends the search: the rows before it were deleted when it came, and
+     * what brings them back undoes it. That does not hold in a copy that has the rows of two times.
+     */
     private void findStaged(StagedRows staged, KeyIndex[] parts, int index, int hash) {
       for (int i = 0; i < parts.length; i++) {
         int first = staged.parts()[i].first();
         int row = parts[i].find(wanted, hash);
         while (row >= 0 && !staged(staged, index, first + row)) {
-          row = parts[i].findOlder(row, wanted, hash);
+          boolean isUndone = staged.isHidden(first + row);
+          boolean isLast = !isUndone && parts[i].isChecked(row) && !staged.deletes().hasLate();
+          int older = isLast ? -1 : parts[i].findOlder(row, wanted, hash);
+          if (isUndone) {
+            parts[i].remove(row);
+          }
+          row = older;
         }
       }
     }

@@ -1,0 +1,75 @@
+package org.orrery.storage.mvcc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StagedRowsTest {
+
+  private static final int UNDONE = -1;
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void savepointsAtAnyDepthKeepAndUndoTheirOwnRows(long seed) {
+    var random = new SplittableRandom(seed);
+    StagedRows rows = StagedRows.begin(7).withSegment(0, 0, 1);
+    var subs = new ArrayList<Integer>();
+    subs.add(0);
+    int sub = 1;
+    for (long index = 1; index < 600; index++) {
+      int earlier = Math.max(1, sub - random.nextInt(6));
+      int choice = random.nextInt(10);
+      if (choice == 0) {
+        rows = rows.hide(earlier, index);
+        subs.replaceAll(each -> each >= earlier ? UNDONE : each);
+      } else if (choice == 1) {
+        rows = rows.join(earlier, index);
+        subs.replaceAll(each -> Math.min(each, earlier));
+      } else {
+        sub += random.nextInt(2);
+        int count = 1 + random.nextInt(3);
+        rows = rows.withSegment(sub, index, count);
+        for (int i = 0; i < count; i++) {
+          subs.add(sub);
+        }
+      }
+
+      int from = random.nextInt(subs.size());
+      int to = random.nextInt(from, subs.size()) + 1;
+      long[] mask = new long[subs.size() / Long.SIZE + 1];
+      rows.mark(from, to, mask);
+      var hidden = new BitSet();
+      rows.forHidden(hidden::set);
+      var undone = new BitSet();
+      for (int row = 0; row < subs.size(); row++) {
+        undone.set(row, subs.get(row) == UNDONE);
+      }
+      BitSet seen = undone.get(from, to);
+      seen.flip(0, to - from);
+      assertThat(hidden).isEqualTo(undone);
+      assertThat(BitSet.valueOf(mask)).isEqualTo(seen);
+      assertThat(rows.isHidden(from)).isEqualTo(undone.get(from));
+    }
+  }
+
+  /** Copying what all savepoints have left at each step would take minutes. */
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aRollbackCostsNoMoreAfterManyOthers() {
+    StagedRows rows = StagedRows.begin(7);
+    for (int sub = 1; sub <= 100_000; sub++) {
+      rows = rows.withSegment(sub, sub, 1).withDeletes(sub, sub, new long[] {sub});
+      rows = sub % 2 == 0 ? rows.hide(sub, sub + 1) : rows;
+    }
+
+    assertThat(rows.deletes().size()).isEqualTo(50_000);
+    assertThat(rows.isHidden(776)).isFalse();
+    assertThat(rows.isHidden(777)).isTrue();
+  }
+}
