@@ -279,7 +279,7 @@ public final class Write implements AutoCloseable {
               ? writer(0).hasBefore(Kind.UPDATE) || writer(0).hasBefore(Kind.DELETE)
               : !tree.triggered().isEmpty();
       // A single row is deleted and appended in one step, if it turns out to keep its keys.
-      boolean isOneStep = rows.rowCount() == 1 && plan.kind() == Kind.UPDATE && tree == null;
+      boolean isOneStep = rows.rowCount() == 1 && plan.kind() != Kind.DELETE && tree == null;
       if (!isAsked && !isOneStep) {
         rows.forEach(this::retire);
         eachWriter(this::deleteAhead);
