@@ -177,3 +177,70 @@ SELECT (a.j || b.j)::text FROM v a, v b ORDER BY a.n, b.n;
 --> [{"b": 2, "c": 3, "zzz": null}]
 --> [{"": 0, "\n": 1, "\"a": 2, "ab": 4, "é": 3}]
 --> … 121 rows in all, checksum d586647a
+
+-- Arrays that grow at both ends, by elements and by arrays.
+CREATE TYPE growing_pair AS (n int, names varchar(3)[]);
+DO $$
+DECLARE
+  a int[] := array_fill(7, ARRAY[100], ARRAY[-5]);
+  b int[] := a;
+  c int[] := a;
+  high int[] := array_fill(7, ARRAY[100], ARRAY[2147483546]);
+  n numeric(4, 1)[] := '{}';
+  p growing_pair := (0, array_fill('abc'::text, ARRAY[50]));
+  ps growing_pair[] := '{}';
+  js jsonb[] := '{}';
+BEGIN
+  FOR i IN 1..200 LOOP
+    a := -i || a;
+    a := a || ARRAY[i, i];
+    a := a || NULL::int[];
+    a := a || '{}'::int[];
+    a := a || '[5:5]={0}'::int[];
+    c := c[-5] + i || c;
+    c := c || c[-5:-4];
+    n := i / 7.0 || n;
+    n := n || ARRAY[i / 3.0];
+    p.names := i::varchar || p.names;
+    ps := (i, NULL)::growing_pair || ps;
+    js := js || to_jsonb(i);
+    IF i % 70 = 0 THEN
+      b := a;
+      a := array_prepend(NULL, a);
+    END IF;
+  END LOOP;
+  RAISE NOTICE '% % % %', array_dims(a), md(a::text), array_dims(b), md(b::text);
+  RAISE NOTICE '% %', a = a::text::int[], array_position(a, NULL);
+  RAISE NOTICE '% % % % %', md(c::text), md(n::text), md(p::text), md(ps::text), md(js::text);
+  b := b || b;
+  RAISE NOTICE '% %', array_dims(b), md(b::text);
+  BEGIN
+    a := 1 || a;
+    a := a || ARRAY[[1, 2], [3, 4]];
+  EXCEPTION WHEN OTHERS THEN
+    RAISE NOTICE '% % %', SQLSTATE, SQLERRM, a[-5:-4];
+  END;
+  BEGIN
+    p.names := p.names || ARRAY['long']::varchar[];
+  EXCEPTION WHEN OTHERS THEN
+    RAISE NOTICE '% % %', SQLSTATE, SQLERRM, cardinality(p.names);
+  END;
+  BEGIN
+    high := high || 1;
+    high := high || 2;
+  EXCEPTION WHEN OTHERS THEN
+    RAISE NOTICE '% %', SQLSTATE, array_dims(high);
+  END;
+  n := array_fill(1, ARRAY[100]);
+  n := n || ARRAY[2.0];
+  n := n || NULL::numeric;
+  RAISE NOTICE '%', n[100:];
+END $$;
+--> NOTICE | 00000 | [-5:896] 5c89a3c3999c9502912760a6f37c45f3 [-5:655] b9a4158bd89557a7df393a6c3c5c511c
+--> NOTICE | 00000 | t 55
+--> NOTICE | 00000 | 772b1ffb031d8c36450daa193d8d5e9b 164a6ca2cb6a08335193566b059c828c ce06a1e9e42e2644667d5a1f3e6c122d b956db58c43183b36367af4d1c50edb2 83bc059ff73a7775f71b92d9f27ce318
+--> NOTICE | 00000 | [-5:1316] ba075687a445d0043c4641fe5c37a5c6
+--> NOTICE | 00000 | 2202E cannot concatenate incompatible arrays {1,-200}
+--> NOTICE | 00000 | 22001 value too long for type character varying(3) 250
+--> NOTICE | 00000 | 54000 [2147483546:2147483646]
+--> NOTICE | 00000 | {1.0,2.0,NULL}

@@ -13,8 +13,7 @@ final class ExpandedRow {
   private final Row shape;
 
   /**
-   * As given by {@link org.orrery.data.Vector#get}, or {@link ExpandedArray}, or {@link
-   * GrowingText}.
+   * As given by {@link org.orrery.data.Vector#get}, or an {@link ExpandedArray}, {@link GrowingArray} or {@link GrowingText}.
    */
   final @Nullable Object[] fields;
 
@@ -41,6 +40,9 @@ final class ExpandedRow {
   static @Nullable Object plain(@Nullable Object[] values, int index) {
     Object value = values[index];
     if (value instanceof GrowingText growing) {
+      value = growing.toBytes();
+      values[index] = value;
+    } else if (value instanceof GrowingArray growing) {
       value = growing.toBytes();
       values[index] = value;
     }

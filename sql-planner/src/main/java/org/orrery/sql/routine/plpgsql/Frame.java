@@ -400,10 +400,30 @@ final class Frame {
     }
     @Nullable Object[] holder = holder(number, field);
     int index = field == WHOLE ? number : field;
-    if (holder[index] instanceof byte[] bytes) {
+    if (!(holder[index] instanceof ExpandedArray)
+        && ExpandedRow.plain(holder, index) instanceof byte[] bytes) {
       holder[index] = new ExpandedArray(elementType(number, field), bytes);
     }
     return (ExpandedArray) holder[index];
+  }
+
+  /** The same if its elements are apart already and it has one dimension; else null. */
+  @Nullable ExpandedArray expandedArray(int number, int field) {
+    return held(number, field) instanceof ExpandedArray array && array.isRow() ? array : null;
+  }
+
+  /** A variable's or field's array to add to, for {@link #putArray}; null if it does not suit. */
+  @Nullable GrowingArray growingArray(int number, int field) {
+    return switch (held(number, field)) {
+      case GrowingArray growing -> growing;
+      case byte[] bytes when GrowingArray.suits(bytes) ->
+          new GrowingArray(elementType(number, field), bytes);
+      case null, default -> null;
+    };
+  }
+
+  private @Nullable Object held(int number, int field) {
+    return isEmpty(number) ? null : holder(number, field)[field == WHOLE ? number : field];
   }
 
   private SqlType elementType(int number, int field) {

@@ -51,6 +51,12 @@ final class Queries {
   /** OID of the function that is behind {@code array || element}, too. */
   private static final int ARRAY_APPEND = 378;
 
+  /** The same for {@code element || array}. */
+  private static final int ARRAY_PREPEND = 379;
+
+  /** The same for {@code array || array}. */
+  private static final int ARRAY_CAT = 383;
+
   private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "MERGE");
 
   private final Frame frame;
@@ -159,17 +165,18 @@ final class Queries {
     }
   }
 
-  /** Appends to a variable or field, where an expression is that with something behind it. */
+  /** Adds to a variable or field, where an expression is that with something at one end. */
   private boolean appends(
       SqlFragment fragment, SqlFragment.Planned planned, Expr.Call call, Target target) {
     boolean isText = isConcatenation(call);
-    if (!isText && call.function().oid() != ARRAY_APPEND) {
+    int function = call.function().oid();
+    if (!isText && function != ARRAY_APPEND && function != ARRAY_PREPEND && function != ARRAY_CAT) {
       return false;
     }
     int number = target.variable();
     int field = target.field() == null ? Frame.WHOLE : frame.field(number, target.field());
     boolean isAppending =
-        (isText ? firstText(call) : call.arguments().getFirst())
+        (isText ? firstText(call) : call.arguments().get(function == ARRAY_PREPEND ? 1 : 0))
                 instanceof Expr.Parameter(int index, SqlType type)
             && type == frame.type(number, field)
             && (isText
@@ -180,12 +187,7 @@ final class Queries {
     if (!isAppending) {
       return false;
     }
-    if (isText) {
-      return appendsText(fragment, planned, call, number, field);
-    }
-    Expr added = call.arguments().get(1);
-    return added.type() == call.type().element()
-        && appendsElement(fragment, planned, added, number, field);
+    return isText ? appendsText(fragment, planned, call, number, field) : addsToArray(fragment, planned, call, number, field);
   }
 
   private static boolean isConcatenation(Expr.Call call) {
@@ -228,15 +230,31 @@ final class Queries {
     return true;
   }
 
-  private boolean appendsElement(
-      SqlFragment fragment, SqlFragment.Planned planned, Expr added, int number, int field) {
-    ExpandedArray array = frame.array(number, field);
-    if (array == null || !array.isRow()) {
+  private boolean addsToArray(
+      SqlFragment fragment, SqlFragment.Planned planned, Expr.Call call, int number, int field) {
+    int function = call.function().oid();
+    Expr added = call.arguments().get(function == ARRAY_PREPEND ? 0 : 1);
+    GrowingArray growing = frame.growingArray(number, field);
+    if (added.type() != (function == ARRAY_CAT ? call.type() : call.type().element())
+        || (growing == null && (function != ARRAY_APPEND || frame.expandedArray(number, field) == null))) {
       return false;
     }
     Object value = fragment.appended(planned, () -> added, frame).evaluate(planned.names(), frame);
-    array.append(frame.asElement(number, field, value, added.type()));
-    return true;
+    // The expression may have read an element.
+    ExpandedArray expanded = frame.expandedArray(number, field);
+    if (expanded != null && function == ARRAY_APPEND) {
+      expanded.append(frame.asElement(number, field, value, added.type()));
+      return true;
+    }
+    GrowingArray array = Objects.requireNonNull(growing);
+    boolean isAdded =
+        function == ARRAY_CAT
+            ? !(frame.asSlice(number, field, value, added.type()) instanceof byte[] more) || array.addAll(more)
+            : array.add(frame.asElement(number, field, value, added.type()), function == ARRAY_PREPEND);
+    if (isAdded) {
+      frame.putArray(number, field, array);
+    }
+    return isAdded;
   }
 
   /** An expression that may run statements, which PostgreSQL runs as a query if it has one. */
