@@ -179,7 +179,14 @@ class LargeInputIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a := a || i", "a[i] := i", "a := array_append(a, i)", "a := i || a", "a := a || ARRAY[i]"})
+  @ValueSource(
+      strings = {
+        "a := a || i",
+        "a[i] := i",
+        "a := array_append(a, i)",
+        "a := i || a",
+        "a := a || ARRAY[i]"
+      })
   void arraysThatGrowElementByElement(String step) throws SQLException {
     beside(
         statement ->

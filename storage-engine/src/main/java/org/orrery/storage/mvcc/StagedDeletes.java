@@ -16,7 +16,8 @@ import org.roaringbitmap.RoaringBitmap;
  * Rows that an open transaction wants to delete, as bitmaps: the upper half of a row id is a {@link
  * Part}'s key, the lower halves are its rows. They are kept in layers, each of a sub-transaction
  * and the log index that began it; layers of one sub-transaction are merged by size, so adding
- * costs logarithms and many rows cost little more than a bit each. The layers form a stack, so a rollback or a release costs by what it takes off. Immutable.
+ * costs logarithms and many rows cost little more than a bit each. The layers form a stack, so a
+ * rollback or a release costs by what it takes off. Immutable.
  */
 public final class StagedDeletes {
 

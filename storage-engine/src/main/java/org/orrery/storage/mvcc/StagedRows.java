@@ -92,7 +92,13 @@ public final class StagedRows {
   /** Nothing yet. */
   public static StagedRows begin(long transactionId) {
     return new StagedRows(
-        transactionId, new StagedNumbers(), 0, 0, new Part[0], StagedRuns.NONE, StagedDeletes.EMPTY);
+        transactionId,
+        new StagedNumbers(),
+        0,
+        0,
+        new Part[0],
+        StagedRuns.NONE,
+        StagedDeletes.EMPTY);
   }
 
   /**
@@ -154,11 +160,14 @@ public final class StagedRows {
   /** Gives {@code sub} the runs that those from {@code firstSub} on began before {@code index}. */
   private StagedRuns moved(int firstSub, long index, int sub) {
     return runs.changed(
-        firstSub, run -> run.sub >= firstSub && run.firstIndex < index ? run.of(sub) : run, sealedRows);
+        firstSub,
+        run -> run.sub >= firstSub && run.firstIndex < index ? run.of(sub) : run,
+        sealedRows);
   }
 
   private StagedRows with(StagedRuns newRuns, StagedDeletes newDeletes) {
-    return new StagedRows(transactionId, numbers, sealedRows, sealedIndex, parts, newRuns, newDeletes);
+    return new StagedRows(
+        transactionId, numbers, sealedRows, sealedIndex, parts, newRuns, newDeletes);
   }
 
   /** Whether {@link #LATE} has staged anything. */
@@ -171,7 +180,9 @@ public final class StagedRows {
     if (!hasLate()) {
       return this;
     }
-    return with(runs.changed(LATE, run -> run.sub == LATE ? run.of(HIDDEN) : run, sealedRows), deletes.withoutLate());
+    return with(
+        runs.changed(LATE, run -> run.sub == LATE ? run.of(HIDDEN) : run, sealedRows),
+        deletes.withoutLate());
   }
 
   /**
@@ -365,7 +376,8 @@ public final class StagedRows {
     for (StagedRuns each = runs.through(to - 1); each.last().end > from; each = each.before()) {
       Run run = each.last();
       if (run.sub != HIDDEN) {
-        VersionRuns.setRange(mask, Math.max(each.start(), from) - from, Math.min(run.end, to) - from);
+        VersionRuns.setRange(
+            mask, Math.max(each.start(), from) - from, Math.min(run.end, to) - from);
       }
     }
   }

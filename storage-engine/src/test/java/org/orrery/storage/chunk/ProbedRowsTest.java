@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.key.KeyMatches;
 import org.orrery.storage.chunk.key.KeyProbe;
+import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.hot.HotRows;
 
 /** Rows leave the heap although their keys were probed, and the probe is not used again. */

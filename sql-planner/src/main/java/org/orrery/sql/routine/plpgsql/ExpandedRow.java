@@ -13,7 +13,8 @@ final class ExpandedRow {
   private final Row shape;
 
   /**
-   * As given by {@link org.orrery.data.Vector#get}, or an {@link ExpandedArray}, {@link GrowingArray} or {@link GrowingText}.
+   * As given by {@link org.orrery.data.Vector#get}, or an {@link ExpandedArray}, {@link
+   * GrowingArray} or {@link GrowingText}.
    */
   final @Nullable Object[] fields;
 

@@ -63,7 +63,9 @@ final class GrowingArray {
     return add(singleBytes.array(), singleBytes.length(), isFirst);
   }
 
-  /** Appends the elements of another array; false when it has several dimensions or does not fit. */
+  /**
+   * Appends the elements of another array; false when it has several dimensions or does not fit.
+   */
   boolean addAll(byte[] array) {
     int dimensions = Ascii.readInt(array, 0);
     return dimensions == 0 || (dimensions == 1 && add(array, array.length, false));

@@ -187,7 +187,9 @@ final class Queries {
     if (!isAppending) {
       return false;
     }
-    return isText ? appendsText(fragment, planned, call, number, field) : addsToArray(fragment, planned, call, number, field);
+    return isText
+        ? appendsText(fragment, planned, call, number, field)
+        : addsToArray(fragment, planned, call, number, field);
   }
 
   private static boolean isConcatenation(Expr.Call call) {
@@ -236,7 +238,8 @@ final class Queries {
     Expr added = call.arguments().get(function == ARRAY_PREPEND ? 0 : 1);
     GrowingArray growing = frame.growingArray(number, field);
     if (added.type() != (function == ARRAY_CAT ? call.type() : call.type().element())
-        || (growing == null && (function != ARRAY_APPEND || frame.expandedArray(number, field) == null))) {
+        || (growing == null
+            && (function != ARRAY_APPEND || frame.expandedArray(number, field) == null))) {
       return false;
     }
     Object value = fragment.appended(planned, () -> added, frame).evaluate(planned.names(), frame);
@@ -249,8 +252,10 @@ final class Queries {
     GrowingArray array = Objects.requireNonNull(growing);
     boolean isAdded =
         function == ARRAY_CAT
-            ? !(frame.asSlice(number, field, value, added.type()) instanceof byte[] more) || array.addAll(more)
-            : array.add(frame.asElement(number, field, value, added.type()), function == ARRAY_PREPEND);
+            ? !(frame.asSlice(number, field, value, added.type()) instanceof byte[] more)
+                || array.addAll(more)
+            : array.add(
+                frame.asElement(number, field, value, added.type()), function == ARRAY_PREPEND);
     if (isAdded) {
       frame.putArray(number, field, array);
     }

@@ -336,8 +336,9 @@ public final class KeyProbe implements AutoCloseable {
 
     /**
      * A key that a transaction writes again and again must not cost all its former rows. So undone
-     * rows leave the index, and a checked row ends the search: the rows before it were deleted when it came, and
-     * what brings them back undoes it. That does not hold in a copy that has the rows of two times.
+     * rows leave the index, and a checked row ends the search: the rows before it were deleted when
+     * it came, and what brings them back undoes it. That does not hold in a copy that has the rows
+     * of two times.
      */
     private void findStaged(StagedRows staged, KeyIndex[] parts, int index, int hash) {
       for (int i = 0; i < parts.length; i++) {
