@@ -791,3 +791,35 @@ SELECT id, number FROM stock a FULL JOIN stock_copy b ON a = b ORDER BY 1, 2;
 --> 2 | 2
 --> 3 | null
 --> null | 3
+-- The last row before each outer row is found in kept rows, whatever forms its conditions have.
+SELECT answer, scans < 100 AS few FROM unnest(ARRAY['id % 7 IN (1, 2)', 'coalesce(id, 0) > 50', 'id::text IS DISTINCT FROM ''77''',
+  'id > (SELECT avg(id) FROM parents)']) test, work_of('SELECT sum((SELECT id FROM steps WHERE walker = p.id % 50 AND at <= p.id / 8 AND '
+  || test || ' ORDER BY at DESC LIMIT 1)) FROM parents p', 'steps');
+--> (answer text, few bool)
+--> {(252407)} | t
+--> {(282972)} | t
+--> {(283000)} | t
+--> {(281524)} | t
+SELECT answer, scans < 100 AS few FROM work_of('SELECT sum((SELECT count(*) FROM steps WHERE walker = p.id % 50 AND at > p.id / 8
+  AND id < (SELECT max(id) FROM parents))) FROM parents p', 'steps');
+--> (answer text, few bool)
+--> {(115)} | t
+-- The newest row of each key is not enough for a condition above the scan, and other keys' rows may fail.
+CREATE TABLE throbs (at int NOT NULL, walker int, strength int);
+SELECT table_name FROM create_hypertable('throbs', 'at', chunk_time_interval => 10000);
+--> (table_name name)
+--> throbs
+INSERT INTO throbs SELECT g, g % 45, g * 7 % 11 FROM generate_series(1, 18000) g;
+--> 18000 rows
+CREATE VIEW seen_throbs WITH (security_barrier) AS SELECT * FROM throbs WHERE at > 0;
+SELECT (SELECT sum(at) FROM parents p, LATERAL (SELECT at FROM throbs WHERE walker = p.id AND strength > (SELECT avg(up) / 10 FROM parents)
+    ORDER BY at DESC LIMIT 1) x) AS by_subquery,
+  (SELECT sum(at) FROM parents p, LATERAL (SELECT at FROM seen_throbs WHERE walker = p.id AND strength % 5 = 1 ORDER BY at DESC LIMIT 1) x) AS by_view;
+--> (by_subquery int8, by_view int8)
+--> 788130 | 786150
+SELECT sum(at) FROM parents p, LATERAL (SELECT at FROM throbs WHERE walker = p.id AND 100 / walker > 0 ORDER BY at DESC LIMIT 1) x;
+--> (sum int8)
+--> 791010
+SELECT count(*) FROM parents p, LATERAL (SELECT at FROM throbs WHERE walker = p.id + 50 AND strength > (SELECT id FROM parents) ORDER BY at DESC LIMIT 1) x;
+--> (count int8)
+--> 0

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.plan.Expr;
@@ -100,7 +101,12 @@ final class LateralFirstRows {
 
   /** The partners of a batch's selected rows; null when plain runs are better. */
   AskedFirstRows.@Nullable Found find(Batch left) {
-    AskedFirstRows firsts = order.firsts(left.size(), wanted);
-    return firsts == null ? null : firsts.find(left, leftKeys);
+    try {
+      AskedFirstRows firsts = order.firsts(left.size(), wanted);
+      return firsts == null ? null : firsts.find(left, leftKeys);
+    } catch (OrreryException e) {
+      order.giveUp(e);
+      return null;
+    }
   }
 }

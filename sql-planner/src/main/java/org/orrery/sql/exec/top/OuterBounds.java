@@ -11,9 +11,11 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
@@ -81,6 +83,24 @@ final class OuterBounds {
 
   static boolean readsAround(Expr expression) {
     return Exprs.has(expression, each -> each instanceof Expr.Outer);
+  }
+
+  /**
+   * Whether a chain over a scan may be computed ahead of the rows around, and started over for
+   * each. A user's function may raise any error for a row that no run asks for, and a subquery
+   * keeps its results.
+   */
+  static boolean servesAllRuns(PhysicalPlan chain) {
+    return !Plans.hasExpression(
+        chain,
+        node ->
+            switch (node) {
+              case Expr.Call call ->
+                  call.function().isVolatile() || call.function().runsStatements();
+              case Expr.Subquery subquery ->
+                  subquery.correlation() >= 0 || !Plans.isClosed(subquery.plan());
+              default -> false;
+            });
   }
 
   /** The columns that must be equal to values of the row around. */

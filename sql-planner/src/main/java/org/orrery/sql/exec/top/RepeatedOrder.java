@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
@@ -20,6 +22,7 @@ import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
@@ -111,7 +114,7 @@ public final class RepeatedOrder {
             // Its branches find a row among many that are equal in the first key.
             || (scan.indexes().asked().branchesReadAround() && isLookup() && rowEdge.isEmpty())
             || factory.context().snapshot().watch() != null
-            || !isPlain(sort.input())
+            || !OuterBounds.servesAllRuns(sort.input())
             || !isFixed(limit.offset())
             || !isFixed(limit.fetch());
     for (int key = 0; key < sort.keys().size(); key++) {
@@ -155,37 +158,35 @@ public final class RepeatedOrder {
         || expression instanceof Expr.Parameter;
   }
 
-  /** Whether a chain computes nothing that keeps something between the rows around. */
-  private static boolean isPlain(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.TableScan scan -> scan.filter() == null || isPlain(scan.filter());
-      case PhysicalPlan.Filter filter -> isPlain(filter.condition()) && isPlain(filter.input());
-      case PhysicalPlan.Project project ->
-          project.expressions().stream().allMatch(RepeatedOrder::isPlain)
-              && isPlain(project.input());
-      default -> false;
-    };
-  }
-
-  private static boolean isPlain(Expr expression) {
-    return Exprs.all(
-        expression,
-        each ->
-            switch (each) {
-              case Expr.Input _, Expr.Constant _, Expr.Parameter _, Expr.Outer _ -> true;
-              case Expr.Relabel _, Expr.And _, Expr.Or _, Expr.Not _, Expr.IsNull _ -> true;
-              case Expr.Call call ->
-                  !call.function().isVolatile() && !call.function().runsStatements();
-              default -> false;
-            });
-  }
-
   /** The limit's rows for the row around that is bound now; null when a plain run is better. */
   public @Nullable Operator start() {
     starts++;
     if (isHopeless || current != null || starts < STARTS_MIN_KNOWN) {
       return null;
     }
+    try {
+      readIfDue();
+    } catch (OrreryException e) {
+      giveUp(e);
+    }
+    if (groups == null) {
+      return null;
+    }
+    groups.begin();
+    current = new Run(groups);
+    return current;
+  }
+
+  /** Leaves an error of the rows for all rows around to the plain run that reaches it, if any. */
+  public void giveUp(OrreryException error) {
+    if (!ValueErrors.mayWaitForRow(error)) {
+      throw error;
+    }
+    isHopeless = true;
+    firsts = null;
+  }
+
+  private void readIfDue() {
     readKnown();
     readSkipped();
     if (startsMin < 0 && starts >= STARTS_MIN) {
@@ -208,12 +209,6 @@ public final class RepeatedOrder {
       groups = read(TableScanOperator.splits(bounds.alone(), factory), Long.MAX_VALUE);
       isHopeless = groups == null;
     }
-    if (groups == null) {
-      return null;
-    }
-    groups.begin();
-    current = new Run(groups);
-    return current;
   }
 
   /**
@@ -362,7 +357,8 @@ public final class RepeatedOrder {
     return !isHopeless
         && edges.isEmpty()
         && conditionsOnAround().size() == keyColumns.size()
-        && !(sort.input() instanceof PhysicalPlan.Filter)
+        && conditionsOnAround().stream().allMatch(Expr.Call.class::isInstance)
+        && !Plans.has(sort.input(), PhysicalPlan.Filter.class::isInstance)
         && LimitOperator.rowsNeeded(limit, factory.expressions()) == 1;
   }
 

@@ -15,7 +15,6 @@ import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
@@ -91,11 +90,7 @@ public final class RepeatedRanges {
         && !scan.withRowIds()
         // A serializable transaction would count all rows as read.
         && factory.context().snapshot().watch() == null
-        && Plans.isRepeatable(scan)
-        && !Plans.hasSubqueries(scan)
-        // A user's function may raise any error for a row that no run asks for.
-        && !Plans.hasExpression(
-            scan, each -> each instanceof Expr.Call call && call.function().runsStatements());
+        && OuterBounds.servesAllRuns(scan);
   }
 
   /** Whether the keys alone do not decide the rows; else {@code RowsByKey} has a better way. */
