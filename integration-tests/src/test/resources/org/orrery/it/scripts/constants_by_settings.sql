@@ -58,3 +58,29 @@ SELECT * FROM shown ORDER BY what;
 --> default 8 | 'it''s ''2020-03-02''::date'::text
 --> index | CREATE INDEX late ON constants_by_settings.spring USING btree (day) WHERE (at > '2020-03-31 20:00:00-04'::timestamp with time zone)
 --> trigger | CREATE TRIGGER quiet BEFORE UPDATE ON constants_by_settings.spring FOR EACH ROW WHEN ((new.at > '2020-03-31 20:00:00-04'::timestamp with time zone)) EXECUTE FUNCTION suppress_redundant_updates_trigger()
+
+-- A constant keeps its value whatever the settings of the session that reads the definition.
+SET TimeZone = 'UTC';
+SET IntervalStyle = 'postgres';
+CREATE TYPE state AS ENUM ('open', 'shut');
+CREATE TYPE stamp AS (at timestamptz, state state);
+CREATE TYPE span AS RANGE (subtype = timestamptz);
+CREATE VIEW fixed AS SELECT '(2020-01-01,open)'::stamp AS stamp, '[2020-01-01,)'::span AS span,
+  '{"(2020-01-01,)"}'::stamp[] AS stamps, '{NULL,a}'::text[] AS texts, 'a<b/>'::xml::text AS content;
+CREATE TABLE filled (stamp stamp DEFAULT '(2020-01-01,open)', states state[] DEFAULT '{NULL,open}',
+  spans interval[] DEFAULT '{NULL,1 day}');
+SET TimeZone = 'Asia/Tokyo';
+SET array_nulls = off;
+SET xmloption = document;
+SET IntervalStyle = 'iso_8601';
+SELECT * FROM fixed;
+--> (stamp stamp, span span, stamps _stamp, texts _text, content text)
+--> ("2020-01-01 09:00:00+09",open) | ["2020-01-01 09:00:00+09",) | {"(\"2020-01-01 09:00:00+09\",)"} | {NULL,a} | a<b/>
+ALTER TYPE state RENAME VALUE 'open' TO 'ajar';
+INSERT INTO filled DEFAULT VALUES RETURNING *;
+--> (stamp stamp, states _state, spans _interval)
+--> ("2020-01-01 09:00:00+09",ajar) | {NULL,ajar} | {NULL,P1D}
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'filled'::regclass AND adnum > 1 ORDER BY adnum;
+--> (pg_get_expr text)
+--> '{NULL,ajar}'::state[]
+--> '{NULL,P1D}'::interval[]

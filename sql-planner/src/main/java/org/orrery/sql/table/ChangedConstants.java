@@ -42,7 +42,7 @@ final class ChangedConstants implements NamesInQuery {
   ChangedConstants(Catalog before, Catalog after, FormatSettings format) {
     this.before = before;
     this.after = after;
-    this.format = format;
+    this.format = format.forStoredText();
   }
 
   /** An entry with the new constants in its texts, missing values and bounds. */

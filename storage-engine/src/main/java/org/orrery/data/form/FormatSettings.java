@@ -133,6 +133,22 @@ public record FormatSettings(
         xml);
   }
 
+  /** These settings for reading what was written as {@link #DEFAULT} writes it. */
+  public FormatSettings forStoredText() {
+    return new FormatSettings(
+        timeZone,
+        zoneAbbreviations,
+        dateStyle,
+        dateOrder,
+        intervalStyle,
+        extraFloatDigits,
+        byteaHex,
+        true,
+        currentMicros,
+        names,
+        new Xml(false, xml.isHex()));
+  }
+
   /** These settings with dates and times in the style of ISO 8601. */
   public FormatSettings inIso() {
     return new FormatSettings(

@@ -400,8 +400,13 @@ public final class Analysis {
   /** Reads a literal into a vector. */
   public void parse(String text, SqlType type, int typmod, Vector target, int row) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    type.codec().parseText(bytes, 0, bytes.length, typmod, format, target, row);
+    type.codec().parseText(bytes, 0, bytes.length, typmod, literalFormat(), target, row);
     namesPresent = namesPresent || ConstantColumn.mayNamePresent(text, type);
+  }
+
+  /** How the literals of the text that is being bound are read. */
+  public FormatSettings literalFormat() {
+    return searchPath.isOfCatalog() ? format.forStoredText() : format;
   }
 
   public RexNode form(PgForm.Form form, SqlType type, List<RexNode> operands) {

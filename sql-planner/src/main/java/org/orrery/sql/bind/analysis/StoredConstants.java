@@ -103,18 +103,28 @@ public final class StoredConstants {
         || type == BuiltinTypes.REGPROCEDURE) {
       return text.matches("[0-9]*|-") ? operand : byOid(text, type, position);
     }
-    // Texts are as they are written; names of objects, and of values of enums, may change.
-    boolean hasNames = type.isDefined() || type.name().startsWith("reg");
+    // Texts are as they are written; names of objects may change.
+    boolean hasNames = type.isDefined() ? needsSession(type) : type.name().startsWith("reg");
     if (hasNames || type.category() == 'S' || type == BuiltinTypes.UNKNOWN) {
       return operand;
     }
     Vector value = Vector.allocate(type.kind(), 1);
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    FormatSettings format = analysis.format;
-    type.codec().parseText(bytes, 0, bytes.length, typmod, format, value, 0);
+    type.codec().parseText(bytes, 0, bytes.length, typmod, analysis.literalFormat(), value, 0);
     var sink = new ByteSink(32);
     type.codec().formatText(value, 0, written, sink);
     return new Expression.StringLiteral(
         new String(sink.toByteArray(), StandardCharsets.UTF_8), position);
+  }
+
+  /** Whether only a session can write a value: some part names an object or has a user's output. */
+  private static boolean needsSession(SqlType declared) {
+    SqlType type = declared.base();
+    SqlType part = type.isArray() ? type.element() : type.subtype();
+    return type.isUsersBase()
+        || type == BuiltinTypes.ACLITEM
+        || (!type.isDefined() && type.name().startsWith("reg"))
+        || (part != null && needsSession(part))
+        || type.attributes().stream().anyMatch(field -> needsSession(field.type()));
   }
 }

@@ -121,7 +121,7 @@ public final class ShownConstants {
     }
     Vector value = Vector.allocate(type.kind(), 1);
     byte[] bytes = stored.getBytes(StandardCharsets.UTF_8);
-    type.codec().parseText(bytes, 0, bytes.length, Typmods.NONE, format, value, 0);
+    type.codec().parseText(bytes, 0, bytes.length, Typmods.NONE, format.forStoredText(), value, 0);
     var sink = new ByteSink(32);
     type.codec().formatText(value, 0, format, sink);
     return sink.toString();
