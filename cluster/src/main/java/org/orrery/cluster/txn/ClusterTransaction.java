@@ -274,13 +274,6 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
-  public boolean isWrittenAfter(Snapshot snapshot, long chunkId, long rowId) {
-    int first = snapshot.firstUnseen();
-    return first != Integer.MAX_VALUE
-        && StagedRowIds.isSince(requests.chunk(chunkId), transactionId, rowId, first);
-  }
-
-  @Override
   public long[] chunkIds(TableSchema schema, Batch rows) {
     requireOpen();
     return rows.size() == 0 ? new long[0] : router.chunkIds(settled.apply(schema), rows);

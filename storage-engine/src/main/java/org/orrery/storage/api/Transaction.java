@@ -102,14 +102,6 @@ public interface Transaction extends AutoCloseable {
       TableSchema schema, Batch rows, List<UniqueKey> arbiters, @Nullable RowLock lock);
 
   /**
-   * Whether a row that {@link #insert} has found is one of this transaction's writes to which a
-   * snapshot is {@linkplain Snapshot#before blind}.
-   */
-  default boolean isWrittenAfter(Snapshot snapshot, long chunkId, long rowId) {
-    return false;
-  }
-
-  /**
    * The chunk that each of the selected rows is in or goes to. A missing chunk is made; no reader
    * sees it before it has rows.
    *

@@ -28,12 +28,6 @@ public final class StagedRowIds {
     return lasting(chunk, request.snapshot().transactionId());
   }
 
-  /** Whether a row is one that a transaction has staged from a sub-transaction on. */
-  public static boolean isSince(Chunk chunk, long transactionId, long rowId, int firstSub) {
-    StagedRows own = RowIds.isStaged(rowId) ? chunk.version().stagedOf(transactionId) : null;
-    return own != null && own.isSince(RowIds.ordinal(rowId), firstSub);
-  }
-
   /** The ids of the rows that a transaction has staged last in a chunk, at most a batch. */
   public static long[] last(Chunk chunk, long transactionId, int count) {
     ChunkVersion version = lasting(chunk, transactionId);

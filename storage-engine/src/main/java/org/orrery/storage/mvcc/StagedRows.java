@@ -359,11 +359,6 @@ public final class StagedRows {
     return subOf(row) == LATE;
   }
 
-  /** Whether a row was staged by sub-transaction {@code firstSub} or a later one. */
-  public boolean isSince(int row, int firstSub) {
-    return subOf(row) >= firstSub;
-  }
-
   private int subOf(int row) {
     return runs.through(row).last().sub;
   }

@@ -325,9 +325,6 @@ final class Upsert implements AutoCloseable {
     for (int i = 0; i < rows.size(); i++) {
       ids.setLong(rows.position(i), found.rowId(i));
       chunks.setLong(rows.position(i), found.chunkId(i));
-      if (isUpdate() && found.isConflict(i) && isOfStatement(found.chunkId(i), found.rowId(i))) {
-        throw secondTime();
-      }
       for (int key = 0; !found.isConflict(i) && key < keys.size(); key++) {
         keys.get(key).setWritten(numbers.get(key)[part[i]]);
       }
@@ -347,11 +344,6 @@ final class Upsert implements AutoCloseable {
             update(some);
           }
         });
-  }
-
-  /** Whether a trigger, a function or another write of the statement has written a row. */
-  private boolean isOfStatement(long chunkId, long rowId) {
-    return context.transaction().isWrittenAfter(context.snapshot(), chunkId, rowId);
   }
 
   /** Updates the rows that block proposed rows, where the condition holds. */
