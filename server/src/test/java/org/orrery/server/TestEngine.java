@@ -84,7 +84,7 @@ public final class TestEngine implements AutoCloseable {
             storage.tables(),
             SharedCatalog.open(
                 storage.tables(), functions, RoutineRegistry::new, SystemRelations::create),
-            planner.apply(new SqlPlanner(new StoredRowCounts(storage.tables()))),
+            planner.apply(new SqlPlanner(new StoredRowCounts(storage.tables(), clock))),
             ServerSettings.at(registry, Map.of()),
             clock,
             new SystemRng(),

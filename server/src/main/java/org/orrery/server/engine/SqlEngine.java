@@ -234,7 +234,7 @@ public final class SqlEngine implements Engine {
     return new SqlNode(
         tables,
         catalog,
-        new SqlPlanner(new StoredRowCounts(tables)),
+        new SqlPlanner(new StoredRowCounts(tables, clock)),
         settings,
         clock,
         rng,

@@ -1,5 +1,6 @@
 package org.orrery.server.engine;
 
+import org.orrery.base.seam.Clock;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.plan.estimate.DistinctValues;
@@ -13,9 +14,9 @@ public final class StoredRowCounts implements TableStatistics {
   private final TableAccess tables;
   private final DistinctValues values;
 
-  public StoredRowCounts(TableAccess tables) {
+  public StoredRowCounts(TableAccess tables, Clock clock) {
     this.tables = tables;
-    this.values = new DistinctValues(tables);
+    this.values = new DistinctValues(tables, clock);
   }
 
   @Override

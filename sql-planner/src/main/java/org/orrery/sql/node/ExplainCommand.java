@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.pgwire.spi.ResultColumn;
@@ -152,7 +153,10 @@ final class ExplainCommand {
           plan,
           access.catalog(),
           context,
-          node -> session.node().planner().rowsEstimate(node, access.catalog()),
+          node ->
+              ReadWaits.cancellable(
+                  context::checkCancelled,
+                  () -> session.node().planner().rowsEstimate(node, access.catalog())),
           options,
           new Explanation.Times(planned - started, options.isAnalyze() ? ended - planned : null));
     }

@@ -1,6 +1,8 @@
 package org.orrery.sql.plan;
 
 import org.apache.calcite.rel.RelNode;
+import org.orrery.base.seam.ReadWaits;
+import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.plan.estimate.RowEstimates;
@@ -25,6 +27,11 @@ public final class Planner {
    * @param catalog the catalog it was bound against
    */
   public PhysicalPlan plan(RelNode bound, Catalog catalog) {
+    // Estimates read samples of tables.
+    return ReadWaits.cancellable(() -> RulePlanner.check(bound), () -> planned(bound, catalog));
+  }
+
+  private PhysicalPlan planned(RelNode bound, Catalog catalog) {
     var context = new PlanContext(catalog, bound.getCluster().getRexBuilder(), statistics);
     PhysicalPlan plan = new PlanLowering(context).lower(LogicalOptimizer.optimized(bound, context));
     return new AttributeOrder(context).kept(plan);

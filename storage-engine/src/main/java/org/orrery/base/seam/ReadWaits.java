@@ -60,9 +60,16 @@ public final class ReadWaits {
     return false;
   }
 
+  /** Throws if the thread's work was cancelled; for work that goes on after a read has failed. */
+  public static void checkCancelled() {
+    if (CHECK_CANCEL.isBound()) {
+      CHECK_CANCEL.get().run();
+    }
+  }
+
   private static boolean isCancelled() {
     try {
-      CHECK_CANCEL.get().run();
+      checkCancelled();
       return false;
     } catch (OrreryException _) {
       // Thrown again where the work ends, so that nothing in between takes it for its own.

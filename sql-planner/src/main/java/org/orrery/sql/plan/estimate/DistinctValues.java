@@ -3,8 +3,12 @@ package org.orrery.sql.plan.estimate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.DiskErrors;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -45,16 +49,31 @@ public final class DistinctValues {
   /** Steps by the golden ratio keep the samples of chunks from meeting the same series. */
   private static final double PHASE_STEP = 0.618_033_988_75;
 
+  /** A sample that has failed for want of another node is tried again after this time. */
+  private static final long RETRY_NANOS = 60_000_000_000L;
+
   private final TableAccess tables;
+  private final Clock clock;
   private final Map<Column, Count> kept = new ConcurrentHashMap<>();
 
   private record Column(long storageId, int columnId) {}
 
-  private record Count(double values, double nullShare, double rows) {}
+  private record Count(double values, double nullShare, double rows, OptionalLong retryNanos) {
+    Count(double values, double nullShare, double rows) {
+      this(values, nullShare, rows, OptionalLong.empty());
+    }
+
+    boolean isOutdated(double rowsNow, Clock clock) {
+      return rowsNow > 2 * rows
+          || 2 * rowsNow < rows
+          || (retryNanos.isPresent() && clock.nanos() - retryNanos.getAsLong() > 0);
+    }
+  }
 
   /** Counts in these tables. */
-  public DistinctValues(TableAccess tables) {
+  public DistinctValues(TableAccess tables, Clock clock) {
     this.tables = tables;
+    this.clock = clock;
   }
 
   /** The values of a column, given by its position in the schema; 0 when they are not known. */
@@ -74,7 +93,7 @@ public final class DistinctValues {
     }
     var key = new Column(table.storageId(), table.columns().get(column).columnId());
     Count known = kept.get(key);
-    if (known == null || rows > 2 * known.rows || 2 * rows < known.rows) {
+    if (known == null || known.isOutdated(rows, clock)) {
       known = sampled(table, column, type, rows);
       if (kept.size() >= KEPT_MAX) {
         kept.clear();
@@ -104,6 +123,10 @@ public final class DistinctValues {
       // A damaged block must not fail a query that does not read it. A query that reads it reports
       // the damage.
       LOG.debug("sample.failed table={} sqlstate={}", table.tableOid(), e.code(), e);
+      if (DiskErrors.isUnreachable(e)) {
+        ReadWaits.checkCancelled();
+        return new Count(0, 0, rows, OptionalLong.of(clock.nanos() + RETRY_NANOS));
+      }
       return new Count(0, 0, rows);
     }
   }
