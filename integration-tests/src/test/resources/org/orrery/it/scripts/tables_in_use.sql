@@ -77,3 +77,32 @@ REFRESH MATERIALIZED VIEW kept;
 --> ERROR | 55006 | cannot TRUNCATE "source" because it is being used by active queries in this session
 --> context: SQL statement "TRUNCATE source"¶PL/pgSQL function run(text) line 1 at EXECUTE
 TRUNCATE source;
+
+-- Partitions come and go under a query that only reads their table.
+CREATE TABLE days (d int) PARTITION BY LIST (d);
+CREATE TABLE day1 PARTITION OF days FOR VALUES IN (1);
+INSERT INTO days VALUES (1);
+--> 1 row
+SELECT run('CREATE TABLE day2 PARTITION OF days FOR VALUES IN (' || max(d) + 1 || ')') FROM days;
+--> (run int4)
+--> 1
+CREATE TABLE made AS SELECT run('CREATE TABLE day3 PARTITION OF days FOR VALUES IN (3)') FROM days;
+--> 1 row
+CREATE TABLE day4 AS SELECT 4 AS d;
+--> 1 row
+SELECT d, run('ALTER TABLE days ATTACH PARTITION day4 FOR VALUES IN (4)') FROM days;
+--> (d int4, run int4)
+--> 1 | 1
+BEGIN;
+DECLARE old_days CURSOR FOR SELECT d FROM days ORDER BY d;
+ALTER TABLE days DETACH PARTITION day4;
+CREATE TABLE day5 PARTITION OF days FOR VALUES IN (5);
+INSERT INTO days VALUES (5);
+--> 1 row
+FETCH ALL old_days;
+--> (d int4)
+--> 1
+--> 4
+DROP TABLE day4;
+--> ERROR | 55006 | cannot DROP TABLE "day4" because it is being used by active queries in this session
+ROLLBACK;

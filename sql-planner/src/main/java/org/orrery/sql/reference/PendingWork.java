@@ -31,6 +31,14 @@ public final class PendingWork {
     if (context.session(CursorPositions.class).isRead(table.oid(), ancestors)) {
       throw inUse(table, command);
     }
+    requireOnlyReads(session, table, command);
+  }
+
+  /**
+   * Like {@link #requireNone} for a command that only adds or detaches partitions. A query goes on
+   * with the partitions that it began with.
+   */
+  public static void requireOnlyReads(SessionAccess session, Relation table, String command) {
     requireUnwritten(session, table, command);
     if (ReferentialIntegrity.of(session).isPending(table.oid())) {
       throw OrreryException.of(

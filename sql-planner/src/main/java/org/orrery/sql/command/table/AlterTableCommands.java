@@ -127,13 +127,22 @@ public final class AlterTableCommands {
     }
   }
 
+  private static boolean isAboutPartition(AlterTableCommand command) {
+    return command instanceof AlterTableCommand.AttachPartition
+        || command instanceof AlterTableCommand.DetachPartition;
+  }
+
   private void alter(TableEntry table, AlterStatement.AlterTable alter) {
     boolean isOnly =
         alter.only() && !(table.hypertable() != null && new DumpCleaning(session).strips(alter));
     if (isOnly) {
       refuseOnly(table);
     }
-    PendingWork.requireNone(session, table, "ALTER TABLE");
+    if (alter.commands().stream().allMatch(AlterTableCommands::isAboutPartition)) {
+      PendingWork.requireOnlyReads(session, table, "ALTER TABLE");
+    } else {
+      PendingWork.requireNone(session, table, "ALTER TABLE");
+    }
     boolean isUnlogged = RelationStorageEntry.of(session.catalog(), table.oid()).isUnlogged();
     if (alter.commands().stream()
             .filter(AlterTableCommand.SetLogged.class::isInstance)

@@ -72,7 +72,7 @@ final class InheritanceCommands {
             SqlState.INVALID_OBJECT_DEFINITION, "\"%s\" is not partitioned", parent.name());
       }
       requireAlike(parent, schema.oid(), "create");
-      PendingWork.requireNone(session, parent, "CREATE TABLE .. PARTITION OF");
+      PendingWork.requireOnlyReads(session, parent, "CREATE TABLE .. PARTITION OF");
       parents.add(parent);
     }
     return parents;
