@@ -2,11 +2,8 @@ package org.orrery.cluster.owner;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
@@ -36,7 +33,7 @@ final class RowLocks {
 
   private final Chunk chunk;
   private Map<Long, List<Grant>> byRow = new HashMap<>();
-  private final Map<Long, Set<Long>> byTransaction = new HashMap<>();
+  private final TakenLocks<Long> taken = new TakenLocks<>();
   private Object naming;
   private int count;
 
@@ -55,7 +52,7 @@ final class RowLocks {
     }
     naming = now;
     Map<Long, List<Grant>> renamed = new HashMap<>();
-    byTransaction.clear();
+    taken.clear();
     byRow.forEach(
         (row, grants) -> {
           long id = chunk.version().translate(row);
@@ -65,17 +62,13 @@ final class RowLocks {
             return;
           }
           renamed.put(id, grants);
-          grants.forEach(each -> rowsOf(each.transactionId).add(id));
+          grants.forEach(each -> taken.add(each.transactionId, each.sub, id));
         });
     byRow = renamed;
   }
 
   boolean isEmpty() {
     return count == 0;
-  }
-
-  private Set<Long> rowsOf(long transactionId) {
-    return byTransaction.computeIfAbsent(transactionId, _ -> new HashSet<>());
   }
 
   /** Another transaction whose lock of a row conflicts; 0 when there is none. */
@@ -95,7 +88,12 @@ final class RowLocks {
   /** Whether a transaction has any lock of a row. */
   boolean has(long rowId, long transactionId) {
     follow();
-    return byTransaction.getOrDefault(transactionId, Set.of()).contains(rowId);
+    for (Grant each : byRow.getOrDefault(rowId, List.of())) {
+      if (each.transactionId == transactionId) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -121,7 +119,7 @@ final class RowLocks {
       HeapGuard.require(LOCKS_A_LOOK * LOCK_BYTES);
     }
     grants.add(new Grant(transactionId, sub, lock));
-    rowsOf(transactionId).add(rowId);
+    taken.add(transactionId, sub, rowId);
     count++;
   }
 
@@ -129,7 +127,7 @@ final class RowLocks {
   List<HeldRows.Row> of(long transactionId) {
     follow();
     List<HeldRows.Row> rows = new ArrayList<>();
-    for (long id : byTransaction.getOrDefault(transactionId, Set.of())) {
+    for (long id : taken.of(transactionId)) {
       for (Grant each : byRow.getOrDefault(id, List.of())) {
         if (each.transactionId == transactionId) {
           rows.add(new HeldRows.Row(id, each.lock));
@@ -141,37 +139,27 @@ final class RowLocks {
 
   /** Releases what a transaction has locked under sub-transactions from {@code firstSub} on. */
   void release(long transactionId, int firstSub) {
-    if (firstSub == 0 && byTransaction.size() == 1 && byTransaction.containsKey(transactionId)) {
+    if (firstSub == 0 && taken.areAllOf(transactionId)) {
       // Most often no other transaction holds row locks, so all can go.
-      byTransaction.clear();
+      taken.clear();
       byRow = new HashMap<>();
       count = 0;
       return;
     }
     follow();
-    Set<Long> rows = byTransaction.getOrDefault(transactionId, Set.of());
-    for (Iterator<Long> each = rows.iterator(); each.hasNext(); ) {
-      Long row = each.next();
-      List<Grant> grants = byRow.getOrDefault(row, List.of());
-      boolean isHeld = false;
-      for (int i = grants.size() - 1; i >= 0; i--) {
-        Grant grant = grants.get(i);
-        if (grant.transactionId == transactionId && grant.sub >= firstSub) {
-          grants.remove(i);
-          count--;
-        } else {
-          isHeld |= grant.transactionId == transactionId;
-        }
-      }
+    taken.remove(transactionId, firstSub, row -> release(row, transactionId, firstSub));
+  }
+
+  private void release(Long row, long transactionId, int firstSub) {
+    List<Grant> grants = byRow.get(row);
+    // A lock that was strengthened comes twice.
+    if (grants != null) {
+      int before = grants.size();
+      grants.removeIf(each -> each.transactionId == transactionId && each.sub >= firstSub);
+      count -= before - grants.size();
       if (grants.isEmpty()) {
         byRow.remove(row);
       }
-      if (!isHeld) {
-        each.remove();
-      }
-    }
-    if (rows.isEmpty()) {
-      byTransaction.remove(transactionId);
     }
   }
 }
