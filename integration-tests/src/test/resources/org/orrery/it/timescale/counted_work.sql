@@ -823,3 +823,40 @@ SELECT sum(at) FROM parents p, LATERAL (SELECT at FROM throbs WHERE walker = p.i
 SELECT count(*) FROM parents p, LATERAL (SELECT at FROM throbs WHERE walker = p.id + 50 AND strength > (SELECT id FROM parents) ORDER BY at DESC LIMIT 1) x;
 --> (count int8)
 --> 0
+-- Row security and barrier views do not keep subqueries from becoming joins, nor unused joins from being left out.
+CREATE VIEW seen_steps WITH (security_barrier) AS SELECT * FROM steps WHERE id % 3 > 0;
+SELECT answer, scans < 10 AS few FROM unnest(ARRAY[
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM seen_steps s WHERE s.at = p.id AND 10 / (s.id % 3) > 5)',
+  'SELECT count(*) FROM parents p WHERE NOT EXISTS (SELECT FROM seen_steps s WHERE s.walker = p.id AND s.at > p.up)',
+  'SELECT sum((SELECT sum(10 / (s.id % 3)) FROM seen_steps s WHERE s.at = p.id)) FROM parents p'
+  ]) query, work_of(query, 'steps');
+--> (answer text, few bool)
+--> {(39)} | t
+--> {(252)} | t
+--> {(9750)} | t
+SELECT answer, scans FROM work_of('SELECT count(*) FROM parents p LEFT JOIN seen_steps s ON s.id = p.id', 'steps');
+--> (answer text, scans int8)
+--> {(300)} | 0
+EXPLAIN (COSTS OFF) SELECT p.id FROM parents p LEFT JOIN seen_steps s ON s.walker = p.id WHERE s.id IS NULL;
+--> (QUERY PLAN text)
+--> Hash Right Anti Join
+-->   Hash Cond: (steps.walker = parents.id)
+-->   ->  Seq Scan on steps
+-->         Filter: ((id % 3) > 0)
+-->   ->  Seq Scan on parents
+EXPLAIN (COSTS OFF) SELECT s.id FROM parents p JOIN seen_steps s ON s.id = p.id WHERE p.id = 7;
+--> (QUERY PLAN text)
+--> Hash Join
+-->   Hash Cond: (parents.id = steps.id)
+-->   ->  Index Scan using parents_pkey on parents
+-->         Index Cond: (id = 7)
+-->   ->  Index Scan using steps_pkey on steps
+-->         Index Cond: (id = 7)
+-->         Filter: ((id % 3) > 0)
+-- A user's function below the barrier runs only for the rows of the keys that are asked for.
+CREATE FUNCTION is_seen(id int) RETURNS bool LANGUAGE plpgsql STABLE AS 'BEGIN RETURN id % 3 > 0; END';
+CREATE VIEW tested_steps WITH (security_barrier) AS SELECT * FROM steps WHERE is_seen(id);
+SELECT answer, rows_read < 1000 AS few FROM work_of('SELECT sum((SELECT count(*) FROM tested_steps s WHERE s.walker = p.id))
+  FROM parents p WHERE p.id + 0 < 13', 'steps');
+--> (answer text, few bool)
+--> {(320)} | t

@@ -14,6 +14,7 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.ScanRel;
@@ -60,7 +61,7 @@ record PlainLateral(RelNode rows, List<RexNode> conditions, List<RexNode> output
   private static boolean isPlain(RelNode node) {
     List<RexNode> expressions =
         switch (node) {
-          case ScanRel _ -> List.of();
+          case BarrierRel _, ScanRel _ -> List.of();
           case LogicalFilter filter -> RelOptUtil.conjunctions(filter.getCondition());
           case LogicalJoin join -> RelOptUtil.conjunctions(join.getCondition());
           case LogicalProject project -> project.getProjects();

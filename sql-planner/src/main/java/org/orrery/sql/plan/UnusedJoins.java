@@ -18,6 +18,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.catalog.Catalog;
@@ -79,7 +80,7 @@ final class UnusedJoins {
   /** Whether no two rows are equal in these columns, NULL being equal to nothing. */
   private static boolean isKey(RelNode rows, Set<Integer> columns, Catalog catalog) {
     return switch (rows) {
-      case LogicalFilter filter -> isKey(filter.getInput(), columns, catalog);
+      case LogicalFilter _, BarrierRel _ -> isKey(rows.getInput(0), columns, catalog);
       case LogicalProject project -> {
         var below = new HashSet<Integer>();
         for (int column : columns) {

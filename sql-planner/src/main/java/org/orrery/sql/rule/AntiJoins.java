@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.ScanRel;
@@ -69,9 +70,11 @@ final class AntiJoins extends PlanShuttle {
   }
 
   private static boolean isOfOneTable(RelNode rows) {
-    return (rows instanceof LogicalFilter || rows instanceof LogicalProject)
-        ? isOfOneTable(rows.getInput(0))
-        : rows instanceof ScanRel scan && scan.relation() instanceof TableEntry;
+    return switch (rows) {
+      case LogicalFilter _, LogicalProject _ -> isOfOneTable(rows.getInput(0));
+      case BarrierRel _ -> CorrelatedRows.isCheap(rows) && isOfOneTable(rows.getInput(0));
+      default -> rows instanceof ScanRel scan && scan.relation() instanceof TableEntry;
+    };
   }
 
   private static boolean keepsOnlyPadded(RexNode condition, LogicalJoin join, int width) {
@@ -84,7 +87,7 @@ final class AntiJoins extends PlanShuttle {
 
   private static boolean isNotNull(RelNode rows, int column) {
     return switch (rows) {
-      case LogicalFilter filter -> isNotNull(filter.getInput(), column);
+      case LogicalFilter _, BarrierRel _ -> isNotNull(rows.getInput(0), column);
       case LogicalProject project ->
           project.getProjects().get(column) instanceof RexInputRef input
               && isNotNull(project.getInput(), input.getIndex());

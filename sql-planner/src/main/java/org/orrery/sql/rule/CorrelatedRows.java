@@ -29,9 +29,11 @@ import org.apache.calcite.util.Util;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgAggregate;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ScanRel;
@@ -85,6 +87,13 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
       case DistinctOnRel first when outer.isTried -> distinctOn(first, outer);
       case WindowRel window when outer.isTried -> window(window, outer);
       case LogicalUnion union -> union(union, outer);
+      case BarrierRel barrier when isCheap(barrier) -> {
+        // The conditions have come from above, so they may go back there.
+        CorrelatedRows input = of(barrier.getInput(), outer);
+        yield input == null
+            ? null
+            : new CorrelatedRows(new BarrierRel(input.rows), input.conditions);
+      }
       case LogicalSort sort -> {
         CorrelatedRows input = of(sort.getInput(), outer);
         yield input == null
@@ -94,6 +103,29 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
       }
       default -> null;
     };
+  }
+
+  /**
+   * Whether no condition runs a user's function or a subquery for each row. Such a row policy costs
+   * far more for all rows than estimates tell.
+   */
+  static boolean isCheap(RelNode rows) {
+    return !(rows instanceof LogicalFilter filter && runsForEachRow(filter.getCondition()))
+        && rows.getInputs().stream().allMatch(CorrelatedRows::isCheap);
+  }
+
+  private static boolean runsForEachRow(RexNode node) {
+    if (!(node instanceof RexCall call)) {
+      return false;
+    }
+    boolean runs =
+        switch (call.getOperator()) {
+          case PgOperator operator -> operator.function().runsStatements();
+          case PgForm form ->
+              form.form() instanceof PgForm.Subquery subquery && subquery.correlation() >= 0;
+          default -> false;
+        };
+    return runs || call.getOperands().stream().anyMatch(CorrelatedRows::runsForEachRow);
   }
 
   private static @Nullable CorrelatedRows filter(LogicalFilter filter, Outer outer) {
@@ -304,7 +336,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
                           call.getAggregation() instanceof PgAggregate aggregate
                               && Oids.isBuiltIn(aggregate.function().oid())
                               && SAFE_AGGREGATES.contains(aggregate.function().name()));
-          case LogicalUnion _, ScanRel _ -> true;
+          case BarrierRel _, LogicalUnion _, ScanRel _ -> true;
           default -> false;
         };
     return isOwnSafe && rows.getInputs().stream().allMatch(CorrelatedRows::isSafe);

@@ -19,6 +19,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
 
@@ -105,6 +106,7 @@ final class KnownValues {
         }
         yield new Known(with(node, rels(inputs)), facts);
       }
+      case BarrierRel _ -> new Known(with(node, rels(inputs)), inputs.getFirst().facts());
       case LogicalJoin join -> join(join, inputs.get(0), inputs.get(1));
       default -> new Known(with(node, rels(inputs)), List.of());
     };
@@ -181,7 +183,7 @@ final class KnownValues {
 
   private static boolean isOfScan(RelNode node, int column) {
     return switch (node) {
-      case LogicalFilter filter -> isOfScan(filter.getInput(), column);
+      case LogicalFilter _, BarrierRel _ -> isOfScan(node.getInput(0), column);
       case LogicalProject project ->
           project.getProjects().get(column) instanceof RexInputRef reference
               && isOfScan(project.getInput(), reference.getIndex());
