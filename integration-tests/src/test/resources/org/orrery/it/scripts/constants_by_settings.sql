@@ -84,3 +84,19 @@ SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'filled'::reg
 --> (pg_get_expr text)
 --> '{NULL,ajar}'::state[]
 --> '{NULL,P1D}'::interval[]
+
+-- So does one whose type has a modifier.
+SET TimeZone = 'UTC';
+SET DateStyle = 'ISO, MDY';
+SET IntervalStyle = 'sql_standard';
+CREATE DOMAIN whole AS timestamptz(0);
+CREATE VIEW modified AS SELECT '2020-01-01'::timestamptz(0) AS at, '01/02/03'::timestamp(3) AS local, '2020-01-01'::whole AS whole,
+  '-1 2:03:04'::interval day to second AS span, '3'::interval year AS years;
+CREATE TABLE noted (at timestamptz(0));
+CREATE FUNCTION note() RETURNS timestamptz BEGIN ATOMIC INSERT INTO noted VALUES ('2020-01-01') RETURNING at; END;
+SET TimeZone = 'Asia/Tokyo';
+SET DateStyle = 'ISO, DMY';
+SET IntervalStyle = 'postgres';
+SELECT *, note() FROM modified;
+--> (at timestamptz, local timestamp, whole timestamptz, span interval, years interval, note timestamptz)
+--> 2020-01-01 09:00:00+09 | 2003-01-02 00:00:00 | 2020-01-01 09:00:00+09 | -1 days -02:03:04 | 3 years | 2020-01-01 09:00:00+09

@@ -23,6 +23,11 @@ public final class NotedTypes {
    */
   private final Map<Integer, SqlType> literals = new HashMap<>();
 
+  /** The same for those that are taken for a type with a modifier. */
+  private final Map<Integer, Modified> modified = new HashMap<>();
+
+  record Modified(SqlType type, int typmod) {}
+
   private final IdentityHashMap<Bound, SqlType> usersCasts = new IdentityHashMap<>();
 
   /** The composite types that rows are converted to without a cast, by place. */
@@ -46,11 +51,13 @@ public final class NotedTypes {
     }
   }
 
-  /** Notes a literal's type, unless a modifier says how to read it. */
+  /** Notes a literal's type. */
   void note(Bound.Literal literal, SqlType type, int typmod) {
-    if (typmod >= 0 || type == BuiltinTypes.UNKNOWN) {
-      literals.remove(literal.position());
-    } else {
+    literals.remove(literal.position());
+    modified.remove(literal.position());
+    if (typmod >= 0) {
+      modified.put(literal.position(), new Modified(type, typmod));
+    } else if (type != BuiltinTypes.UNKNOWN) {
       literals.put(literal.position(), type);
     }
   }
@@ -161,6 +168,11 @@ public final class NotedTypes {
   /** The type that a string or NULL is taken for; null when nothing has asked for one. */
   public @Nullable SqlType taken(Expression literal) {
     return literals.get(literal.position());
+  }
+
+  /** The type that a string is taken for if that has a modifier; else null. */
+  @Nullable Modified takenWithModifier(Expression literal) {
+    return modified.get(literal.position());
   }
 
   /** Leaves a literal without a type. */

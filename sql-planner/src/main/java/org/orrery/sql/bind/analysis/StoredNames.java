@@ -458,6 +458,13 @@ public final class StoredNames implements NamesInQuery {
   /** With its type, so that it means the same in any session. */
   @Override
   public Expression literal(Expression.StringLiteral written) {
+    if (types.takenWithModifier(written) instanceof NotedTypes.Modified(SqlType of, int typmod)) {
+      // A cast could cut it short. How an array's intervals are read depends on the conversion.
+      return of.element() == BuiltinTypes.INTERVAL
+          ? written
+          : new StoredConstants(analysis)
+              .fixed(written, of, of == BuiltinTypes.INTERVAL ? typmod : -1);
+    }
     SqlType type = types.taken(written);
     return type == null ? written : new StoredConstants(analysis).cast(written, type);
   }

@@ -203,11 +203,11 @@ final class ExpressionDeparser {
   }
 
   private void literal(StringLiteral literal) {
-    if (names.literal(literal)
-        instanceof Expression.TypeCast(StringLiteral(String text, int _), TypeName type, int _)) {
-      constant(text, type);
-    } else {
-      out.append(Deparser.literal(literal.value()));
+    switch (names.literal(literal)) {
+      case Expression.TypeCast(StringLiteral(String text, int _), TypeName type, int _) ->
+          constant(text, type);
+      case StringLiteral fixed -> out.append(Deparser.literal(fixed.value()));
+      default -> out.append(Deparser.literal(literal.value()));
     }
   }
 
@@ -221,12 +221,14 @@ final class ExpressionDeparser {
 
   private void cast(Expression.TypeCast cast) {
     if (cast.operand() instanceof StringLiteral literal) {
-      String text = literal.value();
-      if (cast.type().modifiers().isEmpty()
-          && names.literal(literal)
-              instanceof Expression.TypeCast(StringLiteral(String fixed, int _), var _, int _)) {
-        text = fixed;
-      }
+      String text =
+          switch (names.literal(literal)) {
+            case Expression.TypeCast(StringLiteral fixed, var _, int _)
+                when cast.type().modifiers().isEmpty() ->
+                fixed.value();
+            case StringLiteral fixed -> fixed.value();
+            default -> literal.value();
+          };
       constant(text, names.type(cast.type()));
       return;
     }
