@@ -94,3 +94,25 @@ SELECT tag, tag::text AS copy, max(tag::text) FROM tags WHERE shelf = 2 GROUP BY
 --> Blue | Blue | Blue
 --> green | green | green
 --> NULL | NULL | NULL
+
+-- An operand that is computed once keeps its collation, and passes it to no other result.
+SELECT nullif(tag, 'GREEN'), nullif((SELECT tag), 'GREEN'), CASE (SELECT tag) WHEN 'GREEN' THEN 1 END AS matched,
+  greatest((SELECT tag), 'Z'), CASE (SELECT tag) WHEN 'green' THEN 'q' END = 'Q' AS passed
+FROM tags WHERE tag = 'green';
+--> (nullif text, nullif text, matched int4, greatest text, passed bool)
+--> NULL | NULL | 1 | Z | f
+SELECT CASE (SELECT tag) COLLATE "C" WHEN 'GREEN' COLLATE caseless THEN 1 END FROM tags WHERE tag = 'green';
+--> (case int4)
+--> 1
+
+-- A volatile key is computed once for each row.
+CREATE SEQUENCE turns;
+SELECT tag, count(*) FROM (SELECT (ARRAY['a', 'b', 'c'])[nextval('turns') % 3 + 1] COLLATE caseless AS tag, count(*)
+  FROM generate_series(1, 6) GROUP BY 1) s GROUP BY tag ORDER BY tag;
+--> (tag text, count int8)
+--> a | 1
+--> b | 1
+--> c | 1
+SELECT currval('turns');
+--> (currval int8)
+--> 6

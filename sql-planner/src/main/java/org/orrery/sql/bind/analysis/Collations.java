@@ -66,6 +66,14 @@ public final class Collations {
     }
   }
 
+  /** Gives an expression just made the collation of the value that it stands for. */
+  RexNode standingFor(RexNode value, RexNode made) {
+    if (!known.isEmpty()) {
+      known.put(made, of(value));
+    }
+    return made;
+  }
+
   /** What stands for the result of an aggregate, window function or set-returning function. */
   public RexNode result(RexNode value, ResolvedCall call) {
     DerivedCollation collation = of(call.arguments());
@@ -110,6 +118,14 @@ public final class Collations {
     return collation == null || !isCollatable(value.rex())
         ? value
         : (Bound.Value) with(value, collation);
+  }
+
+  /** The operand of CASE for the value of a WHEN, whose COLLATE clause overrides the operand's. */
+  public Bound yielding(Bound operand, Bound when) {
+    DerivedCollation other = of(when);
+    return other != null && other.isExplicit() && of(operand) != null
+        ? with(operand, null)
+        : operand;
   }
 
   private Bound with(Bound operand, @Nullable DerivedCollation collation) {
@@ -401,7 +417,12 @@ public final class Collations {
 
   /** What rows are grouped by in the place of a value. */
   public RexNode grouped(RexNode value) {
-    return keyOfRows(value, value, of(value), SqlKind.EQUALS);
+    return grouped(value, value);
+  }
+
+  /** As above, for a column that holds the values of an expression. */
+  public RexNode grouped(RexNode column, RexNode written) {
+    return keyOfRows(column, written, of(written), SqlKind.EQUALS);
   }
 
   private RexNode keyOfRows(

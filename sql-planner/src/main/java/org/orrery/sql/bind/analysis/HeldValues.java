@@ -25,8 +25,9 @@ public final class HeldValues {
       return value;
     }
     values.add(value);
-    return analysis.form(
-        new PgForm.Held(values.size() - 1), PgRelType.typeOf(value.getType()), List.of());
+    var held = new PgForm.Held(values.size() - 1);
+    return analysis.collations.standingFor(
+        value, analysis.form(held, PgRelType.typeOf(value.getType()), List.of()));
   }
 
   /** Holds an operand that may have no type yet. */
@@ -44,6 +45,7 @@ public final class HeldValues {
     }
     var operands = new ArrayList<>(values);
     operands.add(form);
-    return analysis.form(new PgForm.Let(), PgRelType.typeOf(form.getType()), operands);
+    return analysis.collations.standingFor(
+        form, analysis.form(new PgForm.Let(), PgRelType.typeOf(form.getType()), operands));
   }
 }

@@ -48,7 +48,8 @@ final class ConditionalBinder {
         conditions.add(binder.condition(when.condition(), "CASE/WHEN"));
       } else {
         Bound value = binder.bind(when.condition());
-        Bound test = binder.operators.call(OperatorName.of("="), operand, value, when.position());
+        Bound left = analysis.collations.yielding(operand, value);
+        Bound test = binder.operators.call(OperatorName.of("="), left, value, when.position());
         conditions.add(analysis.coercion.condition(test, "CASE/WHEN"));
       }
       results.add(binder.bind(when.result()));

@@ -125,24 +125,32 @@ final class GroupBinder {
     for (AggregateCalls.Call call : calls.calls()) {
       pending.add(prepare(call, input, columns));
     }
-    var values = new ArrayList<PendingCall>();
+    var values = new LinkedHashMap<Integer, PendingCall>();
     for (int key : sortKeys.keySet()) {
-      values.add(prepare(analysis.collations.representative(keys.get(key)), input, columns));
+      values.put(key, prepare(analysis.collations.representative(keys.get(key)), input, columns));
     }
     var expressions = new ArrayList<RexNode>(columns.keySet());
-    sortKeys.forEach(expressions::set);
+    sortKeys.forEach(
+        (key, sortKey) ->
+            expressions.set(
+                key,
+                Volatility.isVolatile(keys.get(key))
+                    ? analysis.constant(PgRelType.typeOf(sortKey.getType()), null)
+                    : sortKey));
     computed.forEach(expressions::set);
     pending.forEach(call -> nodes.add(call.create()));
     if (!hasSingleSet()) {
       calls.groupings().forEach(each -> nodes.add(grouping(each.arguments())));
     }
-    values.forEach(call -> nodes.add(call.create()));
+    values.values().forEach(call -> nodes.add(call.create()));
     ImmutableBitSet all = ImmutableBitSet.range(keys.size());
     List<RelNode> rounds = new ArrayList<>();
     for (List<ImmutableBitSet> round : rounds()) {
       List<RexNode> read = forSet(round.getFirst()).visitList(expressions);
       read = analysis.keptCalls.isEmpty() ? read : withBodies(read);
-      RelNode project = Relations.project(input, read, names(columns.size()), correlations);
+      RelNode project =
+          withVolatileKeys(
+              Relations.project(input, read, names(columns.size()), correlations), values);
       rounds.add(
           round.size() == 1 && !round.getFirst().equals(all)
               ? ofOneSet(project, round.getFirst(), nodes)
@@ -238,6 +246,19 @@ final class GroupBinder {
       }
     }
     return byKey;
+  }
+
+  /** Computes the sort keys of volatile keys from their values, which are so computed once. */
+  private RelNode withVolatileKeys(RelNode rows, Map<Integer, PendingCall> values) {
+    var columns = new ArrayList<RexNode>(analysis.rex.identityProjects(rows.getRowType()));
+    values.forEach(
+        (key, value) -> {
+          if (Volatility.isVolatile(keys.get(key))) {
+            RexNode column = columns.get(value.arguments().getFirst());
+            columns.set(key, analysis.collations.grouped(column, keys.get(key)));
+          }
+        });
+    return Relations.project(rows, columns, names(columns.size()));
   }
 
   /** Puts the values, which are the last columns, in the places of their sort keys. */
