@@ -25,8 +25,8 @@ public final class BlockDecoder {
   private final ColumnDecoder columns;
   private Window[] windows = new Window[0];
 
-  /** The reader whose blocks are in the windows. */
-  private @Nullable SegmentReader reader;
+  /** Stands for the file whose blocks are in the windows, as it was when they were read. */
+  private @Nullable Object edition;
 
   private final Map<PhysicalKind, Vector> scratch = new EnumMap<>(PhysicalKind.class);
 
@@ -46,7 +46,7 @@ public final class BlockDecoder {
 
   /** Lets go of all that was read. */
   void forget() {
-    reader = null;
+    edition = null;
     windows = new Window[0];
     columns.forget();
   }
@@ -61,9 +61,9 @@ public final class BlockDecoder {
   }
 
   /** The part of a column that was read last. */
-  Window window(SegmentReader of, int column) {
-    if (reader != of) {
-      reader = of;
+  Window window(Object ofEdition, int column) {
+    if (!ofEdition.equals(edition)) {
+      edition = ofEdition;
       windows = new Window[0];
     }
     if (column >= windows.length) {

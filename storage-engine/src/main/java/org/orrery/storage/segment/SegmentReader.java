@@ -41,6 +41,12 @@ public final class SegmentReader implements AutoCloseable {
   private final AtomicLongArray verifiedBlocks;
   private final DecodedBlocks.OfFile decoded = new DecodedBlocks.OfFile();
 
+  /**
+   * Is replaced to void what decoders have read ahead: after a repair, a block that one of them has
+   * verified may still be damaged in another.
+   */
+  private volatile Object edition = new Object();
+
   private SegmentReader(SegmentBytes source, SegmentContents contents) {
     this.source = source;
     this.contents = contents;
@@ -237,7 +243,7 @@ public final class SegmentReader implements AutoCloseable {
         MemorySegment bytes = source.held();
         long at = offset;
         if (!source.isHeld()) {
-          BlockDecoder.Window window = decoder.window(this, column);
+          BlockDecoder.Window window = decoder.window(edition, column);
           if (!window.has(block)) {
             int entries = Math.min(SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - block + entry);
             window.fill(source, statistics, entries, block);
@@ -364,6 +370,7 @@ public final class SegmentReader implements AutoCloseable {
   public void distrust() {
     decoded.forget();
     source.forgetPages();
+    edition = new Object();
     for (int word = 0; word < verifiedBlocks.length(); word++) {
       verifiedBlocks.set(word, 0);
     }

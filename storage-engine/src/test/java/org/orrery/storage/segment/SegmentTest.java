@@ -467,6 +467,30 @@ class SegmentTest {
   }
 
   @Test
+  void damageThatWasReadAheadDoesNotOutliveARepair() throws IOException {
+    Vector[] vectors = rows(4096);
+    write(vectors, 4096);
+    byte[] sound = files.content(PATH).clone();
+    try (SegmentReader reader = SegmentReader.open(files, PATH);
+        StoredFile file = files.open(PATH, FileStore.Mode.WRITE)) {
+      ColumnStatistics page = reader.pageOf(5, 2);
+      var target = new DoubleVector(1024);
+      file.write(page.offset(2) + page.length(2) / 2, ByteBuffer.allocate(16));
+      reader.decode(5, 0, target, decoder);
+      reader.decode(5, 1, target, decoder);
+
+      file.write(0, ByteBuffer.wrap(sound));
+      reader.reread(file);
+      reader.decode(5, 2, target, new BlockDecoder());
+      reader.decode(5, 2, target, decoder);
+
+      for (int row = 0; row < 1024; row++) {
+        assertThat(target.get(row)).isEqualTo(vectors[5].get(2048 + row));
+      }
+    }
+  }
+
+  @Test
   void anUnfinishedFileIsRemoved() {
     try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS)) {
       writer.append(rows(10), 0, 10, 5);
