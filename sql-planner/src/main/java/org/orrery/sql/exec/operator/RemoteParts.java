@@ -52,6 +52,9 @@ final class RemoteParts<T> implements AutoCloseable {
   /** It gets so many times that where it cannot race with this node, and its work would be lost. */
   private static final int UNRACED_FACTOR = 10;
 
+  /** And there no less than so many times what its rows take at the lowest speed of the scan. */
+  private static final int UNRACED_SLOWNESS = 4;
+
   /** Between two looks at a cancel and at the node, while an answer is awaited. */
   private static final long LOOK_NANOS = 20_000_000;
 
@@ -78,10 +81,13 @@ final class RemoteParts<T> implements AutoCloseable {
   /** Rows a nanosecond, by each node's own clock: a busy leader notices answers late. */
   private final Map<String, Double> speeds = new HashMap<>();
 
-  /** For EXPLAIN: when this node began, and the rows of each chunk that it has read. */
-  private long startNanos;
+  /** When this node began, and the rows of each chunk that it has read. */
+  private final long startNanos;
 
   private final Map<Long, Long> ownRowsOfChunks = new HashMap<>();
+
+  /** The most that a row has taken on any node so far, here also before the scan was dealt. */
+  private double rowNanosMax;
 
   /** How many nodes were waited for, and when they are late. */
   private int awaited;
@@ -100,10 +106,8 @@ final class RemoteParts<T> implements AutoCloseable {
     this.splits = Objects.requireNonNull(input.splits());
     this.spread = spread;
     this.nodes = nodes;
-    if (context.measures() != null) {
-      startNanos = context.clock().nanos();
-      splits.countInto(ownRowsOfChunks);
-    }
+    this.startNanos = context.clock().nanos();
+    splits.countInto(ownRowsOfChunks);
   }
 
   /** Has the scan dealt once it proves large, if that is worth it then. */
@@ -133,7 +137,7 @@ final class RemoteParts<T> implements AutoCloseable {
     long readsBefore = nodes.awayReads();
     watch(() -> true, () -> nodes.awayReads() - readsBefore);
     var parts = new ArrayList<>(readHere());
-    for (Sent each = awaitNext(1); each != null; each = awaitNext(1)) {
+    for (Sent each = awaitNext(true); each != null; each = awaitNext(true)) {
       parts.addAll(partsOf(each));
     }
     // Looking first rows up shows no speed.
@@ -160,7 +164,7 @@ final class RemoteParts<T> implements AutoCloseable {
    * an operator that reads them here. Null when no node is left.
    */
   @Nullable Operator next(Function<T, Operator> rowsOf) {
-    Sent part = awaitNext(UNRACED_FACTOR);
+    Sent part = awaitNext(false);
     if (part == null) {
       return null;
     }
@@ -171,7 +175,7 @@ final class RemoteParts<T> implements AutoCloseable {
     return rowsOf.apply(decode(part));
   }
 
-  private @Nullable Sent awaitNext(int awayFactor) {
+  private @Nullable Sent awaitNext(boolean isRaced) {
     if (awaited == sent.size()) {
       return null;
     }
@@ -183,16 +187,32 @@ final class RemoteParts<T> implements AutoCloseable {
         noteSpeed(nodes.self(), shares.of(nodes.self()).rows(), now - sentNanos);
       }
       long rows = ownRowsOfChunks.values().stream().mapToLong(Long::longValue).sum();
+      noteCost(rows, now - startNanos);
       note(new NodeWork(nodes.self(), ownRowsOfChunks.size(), rows, now - startNanos, 0, null));
     }
     Sent part = sent.get(awaited++);
     NodeShares.Share share = part.share();
-    long more = share.isKeptHere() ? 0 : AWAY_PATIENCE_NANOS + share.rows() * AWAY_ROW_NANOS;
-    await(part, lateNanos + awayFactor * more);
+    await(part, share.isKeptHere() ? lateNanos : lateNanosOfAway(share.rows(), isRaced));
     if (!share.isKeptHere() && !part.answer().isDone()) {
       nodes.askLast(part.node());
     }
     return part;
+  }
+
+  /** When a node is late with rows whose files this node lacks. */
+  private long lateNanosOfAway(long rows, boolean isRaced) {
+    long more = AWAY_PATIENCE_NANOS + rows * AWAY_ROW_NANOS;
+    if (isRaced) {
+      return lateNanos + more;
+    }
+    long due = (long) (UNRACED_SLOWNESS * rows * rowNanosMax);
+    return sentNanos + Math.max(lateNanos - sentNanos + UNRACED_FACTOR * more, due);
+  }
+
+  private void noteCost(long rows, long nanos) {
+    if (rows > 0) {
+      rowNanosMax = Math.max(rowNanosMax, nanos / (double) rows);
+    }
   }
 
   private List<T> readHere() {
@@ -304,6 +324,7 @@ final class RemoteParts<T> implements AutoCloseable {
     FragmentRunner.Work work = source.read(FragmentRunner.Work.class);
     splits.reads().counters().addRows(work.rows());
     noteSpeed(part.node(), part.share().rows(), work.nanos());
+    noteCost(part.share().rows(), work.nanos());
     PlanMeasures measures = context.measures();
     if (measures != null) {
       List<PhysicalPlan> links = input.links();
