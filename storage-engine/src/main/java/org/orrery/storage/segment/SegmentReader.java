@@ -240,10 +240,11 @@ public final class SegmentReader implements AutoCloseable {
         }
         columns.decode(source, offset, length, wanted, target);
       } else {
+        Object read = edition;
         MemorySegment bytes = source.held();
         long at = offset;
         if (!source.isHeld()) {
-          BlockDecoder.Window window = decoder.window(edition, column);
+          BlockDecoder.Window window = decoder.window(read, column);
           if (!window.has(block)) {
             int entries = Math.min(SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - block + entry);
             window.fill(source, statistics, entries, block);
@@ -251,7 +252,8 @@ public final class SegmentReader implements AutoCloseable {
           bytes = window.bytes();
           at -= window.start();
         }
-        if (!isVerified(column, block)) {
+        // In this order: after a repair meanwhile, another reader has verified other bytes.
+        if (!isVerified(column, block) || !read.equals(edition)) {
           verify(column, block, Crc.of(bytes, at, padded), statistics.crc(entry));
         }
         columns.decode(bytes, at, length, wanted, target);
