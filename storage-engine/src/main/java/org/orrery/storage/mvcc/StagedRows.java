@@ -172,7 +172,7 @@ public final class StagedRows {
 
   /** Whether {@link #LATE} has staged anything. */
   public boolean hasLate() {
-    return deletes.hasLate() || runs.toList().stream().anyMatch(run -> run.sub == LATE);
+    return deletes.hasLate() || runs.hasLate();
   }
 
   /** Without what {@link #LATE} has staged. */

@@ -24,6 +24,7 @@ final class StagedRuns {
   private final StagedRuns jump;
   private final int count;
   private final int subMax;
+  private final boolean hasLate;
 
   private StagedRuns() {
     this.last = new Run(0, Integer.MIN_VALUE, 0);
@@ -31,6 +32,7 @@ final class StagedRuns {
     this.jump = this;
     this.count = 0;
     this.subMax = Integer.MIN_VALUE;
+    this.hasLate = false;
   }
 
   private StagedRuns(StagedRuns before, Run last) {
@@ -40,6 +42,7 @@ final class StagedRuns {
     this.jump = before.count - far.count == far.count - far.jump.count ? far.jump : before;
     this.count = before.count + 1;
     this.subMax = Math.max(before.subMax, last.sub());
+    this.hasLate = before.hasLate || last.sub() == StagedRows.LATE;
   }
 
   /** These runs as they are, oldest first. */
@@ -57,6 +60,11 @@ final class StagedRuns {
 
   boolean isEmpty() {
     return count == 0;
+  }
+
+  /** Whether a run is of {@link StagedRows#LATE}. Each read of a kept snapshot asks. */
+  boolean hasLate() {
+    return hasLate;
   }
 
   Run last() {

@@ -58,6 +58,21 @@ class StagedRowsTest {
     }
   }
 
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aKeptSnapshotDoesNotSearchAllRunsForLateRows() {
+    StagedRows rows = StagedRows.begin(7);
+    for (int sub = 1; sub <= 200_000; sub++) {
+      rows = rows.withSegment(sub, sub, 1).withoutLate();
+    }
+    rows = rows.withSegment(StagedRows.LATE, 200_001, 1).withSegment(200_002, 200_002, 1);
+
+    assertThat(rows.hasLate()).isTrue();
+    assertThat(rows.withoutLate().hasLate()).isFalse();
+    assertThat(rows.withoutLate().isHidden(200_000)).isTrue();
+    assertThat(rows.withoutLate().isHidden(200_001)).isFalse();
+  }
+
   /** Copying what all savepoints have left at each step would take minutes. */
   @Test
   @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
