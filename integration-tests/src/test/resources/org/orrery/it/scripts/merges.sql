@@ -200,3 +200,34 @@ SELECT * FROM sided ORDER BY id;
 MERGE INTO sided t USING (VALUES (2), (2)) s (id) ON t.id = s.id WHEN MATCHED THEN UPDATE SET n = 0;
 --> ERROR | 21000 | MERGE command cannot affect row a second time
 --> hint: Ensure that not more than one source row matches any one target row.
+
+-- A single row is replaced in one step, whether it keeps its keys or not.
+CREATE TABLE lone (id int PRIMARY KEY, code int UNIQUE, n int);
+CREATE TABLE lone_child (id int REFERENCES lone ON UPDATE CASCADE);
+INSERT INTO lone VALUES (1, 1, 0), (2, 2, 0);
+--> 2 rows
+INSERT INTO lone_child VALUES (1);
+--> 1 row
+MERGE INTO lone USING (VALUES (1)) s (k) ON id = k WHEN MATCHED THEN UPDATE SET n = n + 1;
+--> 1 row
+MERGE INTO lone USING (VALUES (1)) s (k) ON id = k WHEN MATCHED THEN UPDATE SET code = 2;
+--> ERROR | 23505 | duplicate key value violates unique constraint "lone_code_key"
+--> detail: Key (code)=(2) already exists.
+--> schema: merges
+--> table: lone
+--> constraint: lone_code_key
+MERGE INTO lone USING (VALUES (1)) s (k) ON id = k WHEN MATCHED THEN UPDATE SET id = 3;
+--> 1 row
+MERGE INTO lone USING (VALUES (2, 1), (2, 2)) s (k, m) ON id = k WHEN MATCHED AND m = 1 THEN UPDATE SET n = 5;
+--> 1 row
+CREATE FUNCTION touch_lone(k int) RETURNS int LANGUAGE sql AS 'UPDATE lone SET n = 100 WHERE id = k RETURNING id';
+MERGE INTO lone USING (VALUES (2)) s (k) ON id = k WHEN MATCHED THEN UPDATE SET n = touch_lone(k);
+--> ERROR | 27000 | tuple to be updated or deleted was already modified by an operation triggered by the current command
+--> hint: Consider using an AFTER trigger instead of a BEFORE trigger to propagate changes to other rows.
+MERGE INTO lone USING (SELECT touch_lone(2)) s (k) ON id = k WHEN MATCHED THEN DELETE;
+--> ERROR | 27000 | tuple to be updated or deleted was already modified by an operation triggered by the current command
+--> hint: Consider using an AFTER trigger instead of a BEFORE trigger to propagate changes to other rows.
+SELECT * FROM lone LEFT JOIN lone_child c ON c.id = lone.id ORDER BY 1;
+--> (id int4, code int4, n int4, id int4)
+--> 2 | 2 | 5 | NULL
+--> 3 | 1 | 1 | 3

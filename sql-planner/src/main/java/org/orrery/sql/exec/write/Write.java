@@ -636,10 +636,11 @@ public final class Write implements AutoCloseable {
 
   /** The error for rows of which the transaction has deleted one since the statement began. */
   OrreryException changedTwice(Batch rows, int rowIdColumn, Kind kind) {
-    boolean isByMerge =
-        plan.kind() == Kind.MERGE
-            && (!isRowByRow() || merged.contains(place(rows, 0, rowIdColumn)));
-    return isByMerge ? mergedTwice() : changedByTrigger(kind);
+    if (plan.kind() != Kind.MERGE) {
+      return changedByTrigger(kind);
+    }
+    boolean isByMerge = !isRowByRow() || merged.contains(place(rows, 0, rowIdColumn));
+    return isByMerge ? mergedTwice() : changedByTrigger(Kind.MERGE);
   }
 
   private static OrreryException mergedTwice() {
@@ -652,7 +653,11 @@ public final class Write implements AutoCloseable {
     return OrreryException.of(
             SqlState.TRIGGERED_DATA_CHANGE_VIOLATION,
             "tuple to be %s was already modified by an operation triggered by the current command",
-            kind == Kind.DELETE ? "deleted" : "updated")
+            switch (kind) {
+              case DELETE -> "deleted";
+              case MERGE -> "updated or deleted";
+              default -> "updated";
+            })
         .withHint(
             "Consider using an AFTER trigger instead of a BEFORE trigger to propagate changes to"
                 + " other rows.");
