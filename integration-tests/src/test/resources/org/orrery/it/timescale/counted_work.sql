@@ -860,3 +860,16 @@ SELECT answer, rows_read < 1000 AS few FROM work_of('SELECT sum((SELECT count(*)
   FROM parents p WHERE p.id + 0 < 13', 'steps');
 --> (answer text, few bool)
 --> {(320)} | t
+-- A few look-ups of one tenant cost less than rejecting the rows of all others.
+CREATE TABLE bills (id int, buyer int, tenant int);
+INSERT INTO bills SELECT g, g / 4, g / 4 % 500 FROM generate_series(0, 199999) g;
+--> 200000 rows
+CREATE INDEX ON bills (buyer);
+ANALYZE bills;
+CREATE VIEW own_bills WITH (security_barrier) AS SELECT * FROM bills WHERE tenant = 3;
+SELECT answer, rows_read < 20000 AS few FROM unnest(ARRAY['(SELECT sum(id) FROM own_bills WHERE buyer = g)',
+  'EXISTS (SELECT FROM own_bills WHERE buyer = g)::int']) value,
+  work_of('SELECT sum(' || value || ') FROM generate_series(3, 1003, 500) g', 'bills');
+--> (answer text, few bool)
+--> {(24162)} | t
+--> {(3)} | t

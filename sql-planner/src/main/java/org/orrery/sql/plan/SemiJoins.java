@@ -22,6 +22,7 @@ import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.NotIn;
@@ -233,7 +234,7 @@ final class SemiJoins {
     for (int each : compared) {
       int place = Pipelines.scanColumn(rows.plan(), rows.column(each));
       if (place < 0
-          || FewRows.leadsOrder(scan.table(), scan.columns().get(place))
+          || SearchCosts.leadsOrder(scan.table(), scan.columns().get(place))
           || FewRows.isIndexed(scan.table(), scan.columns().get(place))) {
         return false;
       }
@@ -334,7 +335,7 @@ final class SemiJoins {
     }
     for (Expr key : condition.alternatives().getFirst().right()) {
       int column = key instanceof Expr.Input(int at, var _) ? Pipelines.scanColumn(rows, at) : -1;
-      if (column >= 0 && FewRows.leadsOrder(scan.table(), scan.columns().get(column))) {
+      if (column >= 0 && SearchCosts.leadsOrder(scan.table(), scan.columns().get(column))) {
         return context.estimates().rows(rows) * context.estimates().valueShare(rows, key)
             >= PARTNERS_MIN;
       }

@@ -19,6 +19,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.Reruns;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.ScalarKernel;
@@ -63,6 +64,10 @@ final class SubqueryEvaluator implements Evaluator {
   private @Nullable RowStore kept;
   private @Nullable MemberRows members;
   private final double rowsARun;
+
+  /** What the rows cost that EXISTS would reject in reading for all keys. */
+  private final double searchCost;
+
   private double runs;
   private long singleRunCount;
   private long emptyRunCount;
@@ -100,6 +105,10 @@ final class SubqueryEvaluator implements Evaluator {
         subquery.membership() == null
             ? 0
             : Plans.rowsARun(subquery.plan(), subquery.membership().rows());
+    this.searchCost =
+        subquery.membership() != null && context.hasTables()
+            ? SearchCosts.ofAll(subquery.plan(), context.access())
+            : 0;
     this.captures = captures.toArray(Evaluator[]::new);
     this.operands = operands.toArray(Evaluator[]::new);
     this.scratch = new Scratch(subquery.type().kind());
@@ -322,7 +331,7 @@ final class SubqueryEvaluator implements Evaluator {
     if (membership.residual() != null) {
       return false;
     }
-    if (members != null || runs * rowsARun >= membership.rows()) {
+    if (members != null || runs * rowsARun >= membership.rows() + searchCost) {
       return true;
     }
     if (runs < runsAtCount) {

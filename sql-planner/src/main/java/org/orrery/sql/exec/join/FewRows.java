@@ -8,6 +8,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -174,15 +175,8 @@ public record FewRows(
   /** Whether a column leads an index. In a hypertable only a time stands for few rows. */
   public static boolean isIndexed(TableSchema table, int column) {
     return table.partitioning() == null
-        ? leadsOrder(table, column)
+        ? SearchCosts.leadsOrder(table, column)
         : table.partitioning().timeColumnId() == table.columns().get(column).columnId();
-  }
-
-  /** Whether a column is the first of an index, or of the order of sealed rows. */
-  public static boolean leadsOrder(TableSchema table, int column) {
-    int id = table.columns().get(column).columnId();
-    return (!table.sortColumnIds().isEmpty() && table.sortColumnIds().getFirst() == id)
-        || table.indexes().stream().anyMatch(index -> index.getFirst() == id);
   }
 
   public boolean isSmall(PhysicalPlan scan) {

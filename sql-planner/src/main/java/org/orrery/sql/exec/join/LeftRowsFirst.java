@@ -89,8 +89,14 @@ public final class LeftRowsFirst implements Operator {
 
   private static boolean isWorthByKeys(HashJoin join, JoinFilters filters, Operators factory) {
     var few = new FewRows(factory.context().access());
-    return (few.of(join.left(), filters.left()) || isShortRange(join, few, factory))
-        && !FewRows.counted(factory).of(join.right(), filters.right())
+    FewRows counted = FewRows.counted(factory);
+    boolean isLeftLookedUp = few.of(join.left(), filters.left());
+    return (isLeftLookedUp || isShortRange(join, few, factory))
+        && !counted.of(join.right(), filters.right())
+        // Where both sides ask for a common value, such as a tenant, the planner's choice stands.
+        && !(isLeftLookedUp
+            && few.of(join.right(), filters.right())
+            && !counted.of(join.left(), filters.left()))
         && join.alternatives().getFirst().right().stream()
             .anyMatch(
                 column ->

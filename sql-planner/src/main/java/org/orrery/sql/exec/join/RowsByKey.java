@@ -19,6 +19,7 @@ import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -84,9 +85,12 @@ public final class RowsByKey implements Subplans.Keyed {
     this.rowsARun = Plans.rowsARun(plan.each(), plan.rowsRead());
     this.cost =
         plan.rowsRead()
-            * (collects(plan.all())
-                ? COLLECT_COST
-                : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST);
+                * (collects(plan.all())
+                    ? COLLECT_COST
+                    : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST)
+            + (factory.context().hasTables()
+                ? SearchCosts.ofAll(plan.each(), factory.context().access())
+                : 0);
     this.memory = factory.context().shareOfExecution("A subquery");
     this.isListing = plan.isListable();
     this.rows = new RowStore(plan.types());

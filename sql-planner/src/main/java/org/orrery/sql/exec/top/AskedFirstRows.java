@@ -10,6 +10,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -186,7 +187,8 @@ public final class AskedFirstRows {
         hasNewRows = true;
         memory.set(target.retainedBytes());
         rowsLeft -= batch.size();
-        if (memory.isTight() || rowsLeft < 0) {
+        long rejectedCost = input.rejectedCount() / SearchCosts.REJECTED_A_KEPT_ROW;
+        if (memory.isTight() || rowsLeft < rejectedCost) {
           return false;
         }
       }

@@ -18,6 +18,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -217,7 +218,7 @@ final class OuterBounds {
         && new FewRows(factory.context().access()).hasAtMost(splits, starts * ROWS_PER_LOOKUP);
   }
 
-  /** The rows of {@link #alone}; null when they are too many, do not fit or raise an error. */
+  /** The rows of {@link #alone}; null when they cost too much, do not fit or raise an error. */
   @Nullable RowStore read(ScanSplits splits, long rowsMax, Operators factory) {
     QueryMemory.Share memory = factory.context().shareOfExecution("A sort");
     var rows = new RowStore(scan.columnTypes());
@@ -226,7 +227,8 @@ final class OuterBounds {
         factory.context().checkCancelled();
         rows.append(batch);
         memory.set(rows.retainedBytes() + ORDER_BYTES_A_ROW * rows.rowCount());
-        if (memory.isTight() || rows.rowCount() > rowsMax) {
+        long cost = rows.rowCount() + input.rejectedCount() / SearchCosts.REJECTED_A_KEPT_ROW;
+        if (memory.isTight() || cost > rowsMax) {
           memory.close();
           return null;
         }

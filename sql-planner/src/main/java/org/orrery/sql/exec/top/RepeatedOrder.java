@@ -15,7 +15,6 @@ import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
@@ -24,6 +23,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -197,7 +197,8 @@ public final class RepeatedOrder {
       }
       long opened = opensAllChunks() ? Math.max(1, chunks.size()) : 1;
       boolean isMerged =
-          opensAllChunks() && FewRows.leadsOrder(scan.table(), scan.columns().get(sortColumn(0)));
+          opensAllChunks()
+              && SearchCosts.leadsOrder(scan.table(), scan.columns().get(sortColumn(0)));
       int rowsAChunk = isMerged ? ROWS_PER_MERGED_CHUNK : OuterBounds.ROWS_PER_START;
       startsMin =
           STARTS_MIN + rows / (isLookup() ? OuterBounds.ROWS_PER_LOOKUP : rowsAChunk * opened);
@@ -242,7 +243,8 @@ public final class RepeatedOrder {
   /** Whether each chunk finds a key's rows, and storage may not know which ones pass the filter. */
   private boolean isFilteredLookup() {
     return bounds.alone().filter() != null
-        && keyBounds().stream().anyMatch(each -> FewRows.leadsOrder(scan.table(), each.column()));
+        && keyBounds().stream()
+            .anyMatch(each -> SearchCosts.leadsOrder(scan.table(), each.column()));
   }
 
   /**
@@ -320,9 +322,11 @@ public final class RepeatedOrder {
     long asked = starts + startCount;
     if ((firsts == null || firsts.hasGivenUp()) && !isHopeless && asked >= startOfFirsts) {
       ScanSplits known = firstOfKeys(told());
-      boolean isBounded = known != null && isLookup();
+      boolean isBounded = known != null && (isLookup() || isFilteredLookup());
       startOfFirsts = isBounded ? 4 * asked : Long.MAX_VALUE;
-      long rowsMax = isBounded ? asked * KEYS_PER_LOOKUP : Long.MAX_VALUE;
+      // A start in a hypertable may ask several chunks.
+      int rowsAStart = isLookup() ? KEYS_PER_LOOKUP : OuterBounds.ROWS_PER_LOOKUP;
+      long rowsMax = isBounded ? asked * rowsAStart : Long.MAX_VALUE;
       firsts =
           known == null
               ? null
