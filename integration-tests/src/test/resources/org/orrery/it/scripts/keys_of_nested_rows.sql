@@ -140,3 +140,26 @@ SELECT tag IN ('(b)', '(c)'), tag IS DISTINCT FROM '(b)'::tag, nullif(tag, '(b)'
 --> f | t | (a) | f
 --> t | f | NULL | t
 --> t | f | NULL | t
+-- Rows of a table and of its copy compare by their fields' collations.
+CREATE TABLE labels (t text COLLATE folded, n numeric);
+CREATE TABLE label_copies (gone int, u text COLLATE folded, m numeric);
+ALTER TABLE label_copies DROP gone;
+INSERT INTO labels VALUES ('a', 1.0), ('b', NULL), ('c', 3);
+--> 3 rows
+INSERT INTO label_copies VALUES ('A', 1.00), ('B', NULL), ('C', 4);
+--> 3 rows
+SELECT t, u FROM labels a JOIN label_copies b ON a = b ORDER BY n;
+--> (t text, u text)
+--> a | A
+--> b | B
+SELECT t, u, a < b, a IS DISTINCT FROM b FROM labels a, label_copies b ORDER BY n, m;
+--> (t text, u text, ?column? bool, ?column? bool)
+--> a | A | f | f
+--> a | C | t | t
+--> a | B | t | t
+--> c | A | f | t
+--> c | C | t | t
+--> c | B | f | t
+--> b | A | f | t
+--> b | C | t | t
+--> b | B | f | f

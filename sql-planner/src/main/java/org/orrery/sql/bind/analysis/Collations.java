@@ -274,7 +274,7 @@ public final class Collations {
     return function.name().equals("width_bucket") && function.schema().equals("pg_catalog");
   }
 
-  /** The keys of two compared rows of one type, or arrays of them; null if they need none. */
+  /** The keys of two compared rows with like fields, or arrays of them; null if they need none. */
   private @Nullable List<RexNode> ofRecords(
       FunctionDef function, SqlKind kind, List<RexNode> operands) {
     RexNode model =

@@ -200,7 +200,8 @@ public final class RecordKeys {
    */
   static @Nullable RexNode model(Analysis analysis, RexNode left, RexNode right) {
     SqlType type = elementOf(PgRelType.typeOf(left.getType()));
-    if (!type.isRow() || elementOf(PgRelType.typeOf(right.getType())).oid() != type.oid()) {
+    SqlType other = elementOf(PgRelType.typeOf(right.getType()));
+    if (!type.isRow() || (other.oid() != type.oid() && !areAlike(analysis, type, other))) {
       return null;
     } else if (type != BuiltinTypes.RECORD) {
       return analysis.constant(type, null);
@@ -211,6 +212,26 @@ public final class RecordKeys {
       return null;
     }
     return needKeys(first) ? left : right;
+  }
+
+  /** Whether the fields of two composite types have the same types and collations. */
+  private static boolean areAlike(Analysis analysis, SqlType a, SqlType b) {
+    return a.variety() == SqlType.Variety.COMPOSITE
+        && b.variety() == SqlType.Variety.COMPOSITE
+        && kindsOfFields(analysis, a).equals(kindsOfFields(analysis, b));
+  }
+
+  private record FieldKind(int typeOid, int collationOid) {}
+
+  private static List<FieldKind> kindsOfFields(Analysis analysis, SqlType composite) {
+    var kinds = new ArrayList<FieldKind>();
+    for (RexNode field : selected(analysis, analysis.constant(composite, null))) {
+      kinds.add(
+          new FieldKind(
+              PgRelType.typeOf(field.getType()).oid(),
+              DerivedCollation.oid(analysis.collations.of(field))));
+    }
+    return kinds;
   }
 
   /** What stands for the expression of a record of which only the fields' types are known. */
