@@ -116,3 +116,18 @@ SELECT tag, count(*) FROM (SELECT (ARRAY['a', 'b', 'c'])[nextval('turns') % 3 + 
 SELECT currval('turns');
 --> (currval int8)
 --> 6
+CREATE FUNCTION next_tag() RETURNS text LANGUAGE sql RETURN (ARRAY['a', 'B', 'c'])[nextval('turns') % 3 + 1];
+SELECT next_tag() COLLATE caseless AS tag, rank() OVER (ORDER BY next_tag() COLLATE caseless) FROM generate_series(1, 3) ORDER BY 2;
+--> (tag text, rank int8)
+--> a | 1
+--> B | 2
+--> c | 3
+SELECT array_agg(DISTINCT next_tag() COLLATE caseless) FROM generate_series(1, 6);
+--> (array_agg _text)
+--> {a,B,c}
+SELECT string_agg(next_tag() COLLATE caseless, '' ORDER BY next_tag() COLLATE caseless) FROM generate_series(1, 6);
+--> (string_agg text)
+--> aaBBcc
+SELECT currval('turns');
+--> (currval int8)
+--> 21

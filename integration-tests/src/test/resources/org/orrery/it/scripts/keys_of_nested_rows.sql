@@ -163,3 +163,21 @@ SELECT t, u, a < b, a IS DISTINCT FROM b FROM labels a, label_copies b ORDER BY 
 --> b | A | f | t
 --> b | C | t | t
 --> b | B | f | f
+-- So do they in IN and ANY, and beside an anonymous row.
+SELECT t, a IN (SELECT b FROM label_copies b) AS listed, a = ANY (ARRAY(SELECT b FROM label_copies b)) AS element,
+  a NOT IN (SELECT ROW(u, m) FROM label_copies) AS missing FROM labels a ORDER BY n;
+--> (t text, listed bool, element bool, missing bool)
+--> a | t | t | f
+--> c | f | f | t
+--> b | t | t | f
+SELECT t, u FROM labels a JOIN (SELECT * FROM label_copies OFFSET 0) b ON a = b ORDER BY n;
+--> (t text, u text)
+--> a | A
+--> b | B
+-- Rows of two types order an enum by its places.
+CREATE TYPE grade AS ENUM ('low', 'high');
+CREATE TYPE given AS (g grade);
+CREATE TYPE wanted AS (g grade);
+SELECT ROW('low')::given < ANY (ARRAY[ROW('high')::wanted]);
+--> (?column? bool)
+--> t

@@ -19,6 +19,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.catalog.CollationEntry;
 import org.orrery.sql.catalog.ColumnCollations;
@@ -277,12 +278,12 @@ public final class Collations {
   /** The keys of two compared rows with like fields, or arrays of them; null if they need none. */
   private @Nullable List<RexNode> ofRecords(
       FunctionDef function, SqlKind kind, List<RexNode> operands) {
-    RexNode model =
-        Oids.isBuiltIn(function.oid())
-            ? RecordKeys.model(analysis, operands.getFirst(), operands.getLast())
-            : null;
-    if (model == null) {
+    if (!Oids.isBuiltIn(function.oid())) {
       return null;
+    }
+    RexNode model = RecordKeys.model(analysis, operands.getFirst(), operands.getLast());
+    if (model == null) {
+      return RecordKeys.ofTwoTypes(analysis, operands.getFirst(), operands.getLast(), kind);
     }
     List<RexNode> keys =
         operands.stream().map(each -> RecordKeys.of(analysis, each, model, kind)).toList();
@@ -387,6 +388,21 @@ public final class Collations {
     RexNode text = typeOf(value) == BuiltinTypes.CITEXT ? inLowerCase(value) : value;
     return analysis.fold(
         analysis.call(variant(SortKeys.FUNCTION, derived), BuiltinTypes.BYTEA, List.of(text)));
+  }
+
+  /** As {@link #sortedBy}, if the value is volatile. */
+  public static @Nullable RexNode volatileUnder(RexNode key) {
+    RexNode value = sortedBy(key);
+    return value != null && Volatility.isVolatile(value) ? value : null;
+  }
+
+  /** The value of which an expression is the sort key; else null. */
+  public static @Nullable RexNode sortedBy(RexNode key) {
+    return key instanceof RexCall call
+            && call.getOperator() instanceof PgOperator operator
+            && operator.function().oid() == SortKeys.FUNCTION.oid()
+        ? call.getOperands().getFirst()
+        : null;
   }
 
   /** A citext is folded under the default collation, whatever collation orders it. */

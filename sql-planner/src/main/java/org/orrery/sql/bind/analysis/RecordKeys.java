@@ -200,8 +200,7 @@ public final class RecordKeys {
    */
   static @Nullable RexNode model(Analysis analysis, RexNode left, RexNode right) {
     SqlType type = elementOf(PgRelType.typeOf(left.getType()));
-    SqlType other = elementOf(PgRelType.typeOf(right.getType()));
-    if (!type.isRow() || (other.oid() != type.oid() && !areAlike(analysis, type, other))) {
+    if (!type.isRow() || elementOf(PgRelType.typeOf(right.getType())).oid() != type.oid()) {
       return null;
     } else if (type != BuiltinTypes.RECORD) {
       return analysis.constant(type, null);
@@ -214,18 +213,37 @@ public final class RecordKeys {
     return needKeys(first) ? left : right;
   }
 
-  /** Whether the fields of two composite types have the same types and collations. */
-  private static boolean areAlike(Analysis analysis, SqlType a, SqlType b) {
-    return a.variety() == SqlType.Variety.COMPOSITE
-        && b.variety() == SqlType.Variety.COMPOSITE
-        && kindsOfFields(analysis, a).equals(kindsOfFields(analysis, b));
+  /**
+   * The keys of two compared rows, or arrays of rows, of different types. Null if they need none,
+   * if their fields differ in type or collation, or if one is volatile: a key reads it many times.
+   */
+  public static @Nullable List<RexNode> ofTwoTypes(
+      Analysis analysis, RexNode left, RexNode right, SqlKind comparison) {
+    SqlType type = elementOf(PgRelType.typeOf(left.getType()));
+    SqlType other = elementOf(PgRelType.typeOf(right.getType()));
+    if (!type.isRow()
+        || !other.isRow()
+        || type.oid() == other.oid()
+        || comparison == SqlKind.OTHER_FUNCTION
+        || Volatility.isVolatile(left)
+        || Volatility.isVolatile(right)
+        || !kindsOfFields(analysis, left).equals(kindsOfFields(analysis, right))) {
+      return null;
+    }
+    var keys = new RecordKeys(analysis, comparison, true);
+    // Without one type for both, they compare as anonymous records.
+    RexNode first = keys.of(left, left, true);
+    RexNode second = keys.of(right, right, true);
+    return first.equals(left) || second.equals(right) ? null : List.of(first, second);
   }
 
   private record FieldKind(int typeOid, int collationOid) {}
 
-  private static List<FieldKind> kindsOfFields(Analysis analysis, SqlType composite) {
+  private static List<FieldKind> kindsOfFields(Analysis analysis, RexNode rows) {
+    SqlType type = elementOf(PgRelType.typeOf(rows.getType()));
+    RexNode model = type == BuiltinTypes.RECORD ? rows : analysis.constant(type, null);
     var kinds = new ArrayList<FieldKind>();
-    for (RexNode field : selected(analysis, analysis.constant(composite, null))) {
+    for (RexNode field : comparedFields(analysis, model)) {
       kinds.add(
           new FieldKind(
               PgRelType.typeOf(field.getType()).oid(),

@@ -458,11 +458,19 @@ final class ComparisonBinder {
         isOfRows || (element != null && element.base() == match.right())
             ? array.type()
             : Polymorphism.arrayOf(match.right(), quantified.position());
+    List<RexNode> keys =
+        match.right() == BuiltinTypes.RECORD && !left.isUnknown() && !array.isUnknown()
+            ? RecordKeys.ofTwoTypes(
+                analysis,
+                analysis.coercion.value(left).rex(),
+                analysis.coercion.value(array).rex(),
+                OperatorResolver.kind(match.operator()))
+            : null;
     RexNode rex =
         analysis.form(
             new PgForm.Quantified(match.operator().function(), quantified.all()),
             BuiltinTypes.BOOL,
-            List.of(operand, analysis.coercion.implicit(array, arrayType)));
+            keys == null ? List.of(operand, analysis.coercion.implicit(array, arrayType)) : keys);
     return ExpressionBinder.bool(rex, ExpressionBinder.leftmost(quantified.position(), left));
   }
 

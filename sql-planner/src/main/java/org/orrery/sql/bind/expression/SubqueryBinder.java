@@ -13,6 +13,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -270,13 +271,7 @@ public final class SubqueryBinder {
       SqlType columnType = column.value().type();
       OperatorResolver.Match match =
           binder.operators.resolve(operator, left.get(i).type(), columnType, position);
-      if (match.result() != BuiltinTypes.BOOL) {
-        throw OrreryException.of(
-                SqlState.DATATYPE_MISMATCH,
-                "row comparison operator must yield type boolean, not type %s",
-                TypeNames.format(match.result(), -1))
-            .at(position);
-      }
+      requireBoolean(match, position);
       // The rules take a symbol for the built-in operator, and turn it into its negator.
       isKnown &= !match.operator().isUsers() && !HashKeys.isGeometric(match.right());
       // Rows of one type keep it: it says how their fields are ordered.
@@ -306,8 +301,11 @@ public final class SubqueryBinder {
               analysis.collations.of(value),
               column.collation() == null ? null : column.collation().asColumn(position));
       SqlKind kind = OperatorResolver.kind(match.operator());
-      operands.add(analysis.collations.compared(value, collation, kind));
-      columns.add(analysis.collations.compared(right, collation, kind));
+      List<RexNode> keys = keysOfRows(left.get(i), field, column, match);
+      operands.add(
+          keys == null ? analysis.collations.compared(value, collation, kind) : keys.get(0));
+      columns.add(
+          keys == null ? analysis.collations.compared(right, collation, kind) : keys.get(1));
       isConverted |= !columns.getLast().equals(right);
     }
     RelNode rel =
@@ -319,6 +317,28 @@ public final class SubqueryBinder {
     return count > 1 || !isKnown
         ? byConditions(rel, operands, operator, isAll, position)
         : quantified(rel, operands, operator, isAll);
+  }
+
+  private static void requireBoolean(OperatorResolver.Match match, int position) {
+    if (match.result() != BuiltinTypes.BOOL) {
+      throw OrreryException.of(
+              SqlState.DATATYPE_MISMATCH,
+              "row comparison operator must yield type boolean, not type %s",
+              TypeNames.format(match.result(), -1))
+          .at(position);
+    }
+  }
+
+  /** The keys of a row and of a column of rows of another type; null if they need none. */
+  private @Nullable List<RexNode> keysOfRows(
+      Bound left, RexNode field, Target column, OperatorResolver.Match match) {
+    return match.right() == BuiltinTypes.RECORD && !left.isUnknown()
+        ? RecordKeys.ofTwoTypes(
+            analysis,
+            analysis.coercion.value(left).rex(),
+            RecordKeys.shaped(analysis, field, column.fields()),
+            OperatorResolver.kind(match.operator()))
+        : null;
   }
 
   /** Whether rows of one composite type are compared, which says what fields an old row lacks. */

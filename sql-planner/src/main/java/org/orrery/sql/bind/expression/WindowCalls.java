@@ -24,6 +24,7 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Collations;
 import org.orrery.sql.bind.analysis.Placeholder;
 import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.exec.plan.WindowCall;
@@ -92,6 +93,10 @@ public final class WindowCalls {
   int key(RexNode expression) {
     int index = volatileKey(expression);
     if (index < 0) {
+      RexNode value = Collations.volatileUnder(expression);
+      if (value != null) {
+        key(value);
+      }
       index = input(expression);
       if (!RexUtil.isDeterministic(expression)) {
         volatileKeys.add(index);
@@ -144,16 +149,21 @@ public final class WindowCalls {
       expressions.add(analysis.rex.makeInputRef(input, i));
     }
     places = new int[inputs.size()];
+    var sortKeys = new LinkedHashMap<Integer, Integer>();
     for (int i = 0; i < places.length; i++) {
+      RexNode value = volatileKeys.contains(i) ? Collations.volatileUnder(inputs.get(i)) : null;
       if (inputs.get(i) instanceof RexInputRef reference) {
         places[i] = reference.getIndex();
+      } else if (value != null && volatileKey(value) >= 0) {
+        sortKeys.put(i, volatileKey(value));
       } else {
         places[i] = expressions.size();
         names.add("$w" + expressions.size());
         expressions.add(inputs.get(i));
       }
     }
-    RelNode rel = Relations.project(input, expressions, names, correlations);
+    RelNode rel =
+        withSortKeys(Relations.project(input, expressions, names, correlations), sortKeys);
     Map<Spec, List<Integer>> windows = new LinkedHashMap<>();
     for (int i = 0; i < calls.size(); i++) {
       windows.computeIfAbsent(calls.get(i).spec(), _ -> new ArrayList<>()).add(i);
@@ -163,6 +173,24 @@ public final class WindowCalls {
       rel = window(rel, spec, Objects.requireNonNull(windows.get(spec)));
     }
     return rel;
+  }
+
+  /**
+   * Adds the sort keys of volatile values, which are so computed once.
+   *
+   * @param values the input that is the value, by the input that is its key
+   */
+  private RelNode withSortKeys(RelNode rows, Map<Integer, Integer> values) {
+    var expressions = new ArrayList<RexNode>(analysis.rex.identityProjects(rows.getRowType()));
+    var names = new ArrayList<>(rows.getRowType().getFieldNames());
+    values.forEach(
+        (key, value) -> {
+          var call = (RexCall) inputs.get(key);
+          places[key] = expressions.size();
+          names.add("$w" + expressions.size());
+          expressions.add(call.clone(call.getType(), List.of(expressions.get(places[value]))));
+        });
+    return Relations.project(rows, expressions, names);
   }
 
   /**

@@ -37,6 +37,7 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.analysis.AggregateCalls;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.Collations;
 import org.orrery.sql.bind.analysis.Placeholder;
 import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.bind.analysis.Volatility;
@@ -53,6 +54,10 @@ final class GroupBinder {
   private final List<RexNode> keys;
   private final List<List<Integer>> sets;
   private final Map<Integer, RexNode> computed = new HashMap<>();
+
+  /** By column: the keys of aggregates' volatile arguments, over the columns of the arguments. */
+  private final Map<Integer, RexNode> argumentKeys = new HashMap<>();
+
   private Map<Integer, RexNode> sortKeys = Map.of();
   private @Nullable RelNode aggregate;
 
@@ -137,6 +142,9 @@ final class GroupBinder {
                 Volatility.isVolatile(keys.get(key))
                     ? analysis.constant(PgRelType.typeOf(sortKey.getType()), null)
                     : sortKey));
+    argumentKeys.forEach(
+        (column, key) ->
+            expressions.set(column, analysis.constant(PgRelType.typeOf(key.getType()), null)));
     computed.forEach(expressions::set);
     pending.forEach(call -> nodes.add(call.create()));
     if (!hasSingleSet()) {
@@ -258,6 +266,7 @@ final class GroupBinder {
             columns.set(key, analysis.collations.grouped(column, keys.get(key)));
           }
         });
+    argumentKeys.forEach(columns::set);
     return Relations.project(rows, columns, names(columns.size()));
   }
 
@@ -324,8 +333,40 @@ final class GroupBinder {
                   ? RelFieldCollation.NullDirection.FIRST
                   : RelFieldCollation.NullDirection.LAST));
     }
+    for (int i = 0; i < arguments.size(); i++) {
+      noteKey(call.arguments().get(i), arguments.get(i), call.arguments(), arguments);
+    }
+    for (int i = 0; i < order.size(); i++) {
+      noteKey(call.order().get(i).rex(), order.get(i).getFieldIndex(), call.arguments(), arguments);
+    }
     return new PendingCall(
         call, analysis.relType(call.type()), arguments, filterColumn, RelCollations.of(order));
+  }
+
+  /**
+   * Notes a column that is the sort key of a volatile argument, or the row of keys by which
+   * DISTINCT tells such arguments apart.
+   */
+  private void noteKey(RexNode key, int column, List<RexNode> arguments, List<Integer> places) {
+    boolean isRow =
+        key instanceof RexCall call
+            && call.getOperator() instanceof PgForm form
+            && form.form() instanceof PgForm.RowOf;
+    List<RexNode> parts = isRow ? ((RexCall) key).getOperands() : List.of(key);
+    if (parts.stream().allMatch(part -> Collations.volatileUnder(part) == null)) {
+      return;
+    }
+    var read = new ArrayList<RexNode>();
+    for (RexNode part : parts) {
+      RexNode text = Collations.sortedBy(part);
+      int argument = arguments.indexOf(text == null ? part : text);
+      if (argument < 0) {
+        return;
+      }
+      RexNode value = new RexInputRef(places.get(argument), arguments.get(argument).getType());
+      read.add(text == null ? value : ((RexCall) part).clone(part.getType(), List.of(value)));
+    }
+    argumentKeys.put(column, isRow ? ((RexCall) key).clone(key.getType(), read) : read.getFirst());
   }
 
   /**
