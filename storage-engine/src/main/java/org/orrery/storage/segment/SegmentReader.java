@@ -5,7 +5,8 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -21,10 +22,11 @@ import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.codec.ColumnDecoder;
 
 /**
- * Reads a segment file. Header, footer and sections are verified when it is opened, each block when
- * it is first touched and after {@link #distrust}; damage is {@code XX001 data_corrupted} with the
- * segment's id and never data. Columns are addressed by their index in {@link #columns()}; a
- * table's column that is not here ({@link #columnIndex} = -1) reads as its default.
+ * Reads a segment file. Header, footer and sections are verified when it is opened, each block
+ * whenever it is decoded, since the same bytes may not come twice; damage is {@code XX001
+ * data_corrupted} with the segment's id and never data. Columns are addressed by their index in
+ * {@link #columns()}; a table's column that is not here ({@link #columnIndex} = -1) reads as its
+ * default.
  *
  * <p>Safe for use by several threads, each with its own {@link BlockDecoder}. Nobody may read after
  * {@link #close}: share it through a {@link SegmentHandle}.
@@ -38,13 +40,12 @@ public final class SegmentReader implements AutoCloseable {
   private final SegmentContents contents;
   private final int[] columnIds;
   private final boolean[] isStringKey;
-  private final AtomicLongArray verifiedBlocks;
   private final DecodedBlocks.OfFile decoded = new DecodedBlocks.OfFile();
 
-  /**
-   * Is replaced to void what decoders have read ahead: after a repair, a block that one of them has
-   * verified may still be damaged in another.
-   */
+  /** The long blocks that were found sound, by {@link #numberOf}. */
+  private final Map<Long, LongBlock> longBlocks = new ConcurrentHashMap<>();
+
+  /** Is replaced to void what decoders have read ahead, which a repair does not reach. */
   private volatile Object edition = new Object();
 
   private SegmentReader(SegmentBytes source, SegmentContents contents) {
@@ -60,8 +61,6 @@ public final class SegmentReader implements AutoCloseable {
           columns().get(i).kind() == PhysicalKind.BYTES
               && (isIndex || meta().sortColumns().stream().anyMatch(each -> each.columnId() == id));
     }
-    long blocks = (long) contents.directory().blockCount() * contents.columns().size();
-    verifiedBlocks = new AtomicLongArray(Math.toIntExact((blocks + 63) >> 6));
   }
 
   /**
@@ -235,16 +234,18 @@ public final class SegmentReader implements AutoCloseable {
     try {
       if (!source.isHeld() && padded > BlockDecoder.AHEAD_BYTES_MAX) {
         // Long strings that no reader wants are never read, once their block is verified.
-        if (!isVerified(column, block)) {
-          verify(column, block, source.crc(offset, padded), statistics.crc(entry));
+        LongBlock known = longBlocks.get(numberOf(column, block));
+        if (known == null) {
+          known = new LongBlock(source, offset, padded);
+          verify(column, block, known.crc(), statistics.crc(entry));
+          longBlocks.put(numberOf(column, block), known);
         }
-        columns.decode(source, offset, length, wanted, target);
+        columns.decode(known.open(), offset, length, wanted, target);
       } else {
-        Object read = edition;
         MemorySegment bytes = source.held();
         long at = offset;
         if (!source.isHeld()) {
-          BlockDecoder.Window window = decoder.window(read, column);
+          BlockDecoder.Window window = decoder.window(edition, column);
           if (!window.has(block)) {
             int entries = Math.min(SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - block + entry);
             window.fill(source, statistics, entries, block);
@@ -252,10 +253,7 @@ public final class SegmentReader implements AutoCloseable {
           bytes = window.bytes();
           at -= window.start();
         }
-        // In this order: after a repair meanwhile, another reader has verified other bytes.
-        if (!isVerified(column, block) || !read.equals(edition)) {
-          verify(column, block, Crc.of(bytes, at, padded), statistics.crc(entry));
-        }
+        verify(column, block, Crc.of(bytes, at, padded), statistics.crc(entry));
         columns.decode(bytes, at, length, wanted, target);
       }
     } catch (OrreryException e) {
@@ -350,7 +348,7 @@ public final class SegmentReader implements AutoCloseable {
   /** Bytes of heap held, roughly. */
   public long retainedBytes() {
     return contents.directory().retainedBytes()
-        + (long) Long.BYTES * verifiedBlocks.length()
+        + longBlocks.values().stream().mapToLong(LongBlock::retainedBytes).sum()
         + source.held().byteSize();
   }
 
@@ -373,9 +371,7 @@ public final class SegmentReader implements AutoCloseable {
     decoded.forget();
     source.forgetPages();
     edition = new Object();
-    for (int word = 0; word < verifiedBlocks.length(); word++) {
-      verifiedBlocks.set(word, 0);
-    }
+    longBlocks.clear();
   }
 
   /** Forgets all bytes of the file, which was repaired. */
@@ -432,18 +428,10 @@ public final class SegmentReader implements AutoCloseable {
     return next;
   }
 
-  /** Whether a block's bytes were checked, padding included, since {@link #distrust}. */
-  private boolean isVerified(int column, int block) {
-    long bit = numberOf(column, block);
-    return (verifiedBlocks.get((int) (bit >> 6)) & (1L << bit)) != 0;
-  }
-
   private void verify(int column, int block, int actual, int expected) {
     if (actual != expected) {
       throw damaged("checksum of block " + block + " of column " + column);
     }
-    long bit = numberOf(column, block);
-    verifiedBlocks.getAndUpdate((int) (bit >> 6), bits -> bits | 1L << bit);
   }
 
   private OrreryException damaged(String what) {

@@ -490,6 +490,56 @@ class SegmentTest {
     }
   }
 
+  /** Bytes may come from another node's copy the second time, or from a disk that has failed. */
+  @Test
+  void aBlockThatWasSoundIsCheckedWhenItIsReadAgain() throws IOException {
+    write(rows(4096), 4096);
+    try (SegmentReader reader = SegmentReader.open(files, PATH)) {
+      reader.decode(5, 2, new DoubleVector(1024), decoder);
+      ColumnStatistics page = reader.pageOf(5, 2);
+      flipInPlace(page.offset(2) + page.length(2) / 2);
+
+      assertThatThrownBy(() -> reader.decode(5, 2, new DoubleVector(1024), new BlockDecoder()))
+          .hasMessageContaining("checksum");
+    }
+  }
+
+  @Test
+  void longStringsThatWereSoundAreCheckedWhenTheyAreReadAgain() throws IOException {
+    Vector[] vectors = rows(600);
+    for (int row = 0; row < 600; row++) {
+      var value = new byte[random.nextInt(row % 50 == 0 ? 20_000 : 300)];
+      random.nextBytes(value);
+      value = ByteBuffer.allocate(4 + value.length).putInt(row).put(value).array();
+      ((BytesVector) vectors[0]).setBytes(row, value, 0, value.length);
+    }
+    write(vectors, 600);
+    try (SegmentReader reader = SegmentReader.open(files, PATH)) {
+      var target = new BytesVector(1024);
+      reader.decode(0, 0, target, decoder);
+      for (int row = 0; row < 600; row++) {
+        assertThat(target.get(row)).isEqualTo(vectors[0].get(row));
+      }
+      ColumnStatistics page = reader.pageOf(0, 0);
+      assertThat(page.length(0)).isGreaterThan(BlockDecoder.AHEAD_BYTES_MAX);
+      for (long back = 1; back < page.length(0); back += 1999) {
+        long offset = page.offset(0) + page.length(0) - back;
+        flipInPlace(offset);
+        assertThatThrownBy(() -> reader.decode(0, 0, target, decoder))
+            .hasMessageContaining("checksum");
+        flipInPlace(offset);
+      }
+    }
+  }
+
+  /** Flips a bit, also for those who have the file open. */
+  private void flipInPlace(long offset) throws IOException {
+    try (StoredFile file = files.open(PATH, FileStore.Mode.WRITE)) {
+      file.write(
+          offset, ByteBuffer.wrap(new byte[] {(byte) (files.content(PATH)[(int) offset] ^ 1)}));
+    }
+  }
+
   @Test
   void anUnfinishedFileIsRemoved() {
     try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS)) {
