@@ -33,6 +33,9 @@ import org.orrery.storage.segment.SegmentVersions;
  */
 final class SegmentRows implements SealedRows {
 
+  /** A repair can bring damage along, when the copy that it reads goes bad meanwhile. */
+  private static final int REPAIR_ATTEMPTS = 3;
+
   private final SegmentFiles files;
   private final SegmentIndexes indexes;
   private final SegmentHandle handle;
@@ -127,15 +130,19 @@ final class SegmentRows implements SealedRows {
 
   /** Reads once more after damage, if another replica has a sound copy of the file. */
   private <T> T afterRepair(OrreryException error, Supplier<T> read) {
-    if (error.state() != SqlState.DATA_CORRUPTED || !files.repair(file)) {
-      throw quarantined(error);
+    OrreryException last = error;
+    for (int attempt = 0; attempt < REPAIR_ATTEMPTS; attempt++) {
+      if (last.state() != SqlState.DATA_CORRUPTED || !files.repair(file)) {
+        break;
+      }
+      handle.reread();
+      try {
+        return read.get();
+      } catch (OrreryException e) {
+        last = e;
+      }
     }
-    handle.reread();
-    try {
-      return read.get();
-    } catch (OrreryException e) {
-      throw quarantined(e);
-    }
+    throw quarantined(last);
   }
 
   /** What to throw for an error; damage quarantines the file. */
