@@ -130,7 +130,7 @@ public final class OnDemandRows implements SealedRows {
     }
   }
 
-  /** Has the file's blocks verified again when they are next read. */
+  /** Has all blocks read from the file again when they are next wanted. */
   void distrust() {
     if (opened instanceof SegmentRows rows) {
       rows.distrust();

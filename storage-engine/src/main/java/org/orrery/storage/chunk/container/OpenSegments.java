@@ -103,8 +103,8 @@ public final class OpenSegments {
   }
 
   /**
-   * Closes what was open beyond the limit while it was read, and has all blocks of the others
-   * verified again when they are next read: a block that was sound may not be any more.
+   * Closes what was open beyond the limit while it was read, and has all blocks of the others read
+   * from their files again, so that kept blocks do not hide damage on the disk for long.
    */
   public void refresh() {
     lock.lock();

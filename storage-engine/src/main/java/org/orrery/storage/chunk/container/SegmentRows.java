@@ -197,7 +197,7 @@ final class SegmentRows implements SealedRows {
     segment.forgetPages();
   }
 
-  /** Has all blocks verified again when they are next read. */
+  /** Has all blocks read from the file again when they are next wanted. */
   void distrust() {
     segment.distrust();
   }
