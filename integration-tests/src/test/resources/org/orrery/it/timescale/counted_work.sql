@@ -873,3 +873,18 @@ SELECT answer, rows_read < 20000 AS few FROM unnest(ARRAY['(SELECT sum(id) FROM 
 --> (answer text, few bool)
 --> {(24162)} | t
 --> {(3)} | t
+-- Where both sides of a join ask for a large tenant, the keys of the smaller side narrow the other.
+CREATE TABLE buyers (id int, tenant int, kind int);
+INSERT INTO buyers SELECT g, g % 2, g % 1000 FROM generate_series(1, 12000) g;
+--> 12000 rows
+CREATE TABLE purchases (buyer int, tenant int);
+INSERT INTO purchases SELECT g % 12000, g % 2 FROM generate_series(1, 24000) g;
+--> 24000 rows
+CREATE INDEX ON buyers (tenant);
+CREATE INDEX ON purchases (tenant);
+CREATE INDEX ON purchases (buyer);
+ANALYZE buyers, purchases;
+SELECT answer, rows_read < 1000 AS few FROM work_of('SELECT count(*) FROM purchases p JOIN buyers b ON b.id = p.buyer
+  WHERE p.tenant = 1 AND b.tenant = 1 AND b.kind = 7', 'purchases');
+--> (answer text, few bool)
+--> {(24)} | t
