@@ -75,6 +75,27 @@ class JobsIT extends HypertableSession {
   }
 
   @Test
+  void aJobGetsItsConfigurationWhateverBackslashesMeanToItsOwner() throws SQLException {
+    execute(
+        "CREATE ROLE escaping_owner LOGIN SUPERUSER",
+        "ALTER ROLE escaping_owner SET standard_conforming_strings = off",
+        "CREATE TABLE public.given_paths (path text)",
+        "CREATE PROCEDURE public.note_path(id int, config jsonb) LANGUAGE sql"
+            + " AS $$ INSERT INTO public.given_paths VALUES (config ->> 'path') $$",
+        "SET ROLE escaping_owner",
+        "SELECT add_job('public.note_path', '1 hour', jsonb_build_object('path', 'c:\\new'))",
+        "RESET ROLE");
+
+    await("SELECT count(*) FROM public.given_paths", "1");
+    assertThat(value("SELECT path FROM public.given_paths")).isEqualTo("c:\\new");
+    execute(
+        "SELECT delete_job(job_id) FROM timescaledb_information.jobs WHERE job_id >= 1000",
+        "DROP PROCEDURE public.note_path",
+        "DROP TABLE public.given_paths",
+        "DROP ROLE escaping_owner");
+  }
+
+  @Test
   void aSecondPolicyIsRefusedOrSkipped() throws SQLException {
     execute("SELECT add_retention_policy('readings', interval '1 year')");
 

@@ -11,6 +11,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.text.Quoting;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
@@ -72,7 +73,7 @@ public final class JobCall {
   }
 
   private static String literal(@Nullable String json) {
-    return json == null ? "NULL::jsonb" : "'" + json.replace("'", "''") + "'::jsonb";
+    return json == null ? "NULL::jsonb" : Quoting.literal(json) + "::jsonb";
   }
 
   private static String text(
