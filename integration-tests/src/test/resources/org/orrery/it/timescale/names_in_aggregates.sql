@@ -45,3 +45,27 @@ CALL refresh_continuous_aggregate('grown_daily', NULL, NULL);
 SELECT * FROM grown_daily;
 --> (day timestamptz, label text, sum int8, newer int4)
 --> 2024-01-01 00:00:00+00 | a | 5 | 100
+
+-- The comparisons with the watermark are the built-in ones, and so are those of the query when the view is written anew.
+CREATE SCHEMA never;
+CREATE FUNCTION never.holds(timestamptz, timestamptz) RETURNS bool LANGUAGE sql IMMUTABLE AS 'SELECT false';
+CREATE OPERATOR never.< (leftarg = timestamptz, rightarg = timestamptz, function = never.holds);
+CREATE OPERATOR never.>= (leftarg = timestamptz, rightarg = timestamptz, function = never.holds);
+CREATE MATERIALIZED VIEW made_before WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', time) AS day, count(*) FROM m WHERE time >= '2026-01-01 12:00' GROUP BY 1 WITH NO DATA;
+SELECT set_config('search_path', 'never, pg_catalog, names_in_aggregates, public', false);
+--> (set_config text)
+--> never, pg_catalog, names_in_aggregates, public
+CREATE MATERIALIZED VIEW names_in_aggregates.made_under WITH (timescaledb.continuous, timescaledb.materialized_only = false) AS SELECT time_bucket('1 day', time) AS day, count(*) FROM m GROUP BY 1 WITH NO DATA;
+CALL refresh_continuous_aggregate('made_under', NULL, '2026-01-02');
+SELECT * FROM made_under ORDER BY 1;
+--> (day timestamptz, count int8)
+--> 2026-01-01 00:00:00+00 | 24
+--> 2026-01-02 00:00:00+00 | 24
+ALTER MATERIALIZED VIEW made_before SET (timescaledb.materialized_only = false);
+SELECT * FROM made_before ORDER BY 1;
+--> (day timestamptz, count int8)
+--> 2026-01-01 00:00:00+00 | 12
+--> 2026-01-02 00:00:00+00 | 24
+RESET search_path;
+SET client_min_messages = warning;
+DROP SCHEMA never CASCADE;

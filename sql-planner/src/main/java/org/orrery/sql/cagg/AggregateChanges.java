@@ -196,13 +196,14 @@ public final class AggregateChanges {
     ContinuousAggregateEntry entry = aggregate.entry().withMaterializedOnly(only);
     String sql =
         AggregateSql.view(
-            aggregate.query(),
+            aggregate.qualifiedQuery(session),
             aggregate.table(),
             aggregate.id(),
             view.columns().stream().map(ColumnEntry::name).toList(),
             aggregate.bucket().name(),
             only);
-    String stored = session.planner().storedQuery(ViewText.parse(sql), session.planning());
+    String stored =
+        session.planner().storedQuery(ViewText.parse(sql), session.planning().ofCatalog());
     session.apply(
         new CatalogChange(session.catalog())
             .put(entry)

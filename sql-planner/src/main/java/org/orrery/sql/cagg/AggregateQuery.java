@@ -539,9 +539,8 @@ final class AggregateQuery {
       time = AggregateSql.expression(Tracking.timeOf(source(), Deparser.expression(time)));
     }
     for (Condition condition : conditions) {
-      operands.add(
-          new Expression.OperatorCall(
-              OperatorName.of(condition.operator()), time, condition.value(), position));
+      var builtIn = new OperatorName(List.of("pg_catalog"), condition.operator());
+      operands.add(new Expression.OperatorCall(builtIn, time, condition.value(), position));
     }
     Expression where =
         operands.isEmpty()

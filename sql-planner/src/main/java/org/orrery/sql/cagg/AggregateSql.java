@@ -123,7 +123,7 @@ final class AggregateSql {
         + name
         + "."
         + Deparser.identifier(bucket)
-        + " < "
+        + " OPERATOR(pg_catalog.<) "
         + mark
         + "\nUNION ALL\n "
         + live.strip();
