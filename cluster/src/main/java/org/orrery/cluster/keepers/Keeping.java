@@ -14,6 +14,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
+import org.orrery.base.seam.StoredFile;
 import org.orrery.cluster.keepers.KeeperMessages.Question;
 import org.orrery.cluster.keepers.KeeperMessages.Span;
 import org.orrery.storage.api.cluster.ChunkPlacement;
@@ -159,6 +160,35 @@ public final class Keeping implements ChunkPlacement {
         throw e;
       }
       return false;
+    }
+  }
+
+  /** Writes another node's copy of a segment. */
+  public interface Download {
+    /** Fills an empty file, and says whether its bytes are sound. */
+    boolean into(StoredFile target) throws IOException;
+  }
+
+  /**
+   * Puts a download in place of a damaged or missing segment. A segment that is given up, replaced
+   * or removed meanwhile needs it no more.
+   *
+   * @return false when the download is not sound; nothing has changed then
+   */
+  public boolean restore(Path path, Download download) throws IOException {
+    KeptFile before = files.find(path);
+    Path part = files.partOf(path);
+    try {
+      try (StoredFile target = files.disk().open(part, FileStore.Mode.CREATE)) {
+        if (!download.into(target)) {
+          return false;
+        }
+        target.sync();
+      }
+      files.install(path, before, part);
+      return true;
+    } finally {
+      boolean _ = files.disk().delete(part);
     }
   }
 

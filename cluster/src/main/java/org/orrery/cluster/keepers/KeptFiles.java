@@ -480,22 +480,51 @@ public final class KeptFiles implements FileStore {
       List<Path> placed = new ArrayList<>();
       for (Map.Entry<KeptFile, Path> each : fetched.entrySet()) {
         Path path = each.getKey().path();
-        if (isCurrent(each.getKey()) && !isCopying) {
-          disk.rename(each.getValue(), path);
-          note(path, null).foundSound(clock.nanos());
+        if (place(path, each.getKey(), each.getValue())) {
           placed.add(path);
-          turnHandles(path);
         }
       }
-      syncAll(parents(placed));
-      for (Path path : placed) {
-        removeStub(path);
-      }
+      settle(placed);
     } finally {
       lock.unlock();
       for (Path part : fetched.values()) {
         boolean _ = disk.delete(part);
       }
+    }
+  }
+
+  /**
+   * As {@link #install(Map)} for one name, but leaves a part that is not needed.
+   *
+   * @param before what the name had when the fetch began; null for nothing
+   */
+  void install(Path path, @Nullable KeptFile before, Path part) throws IOException {
+    lock.lock();
+    try {
+      if (place(path, before, part)) {
+        settle(List.of(path));
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @GuardedBy("lock")
+  private boolean place(Path path, @Nullable KeptFile before, Path part) throws IOException {
+    if (isCopying || !Objects.equals(before, known.get(path))) {
+      return false;
+    }
+    disk.rename(part, path);
+    note(path, null).foundSound(clock.nanos());
+    turnHandles(path);
+    return true;
+  }
+
+  @GuardedBy("lock")
+  private void settle(List<Path> placed) throws IOException {
+    syncAll(parents(placed));
+    for (Path path : placed) {
+      removeStub(path);
     }
   }
 

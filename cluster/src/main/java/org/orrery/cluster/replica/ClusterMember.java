@@ -178,7 +178,7 @@ public final class ClusterMember implements AutoCloseable {
 
   private boolean restoreFrom(Peer peer, Path file, long bytes, int crc) throws IOException {
     try (FileCopy copy = copyFrom(peer)) {
-      return copy.restore(file, bytes, crc);
+      return keeping.restore(file, target -> copy.fetch(file, bytes, crc, target));
     }
   }
 

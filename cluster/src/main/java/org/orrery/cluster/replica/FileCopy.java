@@ -183,22 +183,21 @@ final class FileCopy implements AutoCloseable {
     var _ = take(ask(copy, next, Long.MAX_VALUE / 2, NOTHING));
   }
 
-  /** Copies one file that never changes, if the source's has that length and CRC-32C. */
-  boolean restore(Path file, long bytes, int crc) throws IOException {
+  /** Fills an empty file from one that never changes; whether that has the length and CRC-32C. */
+  boolean fetch(Path file, long bytes, int crc, StoredFile target) throws IOException {
     var checksum = new CRC32C();
     for (long offset = 0; offset < bytes; offset += PIECE_BYTES) {
       Piece piece = take(ask(CopyMessages.PRESENT, file, offset, NOTHING));
       if (piece.length() != bytes) {
         return false;
       }
-      checksum.update(piece.bytes());
+      checksum.update(piece.bytes().duplicate());
+      target.write(offset, piece.bytes());
+      if (offset % CopySyncs.UNSYNCED_BYTES_MAX == 0 && offset > 0) {
+        target.sync();
+      }
     }
-    if ((int) checksum.getValue() != crc) {
-      return false;
-    }
-    copyAll(CopyMessages.PRESENT, List.of(file), _ -> false);
-    files.syncDirectory(SharedFiles.parent(file));
-    return true;
+    return (int) checksum.getValue() == crc;
   }
 
   /** Copies a file, whose first piece may have been asked for. */

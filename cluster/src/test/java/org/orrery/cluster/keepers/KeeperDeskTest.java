@@ -382,6 +382,46 @@ class KeeperDeskTest {
     assertThat(holders()).isEqualTo(NAMES);
   }
 
+  private static boolean fill(StoredFile target) throws IOException {
+    target.write(0, ByteBuffer.wrap(CONTENT));
+    return true;
+  }
+
+  @Test
+  void onlyASoundDownloadTakesTheFilesPlace() throws IOException {
+    Keeping keeping = at("a").keeping;
+    at("a").disk.flipBit(FILE, 8L * CONTENT.length / 2);
+
+    try (SegmentReader open = SegmentReader.open(keeping.files(), FILE)) {
+      assertThat(keeping.restore(FILE, _ -> false)).isFalse();
+      assertThat(at("a").disk.list(DIRECTORY)).containsExactly(FILE.getFileName());
+      assertThat(at("a").disk.content(FILE)).hasSize(CONTENT.length);
+
+      assertThat(keeping.restore(FILE, KeeperDeskTest::fill)).isTrue();
+      open.verifyChecksums();
+    }
+    assertThat(keeping.files().delete(FILE)).isTrue();
+    assertThat(keeping.restore(FILE, KeeperDeskTest::fill)).isTrue();
+    assertThat(at("a").disk.crash(1).content(FILE)).isEqualTo(CONTENT);
+  }
+
+  @Test
+  void aCopyThatIsGivenUpDuringItsRepairStaysAway() throws IOException {
+    Keeping keeping = at("x").keeping;
+    at("x").disk.flipBit(FILE, 8L * CONTENT.length / 2);
+    Keeping.Download slow =
+        target -> {
+          at("x").work();
+          return fill(target);
+        };
+
+    assertThat(keeping.restore(FILE, slow)).isTrue();
+
+    assertThat(keeping.files().isAway(FILE)).isTrue();
+    assertThat(at("x").disk.list(DIRECTORY)).as("the stub alone").hasSize(1);
+    assertThat(Fingerprint.isSound(keeping.files(), FILE)).isTrue();
+  }
+
   @Test
   void onlyADamagedCopyIsReplaced() {
     FileStore files = at("a").keeping.readOnlyFiles();

@@ -181,15 +181,19 @@ class FileCopyTest {
   }
 
   @Test
-  void aFileIsRestoredOnlyFromASoundCopy() throws IOException {
+  void aFileIsCheckedWhileItIsFetched() throws IOException {
     var checksum = new CRC32C();
     checksum.update(content);
     int crc = (int) checksum.getValue();
-    write(here, FILE, new byte[1]);
+    here.createDirectories(DIRECTORY);
 
-    assertThat(copy.restore(FILE, content.length, crc + 1)).isFalse();
-    assertThat(here.content(FILE)).hasSize(1);
-    assertThat(copy.restore(FILE, content.length, crc)).isTrue();
-    assertCopied();
+    try (StoredFile target = here.open(FILE, FileStore.Mode.CREATE)) {
+      assertThat(copy.fetch(FILE, content.length, crc, target)).isTrue();
+      assertThat(copy.sentBytes()).isEqualTo(content.length);
+      assertThat(Arrays.mismatch(here.content(FILE), content)).isEqualTo(-1);
+
+      assertThat(copy.fetch(FILE, content.length, crc + 1, target)).isFalse();
+      assertThat(copy.fetch(FILE, content.length - 1, crc, target)).isFalse();
+    }
   }
 }

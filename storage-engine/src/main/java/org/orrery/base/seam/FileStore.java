@@ -52,7 +52,7 @@ public interface FileStore {
 
   /**
    * Repairs a file that never changes, where the store has another copy of it. Open handles see the
-   * repair, unless the file was missing or too long.
+   * repair.
    *
    * @param bytes the length, and
    * @param crc the CRC-32C of the sound file

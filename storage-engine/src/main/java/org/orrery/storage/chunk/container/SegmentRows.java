@@ -33,7 +33,7 @@ import org.orrery.storage.segment.SegmentVersions;
  */
 final class SegmentRows implements SealedRows {
 
-  /** A repair can bring damage along, when the copy that it reads goes bad meanwhile. */
+  /** A file that goes away during its repair is then read from a keeper, whose copy may be bad. */
   private static final int REPAIR_ATTEMPTS = 3;
 
   private final SegmentFiles files;
