@@ -230,6 +230,7 @@ public final class SegmentIndexes {
       }
       LOG.error("index.damaged file={}", path(columnIds).getFileName(), error);
       if (files.files().replaceDamaged(path(columnIds))) {
+        index.repaired();
         replace(columnIds, open(columnIds, false));
       } else {
         drop(columnIds);

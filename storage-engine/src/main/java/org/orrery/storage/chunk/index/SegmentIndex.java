@@ -46,6 +46,8 @@ public final class SegmentIndex {
   /** The deleted stretches of each run, by the block with which the run begins. */
   private final Map<Integer, DeletedStretches> stretches = new ConcurrentHashMap<>();
 
+  private volatile boolean isRepaired;
+
   private SegmentIndex(SegmentHandle handle, DecoderPool decoders) {
     this.handle = handle;
     this.decoders = decoders;
@@ -114,10 +116,23 @@ public final class SegmentIndex {
   /**
    * The file for one thread, to be closed; null when it was let go.
    *
-   * @param onDamage is told of damage that is found, which is thrown nevertheless
+   * @param onDamage is told of damage that is found, which is thrown unless the file is {@link
+   *     #repaired} then
    */
   public @Nullable Opened open(Consumer<OrreryException> onDamage) {
     return handle.tryAcquire() ? new Opened(onDamage) : null;
+  }
+
+  /** The file was replaced with a sound copy: those who have it open go on with that. */
+  public void repaired() {
+    if (handle.tryAcquire()) {
+      try {
+        handle.reread();
+        isRepaired = true;
+      } finally {
+        handle.release();
+      }
+    }
   }
 
   /** Lets the file go. */
@@ -149,7 +164,8 @@ public final class SegmentIndex {
       try {
         return reader.lookUp(reader.columnIndex(columnId), block, decoders);
       } catch (OrreryException e) {
-        throw reported(e);
+        requireRepaired(e);
+        return reader.lookUp(reader.columnIndex(columnId), block, decoders);
       }
     }
 
@@ -159,7 +175,9 @@ public final class SegmentIndex {
       try {
         reader.decode(reader.columnIndex(columnId), block, target, decoder);
       } catch (OrreryException e) {
-        throw reported(e);
+        requireRepaired(e);
+        decoder = decoders.take();
+        reader.decode(reader.columnIndex(columnId), block, target, decoder);
       }
       decoders.giveBack(decoder);
     }
@@ -168,15 +186,19 @@ public final class SegmentIndex {
       try {
         return reader.boundsOf(reader.columnIndex(columnId), block);
       } catch (OrreryException e) {
-        throw reported(e);
+        requireRepaired(e);
+        return reader.boundsOf(reader.columnIndex(columnId), block);
       }
     }
 
-    private OrreryException reported(OrreryException error) {
-      if (error.state() == SqlState.DATA_CORRUPTED) {
-        onDamage.accept(error);
+    private void requireRepaired(OrreryException error) {
+      if (error.state() != SqlState.DATA_CORRUPTED) {
+        throw error;
       }
-      return error;
+      onDamage.accept(error);
+      if (!isRepaired) {
+        throw error;
+      }
     }
 
     /** Compares the least value of a block with one; 0 when it is not known. */
