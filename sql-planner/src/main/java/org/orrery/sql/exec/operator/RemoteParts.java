@@ -38,23 +38,6 @@ import org.orrery.storage.api.cluster.ScanNodes;
  * read here at the same snapshot, so errors are always this node's own.
  */
 final class RemoteParts<T> implements AutoCloseable {
-  /** A node is late after this time, and as long again as its share should take. */
-  private static final long PATIENCE_NANOS = 50_000_000;
-
-  /**
-   * Files that are away cost more to read here. So their node gets this much more time, and {@link
-   * #AWAY_ROW_NANOS} for each row: this node's own share may be too small to tell what is due.
-   */
-  private static final long AWAY_PATIENCE_NANOS = 500_000_000;
-
-  private static final long AWAY_ROW_NANOS = 250;
-
-  /** It gets so many times that where it cannot race with this node, and its work would be lost. */
-  private static final int UNRACED_FACTOR = 10;
-
-  /** And there no less than so many times what its rows take at the lowest speed of the scan. */
-  private static final int UNRACED_SLOWNESS = 4;
-
   /** Between two looks at a cancel and at the node, while an answer is awaited. */
   private static final long LOOK_NANOS = 20_000_000;
 
@@ -86,13 +69,10 @@ final class RemoteParts<T> implements AutoCloseable {
 
   private final Map<Long, Long> ownRowsOfChunks = new HashMap<>();
 
-  /** The most that a row has taken on any node so far, here also before the scan was dealt. */
-  private double rowNanosMax;
+  private final Patience patience = new Patience();
 
-  /** How many nodes were waited for, and when they are late. */
+  /** How many nodes were waited for. */
   private int awaited;
-
-  private long lateNanos;
 
   /** How the scan was shared. */
   private record Deal(int planHash, NodeShares shares, int columnCount) {}
@@ -182,37 +162,22 @@ final class RemoteParts<T> implements AutoCloseable {
     if (awaited == 0) {
       long now = context.clock().nanos();
       NodeShares shares = Objects.requireNonNull(deal).shares();
-      lateNanos = sentNanos + (long) (2 * (now - sentNanos) / shares.ownPart()) + PATIENCE_NANOS;
+      patience.noteOwnShare(now - sentNanos, shares.ownPart());
       if (shares.ownPart() >= TIMED_PART_MIN) {
         noteSpeed(nodes.self(), shares.of(nodes.self()).rows(), now - sentNanos);
       }
       long rows = ownRowsOfChunks.values().stream().mapToLong(Long::longValue).sum();
-      noteCost(rows, now - startNanos);
+      patience.noteCost(rows, now - startNanos);
       note(new NodeWork(nodes.self(), ownRowsOfChunks.size(), rows, now - startNanos, 0, null));
     }
     Sent part = sent.get(awaited++);
     NodeShares.Share share = part.share();
-    await(part, share.isKeptHere() ? lateNanos : lateNanosOfAway(share.rows(), isRaced));
+    long nanosMax = share.isKeptHere() ? patience.ofKept() : patience.ofAway(share.rows(), isRaced);
+    await(part, sentNanos + nanosMax);
     if (!share.isKeptHere() && !part.answer().isDone()) {
       nodes.askLast(part.node());
     }
     return part;
-  }
-
-  /** When a node is late with rows whose files this node lacks. */
-  private long lateNanosOfAway(long rows, boolean isRaced) {
-    long more = AWAY_PATIENCE_NANOS + rows * AWAY_ROW_NANOS;
-    if (isRaced) {
-      return lateNanos + more;
-    }
-    long due = (long) (UNRACED_SLOWNESS * rows * rowNanosMax);
-    return sentNanos + Math.max(lateNanos - sentNanos + UNRACED_FACTOR * more, due);
-  }
-
-  private void noteCost(long rows, long nanos) {
-    if (rows > 0) {
-      rowNanosMax = Math.max(rowNanosMax, nanos / (double) rows);
-    }
   }
 
   private List<T> readHere() {
@@ -220,7 +185,7 @@ final class RemoteParts<T> implements AutoCloseable {
   }
 
   private void send(ScanRequest request) {
-    Set<String> others = nodes.others();
+    Set<String> others = nodes.paces().rested(nodes.others(), context.clock().nanos());
     if (others.isEmpty()) {
       return;
     }
@@ -311,7 +276,11 @@ final class RemoteParts<T> implements AutoCloseable {
       return false;
     }
     if (answer.isCancelled()) {
-      noteSpeed(part.node(), part.share().rows(), context.clock().nanos() - sentNanos);
+      long now = context.clock().nanos();
+      noteSpeed(part.node(), part.share().rows(), now - sentNanos);
+      if (!part.share().isKeptHere()) {
+        nodes.paces().rest(part.node(), now, now - sentNanos);
+      }
     }
     String why = answer.isCancelled() ? "no answer in time" : answer.exceptionNow().getMessage();
     note(new NodeWork(part.node(), part.share().chunks(), 0, 0, 0, String.valueOf(why)));
@@ -324,7 +293,7 @@ final class RemoteParts<T> implements AutoCloseable {
     FragmentRunner.Work work = source.read(FragmentRunner.Work.class);
     splits.reads().counters().addRows(work.rows());
     noteSpeed(part.node(), part.share().rows(), work.nanos());
-    noteCost(part.share().rows(), work.nanos());
+    patience.noteCost(part.share().rows(), work.nanos());
     PlanMeasures measures = context.measures();
     if (measures != null) {
       List<PhysicalPlan> links = input.links();

@@ -1,7 +1,9 @@
 package org.orrery.storage.api.cluster;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * How fast nodes have read their shares of the last scans, compared with each other. Shares in
@@ -18,7 +20,13 @@ public final class NodePaces {
   /** Plans whose hashes agree in their low bits take turns in a slot. */
   private static final int TAIL_SLOTS = 256;
 
+  /** A node rests so many times as long as it was waited for in vain, up to a limit. */
+  private static final int REST_FACTOR = 10;
+
+  private static final long REST_NANOS_MAX = 60_000_000_000L;
+
   private final Map<String, Double> paces = new HashMap<>();
+  private final Map<String, Long> restEnds = new HashMap<>();
   private final int[] planHashes = new int[TAIL_SLOTS];
   private final double[] tails = new double[TAIL_SLOTS];
 
@@ -46,6 +54,22 @@ public final class NodePaces {
               speed == null ? 1 : Math.max(PACE_MIN, mean * speeds.size() * speed / allSpeeds);
           return pace + NEWEST_WEIGHT * (seen - pace);
         });
+  }
+
+  /**
+   * Leaves a node out of scans for a while. Its disk may hang, and then the smallest share would
+   * hold each scan up.
+   */
+  public synchronized void rest(String node, long nowNanos, long waitedNanos) {
+    restEnds.put(node, nowNanos + Math.min(REST_FACTOR * waitedNanos, REST_NANOS_MAX));
+  }
+
+  /** Those of some nodes that do not {@link #rest} now. */
+  public synchronized Set<String> rested(Set<String> nodes, long nowNanos) {
+    restEnds.values().removeIf(end -> end - nowNanos <= 0);
+    var rested = new HashSet<>(nodes);
+    rested.removeAll(restEnds.keySet());
+    return rested;
   }
 
   /**
