@@ -14,6 +14,7 @@ import org.orrery.base.actor.Locks;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.base.seam.Scheduler;
 
 /**
@@ -145,6 +146,10 @@ final class LogGroup {
     } catch (IOException e) {
       giveUp(e);
     }
+    ReadWaits.forAll(() -> applyDurable(last));
+  }
+
+  private void applyDurable(Proposal last) {
     while (!last.future().isDone()) {
       Proposal next;
       Locks.lockSoon(applying);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.system.SystemScheduler;
 
@@ -43,6 +44,24 @@ abstract class ReplicatedLogContract {
       assertThat(log.append(META, Recorder.bytes("two"), Durability.ASYNC).join()).isEqualTo(2);
     }
     assertThat(machine.entries()).containsExactly("one", "two");
+  }
+
+  @Test
+  void aStatementsCancelDoesNotReachTheEntriesThatItsThreadApplies() {
+    Runnable checkCancel =
+        () -> {
+          throw OrreryException.of(SqlState.QUERY_CANCELED, "canceled");
+        };
+    try (ReplicatedLog log = open()) {
+      log.open(META, 0, (_, _) -> ReadWaits.checkCancelled());
+
+      for (long index = 1; index <= 5; index++) {
+        CompletableFuture<Long> applied =
+            ReadWaits.cancellable(
+                checkCancel, () -> log.append(META, Recorder.bytes("step"), Durability.STEP));
+        assertThat(applied.join()).isEqualTo(index);
+      }
+    }
   }
 
   @Test

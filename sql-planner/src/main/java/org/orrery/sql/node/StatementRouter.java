@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
@@ -203,8 +204,8 @@ final class StatementRouter {
         if (copy.from()) {
           portals.beforeWrite();
         }
-        yield UtilityExecution.done(
-            new CopyCommand(session.access(), statements::planInternal).run(copy, receiver));
+        var command = new CopyCommand(session.access(), statements::planInternal);
+        yield UtilityExecution.done(cancellable(() -> command.run(copy, receiver)));
       }
       default -> UtilityExecution.done(run(statement));
     };
@@ -270,7 +271,7 @@ final class StatementRouter {
     Supplier<String> command =
         () ->
             EventTriggers.of(session.access())
-                .around(statement, () -> commands.run(statement, isBlock));
+                .around(statement, () -> cancellable(() -> commands.run(statement, isBlock)));
     if (!(statement instanceof Definition)) {
       return transaction.races().run(command);
     }
@@ -279,6 +280,10 @@ final class StatementRouter {
         !(statement instanceof DdlStatement.Truncate && hasTruncateTriggers())
             && transaction.catalog().current().all(EventTriggerEntry.class).isEmpty();
     return transaction.races().define(command, isRepeatable);
+  }
+
+  private String cancellable(Supplier<String> command) {
+    return ReadWaits.cancellable(session.cancellation()::check, command);
   }
 
   private boolean hasTruncateTriggers() {

@@ -60,16 +60,7 @@ public final class RerunOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    return ReadWaits.<@Nullable Batch>cancellable(this::checkCancelledInRead, this::nextBatch);
-  }
-
-  /** A thread that writes also applies the log, for all sessions, which no cancel may disturb. */
-  private void checkCancelledInRead() {
-    if (!planned.isWriting()
-        && !planned.locksRows()
-        && !Plans.hasExpression(planned.plan(), Exprs::changesState)) {
-      context.checkCancelled();
-    }
+    return ReadWaits.<@Nullable Batch>cancellable(() -> context.checkCancelled(), this::nextBatch);
   }
 
   private @Nullable Batch nextBatch() {

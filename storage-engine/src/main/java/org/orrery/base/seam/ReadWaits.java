@@ -37,6 +37,15 @@ public final class ReadWaits {
     }
   }
 
+  /** Does work for other sessions too, which the cancel of this thread's statement must not end. */
+  public static void forAll(Runnable work) {
+    if (CHECK_CANCEL.isBound()) {
+      ScopedValue.where(CHECK_CANCEL, () -> {}).run(work);
+    } else {
+      work.run();
+    }
+  }
+
   /**
    * Waits for an answer while the thread's work can be cancelled, and else not at all.
    *
