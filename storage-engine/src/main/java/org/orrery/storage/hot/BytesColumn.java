@@ -298,6 +298,24 @@ final class BytesColumn extends HotColumn {
     }
   }
 
+  /** Compares a small value where it lies. */
+  @Override
+  public int compare(int row, Vector values, int valueRow, Vector room) {
+    if (large.get(row) != null) {
+      return super.compare(row, values, valueRow, room);
+    }
+    var other = (BytesVector) values;
+    int from = other.offsets()[valueRow];
+    int to = from + other.lengths()[valueRow];
+    byte[] bytes = raw[row >> Slabs.SLAB_BITS];
+    int value = ints.get(row);
+    if (bytes == null) {
+      return dictionary.compare(value, other.data(), from, to);
+    }
+    int start = (row & Slabs.SLAB_MASK) == 0 ? 0 : ints.get(row - 1);
+    return Arrays.compareUnsigned(bytes, start, value, other.data(), from, to);
+  }
+
   @Override
   long bytes() {
     return 4 * ints.capacity() + dictionary.bytes() + rawBytes + nulls.bytes() + large.bytes();

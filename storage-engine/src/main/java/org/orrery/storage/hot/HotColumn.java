@@ -2,6 +2,7 @@ package org.orrery.storage.hot;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 
@@ -88,6 +89,17 @@ public abstract sealed class HotColumn
 
   /** Copies one row to a row of {@code target}. */
   public abstract void readRow(int row, Vector target, int targetRow);
+
+  /**
+   * Compares a row with a value in {@link PlainOrder}. Neither is NULL.
+   *
+   * @param room has room for one row, and may be overwritten
+   */
+  public int compare(int row, Vector values, int valueRow, Vector room) {
+    room.clear();
+    readRow(row, room, 0);
+    return PlainOrder.compare(room, 0, values, valueRow);
+  }
 
   /** Heap taken. */
   abstract long bytes();

@@ -115,6 +115,13 @@ public final class SeriesDictionary {
     return published.dictionary();
   }
 
+  /** Compares a published value with some bytes, as unsigned bytes. Any thread. */
+  int compare(int code, byte[] other, int from, int to) {
+    Published seen = published;
+    return Arrays.compareUnsigned(
+        seen.data, seen.offsets[code], seen.offsets[code + 1], other, from, to);
+  }
+
   /** Heap taken. */
   long bytes() {
     return data.length + 4L * offsets.length + 4L * table.length;

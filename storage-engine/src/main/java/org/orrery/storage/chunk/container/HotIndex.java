@@ -428,14 +428,14 @@ public final class HotIndex {
     }
 
     private int compare(int column, int row, int bound) {
-      if (columns[column] instanceof LongColumn longs
-          && !longs.isNull(row)
-          && !bounds[column].isNull(bound)) {
-        return Long.compare(longs.getLong(row), ((LongVector) bounds[column]).getLong(bound));
+      boolean isRowNull = columns[column].isNull(row);
+      boolean isBoundNull = bounds[column].isNull(bound);
+      if (isRowNull || isBoundNull) {
+        return Boolean.compare(isRowNull, isBoundNull);
       }
-      value[column].clear();
-      columns[column].readRow(row, value[column], 0);
-      return StoredOrder.compare(ASCENDING, value[column], 0, bounds[column], bound);
+      return columns[column] instanceof LongColumn longs
+          ? Long.compare(longs.getLong(row), ((LongVector) bounds[column]).getLong(bound))
+          : columns[column].compare(row, bounds[column], bound, value[column]);
     }
 
     /** What was found below {@code rowCount}, and the rows from {@code end} on that are wanted. */
