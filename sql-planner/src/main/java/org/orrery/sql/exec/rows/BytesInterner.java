@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteArrays;
 import org.orrery.data.BytesVector;
@@ -18,6 +19,9 @@ public final class BytesInterner {
 
   private static final int DICTIONARIES_MAX = 64;
 
+  /** The numbers of so many codes are cleared in the time of hashing one string. */
+  private static final int CODES_A_HASH = 32;
+
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -25,6 +29,9 @@ public final class BytesInterner {
   private int[] offsets = new int[17];
   private int count;
   private int last = -1;
+
+  /** Coded rows that {@link #idsOf} has had no numbers for since it last made some. */
+  private int hashedCount;
 
   /** A string's hash in the upper half, its number counted from 1 in the lower; 0 when free. */
   private long[] slots = new long[16];
@@ -66,10 +73,18 @@ public final class BytesInterner {
     return id(bytes, offset, length, isAdding);
   }
 
-  /** Numbers by code of a dictionary; -1 (when not adding) or unset (-2) until asked for. */
-  int[] idsOf(Dictionary dictionary) {
+  /**
+   * Numbers by code of a dictionary; -1 (when not adding) or unset (-2) until asked for. Null while
+   * so few rows have asked that hashing them costs less than making these.
+   */
+  int @Nullable [] idsOf(Dictionary dictionary, int rowCount) {
     int[] ids = idsByDictionary.get(dictionary);
     if (ids == null) {
+      hashedCount += rowCount;
+      if (hashedCount < dictionary.size() / CODES_A_HASH) {
+        return null;
+      }
+      hashedCount = 0;
       if (idsByDictionary.size() >= DICTIONARIES_MAX) {
         idsByDictionary.clear();
       }

@@ -138,7 +138,8 @@ final class KeyNormalizer {
     }
     Dictionary dictionary = vector.dictionary();
     int[] codes = vector.codes();
-    if (dictionary == null || codes == null) {
+    int[] ids = dictionary == null || codes == null ? null : interner.idsOf(dictionary, count);
+    if (ids == null || codes == null) {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (!vector.isNull(row)) {
@@ -147,7 +148,6 @@ final class KeyNormalizer {
       }
       return normalized;
     }
-    int[] ids = interner.idsOf(dictionary);
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
       if (vector.isNull(row)) {

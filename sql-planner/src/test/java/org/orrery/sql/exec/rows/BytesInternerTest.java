@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.orrery.data.BytesVector;
+import org.orrery.data.Dictionary;
 
 /** Numbering strings, against a map. */
 class BytesInternerTest {
@@ -33,6 +34,16 @@ class BytesInternerTest {
 
       assertThat(id(text, false, isAdding)).isEqualTo(model.getOrDefault(text, -1));
     }
+  }
+
+  @Test
+  void aLargeDictionaryGetsNumbersOnceManyRowsHaveAsked() {
+    var dictionary = new Dictionary(new byte[0], new int[8_001]);
+
+    assertThat(interner.idsOf(dictionary, 1)).isNull();
+    assertThat(interner.idsOf(dictionary, 200)).isNull();
+    assertThat(interner.idsOf(dictionary, 200)).hasSize(8_000);
+    assertThat(interner.idsOf(dictionary, 1)).hasSize(8_000);
   }
 
   @Test
