@@ -888,3 +888,23 @@ SELECT answer, rows_read < 1000 AS few FROM work_of('SELECT count(*) FROM purcha
   WHERE p.tenant = 1 AND b.tenant = 1 AND b.kind = 7', 'purchases');
 --> (answer text, few bool)
 --> {(24)} | t
+
+-- A subquery with a join and a limit joins only the first rows of its key.
+CREATE TABLE probes (device int, at int, kind int, PRIMARY KEY (device, at)) PARTITION BY RANGE (at);
+CREATE TABLE early_probes PARTITION OF probes FOR VALUES FROM (0) TO (6000);
+CREATE TABLE late_probes PARTITION OF probes FOR VALUES FROM (6000) TO (12000);
+INSERT INTO probes SELECT g % 10, g, g % 300 + 1 FROM generate_series(0, 11999) g;
+--> 12000 rows
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT sum(x.up) FROM generate_series(1, 5) g, LATERAL (
+  SELECT up FROM probes JOIN parents ON id = kind WHERE device = g ORDER BY at DESC LIMIT 1) x', 'early_probes');
+--> (answer text, few bool)
+--> {(734)} | t
+
+-- Rows in a range behind a key are searched for within their block.
+CREATE TABLE tariffs (item int, since int, price int, PRIMARY KEY (item, since));
+INSERT INTO tariffs SELECT g / 10, g % 10, g FROM generate_series(0, 9999) g;
+--> 10000 rows
+VACUUM FULL tariffs;
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT sum(price) FROM tariffs WHERE item = 77 AND since <= 3', 'tariffs');
+--> (answer text, few bool)
+--> {(3086)} | t

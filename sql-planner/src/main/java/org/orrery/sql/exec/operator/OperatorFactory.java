@@ -86,8 +86,7 @@ public final class OperatorFactory implements Operators {
   /** By the node itself, with the rows that each has read for all outer rows. */
   private final IdentityHashMap<PhysicalPlan.KeyedRows, RowsByKey> keyed = new IdentityHashMap<>(1);
 
-  /** By the node itself: for how many runs in a row no index or try has given the first rows. */
-  private final IdentityHashMap<PhysicalPlan, Integer> misses = new IdentityHashMap<>(1);
+  private final Misses misses = new Misses();
 
   /** Shared queries that are computed as far as they are read, by the numbers of their spools. */
   private final Map<Integer, SharedRows> shared = new HashMap<>();
@@ -106,6 +105,9 @@ public final class OperatorFactory implements Operators {
 
   /** By the node itself, with the rows that each has read for all outer rows. */
   private @Nullable IdentityHashMap<PhysicalPlan, RepeatedRanges> ranges;
+
+  /** By the node itself, so that each run of a subquery has the same nodes in its place. */
+  private @Nullable IdentityHashMap<PhysicalPlan.Sort, FirstRowsJoined> firstJoined;
 
   private @Nullable KeptBuilds builds;
 
@@ -418,7 +420,7 @@ public final class OperatorFactory implements Operators {
           return overSort(
               limit.input(), sort -> new DeepPage(sort, (int) skipped, (int) rows, this));
         }
-        Operator top = overSort(limit.input(), sort -> topOfSort(sort, (int) rows));
+        Operator top = overSort(limit.input(), sort -> topOfRun(sort, (int) rows));
         return new LimitOperator(top, limit, expressions);
       }
     }
@@ -592,6 +594,20 @@ public final class OperatorFactory implements Operators {
     return ordered == null ? EarlyRows.of(sort, rowsNeeded, this) : ordered;
   }
 
+  /** {@link #topOfSort}, unless a run of a subquery gets them from {@link FirstRowsJoined}. */
+  private Operator topOfRun(PhysicalPlan.Sort sort, int rows) {
+    if (context.isParallelSafe() || rows == 0) {
+      return topOfSort(sort, rows);
+    }
+    firstJoined = firstJoined == null ? new IdentityHashMap<>(1) : firstJoined;
+    FirstRowsJoined known = firstJoined.get(sort);
+    if (known == null || known.rowsMax() < rows) {
+      known = new FirstRowsJoined(sort, rows, this);
+      firstJoined.put(sort, known);
+    }
+    return known.start(rows, () -> topOfSort(sort, rows));
+  }
+
   /** The first rows of a sort, which more may follow. */
   Operator topOfSort(PhysicalPlan.Sort sort, int rows) {
     // No index has the order of a value that is computed, such as a distance from the row around.
@@ -620,21 +636,21 @@ public final class OperatorFactory implements Operators {
     if (!(sort.input() instanceof PhysicalPlan.KeyedRows byKey) || byKey.isListable()) {
       return TopByTime.of(sort, rows, this, each -> topOfAll(each, rows));
     }
-    int missed = missesBefore(byKey);
+    int missed = misses.before(byKey);
     if (missed < 0) {
       return null;
     }
     // A miss unless a try finds the rows.
-    misses.put(byKey, missed + 1);
+    misses.add(byKey, missed);
     var each = new PhysicalPlan.Sort(byKey.each(), sort.keys());
     Operator alone =
-        TopByTime.of(each, rows, this, all -> afterMiss(byKey, missed, topOfAll(all, rows)));
+        TopByTime.of(each, rows, this, all -> misses.add(byKey, missed, topOfAll(all, rows)));
     if (alone == null) {
       return null;
     }
     Supplier<Operator> tried =
         () -> {
-          misses.remove(byKey);
+          misses.forget(byKey);
           return alone;
         };
     return keyed(byKey).start(tried, kept -> new TopOperator(kept, sort, rows, context, null));
@@ -648,28 +664,11 @@ public final class OperatorFactory implements Operators {
 
   /** {@link OrderedScanOperator#first}; also null where that has given up in the last runs. */
   @Nullable Operator firstInOrder(PhysicalPlan.Sort sort, int rows, Supplier<Operator> unordered) {
-    int missed = missesBefore(sort);
+    int missed = misses.before(sort);
     return missed < 0
         ? null
         : OrderedScanOperator.first(
-            sort, rows, this, () -> afterMiss(sort, missed, unordered.get()));
-  }
-
-  /** For how many runs a plan's short way has not served; -1 if this run does not try it. */
-  private int missesBefore(PhysicalPlan plan) {
-    int missed = misses.getOrDefault(plan, 0);
-    // After each miss in a row, twice as many runs go without a try.
-    if (Integer.bitCount(missed) > 1) {
-      misses.put(plan, missed + 1);
-      return -1;
-    }
-    misses.remove(plan);
-    return missed;
-  }
-
-  private Operator afterMiss(PhysicalPlan plan, int missed, Operator instead) {
-    misses.put(plan, missed + 1);
-    return instead;
+            sort, rows, this, () -> misses.add(sort, missed, unordered.get()));
   }
 
   /** The first rows of a sort, found without an index. */

@@ -45,7 +45,8 @@ public final class SearchCosts {
     return rows / REJECTED_A_KEPT_ROW;
   }
 
-  private static boolean hasLeadingBound(TableScan scan, boolean isOfOuterRow) {
+  /** Whether a scan bounds a leading column by a value of an outer row, or by another value. */
+  public static boolean hasLeadingBound(TableScan scan, boolean isOfOuterRow) {
     return scan.bounds().stream()
         .anyMatch(
             bound ->

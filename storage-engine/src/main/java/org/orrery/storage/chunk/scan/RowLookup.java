@@ -235,7 +235,8 @@ public final class RowLookup {
     if (isSorted(rows, wanted)) {
       // A hypertable has many rows for each listed series.
       List<Object> listed = isPlain ? wanted.ranges().getLast().anyOf() : null;
-      return (isPlain ? areScattered : wanted.isOneKey())
+      boolean isWithinKey = wanted.columns().size() > 1;
+      return (isPlain ? areScattered || isWithinKey : wanted.isOneKey())
           ? SortedLookup.find(rows, reader, wanted, listed == null ? 1 : listed.size())
           : null;
     }

@@ -1,0 +1,224 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.join.RowsByKey;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.FewOuterRows;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SearchCosts;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.top.TopOperator;
+
+/**
+ * The first rows of a subquery that joins a table, which its outer row looks up, and sorts by that
+ * table's columns. Only the table's first few rows are joined. If that gives the wanted rows, no
+ * later row of the table can come before them.
+ *
+ * <p>All runs share these nodes, and so what is kept for a repeated limit or join. One execution,
+ * one thread.
+ */
+final class FirstRowsJoined {
+
+  /** The join may drop rows, so half as many again as are wanted go into it, and these. */
+  private static final int SPARE_ROWS = 3;
+
+  private final PhysicalPlan.Sort sort;
+  private final int rowsMax;
+  private final long firstCount;
+  private final OperatorFactory factory;
+  private final Misses misses = new Misses();
+
+  /** The sort's input with {@link #first} in the table's place; null for other sorts. */
+  private final @Nullable PhysicalPlan joined;
+
+  private @Nullable PhysicalPlan first;
+
+  /** Serves the runs that want at most {@code rowsMax} rows of a sort. */
+  FirstRowsJoined(PhysicalPlan.Sort sort, int rowsMax, OperatorFactory factory) {
+    this.sort = sort;
+    this.rowsMax = rowsMax;
+    this.factory = factory;
+    this.firstCount = (long) rowsMax + rowsMax / 2 + SPARE_ROWS;
+    PhysicalPlan input = sort.input();
+    this.joined = hasJoin(input) && mayRunTwice(input) ? limited(input, sort.keys()) : null;
+  }
+
+  int rowsMax() {
+    return rowsMax;
+  }
+
+  private static boolean hasJoin(PhysicalPlan plan) {
+    return Plans.has(plan, HashJoin.class::isInstance);
+  }
+
+  /** A user's function may raise any error for a row that the join would have left out. */
+  private static boolean mayRunTwice(PhysicalPlan plan) {
+    return Plans.isRepeatable(plan)
+        && !Plans.has(plan, PhysicalPlan.LockRows.class::isInstance)
+        && !Plans.hasExpression(
+            plan, each -> each instanceof Expr.Call call && call.function().runsStatements());
+  }
+
+  /** A plan over the first rows of the table that has the leading keys; null if none suits. */
+  private @Nullable PhysicalPlan limited(PhysicalPlan plan, List<SortKey> keys) {
+    if (keys.isEmpty()) {
+      return null;
+    }
+    if (!hasJoin(plan)) {
+      return isLookedUp(plan) ? firstOf(plan, keys) : null;
+    }
+    PhysicalPlan copy = overLimited(plan, keys);
+    PlanMeasures measures = factory.context().measures();
+    if (copy != null && measures != null) {
+      measures.join(copy, plan);
+    }
+    return copy;
+  }
+
+  private @Nullable PhysicalPlan overLimited(PhysicalPlan plan, List<SortKey> keys) {
+    return switch (plan) {
+      case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) -> {
+        PhysicalPlan rows = limited(input, keys);
+        yield rows == null ? null : new PhysicalPlan.Filter(rows, condition);
+      }
+      case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) -> {
+        IntUnaryOperator below = i -> outputs.get(i) instanceof Expr.Input each ? each.index() : -1;
+        PhysicalPlan rows = limited(input, leading(keys, below));
+        yield rows == null ? null : new PhysicalPlan.Project(rows, outputs);
+      }
+      case HashJoin join
+          when join.ifFew() == null || join.ifFew() instanceof FewOuterRows.Frequent ->
+          withLimitedSide(join, keys);
+      default -> null;
+    };
+  }
+
+  private @Nullable PhysicalPlan withLimitedSide(HashJoin join, List<SortKey> keys) {
+    boolean hasLeft = join.kind().givesPairs() || join.kind().givesLeft();
+    int width = hasLeft ? join.left().types().size() : 0;
+    boolean isOfLeft = keys.getFirst().column() < width;
+    boolean isPadded =
+        join.kind() == JoinKind.FULL || join.kind() == (isOfLeft ? JoinKind.RIGHT : JoinKind.LEFT);
+    boolean needsPartner =
+        switch (join.kind()) {
+          case INNER, SEMI, RIGHT_SEMI -> true;
+          case LEFT, RIGHT, FULL, ANTI, RIGHT_ANTI -> false;
+        };
+    // Few rows on the other side are the shorter way, and seldom partners of the first rows.
+    if (isPadded
+        || (needsPartner
+            && FewRows.counted(factory).of(isOfLeft ? join.right() : join.left(), List.of()))) {
+      return null;
+    }
+    if (isOfLeft) {
+      PhysicalPlan left = limited(join.left(), leading(keys, i -> i < width ? i : -1));
+      return left == null ? null : join.with(left, join.right());
+    }
+    PhysicalPlan right = limited(join.right(), leading(keys, i -> i - width));
+    return right == null ? null : join.with(join.left(), right);
+  }
+
+  /** The keys at other columns, up to the first whose column becomes negative. */
+  private static List<SortKey> leading(List<SortKey> keys, IntUnaryOperator columns) {
+    var moved = new ArrayList<SortKey>();
+    for (SortKey key : keys) {
+      int column = columns.applyAsInt(key.column());
+      if (column < 0) {
+        break;
+      }
+      moved.add(new SortKey(column, key.lessThan(), key.isDescending(), key.nullsFirst()));
+    }
+    return moved;
+  }
+
+  /** Whether a plan reads a table or partitions, in which an index finds the outer row's rows. */
+  private static boolean isLookedUp(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> SearchCosts.hasLeadingBound(scan, true);
+      case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.Append _ ->
+          Plans.inputs(plan).stream().allMatch(FirstRowsJoined::isLookedUp);
+      default -> false;
+    };
+  }
+
+  private PhysicalPlan firstOf(PhysicalPlan table, List<SortKey> keys) {
+    // Where further keys come from other tables, any of the rows that tie may be the first.
+    first =
+        new PhysicalPlan.Limit(
+            new PhysicalPlan.Sort(table, keys),
+            null,
+            new Expr.Constant(firstCount, BuiltinTypes.INT8),
+            keys.size() < sort.keys().size() ? keys : List.of());
+    return first;
+  }
+
+  /** One run, which takes its rows from {@code instead} if the first rows have too few partners. */
+  Operator start(int rows, Supplier<Operator> instead) {
+    PhysicalPlan plan = joined;
+    int missed = plan == null ? -1 : misses.before(sort);
+    if (plan == null || missed < 0) {
+      return instead.get();
+    }
+    return new Operator() {
+      private final QueryMemory.Share memory = factory.context().memory().share("A sort");
+      private @Nullable Operator result;
+
+      @Override
+      public @Nullable Batch next() {
+        if (result == null) {
+          RowStore found = tried(plan, rows, memory);
+          result =
+              found == null
+                  ? misses.add(sort, missed, instead.get())
+                  : new StoredRowsOperator(found);
+        }
+        return result.next();
+      }
+
+      @Override
+      public void close() {
+        if (result != null) {
+          result.close();
+        }
+        memory.close();
+      }
+    };
+  }
+
+  /** The wanted rows; null when they may need later rows of the table, or a value fails. */
+  private @Nullable RowStore tried(PhysicalPlan plan, int rows, QueryMemory.Share memory) {
+    var found = new RowStore(sort.types());
+    boolean isRead =
+        RowsByKey.read(
+            () -> new TopOperator(factory.create(plan), sort, rows, factory.context(), null),
+            batch -> {
+              found.append(batch);
+              memory.set(found.retainedBytes());
+              return true;
+            });
+    return isRead && (found.rowCount() >= rows || hasNoLaterRows()) ? found : null;
+  }
+
+  private boolean hasNoLaterRows() {
+    var count = new long[1];
+    return RowsByKey.read(
+        () -> factory.create(Objects.requireNonNull(first)),
+        batch -> (count[0] += batch.size()) < firstCount);
+  }
+}
