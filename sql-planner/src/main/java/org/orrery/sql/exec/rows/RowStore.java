@@ -153,8 +153,9 @@ public final class RowStore implements AutoCloseable {
   private static void write(Page page, SpillFile target) {
     Vector[] columns = page.columns;
     if (columns != null && page.offset == Page.NOT_IN_FILE) {
-      page.offset = target.position();
+      long offset = target.position();
       target.append(new Batch(columns, ROWS));
+      page.offset = offset;
       page.columns = null;
     }
   }

@@ -6,7 +6,10 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.data.Batch;
@@ -14,13 +17,16 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 
 /**
- * Batches in a temporary file, one after the other: i32 bytes that follow, then {@link BatchBytes}.
- * Written, then read, possibly several times; gone when closed.
+ * Batches in a temporary file, one after the other: i32 bytes of the batch, u32 checksum, then
+ * {@link BatchBytes}. Written, then read, possibly several times; gone when closed. A write that
+ * fails changes nothing.
  */
 public final class SpillFile implements AutoCloseable {
 
   /** Bytes written at once, roughly. */
   private static final int BUFFER_BYTES = 256 << 10;
+
+  private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
   private final SpillFiles owner;
   private final FileStore files;
@@ -63,8 +69,7 @@ public final class SpillFile implements AutoCloseable {
   /**
    * Appends the selected rows of a batch.
    *
-   * @throws org.orrery.base.error.OrreryException {@code 53100} when the disk is full, {@code
-   *     58030} when it fails
+   * @throws OrreryException {@code 53100} when the disk is full, {@code 58030} when it fails
    */
   public void append(Batch batch) {
     int count = batch.size();
@@ -75,17 +80,27 @@ public final class SpillFile implements AutoCloseable {
         VectorCopy.append(batch, column, 0, count, columns[column], 0);
       }
     }
-    int bytes = Math.addExact(Integer.BYTES, BatchBytes.size(columns, count));
+    int bytes = Math.addExact(HEADER_BYTES, BatchBytes.size(columns, count));
     if (buffer.remaining() < bytes) {
       flush();
       if (buffer.capacity() < bytes) {
         buffer = ByteBuffer.allocate(Math.max(BUFFER_BYTES, bytes)).order(ByteOrder.LITTLE_ENDIAN);
       }
     }
-    buffer.putInt(bytes - Integer.BYTES);
-    BatchBytes.write(columns, count, buffer);
+    ByteBuffer content =
+        buffer.slice(buffer.position() + HEADER_BYTES, bytes - HEADER_BYTES).order(buffer.order());
+    BatchBytes.write(columns, count, content);
+    int checksum = checksum(content, position());
+    buffer.putInt(content.limit()).putInt(checksum).position(buffer.position() + content.limit());
     rowCount += count;
     batchBytesMax = Math.max(batchBytesMax, bytes);
+  }
+
+  /** Also of the file and the place, so that sound bytes from elsewhere do not pass. */
+  private int checksum(ByteBuffer content, long position) {
+    var crc = new CRC32C();
+    crc.update(content.array(), content.arrayOffset(), content.limit());
+    return (int) crc.getValue() ^ Long.hashCode(position) ^ Integer.reverse(path.hashCode());
   }
 
   /** Where the next batch goes; names it for {@link #read}. */
@@ -96,7 +111,8 @@ public final class SpillFile implements AutoCloseable {
   /**
    * A batch that was appended at a position; belongs to the caller.
    *
-   * @throws org.orrery.base.error.OrreryException {@code 58030} when the disk fails
+   * @throws OrreryException {@code 58030} when the disk fails, {@code XX001} when the file is
+   *     damaged
    */
   Batch read(long position) {
     if (position >= length) {
@@ -110,12 +126,11 @@ public final class SpillFile implements AutoCloseable {
   }
 
   private void flush() {
-    buffer.flip();
-    int bytes = buffer.remaining();
+    int bytes = buffer.position();
     if (bytes > 0) {
       owner.grow(bytes);
       try {
-        opened().write(length, buffer);
+        opened().write(length, buffer.slice(0, bytes));
       } catch (IOException e) {
         owner.shrink(bytes);
         throw SpillFiles.failed("write", e);
@@ -161,6 +176,11 @@ public final class SpillFile implements AutoCloseable {
     }
   }
 
+  private OrreryException damaged() {
+    return OrreryException.of(SqlState.DATA_CORRUPTED, "temporary file \"%s\" is corrupted", path)
+        .withHint("Check the disk, and run the statement again.");
+  }
+
   /** Goes through the file batch by batch. A batch is valid until the next is read. */
   public final class Reader {
     private long at;
@@ -174,8 +194,14 @@ public final class SpillFile implements AutoCloseable {
         return null;
       }
       try {
-        int size = fill(Integer.BYTES).getInt();
-        return BatchBytes.read(types, fill(size));
+        long position = at;
+        ByteBuffer header = fill(HEADER_BYTES);
+        int size = header.getInt();
+        int checksum = header.getInt();
+        if (size < 0 || size > batchBytesMax || checksum != checksum(fill(size), position)) {
+          throw damaged();
+        }
+        return BatchBytes.read(types, bytes);
       } catch (IOException e) {
         throw SpillFiles.failed("read", e);
       }
@@ -189,7 +215,7 @@ public final class SpillFile implements AutoCloseable {
       while (bytes.hasRemaining()) {
         int read = opened().read(at, bytes);
         if (read < 0) {
-          throw new IOException("a temporary file ends early");
+          throw damaged();
         }
         at += read;
       }
