@@ -267,7 +267,7 @@ class SealCrashTest {
   /** How many former names of rows a restart would know. */
   private static long formerIds(ShardDouble shard) {
     return requireNonNull(shard.manifest.chunk(42)).segments().stream()
-        .flatMap(segment -> shard.files.formerIds(42, segment).stream())
+        .flatMap(segment -> shard.files.formerIds(segment).stream())
         .mapToLong(names -> names.ordinals().length)
         .sum();
   }

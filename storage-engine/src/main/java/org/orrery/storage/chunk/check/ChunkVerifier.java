@@ -104,7 +104,7 @@ public final class ChunkVerifier {
     segment
         .deletes()
         .forEach((rows, _) -> check(rows.last() < file.rowCount(), "its deleted rows"));
-    for (Translation each : files.formerIds(info.chunkId(), segment)) {
+    for (Translation each : files.formerIds(segment)) {
       for (int ordinal : each.ordinals()) {
         check(ordinal < file.rowCount(), "the former names of its rows");
       }

@@ -261,7 +261,12 @@ public final class SegmentFiles implements SegmentOpener {
       } catch (IOException e) {
         throw OrreryException.of(SqlState.IO_ERROR, "could not read it").causedBy(e);
       }
-      return new SegmentRows(this, file);
+      var rows = new SegmentRows(this, file);
+      if (!rows.meta().segmentId().equals(new UUID(chunkId, file.container()))) {
+        rows.release();
+        throw OrreryException.of(SqlState.DATA_CORRUPTED, "its file holds another segment");
+      }
+      return rows;
     } catch (OrreryException e) {
       throw OrreryException.of(
               e.state(),
@@ -385,7 +390,7 @@ public final class SegmentFiles implements SegmentOpener {
   /** Writes the map of a new segment if the map needs a file, and makes the names durable. */
   public void complete(SegmentFile file, List<Translation> former) {
     if (!former.isEmpty() && !RowIdMap.isInline(file.level(), former)) {
-      AtomicFiles.replace(files, path(mapNameOf(file.fileName())), RowIdMap.encode(former));
+      AtomicFiles.replace(files, path(mapNameOf(file.fileName())), RowIdMap.encode(former, file));
     }
     syncNames();
   }
@@ -442,22 +447,16 @@ public final class SegmentFiles implements SegmentOpener {
   }
 
   @Override
-  public List<Translation> formerIds(long chunkId, ChunkState.Segment segment) {
+  public List<Translation> formerIds(ChunkState.Segment segment) {
     SegmentFile file = segment.file();
     if (!segment.hasMap() && segment.names().length == 0) {
       return List.of();
     }
-    byte[] bytes =
-        segment.hasMap()
-            ? AtomicFiles.read(files, path(mapNameOf(file.fileName())))
-            : segment.names();
+    Path map = path(mapNameOf(file.fileName()));
+    byte[] bytes = segment.hasMap() ? AtomicFiles.read(files, map) : segment.names();
     List<Translation> names = RowIdMap.decode(bytes, file);
     if (names == null) {
-      throw OrreryException.of(
-          SqlState.DATA_CORRUPTED,
-          "former names of the rows of segment %d of chunk %d are corrupted",
-          file.container(),
-          chunkId);
+      throw AtomicFiles.corrupted(map);
     }
     return names;
   }

@@ -22,5 +22,5 @@ public interface SegmentOpener {
   SealedRows open(long chunkId, SegmentFile file);
 
   /** The old ids of a segment's rows that may still be in use. */
-  List<Translation> formerIds(long chunkId, ChunkState.Segment segment);
+  List<Translation> formerIds(ChunkState.Segment segment);
 }

@@ -12,7 +12,8 @@ import org.orrery.storage.segment.Crc;
  * The old ids of a segment's rows as bytes, little-endian.
  *
  * <pre>
- * map   u32 CRC-32C of what follows, u32 parts, parts × part
+ * map   u32 CRC-32C of what follows, u32 parts, parts × part, owner
+ * owner u32 CRC-32C of the segment's file; only in a file, and earlier builds leave it out
  * part  u64 first old id, u32 names, names × i32 ordinal in the segment (-1 left out)
  * </pre>
  */
@@ -36,7 +37,12 @@ public final class RowIdMap {
   }
 
   public static ByteBuffer encode(List<Translation> names) {
-    long size = HEADER_BYTES;
+    return encode(names, null);
+  }
+
+  /** The same, and only for the segment {@code owner} if there is one. */
+  public static ByteBuffer encode(List<Translation> names, @Nullable SegmentFile owner) {
+    long size = owner == null ? HEADER_BYTES : HEADER_BYTES + Integer.BYTES;
     for (Translation each : names) {
       size += PART_BYTES + 4L * each.ordinals().length;
     }
@@ -47,10 +53,15 @@ public final class RowIdMap {
       bytes.asIntBuffer().put(each.ordinals());
       bytes.position(bytes.position() + 4 * each.ordinals().length);
     }
+    if (owner != null) {
+      bytes.putInt(owner.crc());
+    }
     return bytes.putInt(0, checksum(bytes.array())).rewind();
   }
 
-  /** Names that do not retire by themselves; null when the bytes are damaged. */
+  /**
+   * Names that do not retire by themselves; null when the bytes are damaged or of another segment.
+   */
   public static @Nullable List<Translation> decode(byte[] content, SegmentFile file) {
     ByteBuffer bytes = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
     if (content.length < HEADER_BYTES || bytes.getInt() != checksum(content)) {
@@ -64,7 +75,7 @@ public final class RowIdMap {
       bytes.position(bytes.position() + 4 * ordinals.length);
       names.add(new Translation(first, ordinals, file.container(), Long.MAX_VALUE));
     }
-    return names;
+    return !bytes.hasRemaining() || bytes.getInt() == file.crc() ? names : null;
   }
 
   private static int checksum(byte[] bytes) {

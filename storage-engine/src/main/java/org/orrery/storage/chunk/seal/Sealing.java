@@ -228,7 +228,7 @@ public final class Sealing {
         SegmentFile file = each.file();
         // No snapshot is older than the restart, so all see all rows.
         segments.add(new SegmentView(file, opener.reopen(chunkId, file), null, each.deletes()));
-        translations.addAll(opener.formerIds(chunkId, each));
+        translations.addAll(opener.formerIds(each));
       }
       for (ChunkState.Intents each : state.intents()) {
         int first = 0;
