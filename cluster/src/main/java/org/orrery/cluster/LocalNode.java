@@ -18,10 +18,12 @@ import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.GroupId;
 import org.orrery.cluster.log.LocalLog;
+import org.orrery.cluster.log.LogNeed;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.owner.ShardOwners;
+import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.serial.SerialConflicts;
 import org.orrery.cluster.shard.BulkSealer;
 import org.orrery.cluster.shard.DataShard;
@@ -62,6 +64,7 @@ import org.slf4j.LoggerFactory;
  * manifest/meta.snapshot     the catalog and the places of chunks
  * manifest/shard-N.manifest  what segments the chunks of a shard have
  * manifest/shard-N.checkpoint  from where its log is replayed
+ * manifest/watermarks        how far all these and the log were durable
  * segments/shard-N/          the segments
  * </pre>
  *
@@ -182,9 +185,16 @@ public final class LocalNode implements AutoCloseable {
         disk.spendReserveIfNeeded();
       }
       var meta = new MetaShard(files, MANIFESTS, NodeOptions.SHARDS);
-      LocalLog log = LocalLog.open(files, LOG_DIRECTORY, options.log(), clock, scheduler, failed);
+      Watermarks marks = Watermarks.read(files);
+      List<LogNeed> needs = new ArrayList<>();
+      needs.add(marks.need(MetaShard.GROUP, MetaShard.SNAPSHOT, meta.snapshotIndex()));
+      for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
+        needs.add(needOf(files, shard, marks));
+      }
+      LocalLog log =
+          LocalLog.open(files, LOG_DIRECTORY, needs, options.log(), clock, scheduler, failed);
       try {
-        return recover(log, meta, disk);
+        return recover(log, meta, marks, disk);
       } catch (RuntimeException e) {
         manifests.values().forEach(ShardManifest::close);
         shards.values().forEach(DataShard::close);
@@ -207,18 +217,16 @@ public final class LocalNode implements AutoCloseable {
       }
     }
 
-    private LocalNode recover(LocalLog log, MetaShard meta, @Nullable DiskWatch disk) {
+    private LocalNode recover(
+        LocalLog log, MetaShard meta, Watermarks marks, @Nullable DiskWatch disk) {
       long start = clock.nanos();
       meta.open(log);
       oracle.raise(meta.timestamp());
-      openShards(log, meta);
-      if (meta.isNew() && shards.values().stream().anyMatch(shard -> !shard.isEmpty())) {
-        // Chunks follow their entry in the catalog; without it they would be removed.
-        throw OrreryException.of(SqlState.DATA_CORRUPTED, "the snapshot of the catalog is missing");
-      }
+      openShards(log, meta, marks);
       List<ShardOwners> owners = owners(log, meta);
       var maintenance =
           new Maintenance(
+              files,
               log,
               meta,
               List.copyOf(sealers.values()),
@@ -316,27 +324,33 @@ public final class LocalNode implements AutoCloseable {
     }
 
     /** Opens all shards, each on a thread, and waits for all of them even when one fails. */
-    private void openShards(LocalLog log, MetaShard meta) {
+    private void openShards(LocalLog log, MetaShard meta, Watermarks marks) {
       List<CompletableFuture<Void>> opened = new ArrayList<>();
       for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
         int number = shard;
         opened.add(
             CompletableFuture.runAsync(
-                () -> openShard(number, log, meta),
+                () -> openShard(number, log, meta, marks.editCount(number)),
                 body -> scheduler.spawn("open-" + number, body)));
       }
       opened.forEach(each -> each.exceptionally(_ -> null).join());
       opened.forEach(Proposals::await);
       shards.values().forEach(shard -> oracle.raise(shard.timestamp()));
+      if (meta.isNew() && shards.values().stream().anyMatch(shard -> !shard.isEmpty())) {
+        // Chunks follow their entry in the catalog; without it they would be removed.
+        throw OrreryException.of(SqlState.DATA_CORRUPTED, "the snapshot of the catalog is missing");
+      }
+      // Last of all: a start that finds damage removes nothing.
+      manifests.forEach(
+          (number, manifest) -> OrphanSweeper.sweep(files, segmentsOf(number), manifest.chunks()));
     }
 
-    private void openShard(int number, LocalLog log, MetaShard meta) {
-      Path segments = segmentsOf(number);
+    private void openShard(int number, LocalLog log, MetaShard meta, long editCountMin) {
       ShardCheckpoint checkpoint = checkpointOf(files, number);
       var manifest =
           new ShardManifest(
-              Manifest.open(files, manifestOf(number)),
-              new SegmentFiles(files, segments, openSegments, quarantine),
+              Manifest.open(files, manifestOf(number), editCountMin),
+              new SegmentFiles(files, segmentsOf(number), openSegments, quarantine),
               log);
       manifests.put(number, manifest);
       boolean isNew = meta.isNew();
@@ -366,8 +380,12 @@ public final class LocalNode implements AutoCloseable {
       compactors.put(
           number,
           new ShardCompactor(shard, manifest, oracle, clock, options.compaction(), workshops));
-      OrphanSweeper.sweep(files, segments, manifest.chunks());
       for (ChunkState state : manifest.chunks()) {
+        ChunkPlace place = meta.place(state.info().chunkId());
+        if (place != null && place.shard() != number) {
+          throw AtomicFiles.corrupted(manifestOf(number))
+              .withDetail("It has a chunk of shard " + place.shard() + ".");
+        }
         shard.addRecovered(Chunk.recover(state, oracle.horizon(), manifest.segments()), state);
       }
       log.open(shard.group(), checkpoint.index(), shard);
@@ -381,7 +399,7 @@ public final class LocalNode implements AutoCloseable {
    *
    * @throws OrreryException {@code XX001} when a file is damaged or missing
    */
-  static ShardCheckpoint checkpointOf(FileStore files, int shard) {
+  private static ShardCheckpoint checkpointOf(FileStore files, int shard) {
     ShardCheckpoint checkpoint =
         ShardCheckpoint.read(files, MANIFESTS, ShardSealer.checkpointName(shard));
     try {
@@ -394,6 +412,12 @@ public final class LocalNode implements AutoCloseable {
       throw AtomicFiles.error("list", e);
     }
     return checkpoint;
+  }
+
+  /** What a shard needs of the log; errors as of {@link #checkpointOf}. */
+  static LogNeed needOf(FileStore files, int shard, Watermarks marks) {
+    return marks.need(
+        new GroupId(shard), ShardSealer.checkpointName(shard), checkpointOf(files, shard).index());
   }
 
   static Path segmentsOf(int shard) {

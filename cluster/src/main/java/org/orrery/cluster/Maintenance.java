@@ -1,6 +1,7 @@
 package org.orrery.cluster;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
+import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.GroupId;
 import org.orrery.cluster.log.LogUsage;
@@ -43,6 +45,7 @@ final class Maintenance implements AutoCloseable {
   /** What was refused for want of disk or heap is not tried again sooner. */
   static final long RETRY_NANOS = 1_000_000_000L;
 
+  private final FileStore files;
   private final ReplicatedLog log;
   private final MetaShard meta;
   private final List<ShardSealer> sealers;
@@ -64,6 +67,9 @@ final class Maintenance implements AutoCloseable {
   @GuardedBy("round")
   private long nextReleaseNanos;
 
+  @GuardedBy("round")
+  private Watermarks written = Watermarks.NONE;
+
   /** Until then nothing is sealed or released; of {@code Clock.nanos()}. */
   private volatile long restUntilNanos;
 
@@ -75,6 +81,7 @@ final class Maintenance implements AutoCloseable {
    * @param fatal told of errors after which the node must recover
    */
   Maintenance(
+      FileStore files,
       ReplicatedLog log,
       MetaShard meta,
       List<ShardSealer> sealers,
@@ -84,6 +91,7 @@ final class Maintenance implements AutoCloseable {
       Scheduler scheduler,
       long intervalNanos,
       Consumer<OrreryException> fatal) {
+    this.files = files;
     this.log = log;
     this.meta = meta;
     this.sealers = List.copyOf(sealers);
@@ -135,7 +143,7 @@ final class Maintenance implements AutoCloseable {
   @GuardedBy("round")
   private void keepHouse() {
     // Commits that did not wait for it become durable with the next round.
-    log.sync();
+    syncAndMark();
     oracle.advanceHorizon();
     meta.dropped().forget(oracle.horizon().timestamp());
     // First of all: it makes the room that the rest may need.
@@ -165,6 +173,21 @@ final class Maintenance implements AutoCloseable {
       for (GroupId group : usage.pinning()) {
         release(group);
       }
+    }
+  }
+
+  /** Syncs the log and writes down how far all files are durable by that. */
+  @GuardedBy("round")
+  private void syncAndMark() {
+    List<Watermarks.Mark> marks = new ArrayList<>();
+    marks.add(new Watermarks.Mark(meta.snapshotIndex(), meta.appliedIndex(), 0));
+    for (ShardSealer each : sealers) {
+      marks.add(new Watermarks.Mark(each.checkpointIndex(), each.appliedIndex(), each.editCount()));
+    }
+    log.sync();
+    var now = new Watermarks(marks);
+    if (!now.equals(written) && now.write(files)) {
+      written = now;
     }
   }
 
@@ -198,6 +221,7 @@ final class Maintenance implements AutoCloseable {
     boolean _ = aside(this::sealEverything, checkCancel);
   }
 
+  @SuppressWarnings("GuardedBy") // Runs only within exclusively.
   private boolean sealEverything() {
     oracle.advanceHorizon();
     meta.checkpoint();
@@ -207,6 +231,7 @@ final class Maintenance implements AutoCloseable {
       sealer.retireRowIds();
       sealer.purge(log);
     }
+    syncAndMark();
     return true;
   }
 

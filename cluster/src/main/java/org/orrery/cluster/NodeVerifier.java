@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.FileStore;
-import org.orrery.cluster.log.GroupId;
 import org.orrery.cluster.log.LogVerifier;
 import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.placement.ChunkPlace;
@@ -73,10 +72,11 @@ public final class NodeVerifier {
   /** Verifies everything; returns how much damage there is. */
   public int verify() {
     step("log", () -> log.verify() + " records");
-    step("catalog", this::verifyCatalog);
+    Watermarks marks = Watermarks.read(files);
+    step("catalog", () -> verifyCatalog(marks));
     for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
       int number = shard;
-      step("shard " + shard, () -> verifyShard(number));
+      step("shard " + shard, () -> verifyShard(number, marks));
     }
     return damaged;
   }
@@ -93,9 +93,9 @@ public final class NodeVerifier {
     }
   }
 
-  private String verifyCatalog() {
+  private String verifyCatalog(Watermarks marks) {
     var meta = new MetaShard(files, LocalNode.MANIFESTS, NodeOptions.SHARDS);
-    log.requireFollows(MetaShard.GROUP, meta.snapshotIndex());
+    log.require(marks.need(MetaShard.GROUP, MetaShard.SNAPSHOT, meta.snapshotIndex()));
     hasCatalog = meta.snapshotIndex() > 0 || log.hasEntries(MetaShard.GROUP);
     isSnapshotCurrent = !log.hasEntriesAfter(MetaShard.GROUP, meta.snapshotIndex());
     meta.places().forEach(place -> places.put(place.info().chunkId(), place));
@@ -119,9 +119,10 @@ public final class NodeVerifier {
         && listed.createdMicros() != stored.createdMicros();
   }
 
-  private String verifyShard(int shard) {
-    log.requireFollows(new GroupId(shard), LocalNode.checkpointOf(files, shard).index());
-    Collection<ChunkState> chunks = Manifest.read(files, LocalNode.manifestOf(shard));
+  private String verifyShard(int shard, Watermarks marks) {
+    log.require(LocalNode.needOf(files, shard, marks));
+    Collection<ChunkState> chunks =
+        Manifest.read(files, LocalNode.manifestOf(shard), marks.editCount(shard));
     if (!hasCatalog && !chunks.isEmpty()) {
       damage.accept("shard %d: the snapshot of the catalog is missing".formatted(shard));
     }

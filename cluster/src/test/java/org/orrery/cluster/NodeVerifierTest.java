@@ -79,6 +79,8 @@ class NodeVerifierTest {
   @Test
   void damageInAnyFileIsReported() throws IOException {
     work();
+    // It holds no data, and a crash may tear it.
+    disk.delete(Watermarks.FILE);
     List<Path> files = new ArrayList<>();
     for (Path name : disk.list(LocalNode.MANIFESTS)) {
       files.add(LocalNode.MANIFESTS.resolve(name));
@@ -100,6 +102,8 @@ class NodeVerifierTest {
   @Test
   void aNodeWithoutAManifestDoesNotStartAndKeepsItsSegments() throws IOException {
     work();
+    disk.delete(Watermarks.FILE);
+    disk.syncDirectory(LocalNode.MANIFESTS);
     for (Path name : disk.list(LocalNode.MANIFESTS)) {
       SimFileStore left = disk.crash(1);
       left.delete(LocalNode.MANIFESTS.resolve(name));

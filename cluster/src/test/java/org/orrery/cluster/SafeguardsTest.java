@@ -31,7 +31,7 @@ class SafeguardsTest {
   };
 
   private static final String[] BAD_RECOVERY = {
-    "lost after change", "found / promised", "but its manifest ends at"
+    "lost after change", "found / promised", "but its manifest ends at", "has lost its end"
   };
 
   private static void assertFails(Mutant mutant, String test, String... reasons) {

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>What a start makes of them is in {@link LogRecovery}. A record damaged after it was durable is
  * reported as {@code XX001} if any record, file or clean close came after its sync; damage to the
- * very last batch before a crash cannot be told from the crash.
+ * very last batch before a crash is told from the crash only by a {@link LogNeed}.
  *
  * <p>After an I/O error the log is failed: every waiting and later append gets {@code 58030}, the
  * failure listener is told once, and only a new instance (which recovers) may use the files.
@@ -100,10 +100,22 @@ public final class LocalLog implements ReplicatedLog {
       Clock clock,
       Scheduler scheduler,
       Consumer<OrreryException> failureListener) {
+    return open(store, directory, List.of(), options, clock, scheduler, failureListener);
+  }
+
+  /** The same of a log that must hold certain entries; {@code XX001} when it does not. */
+  public static LocalLog open(
+      FileStore store,
+      Path directory,
+      List<LogNeed> needs,
+      LocalLogOptions options,
+      Clock clock,
+      Scheduler scheduler,
+      Consumer<OrreryException> failureListener) {
     var pool = new LogFilePool(store, directory, options, scheduler);
     LogRecovery.End end;
     try {
-      end = new LogRecovery(store).run(pool);
+      end = new LogRecovery(store).run(pool, directory, needs);
     } catch (IOException e) {
       throw ioError("could not open the log", e);
     }

@@ -85,13 +85,15 @@ final class LogRecovery {
     return records;
   }
 
-  End run(LogFilePool pool) throws IOException {
+  /** Writes nothing unless the needs are met: a file that is put back must still fit. */
+  End run(LogFilePool pool, Path directory, List<LogNeed> needs) throws IOException {
     List<LogFile> files = pool.load();
+    boolean isNew = files.isEmpty() && !isBeingReplaced(pool);
+    read(files);
+    needs.forEach(need -> need.requireMet(directory, groups.get(need.group()), isNew));
     if (files.isEmpty()) {
-      boolean isNew = !isBeingReplaced(pool);
       return new End(pool.next(0, 0), LogFile.HEADER_BYTES, groups, isNew);
     }
-    read(files);
     makeDurable(files.getLast());
     long lsn = reader.lsn();
     int end = reader.position();

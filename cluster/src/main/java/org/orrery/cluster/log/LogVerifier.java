@@ -15,6 +15,7 @@ public final class LogVerifier {
   private final Path directory;
   private Map<GroupId, LogRecovery.Range> groups = Map.of();
   private boolean isMissing;
+  private boolean isRead;
 
   /** A verifier of the log in {@code directory}. */
   public LogVerifier(FileStore store, Path directory) {
@@ -35,6 +36,7 @@ public final class LogVerifier {
       isMissing = files.isEmpty();
       long records = recovery.read(files);
       groups = recovery.groups();
+      isRead = true;
       return records;
     } catch (IOException e) {
       throw AtomicFiles.error("read", e);
@@ -53,18 +55,13 @@ public final class LogVerifier {
   }
 
   /**
-   * Does nothing when the state of a group as of index {@code from} can go on with what {@link
-   * #verify} has read.
+   * Does nothing when what {@link #verify} has read meets a need, or when it has failed.
    *
    * @throws OrreryException {@code XX001} otherwise
    */
-  public void requireFollows(GroupId id, long from) {
-    LogRecovery.Range range = groups.get(id);
-    if (isMissing && from > 0) {
-      throw LocalLog.missing();
-    }
-    if (range != null) {
-      range.requireFollows(id, from);
+  public void require(LogNeed need) {
+    if (isRead) {
+      need.requireMet(directory, groups.get(need.group()), isMissing);
     }
   }
 }

@@ -36,7 +36,8 @@ public final class MetaShard implements CatalogStore, LogStateMachine {
   /** The meta group. */
   public static final GroupId GROUP = new GroupId(0);
 
-  private static final String SNAPSHOT = "meta.snapshot";
+  /** The name of its file. */
+  public static final String SNAPSHOT = "meta.snapshot";
 
   /** OIDs taken from the log at once; what a stop leaves of them is lost. */
   private static final int OID_BLOCK = 1024;
@@ -91,9 +92,22 @@ public final class MetaShard implements CatalogStore, LogStateMachine {
     isReplayed = true;
   }
 
-  /** The log index up to which the last snapshot covers the log; 0 without one. Not while open. */
+  /**
+   * The log index up to which the last snapshot covers the log; 0 without one. Not during a {@link
+   * #checkpoint}.
+   */
   public long snapshotIndex() {
     return snapshotIndex;
+  }
+
+  /** The index of the last entry that was applied. */
+  public long appliedIndex() {
+    lock.lock();
+    try {
+      return appliedIndex;
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Whether there was neither a snapshot nor an entry of the log. */

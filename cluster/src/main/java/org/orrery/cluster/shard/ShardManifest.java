@@ -33,6 +33,10 @@ public final class ShardManifest implements AutoCloseable {
     return manifest.chunks();
   }
 
+  long editCount() {
+    return manifest.editCount();
+  }
+
   /** Whether a file belongs to a chunk. */
   public boolean names(long chunkId, SegmentFile file) {
     ChunkState state = manifest.chunk(chunkId);

@@ -540,6 +540,26 @@ public final class ShardSealer {
     }
   }
 
+  /** The log index of the shard's durable checkpoint. */
+  public long checkpointIndex() {
+    return purgedIndex;
+  }
+
+  /** The index of the shard's last entry that was applied. */
+  public long appliedIndex() {
+    shard.lock.lock();
+    try {
+      return shard.appliedIndex();
+    } finally {
+      shard.lock.unlock();
+    }
+  }
+
+  /** The count of the manifest's durable edits. */
+  public long editCount() {
+    return manifest.editCount();
+  }
+
   /** Lets the log go up to where nothing needs it. */
   public void purge(ReplicatedLog log) {
     ShardCheckpoint checkpoint = shard.checkpoint();

@@ -99,6 +99,15 @@ public final class AtomicFiles {
         .withHint("Restore the file, or the node from a backup.");
   }
 
+  /** The error of a file that holds less than it once did durably. */
+  public static OrreryException behind(Path file) {
+    return OrreryException.of(
+            SqlState.DATA_CORRUPTED,
+            "file \"%s\" is missing, has lost its end or is an older copy",
+            file.getFileName())
+        .withHint("Restore the file, or the node from a backup.");
+  }
+
   /** The error of a failed file operation. */
   public static OrreryException error(String action, IOException cause) {
     return DiskErrors.error("could not " + action + " file of the data directory", cause);

@@ -31,6 +31,10 @@ import org.orrery.data.ByteSink;
  * last append, any of its sectors, is cut off; a bad record with a good append behind it is
  * corruption. So that this also tells damage to the last append, a drop of chunk 0, which there
  * never is, is written behind it once it is durable; the next append takes its place.
+ *
+ * <p>A file that has lost its end, or an older copy, is told by its {@link #editCount}. The second
+ * record drops the chunk minus N, which there never is either, and each later edit adds one to N.
+ * Earlier builds pass over that record and do not write it; their files are written anew.
  */
 public final class Manifest implements AutoCloseable {
 
@@ -60,6 +64,7 @@ public final class Manifest implements AutoCloseable {
   private @Nullable StoredFile file;
   private long length;
   private long rewriteAt = REWRITE_BYTES_MIN;
+  private long editCount;
 
   /** Whether the file may end in the middle of a record, and has to be written anew. */
   private boolean isTorn;
@@ -78,9 +83,18 @@ public final class Manifest implements AutoCloseable {
    *     version that this build does not read
    */
   public static Manifest open(FileStore files, Path path) {
+    return open(files, path, 0);
+  }
+
+  /**
+   * Opens a manifest that had an {@link #editCount} before.
+   *
+   * @throws OrreryException also {@code XX001} when it has less or is missing; nothing is changed
+   */
+  public static Manifest open(FileStore files, Path path, long editCountMin) {
     var manifest = new Manifest(files, path);
     try {
-      byte[] content = manifest.load();
+      byte[] content = manifest.load(editCountMin);
       if (content == null) {
         manifest.rewrite();
       }
@@ -104,9 +118,14 @@ public final class Manifest implements AutoCloseable {
    * @throws OrreryException {@code XX001} when it is damaged
    */
   public static Collection<ChunkState> read(FileStore files, Path path) {
+    return read(files, path, 0);
+  }
+
+  /** The same of a manifest that had an {@link #editCount} before. */
+  public static Collection<ChunkState> read(FileStore files, Path path, long editCountMin) {
     var manifest = new Manifest(files, path);
     try {
-      manifest.load();
+      manifest.load(editCountMin);
     } catch (IOException e) {
       throw AtomicFiles.error("read", e);
     }
@@ -114,7 +133,15 @@ public final class Manifest implements AutoCloseable {
   }
 
   /** Reads the file; null when it has to be written anew. */
-  private byte @Nullable [] load() throws IOException {
+  private byte @Nullable [] load(long editCountMin) throws IOException {
+    byte[] content = replay(editCountMin);
+    if (editCount < editCountMin) {
+      throw AtomicFiles.behind(path);
+    }
+    return content;
+  }
+
+  private byte @Nullable [] replay(long editCountMin) throws IOException {
     byte[] content;
     try (StoredFile stored = files.open(path, FileStore.Mode.READ)) {
       ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(stored.length()));
@@ -135,6 +162,8 @@ public final class Manifest implements AutoCloseable {
           "manifest has format version %d, this build reads version %d", version, VERSION);
     }
     int lastPlace = 0;
+    int second = at;
+    boolean isCounted = false;
     while (at < content.length) {
       int next = endOfRecord(content, at);
       if (next < 0) {
@@ -149,11 +178,16 @@ public final class Manifest implements AutoCloseable {
       lastPlace = place;
       int payload = ByteBuffer.wrap(content).getInt(at + 4);
       ByteBuffer record = ByteBuffer.wrap(content, at + HEADER_BYTES, payload);
-      apply(decode(record, schemas, version));
+      ManifestEdit edit = decode(record, schemas, version);
+      if (at == second) {
+        isCounted = edit.chunkId() < 0;
+        editCount = isCounted ? -edit.chunkId() : editCountMin;
+      }
+      apply(edit);
       at = next;
     }
     length = at;
-    return version == VERSION ? content : null;
+    return version == VERSION && isCounted ? content : null;
   }
 
   private static int versionOf(byte[] content) {
@@ -227,6 +261,9 @@ public final class Manifest implements AutoCloseable {
   }
 
   private void apply(ManifestEdit edit) {
+    if (edit.chunkId() > 0) {
+      editCount++;
+    }
     switch (edit) {
       case ManifestEdit.PutChunk put -> chunks.put(put.chunkId(), put.state());
       case ManifestEdit.DropChunk drop -> chunks.remove(drop.chunkId());
@@ -269,6 +306,11 @@ public final class Manifest implements AutoCloseable {
   /** The chunks, by id. */
   public Collection<ChunkState> chunks() {
     return List.copyOf(chunks.values());
+  }
+
+  /** A number that is never 0, grows with each durable edit and never falls. */
+  public long editCount() {
+    return editCount;
   }
 
   /** A chunk; null when it has nothing durable. */
@@ -395,6 +437,8 @@ public final class Manifest implements AutoCloseable {
     sink.writeByte(FORMAT);
     sink.writeInt(VERSION);
     end(start, sink);
+    long countBefore = Math.max(1, editCount);
+    encode(new ManifestEdit.DropChunk(-countBefore), 0, sink);
     for (ChunkState state : chunks.values()) {
       encode(new ManifestEdit.PutChunk(state), 0, sink);
     }
@@ -402,6 +446,7 @@ public final class Manifest implements AutoCloseable {
     AtomicFiles.replace(files, path, ByteBuffer.wrap(sink.array(), 0, sink.length()));
     Path parent = path.getParent();
     AtomicFiles.syncDirectory(files, parent == null ? Path.of("") : parent);
+    editCount = countBefore + chunks.size();
     length = sink.length();
     rewriteAt = Math.max(REWRITE_BYTES_MIN, 4 * length);
   }
