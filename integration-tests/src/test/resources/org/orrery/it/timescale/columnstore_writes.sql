@@ -131,3 +131,17 @@ SELECT name, count(*), sum(value) FROM m GROUP BY name ORDER BY name;
 --> (name text, count int8, sum numeric)
 --> d1 | 840 | 1260263
 --> d2 | 841 | 1260270
+
+-- Many new keys are looked for in a block of texts, and a few of them in a block that has only NULLs.
+CREATE TABLE untagged (time timestamptz NOT NULL, tag text, site int, UNIQUE (time, tag));
+SELECT created FROM create_hypertable('untagged', by_range('time'));
+--> (created bool)
+--> t
+ALTER TABLE untagged SET (timescaledb.compress, timescaledb.compress_segmentby = 'site');
+INSERT INTO untagged SELECT timestamptz '2024-01-01' + i % 1024 * interval '1 s', CASE WHEN i < 1024 THEN 'tag ' || i % 2 END, i / 1024 FROM generate_series(0, 1033) i;
+--> 1034 rows
+SELECT count(compress_chunk(c)) FROM show_chunks('untagged') c;
+--> (count int8)
+--> 1
+INSERT INTO untagged SELECT timestamptz '2024-01-01' + i * interval '1 s', 'tag 1', 2 FROM generate_series(0, 99) i ON CONFLICT DO NOTHING;
+--> 50 rows

@@ -385,6 +385,7 @@ final class SegmentKeys implements AutoCloseable {
     int at = from;
     while (at < count
         && (lengths[at] != length
+            || values.isNull(at)
             || !Arrays.equals(
                 values.data(),
                 values.offsets()[at],
