@@ -77,7 +77,7 @@ public final class AggregateCalls {
 
   /** An argument of an aggregate that is computed only for the rows that its FILTER admits. */
   public static RexNode guarded(Analysis analysis, RexNode argument, @Nullable RexNode filter) {
-    return filter == null || !Failures.mayFail(argument)
+    return filter == null || !(Failures.mayFail(argument) || Volatility.isVolatile(argument))
         ? argument
         : whenTrue(analysis, argument, filter);
   }

@@ -370,13 +370,14 @@ final class GroupBinder {
   }
 
   /**
-   * The column of an expression. Aggregates share no volatile one from before {@code first}, and
-   * none that gets a sort key in the place of its value: they read a relabelled copy.
+   * The column of an expression. Aggregates share no volatile one from before {@code first} but a
+   * key, and none that gets a sort key in the place of its value: they read a relabelled copy.
    */
   private int column(RexNode expression, Map<RexNode, Integer> columns, int first) {
     RexNode own = expression;
     while (columns.getOrDefault(own, first) < first
-        && (Volatility.isVolatile(own) || sortKeys.containsKey(columns.get(own)))) {
+        && ((!keys.contains(own) && Volatility.isVolatile(own))
+            || sortKeys.containsKey(columns.get(own)))) {
       own = analysis.relabel(own, PgRelType.typeOf(own.getType()));
     }
     return columns.computeIfAbsent(own, _ -> columns.size());
