@@ -496,7 +496,7 @@ public final class WriteTarget {
         !deletes && keyColumns.stream().noneMatch(replaced::contains),
         WatchedKeys.of(analysis.catalog, table, kind, written),
         Tracking.of(analysis.catalog, table, written),
-        triggered(),
+        triggered(replaced),
         isTree
             ? new TreeTargets(analysis, table, changed, deciding).write(kind, inserts, deletes)
             : null,
@@ -548,13 +548,13 @@ public final class WriteTarget {
   }
 
   /** What triggers depend on; null for a table without. */
-  private TableTarget.@Nullable Triggered triggered() {
+  private TableTarget.@Nullable Triggered triggered(Set<Integer> replaced) {
     if (TableTree.triggers(analysis.catalog, table.oid()).isEmpty()) {
       return null;
     }
     return new TableTarget.Triggered(
         table.oid(),
-        changed.stream().map(index -> columns().get(index).number()).collect(Collectors.toSet()),
+        replaced.stream().map(index -> columns().get(index).number()).collect(Collectors.toSet()),
         merged,
         isWrittenByTriggers(),
         isPart || relation instanceof ChunkRelation);
