@@ -217,8 +217,16 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return memory;
   }
 
-  /** Value of a parameter, from 0. */
+  /**
+   * Value of a parameter, from 0.
+   *
+   * @throws OrreryException {@code 42P02} if the statement was given none
+   */
   public @Nullable Object parameter(int index) {
+    if (index >= parameters.length) {
+      throw OrreryException.of(
+          SqlState.UNDEFINED_PARAMETER, "there is no parameter $%d", index + 1);
+    }
     return parameters[index] instanceof ExpandedArray array ? array.toBytes() : parameters[index];
   }
 

@@ -176,8 +176,11 @@ final class CursorCommands {
   }
 
   private static Expression typed(Expression argument, SqlType wanted) {
+    // A cast to a domain would cut the text to its length; an interval's says how to read it.
+    boolean isCut =
+        wanted.variety() == SqlType.Variety.DOMAIN && wanted.base() != BuiltinTypes.INTERVAL;
     // By its OID, since the search path need not lead to it.
-    String name = OidNames.of(wanted.oid());
+    String name = OidNames.of((isCut ? wanted.base() : wanted).oid());
     TypeName type = TypeName.system(name, argument.position());
     return new Expression.TypeCast(argument, type, argument.position());
   }

@@ -417,7 +417,7 @@ public final class Coercion {
       case Path.Elements(SqlType from, SqlType to) -> {
         var element =
             new Bound.Value(new RexInputRef(0, analysis.relType(from)), from, -1, value.position());
-        RexNode converted = typed(element, to, -1, context).rex();
+        RexNode converted = typed(element, to, typmod, context).rex();
         yield new Bound.Value(
             analysis.form(new PgForm.ArrayCast(converted), target, List.of(value.rex())),
             target,

@@ -112,11 +112,15 @@ public final class ArrayBinder {
   }
 
   private RexNode cast(Bound element, SqlType type, int typmod, int position) {
-    // An interval's modifier says how to read a text; others are applied to the whole array.
-    int readTypmod = type == BuiltinTypes.INTERVAL ? typmod : -1;
+    // An interval's modifier says how to read a text, and a bit string's which bits of a number to
+    // take. Others are applied to the whole array.
+    boolean isNeeded =
+        type == BuiltinTypes.INTERVAL
+            || type == BuiltinTypes.BIT
+            || type.element() == BuiltinTypes.BIT;
     return analysis
         .coercion
-        .convertOrFail(element, type, readTypmod, Context.EXPLICIT, position)
+        .convertOrFail(element, type, isNeeded ? typmod : -1, Context.EXPLICIT, position)
         .rex();
   }
 

@@ -222,11 +222,16 @@ public final class ExplicitExpressions {
             && array.elements().stream()
                 .map(types::of)
                 .anyMatch(own -> own != null && own.isArray());
+    // The cast around the array says how many bits of a number are taken.
+    boolean isOfBits = element == BuiltinTypes.BIT && typmod >= 0;
     for (Expression each : array.elements()) {
-      elements.add(
-          each instanceof Expression.ArrayConstructor inner
-              ? array(inner, type, typmod)
-              : as(each, isNested ? type : element, typmod));
+      if (each instanceof Expression.ArrayConstructor inner) {
+        elements.add(array(inner, type, typmod));
+      } else if (isOfBits && types.of(each) != BuiltinTypes.UNKNOWN) {
+        elements.add(each);
+      } else {
+        elements.add(as(each, isNested ? type : element, typmod));
+      }
     }
     Expression made = done(new Expression.ArrayConstructor(elements, array.position()));
     return elements.isEmpty() ? done(constants.cast(made, type)) : made;
@@ -259,7 +264,7 @@ public final class ExplicitExpressions {
               && operand instanceof Expression.ColumnRef row
               && (row.star() || names.isWholeRow(row))
           ? new Expression.TypeCast(operand, name, cast.position())
-          : of(operand);
+          : of(names.asMeant(operand));
     }
     if (!hasModifier && (own.isUnknown() || own instanceof Bound.Row) && type != own.type()) {
       return as(operand, type);

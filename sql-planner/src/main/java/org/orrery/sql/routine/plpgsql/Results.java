@@ -2,7 +2,6 @@ package org.orrery.sql.routine.plpgsql;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -217,16 +216,11 @@ final class Results {
     }
     ValueConversions conversions = Routines.of(frame.session()).conversions();
     Row shape = frame.call().result().shape();
-    // A column may lack a field's modifier, or have the type that its domain is over.
-    boolean isLimited =
-        IntStream.range(0, shape.types().size())
-            .anyMatch(i -> shape.typmod(i) >= 0 || conversions.declared(shape, i).isConstrained());
     RowStore.Reader reader = result.rows().reader();
     for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
-      rows.append(
-          isLimited
-              ? conversions.fitted(batch, Objects.requireNonNull(result.columns()), shape)
-              : batch);
+      // A column may lack a field's modifier or domain, or be the text that a record has for an
+      // enum.
+      rows.append(conversions.fitted(batch, Objects.requireNonNull(result.columns()), shape));
     }
     frame.rowCount = result.rowCount();
     frame.setFound(result.rowCount() > 0);
