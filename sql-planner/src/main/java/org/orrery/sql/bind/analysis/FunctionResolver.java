@@ -56,7 +56,7 @@ public final class FunctionResolver {
       var given = new SqlType[count];
       for (int i = 0; i < arguments.size(); i++) {
         if (arguments.get(i) != DEFAULT) {
-          given[arguments.get(i)] = types.get(i);
+          given[arguments.get(i)] = types.get(i).base();
         }
       }
       return List.of(given);

@@ -158,7 +158,8 @@ public final class OperatorResolver {
     var possible = new ArrayList<OperatorDef>();
     for (OperatorDef operator : named) {
       if ((operator.left() == null) == (left == null)
-          && analysis.coercion.isPossible(arguments, types(operator), Context.IMPLICIT)) {
+          && analysis.coercion.isPossible(
+              bases(arguments), bases(types(operator)), Context.IMPLICIT)) {
         possible.add(operator);
       }
     }
@@ -193,6 +194,10 @@ public final class OperatorResolver {
           .at(position);
     }
     return best;
+  }
+
+  private static List<SqlType> bases(List<SqlType> types) {
+    return types.stream().map(SqlType::base).toList();
   }
 
   private boolean isCreated(OperatorDef operator) {
@@ -256,24 +261,27 @@ public final class OperatorResolver {
    * types.
    */
   public Match select(OperatorName name, @Nullable Bound left, Bound right, int position) {
-    SqlType leftDomain = left == null ? null : left.declared();
+    return select(name, left == null ? null : left.declared(), right.declared(), position);
+  }
+
+  /** The same for the types that the values are declared with. */
+  public Match select(OperatorName name, @Nullable SqlType left, SqlType right, int position) {
     // An operand without a type is first taken for one of the other operand's type.
-    SqlType exactLeft = left != null && left.isUnknown() ? right.declared() : leftDomain;
-    SqlType exactRight = leftDomain != null && right.isUnknown() ? leftDomain : right.declared();
+    SqlType exactLeft = left == BuiltinTypes.UNKNOWN ? right : left;
+    SqlType exactRight = left != null && right == BuiltinTypes.UNKNOWN ? left : right;
     boolean isOwn =
         ((exactLeft != null && exactLeft.isConstrained()) || exactRight.isConstrained())
-            && defined(name.symbol()).stream()
+            && !defined(name.symbol()).isEmpty()
+            && named(name, position).stream()
                 .anyMatch(each -> each.left() == exactLeft && each.right() == exactRight);
     if (isOwn) {
       return resolve(name, exactLeft, exactRight, position);
     }
     try {
-      return resolve(name, left == null ? null : left.type(), right.type(), position);
+      return resolve(name, left == null ? null : left.base(), right.base(), position);
     } catch (OrreryException e) {
       // The message names the domains.
-      throw e.state() == SqlState.UNDEFINED_FUNCTION
-          ? undefined(name, leftDomain, right.declared(), position)
-          : e;
+      throw e.state() == SqlState.UNDEFINED_FUNCTION ? undefined(name, left, right, position) : e;
     }
   }
 

@@ -313,7 +313,7 @@ public final class StoredNames implements NamesInQuery {
   public @Nullable SqlType columnType(SelectStatement query, int index, int width) {
     SqlType type =
         query.body() instanceof QueryBody.Select select && select.targets().size() == width
-            ? types.of(select.targets().get(index).expression())
+            ? types.declared(select.targets().get(index).expression())
             : null;
     return type == BuiltinTypes.UNKNOWN ? BuiltinTypes.TEXT : type;
   }
@@ -515,6 +515,11 @@ public final class StoredNames implements NamesInQuery {
     } else if (operator != null && written instanceof Expression.QuantifiedSubquery test) {
       return new Expression.QuantifiedSubquery(
           test.left(), name(operator, test.operator()), test.all(), test.query(), test.position());
+    } else if (operator != null && written instanceof Expression.InSubquery in) {
+      var test =
+          new Expression.QuantifiedSubquery(
+              in.operand(), StoredFunction.name(operator), false, in.query(), in.position());
+      return in.negated() ? new Expression.Not(test, in.position()) : test;
     }
     return written;
   }

@@ -3,6 +3,7 @@ package org.orrery.sql.bind.expression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
@@ -435,10 +436,11 @@ final class ComparisonBinder {
           .at(quantified.position());
     }
     OperatorResolver.Match match =
-        binder.operators.resolve(
+        binder.operators.select(
             quantified.operator(),
-            left.type(),
-            element == null ? BuiltinTypes.UNKNOWN : element.base(),
+            left.declared(),
+            Objects.requireNonNullElse(
+                array.declared().underlying().element(), BuiltinTypes.UNKNOWN),
             quantified.position());
     if (match.result() != BuiltinTypes.BOOL) {
       throw OrreryException.of(

@@ -12,7 +12,6 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.analysis.AggregateCalls;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
@@ -442,10 +441,8 @@ public final class ExpressionBinder {
 
   private void note(Expression.OperatorCall call, @Nullable Bound left, Bound right) {
     if (analysis.storedNames != null) {
-      SqlType leftType = left == null ? null : left.type();
       analysis.storedNames.note(
-          call,
-          operators.resolve(call.operator(), leftType, right.type(), call.position()).operator());
+          call, operators.select(call.operator(), left, right, call.position()).operator());
     }
   }
 

@@ -39,7 +39,6 @@ import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.bind.analysis.StoredNames;
 import org.orrery.sql.bind.analysis.Target;
 import org.orrery.sql.bind.analysis.Volatility;
-import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
@@ -227,6 +226,7 @@ public final class SubqueryBinder {
     Bound operand = binder.bind(in.operand());
     BoundQuery query = query(in.query(), in.position());
     RexNode rex = compared(operand, OperatorName.of("="), false, query, in.position());
+    note(in, operand, OperatorName.of("="), query);
     int position = ExpressionBinder.leftmost(in.position(), operand);
     return ExpressionBinder.bool(
         in.negated() ? analysis.logic(SqlStdOperatorTable.NOT, List.of(rex)) : rex, position);
@@ -237,22 +237,21 @@ public final class SubqueryBinder {
     BoundQuery query = query(quantified.query(), quantified.position());
     RexNode rex =
         compared(operand, quantified.operator(), quantified.all(), query, quantified.position());
+    note(quantified, operand, quantified.operator(), query);
+    return ExpressionBinder.bool(rex, ExpressionBinder.leftmost(quantified.position(), operand));
+  }
+
+  /** Notes the operator of a comparison with a subquery, if a stored text must name it. */
+  private void note(Expression test, Bound operand, OperatorName name, BoundQuery query) {
     if (analysis.storedNames != null && !(operand instanceof Bound.Row)) {
+      Bound column = query.columns().getFirst().value();
       OperatorDef operator =
-          binder
-              .operators
-              .resolve(
-                  quantified.operator(),
-                  operand.type(),
-                  query.columns().getFirst().value().type(),
-                  quantified.position())
-              .operator();
+          binder.operators.select(name, operand, column, test.position()).operator();
       // An extension's equality stays IN: it comes with its type, which the text names.
       if (operator.name().equals("=") ? operator.isUsers() : StoredNames.isDroppable(operator)) {
-        analysis.storedNames.note(quantified, operator);
+        analysis.storedNames.note(test, operator);
       }
     }
-    return ExpressionBinder.bool(rex, ExpressionBinder.leftmost(quantified.position(), operand));
   }
 
   private RexNode compared(
@@ -262,6 +261,7 @@ public final class SubqueryBinder {
     checkWidth(left.size(), count, position);
     var operands = new ArrayList<RexNode>();
     var columns = new ArrayList<RexNode>();
+    var matches = new ArrayList<OperatorResolver.Match>();
     boolean isConverted = false;
     boolean isByKey = operator.symbol().equals(isAll ? "<>" : "=");
     boolean isEquality = operator.symbol().equals("=") || operator.symbol().equals("<>");
@@ -270,8 +270,9 @@ public final class SubqueryBinder {
       Target column = query.columns().get(i);
       SqlType columnType = column.value().type();
       OperatorResolver.Match match =
-          binder.operators.resolve(operator, left.get(i).type(), columnType, position);
+          binder.operators.select(operator, left.get(i), column.value(), position);
       requireBoolean(match, position);
+      matches.add(match);
       // The rules take a symbol for the built-in operator, and turn it into its negator.
       isKnown &= !match.operator().isUsers() && !HashKeys.isGeometric(match.right());
       // Rows of one type keep it: it says how their fields are ordered.
@@ -315,7 +316,7 @@ public final class SubqueryBinder {
       return isAll ? analysis.logic(SqlStdOperatorTable.NOT, List.of(isIn)) : isIn;
     }
     return count > 1 || !isKnown
-        ? byConditions(rel, operands, operator, isAll, position)
+        ? byConditions(rel, operands, matches, operator, isAll, position)
         : quantified(rel, operands, operator, isAll);
   }
 
@@ -359,19 +360,27 @@ public final class SubqueryBinder {
    * TRUE. All by the query as a condition on the row.
    */
   private RexNode byConditions(
-      RelNode rel, List<RexNode> operands, OperatorName operator, boolean isAll, int position) {
+      RelNode rel,
+      List<RexNode> operands,
+      List<OperatorResolver.Match> matches,
+      OperatorName operator,
+      boolean isAll,
+      int position) {
     var left = new ArrayList<Bound>();
     var right = new ArrayList<Bound>();
     for (int i = 0; i < operands.size(); i++) {
       if (Placeholder.findWindowIn(operands.get(i)) != null) {
-        return byArray(rel, operands, operator, isAll, position);
+        return byArray(rel, operands, matches.getFirst().operator(), isAll, position);
       }
       RexNode operand = operands.get(i);
       left.add(
           Bound.Value.of(
-              RecordKeys.shaped(
-                  analysis, fromInside(operand), Composites.shape(operand, analysis.collations))));
-      right.add(Bound.Value.of(analysis.rex.makeInputRef(rel, i)));
+                  RecordKeys.shaped(
+                      analysis,
+                      fromInside(operand),
+                      Composites.shape(operand, analysis.collations)))
+              .as(matches.get(i).left()));
+      right.add(Bound.Value.of(analysis.rex.makeInputRef(rel, i)).as(matches.get(i).right()));
     }
     RexNode holds =
         left.size() == 1
@@ -415,22 +424,19 @@ public final class SubqueryBinder {
 
   /** The comparison with an array of the query's values, for a window function's result. */
   private RexNode byArray(
-      RelNode rel, List<RexNode> operands, OperatorName operator, boolean isAll, int position) {
+      RelNode rel, List<RexNode> operands, OperatorDef operator, boolean isAll, int position) {
     SqlType element = PgRelType.typeOf(rel.getRowType().getFieldList().getFirst().getType());
     if (operands.size() > 1 || element.isArray()) {
       throw OrreryException.notSupported(
               "comparing a row of window functions with a subquery's rows by %s is not supported",
-              operator.symbol())
+              operator.name())
           .at(position);
     }
-    SqlType type = PgRelType.typeOf(operands.getFirst().getType());
-    FunctionDef function =
-        binder.operators.resolve(operator, type, element, position).operator().function();
     RexNode array =
         RexSubQuery.array(rel)
             .clone(analysis.relType(Polymorphism.arrayOf(element, position)), ImmutableList.of());
     return analysis.form(
-        new PgForm.Quantified(function, isAll),
+        new PgForm.Quantified(operator.function(), isAll),
         BuiltinTypes.BOOL,
         List.of(operands.getFirst(), array));
   }

@@ -380,7 +380,8 @@ final class JoinBinder {
         RecordKeys.shaped(analysis, column.rex(), column.fields()),
         column.type(),
         column.typmod(),
-        OrreryException.NO_POSITION);
+        OrreryException.NO_POSITION,
+        column.declared());
   }
 
   private static void rest(List<Column> from, List<String> names, List<Column> columns) {

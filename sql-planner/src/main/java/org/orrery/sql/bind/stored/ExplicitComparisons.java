@@ -68,15 +68,15 @@ final class ExplicitComparisons {
 
   private OperatorResolver.@Nullable Match match(
       OperatorName name, @Nullable Expression left, @Nullable SqlType right) {
-    SqlType leftType = left == null ? null : types.of(left);
+    SqlType leftType = left == null ? null : types.declared(left);
     return right == null || (left != null && leftType == null)
         ? null
-        : operators.resolve(name, leftType, right, OrreryException.NO_POSITION);
+        : operators.select(name, leftType, right, OrreryException.NO_POSITION);
   }
 
   private Expression.OperatorCall call(
       OperatorName name, @Nullable Expression left, Expression right) {
-    OperatorResolver.Match match = match(name, left, types.of(right));
+    OperatorResolver.Match match = match(name, left, types.declared(right));
     if (match != null && left != null && keepsDomain(match, left, right)) {
       return new Expression.OperatorCall(
           names.name(match.operator(), name), left, right, right.position());
