@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemFileStore;
 import org.orrery.base.seam.system.SystemMachineFiles;
@@ -59,18 +60,22 @@ public final class TestEngine implements AutoCloseable {
 
   /** Starts on a directory. */
   public TestEngine(Path directory, ClusterAccess cluster) throws IOException {
-    this(directory, cluster, planner -> planner);
+    this(SystemFileStore.at(directory), cluster, planner -> planner);
+  }
+
+  /** Starts on some files. */
+  static TestEngine on(FileStore files) throws IOException {
+    return new TestEngine(files, new NoCluster(), planner -> planner);
   }
 
   /** Starts on a directory, with something in front of the planner. */
   static TestEngine around(Path directory, UnaryOperator<StatementPlanner> planner)
       throws IOException {
-    return new TestEngine(directory, new NoCluster(), planner);
+    return new TestEngine(SystemFileStore.at(directory), new NoCluster(), planner);
   }
 
-  private TestEngine(Path directory, ClusterAccess cluster, UnaryOperator<StatementPlanner> planner)
+  private TestEngine(FileStore files, ClusterAccess cluster, UnaryOperator<StatementPlanner> planner)
       throws IOException {
-    var files = SystemFileStore.at(directory);
     var clock = new SystemClock();
     storage = LocalNode.open(files, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {});
     var contributions = new ArrayList<>(CatalogFunctions.all());
