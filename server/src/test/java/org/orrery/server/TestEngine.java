@@ -74,7 +74,8 @@ public final class TestEngine implements AutoCloseable {
     return new TestEngine(SystemFileStore.at(directory), new NoCluster(), planner);
   }
 
-  private TestEngine(FileStore files, ClusterAccess cluster, UnaryOperator<StatementPlanner> planner)
+  private TestEngine(
+      FileStore files, ClusterAccess cluster, UnaryOperator<StatementPlanner> planner)
       throws IOException {
     var clock = new SystemClock();
     storage = LocalNode.open(files, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {});
