@@ -95,10 +95,9 @@ public final class DecodeCursor {
     return at;
   }
 
-  /** Skips {@code count} bytes. */
+  /** Skips {@code count} bytes and reads none: what follows may be skipped too. */
   public void skip(long count) {
     take(count);
-    goOn();
   }
 
   public int getByte() {

@@ -42,7 +42,7 @@ public final class SegmentReader implements AutoCloseable {
   private final boolean[] isStringKey;
   private final DecodedBlocks.OfFile decoded = new DecodedBlocks.OfFile();
 
-  /** The long blocks that were found sound, by {@link #numberOf}. */
+  /** The long blocks that were found sound, by {@link #numberOf}. Their checksums stay true. */
   private final Map<Long, LongBlock> longBlocks = new ConcurrentHashMap<>();
 
   /** Is replaced to void what decoders have read ahead, which a repair does not reach. */
@@ -371,7 +371,6 @@ public final class SegmentReader implements AutoCloseable {
     decoded.forget();
     source.forgetPages();
     edition = new Object();
-    longBlocks.clear();
   }
 
   /** Forgets all bytes of the file, which was repaired. */

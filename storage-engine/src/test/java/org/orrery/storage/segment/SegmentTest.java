@@ -532,6 +532,29 @@ class SegmentTest {
     }
   }
 
+  @Test
+  void oneLongStringIsReadWithoutTheOthersOfItsBlock() {
+    Vector[] vectors = rows(200);
+    for (int row = 0; row < 200; row++) {
+      var value = new byte[10_000];
+      random.nextBytes(value);
+      ByteBuffer.wrap(value).putInt(row);
+      ((BytesVector) vectors[0]).setBytes(row, value, 0, value.length);
+    }
+    write(vectors, 200);
+    try (SegmentReader reader = SegmentReader.open(files, PATH)) {
+      var target = new BytesVector(1024);
+      reader.decode(0, 0, target, decoder);
+      reader.distrust();
+      long before = files.readBytes();
+
+      reader.decode(0, 0, new RowSelection(new int[] {100}, 1), target, decoder);
+
+      assertThat(target.get(100)).isEqualTo(vectors[0].get(100));
+      assertThat(files.readBytes() - before).isLessThan(30_000);
+    }
+  }
+
   /** Flips a bit, also for those who have the file open. */
   private void flipInPlace(long offset) throws IOException {
     try (StoredFile file = files.open(PATH, FileStore.Mode.WRITE)) {
