@@ -38,9 +38,7 @@ final class SegmentIndexVerifier {
     new SegmentVerifier(index).verify();
     TermKind terms = TermKind.of(columnIds);
     check(
-        index.meta().segmentId().equals(SegmentIndex.idOf(file))
-            && (terms != null || index.rowCount() == segment.rowCount()),
-        "index of another segment");
+        SegmentIndex.isOf(index, file, columnIds), "index of another segment or of other columns");
     if (terms != null) {
       verifyTerms(index, segment, columnIds.getFirst(), terms);
       return;

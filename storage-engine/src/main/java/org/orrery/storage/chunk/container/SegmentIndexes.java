@@ -209,11 +209,10 @@ public final class SegmentIndexes {
   }
 
   private SegmentIndex opened(List<Integer> columnIds, Path path) {
-    boolean hasAllRows = TermKind.of(columnIds) == null;
     return SegmentIndex.of(
         SegmentHandle.open(files.files(), path, files.decoders()),
         segment,
-        hasAllRows,
+        columnIds,
         files.decoders());
   }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -21,6 +22,7 @@ import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockDecoder;
 import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.DecoderPool;
+import org.orrery.storage.segment.SegmentColumn;
 import org.orrery.storage.segment.SegmentFormat;
 import org.orrery.storage.segment.SegmentHandle;
 import org.orrery.storage.segment.SegmentReader;
@@ -57,20 +59,29 @@ public final class SegmentIndex {
    * Wraps an open file.
    *
    * @param segment what it must be about
-   * @param hasAllRows whether each row of the segment is in it, once
+   * @param columnIds what it must be by
    * @throws OrreryException {@code XX001} when it is about something else
    */
   public static SegmentIndex of(
-      SegmentHandle handle, SegmentFile segment, boolean hasAllRows, DecoderPool decoders) {
+      SegmentHandle handle, SegmentFile segment, List<Integer> columnIds, DecoderPool decoders) {
     SegmentReader reader = handle.reader();
-    if (!reader.meta().segmentId().equals(idOf(segment))
-        || (hasAllRows && reader.rowCount() != segment.rowCount())
-        || reader.columnIndex(ORDINAL) < 0) {
+    if (!isOf(reader, segment, columnIds)) {
       handle.release();
       throw OrreryException.of(
           SqlState.DATA_CORRUPTED, "index of segment %s is of another", segment.fileName());
     }
     return new SegmentIndex(handle, decoders);
+  }
+
+  /** Whether a file is a segment's index by some columns. One by terms does not name its column. */
+  public static boolean isOf(SegmentReader file, SegmentFile segment, List<Integer> columnIds) {
+    if (!file.meta().segmentId().equals(idOf(segment)) || file.columnIndex(ORDINAL) < 0) {
+      return false;
+    }
+    Stream<Integer> keys =
+        file.columns().stream().map(SegmentColumn::columnId).filter(id -> id != ORDINAL);
+    return TermKind.of(columnIds) != null
+        || (keys.toList().equals(columnIds) && file.rowCount() == segment.rowCount());
   }
 
   /** Whether an earlier version wrote the file, and its order cannot be trusted. */

@@ -160,7 +160,8 @@ class SegmentIndexTest {
 
     var decoders = new DecoderPool(new DecodedBlocks());
     var index =
-        SegmentIndex.of(SegmentHandle.open(store, index(), decoders), segment, true, decoders);
+        SegmentIndex.of(
+            SegmentHandle.open(store, index(), decoders), segment, List.of(2), decoders);
 
     try (var opened = requireNonNull(index.open(_ -> {}))) {
       assertThat(opened.runs(List.of(Tables.CPU.columns().get(1)))).containsExactly(0, 3, 4);
@@ -257,6 +258,19 @@ class SegmentIndexTest {
     verifier.verify(state);
 
     assertThat(damage).hasSize(1).first().asString().contains("42-1.3_1.oidx");
+  }
+
+  @Test
+  void aSoundIndexByOtherColumnsIsNotUsed() throws IOException {
+    fill();
+    shard.seal(10);
+    store.rename(ShardDouble.SEGMENTS.resolve("42-1.1.oidx"), index());
+
+    var again = new ShardDouble(store, shard.log);
+
+    assertThat(Tables.rows(again.chunk, NOW, one(4321)))
+        .contains(new Row(4321, "tag1", value(4321)));
+    assertThat(store.list(ShardDouble.SEGMENTS)).doesNotContain(index().getFileName());
   }
 
   @Test
