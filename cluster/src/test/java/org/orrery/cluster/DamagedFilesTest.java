@@ -63,8 +63,15 @@ class DamagedFilesTest {
   }
 
   private static String rows(LocalNode node) {
-    List<String> rows =
-        TestTables.rows(node.tables(), SERIES).stream().map(Object::toString).sorted().toList();
+    List<String> rows = new ArrayList<>();
+    try (Transaction reading = node.tables().begin(Transaction.Isolation.READ_COMMITTED)) {
+      TestTables.forEach(
+          node.tables(),
+          SERIES,
+          reading.snapshot(),
+          (name, row) -> rows.add(name.chunkId() + ":" + row));
+    }
+    rows.sort(null);
     return rows.size() + " rows, " + rows.hashCode();
   }
 
@@ -143,11 +150,13 @@ class DamagedFilesTest {
 
     for (Path file : files.keySet().stream().sorted().toList()) {
       byte[] content = disk.content(file);
-      Path other = former.put(ending(file), file);
+      // Segments of different lengths are told apart by that alone.
+      boolean isOfSegment = file.startsWith("segments");
+      Path other = former.put(ending(file) + (isOfSegment ? content.length : ""), file);
       if (other != null) {
         tryWith("swapped", Map.of(file, disk.content(other), other, content));
       }
-      if (file.startsWith("segments") && other != null) {
+      if (isOfSegment && former.put(ending(file), file) != null) {
         continue;
       }
       int end = content.length;
