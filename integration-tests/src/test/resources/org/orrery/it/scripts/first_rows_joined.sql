@@ -70,3 +70,47 @@ select outcome('select code::int from sale s join clerk c on c.id = clerk where 
 select outcome('select code::int from sale s join clerk c on c.id = clerk where shop = g order by code::int desc limit 1');
 --> (outcome text)
 --> 60 e2ac522d
+-- Pages of one key's rows in partitions.
+select s.id, rank from part s join clerk c on c.id = clerk where shop = 7 order by s.id desc limit 3 offset 2;
+--> (id int4, rank int4)
+--> 2827 | 0
+--> 2707 | 0
+--> 2647 | 1
+select s.id, rank from part s join clerk c on c.id = clerk and rank = 2 where shop = 7 order by s.id desc limit 5;
+--> (id int4, rank int4)
+--> 2587 | 2
+--> 2467 | 2
+--> 1567 | 2
+--> 1447 | 2
+--> 667 | 2
+select s.id, rank from part s left join clerk c on c.id = clerk where shop = 7 order by day / 200, rank desc, s.id limit 4;
+--> (id int4, rank int4)
+--> 187 | NULL
+--> 607 | NULL
+--> 1507 | NULL
+--> 2347 | NULL
+-- A value that one side's key has goes to a key of another type, in which it may not fit.
+create table wide (id int8, code varchar(5));
+insert into wide values (7, '7'), (5000000000, '7 '), (null, null);
+--> 3 rows
+select outcome('select s.id, w.id from sale s join wide w on w.id = shop where g = w.id order by s.id limit 2');
+--> (outcome text)
+--> 2 572d00c4
+select count(*), count(s.id) from wide w left join sale s on w.id = shop where w.id = 5000000000;
+--> (count int8, count int8)
+--> 1 | 0
+select count(*), count(w.id) from sale s left join wide w on w.id = shop and w.id = 7::int2 where shop < 9;
+--> (count int8, count int8)
+--> 450 | 50
+select count(*), count(s.id) from wide w full join sale s on w.id = shop where 7 = w.id;
+--> (count int8, count int8)
+--> 50 | 50
+select w.id, s.id from wide w left join sale s on w.code = s.code where w.code = '7 ';
+--> (id int8, id int4)
+--> 5000000000 | NULL
+select w.id, s.id from wide w join sale s on w.code = s.code where w.code = '7'::char(3);
+--> (id int8, id int4)
+--> 7 | 7
+select w.id, s.id from wide w join sale s on w.code = s.code where '7' = s.code;
+--> (id int8, id int4)
+--> 7 | 7

@@ -901,10 +901,35 @@ SELECT answer, rows_read < 100 AS few FROM work_of('SELECT sum(x.up) FROM genera
 --> {(734)} | t
 
 -- Rows in a range behind a key are searched for within their block.
-CREATE TABLE tariffs (item int, since int, price int, PRIMARY KEY (item, since));
-INSERT INTO tariffs SELECT g / 10, g % 10, g FROM generate_series(0, 9999) g;
+CREATE TABLE names (id int PRIMARY KEY, name text);
+INSERT INTO names SELECT g, 'item ' || g FROM generate_series(1, 300) g;
+--> 300 rows
+CREATE TABLE tariffs (item text, since int, price int, PRIMARY KEY (item, since));
+INSERT INTO tariffs SELECT 'item ' || g / 10, g % 10, g FROM generate_series(0, 9999) g;
 --> 10000 rows
 VACUUM FULL tariffs;
-SELECT answer, rows_read < 100 AS few FROM work_of('SELECT sum(price) FROM tariffs WHERE item = 77 AND since <= 3', 'tariffs');
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT sum(price) FROM tariffs JOIN names ON name = item
+  WHERE id = 77 AND since <= 3', 'tariffs');
 --> (answer text, few bool)
 --> {(3086)} | t
+
+-- The value of a join's key goes to the other side: of any integer type, written first, or a varchar.
+CREATE TABLE labels (id bigint PRIMARY KEY, code varchar(9) UNIQUE);
+INSERT INTO labels SELECT g, g FROM generate_series(0, 9) g;
+--> 10 rows
+CREATE TABLE marks (label int, code varchar(9), at int PRIMARY KEY);
+CREATE INDEX ON marks (label, at);
+CREATE INDEX ON marks (code, at);
+INSERT INTO marks SELECT g % 10, g % 10, g FROM generate_series(0, 11999) g;
+--> 12000 rows
+SELECT answer, rows_read < 100 AS few FROM unnest(ARRAY['l.id = label AND l.id = g', 'l.id = label AND g::int2 = l.id',
+  'l.code = m.code AND l.code = g::text']) tie,
+  work_of('SELECT sum((SELECT at + l.id FROM marks m, labels l WHERE ' || tie || ' ORDER BY at DESC LIMIT 1)) FROM generate_series(1, 5) g', 'marks');
+--> (answer text, few bool)
+--> {(59980)} | t
+--> {(59980)} | t
+--> {(59980)} | t
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT at, code FROM probes JOIN labels ON id = device
+  WHERE id = 3 ORDER BY at DESC LIMIT 1', 'early_probes');
+--> (answer text, few bool)
+--> {"(11993,3)"} | t

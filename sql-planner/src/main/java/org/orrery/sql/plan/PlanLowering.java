@@ -154,8 +154,10 @@ final class PlanLowering {
       columns.add(new Expr.Input(rows.column(i), each.types().get(i)));
     }
     var all = new PhysicalPlan.Project(rows.plan(), columns);
+    boolean isLimited = rowsMax < Long.MAX_VALUE;
     boolean isListable =
-        context.estimates().isListable(rows.plan(), compared.ofRows(), rowsMax < Long.MAX_VALUE);
+        context.estimates().isListable(rows.plan(), compared.ofRows(), isLimited)
+            && !(isLimited && context.estimates().hasLargeKeys(rows.plan(), compared.ofRows()));
     // Where keys have many rows, storage may know the first one of each.
     return Plans.isSameThroughout(all)
             && (isListable || rowsMax > 1 || !Plans.has(each, PhysicalPlan.Sort.class::isInstance))

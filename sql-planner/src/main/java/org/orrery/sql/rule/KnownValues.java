@@ -2,6 +2,7 @@ package org.orrery.sql.rule;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -10,7 +11,7 @@ import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -18,16 +19,20 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
+import org.orrery.sql.function.FunctionDef;
 
 /**
  * Gives what is known of one side of a join to the other: from {@code a.x = 5 AND a.x = b.y}
  * follows {@code b.y = 5}, by which rows of {@code b} can be looked up. Conditions as written stay;
- * new ones use the same operator, which both comparisons must share. Ranges of times are handed on
- * too.
+ * new ones use the same operator, which both comparisons must share, unless all compare integers.
+ * Ranges of times are handed on too.
  */
 final class KnownValues {
 
@@ -39,6 +44,16 @@ final class KnownValues {
   private record Fact(int column, RexCall call, int place) {
     boolean isValue() {
       return call.getKind() == SqlKind.EQUALS;
+    }
+
+    RexNode value() {
+      return call.getOperands().get(1 - place);
+    }
+
+    boolean saysSame(Fact other) {
+      return call.getOperator().equals(other.call.getOperator())
+          && place == other.place
+          && value().equals(other.value());
     }
 
     Fact at(int other) {
@@ -59,18 +74,18 @@ final class KnownValues {
     }
   }
 
-  /** An equality of a column of a join's left input and one of its right. */
-  private record Equality(int left, int right, RexCall call) {}
+  /** An equality of a column of a join's left input and one of its right, each over its input. */
+  private record Equality(RexNode left, RexNode right, RexCall call) {}
 
-  private final RexBuilder builder;
+  private final PlanContext context;
 
-  private KnownValues(RexBuilder builder) {
-    this.builder = builder;
+  private KnownValues(PlanContext context) {
+    this.context = context;
   }
 
   /** The plan with all conditions that follow directly; the same object when there are none. */
-  static RelNode spread(RelNode plan) {
-    return new KnownValues(plan.getCluster().getRexBuilder()).visit(plan).rel();
+  static RelNode spread(RelNode plan, PlanContext context) {
+    return new KnownValues(context).visit(plan).rel();
   }
 
   private Known visit(RelNode node) {
@@ -107,9 +122,20 @@ final class KnownValues {
         yield new Known(with(node, rels(inputs)), facts);
       }
       case BarrierRel _ -> new Known(with(node, rels(inputs)), inputs.getFirst().facts());
+      case LogicalUnion union when union.all -> new Known(with(node, rels(inputs)), common(inputs));
       case LogicalJoin join -> join(join, inputs.get(0), inputs.get(1));
       default -> new Known(with(node, rels(inputs)), List.of());
     };
+  }
+
+  /** What holds in all branches of a union, such as the partitions of a table. */
+  private static List<Fact> common(List<Known> branches) {
+    return branches.getFirst().facts().stream()
+        .filter(
+            fact ->
+                branches.stream()
+                    .allMatch(each -> each.of(fact.column()).stream().anyMatch(fact::saysSame)))
+        .toList();
   }
 
   private static List<RelNode> rels(List<Known> inputs) {
@@ -126,15 +152,39 @@ final class KnownValues {
     if (!(condition instanceof RexCall call) || !(isRange || call.getKind() == SqlKind.EQUALS)) {
       return null;
     }
-    int place = isRange && call.getOperands().get(1) instanceof RexInputRef ? 1 : 0;
+    int place = column(call.getOperands().get(1)) == null ? 0 : 1;
     RexNode value = call.getOperands().get(1 - place);
-    return call.getOperands().get(place) instanceof RexInputRef column
-            && (!isRange || TIMES.contains(PgRelType.typeOf(column.getType())))
+    RexInputRef column = column(call.getOperands().get(place));
+    return column != null
+            && (!isRange || TIMES.contains(typeOf(column)))
             && RelOptUtil.InputFinder.bits(value).isEmpty()
             && Reevaluation.isRepeatable(value)
             && !RexUtil.containsCorrelation(value)
         ? new Fact(column.getIndex(), call, place)
         : null;
+  }
+
+  /** The column that an operand is, also a {@code varchar} one that is read as text; else null. */
+  private static @Nullable RexInputRef column(RexNode operand) {
+    if (operand instanceof RexCall call
+        && call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.Relabel
+        && typeOf(call) == BuiltinTypes.TEXT
+        && call.getOperands().getFirst() instanceof RexInputRef text
+        && typeOf(text) == BuiltinTypes.VARCHAR) {
+      return text;
+    }
+    return operand instanceof RexInputRef column ? column : null;
+  }
+
+  private static SqlType typeOf(RexNode value) {
+    return PgRelType.typeOf(value.getType());
+  }
+
+  private static boolean isOfIntegers(RexCall comparison) {
+    return comparison.getOperator() instanceof PgOperator operator
+        && Oids.isBuiltIn(operator.function().oid())
+        && comparison.getOperands().stream().allMatch(each -> typeOf(each).isInteger());
   }
 
   private Known join(LogicalJoin join, Known left, Known right) {
@@ -147,10 +197,10 @@ final class KnownValues {
     List<RexNode> ofRight = new ArrayList<>();
     for (Equality each : equalities(join, width)) {
       if (isLeftKept) {
-        follow(left.of(each.left()), each, right, each.right(), ofRight);
+        follow(left.of(indexOf(each.left())), each, right, each.right(), ofRight);
       }
       if (isRightKept) {
-        follow(right.of(each.right()), each, left, each.left(), ofLeft);
+        follow(right.of(indexOf(each.right())), each, left, each.left(), ofLeft);
       }
     }
     var facts = new ArrayList<>(isLeftKept ? left.facts() : List.<Fact>of());
@@ -161,24 +211,47 @@ final class KnownValues {
     return new Known(with(join, inputs), facts);
   }
 
-  /** Adds what is new to a column of an input, if that can get down to a scan. */
+  /** Adds what is new to an operand over an input, if that can get down to a scan. */
   private void follow(
-      List<Fact> facts, Equality by, Known input, int column, List<RexNode> conditions) {
+      List<Fact> facts, Equality by, Known input, RexNode operand, List<RexNode> conditions) {
+    int column = indexOf(operand);
     List<Fact> own = input.of(column);
     if (facts.isEmpty() || own.stream().anyMatch(Fact::isValue) || !isOfScan(input.rel(), column)) {
       return;
     }
-    RexNode reference = builder.makeInputRef(input.rel(), column);
+    RexNode reference = context.rexBuilder().makeInputRef(input.rel(), column);
+    RexNode compared =
+        operand instanceof RexCall text
+            ? text.clone(text.getType(), List.of(reference))
+            : reference;
     for (Fact fact : facts) {
-      RexNode condition = fact.of(reference);
-      boolean isNew =
-          fact.isValue()
-              ? fact.call().getOperator().equals(by.call().getOperator())
-              : own.stream().noneMatch(each -> each.of(reference).equals(condition));
-      if (isNew && !conditions.contains(condition)) {
+      RexNode condition = fact.isValue() ? sameValue(fact, by, compared) : fact.of(compared);
+      if (condition != null
+          && own.stream().noneMatch(each -> each.of(compared).equals(condition))
+          && !conditions.contains(condition)) {
         conditions.add(condition);
       }
     }
+  }
+
+  /** That an operand has a fact's value; null if the join's equality does not tell. */
+  private @Nullable RexNode sameValue(Fact fact, Equality by, RexNode operand) {
+    RexCall call = fact.call();
+    if (!isOfIntegers(call) || !isOfIntegers(by.call())) {
+      return call.getOperator().equals(by.call().getOperator()) ? fact.of(operand) : null;
+    }
+    RexNode value = fact.value();
+    FunctionDef equality = context.comparison("=", typeOf(operand), typeOf(value));
+    return context
+        .rexBuilder()
+        .makeCall(
+            call.getType(),
+            new PgOperator(equality, SqlKind.EQUALS, call.getType()),
+            List.of(operand, value));
+  }
+
+  private static int indexOf(RexNode operand) {
+    return Objects.requireNonNull(column(operand)).getIndex();
   }
 
   private static boolean isOfScan(RelNode node, int column) {
@@ -199,6 +272,8 @@ final class KnownValues {
           isPlain(aggregate)
               && column < aggregate.getGroupCount()
               && isOfScan(aggregate.getInput(), aggregate.getGroupSet().nth(column));
+      case LogicalUnion union ->
+          union.all && union.getInputs().stream().allMatch(each -> isOfScan(each, column));
       default -> node.getInputs().isEmpty();
     };
   }
@@ -220,13 +295,14 @@ final class KnownValues {
     for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
       if (conjunct instanceof RexCall call
           && call.getKind() == SqlKind.EQUALS
-          && call.getOperands().get(0) instanceof RexInputRef a
-          && call.getOperands().get(1) instanceof RexInputRef b
-          && PgRelType.typeOf(a.getType()) == PgRelType.typeOf(b.getType())
-          && (a.getIndex() < width) != (b.getIndex() < width)) {
-        int low = Math.min(a.getIndex(), b.getIndex());
-        int high = Math.max(a.getIndex(), b.getIndex());
-        equalities.add(new Equality(low, high - width, call));
+          && call.getOperands().stream().allMatch(each -> column(each) != null)) {
+        RexNode a = call.getOperands().get(0);
+        RexNode b = call.getOperands().get(1);
+        boolean isLeftFirst = indexOf(a) < width;
+        if ((typeOf(a) == typeOf(b) || isOfIntegers(call)) && isLeftFirst != (indexOf(b) < width)) {
+          equalities.add(
+              new Equality(isLeftFirst ? a : b, RexUtil.shift(isLeftFirst ? b : a, -width), call));
+        }
       }
     }
     return equalities;

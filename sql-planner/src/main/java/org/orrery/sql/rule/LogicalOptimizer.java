@@ -182,7 +182,7 @@ public final class LogicalOptimizer {
       optimized = pushed(narrowed, context);
     }
     for (int round = 0; round < SPREADS_MAX; round++) {
-      RelNode known = KnownValues.spread(optimized);
+      RelNode known = KnownValues.spread(optimized, context);
       if (known.equals(optimized)) {
         break;
       }

@@ -17,11 +17,13 @@ import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.top.TopOperator;
 
@@ -29,6 +31,9 @@ import org.orrery.sql.exec.top.TopOperator;
  * The first rows of a subquery that joins a table, which its outer row looks up, and sorts by that
  * table's columns. Only the table's first few rows are joined. If that gives the wanted rows, no
  * later row of the table can come before them.
+ *
+ * <p>Outside of subqueries, {@link TopByKeys} serves single tables, and this the rows of a key in
+ * partitions.
  *
  * <p>All runs share these nodes, and so what is kept for a repeated limit or join. One execution,
  * one thread.
@@ -42,6 +47,7 @@ final class FirstRowsJoined {
   private final int rowsMax;
   private final long firstCount;
   private final OperatorFactory factory;
+  private final boolean isOfSubquery;
   private final Misses misses = new Misses();
 
   /** The sort's input with {@link #first} in the table's place; null for other sorts. */
@@ -54,6 +60,7 @@ final class FirstRowsJoined {
     this.sort = sort;
     this.rowsMax = rowsMax;
     this.factory = factory;
+    this.isOfSubquery = !factory.context().isParallelSafe();
     this.firstCount = (long) rowsMax + rowsMax / 2 + SPARE_ROWS;
     PhysicalPlan input = sort.input();
     this.joined = hasJoin(input) && mayRunTwice(input) ? limited(input, sort.keys()) : null;
@@ -61,6 +68,16 @@ final class FirstRowsJoined {
 
   int rowsMax() {
     return rowsMax;
+  }
+
+  /** Whether a sort may have this way to its first rows. It takes little time to tell. */
+  static boolean maySuit(PhysicalPlan.Sort sort, OperatorFactory factory) {
+    return !factory.context().isParallelSafe() || hasPartitions(sort.input());
+  }
+
+  private static boolean hasPartitions(PhysicalPlan plan) {
+    return Plans.has(
+        plan, node -> node instanceof PhysicalPlan.Append union && union.choice() != null);
   }
 
   private static boolean hasJoin(PhysicalPlan plan) {
@@ -81,7 +98,7 @@ final class FirstRowsJoined {
       return null;
     }
     if (!hasJoin(plan)) {
-      return isLookedUp(plan) ? firstOf(plan, keys) : null;
+      return (isOfSubquery || hasPartitions(plan)) && isLookedUp(plan) ? firstOf(plan, keys) : null;
     }
     PhysicalPlan copy = overLimited(plan, keys);
     PlanMeasures measures = factory.context().measures();
@@ -123,6 +140,7 @@ final class FirstRowsJoined {
     // Few rows on the other side are the shorter way, and seldom partners of the first rows.
     if (isPadded
         || (needsPartner
+            && !hasFixedKeys(join, isOfLeft)
             && FewRows.counted(factory).of(isOfLeft ? join.right() : join.left(), List.of()))) {
       return null;
     }
@@ -132,6 +150,34 @@ final class FirstRowsJoined {
     }
     PhysicalPlan right = limited(join.right(), leading(keys, i -> i - width));
     return right == null ? null : join.with(join.left(), right);
+  }
+
+  /** Whether one side has one value in all its keys, so that the other side cannot narrow it. */
+  private static boolean hasFixedKeys(HashJoin join, boolean isLeft) {
+    HashJoin.Keys keys = join.alternatives().getFirst();
+    return join.alternatives().size() == 1
+        && !keys.left().isEmpty()
+        && (isLeft ? keys.left() : keys.right())
+            .stream().allMatch(key -> isFixed(isLeft ? join.left() : join.right(), key));
+  }
+
+  private static boolean isFixed(PhysicalPlan plan, int column) {
+    List<KeySources.Source> sources = KeySources.ofWholeTables(plan, column);
+    return !sources.isEmpty() && sources.stream().allMatch(FirstRowsJoined::isFixed);
+  }
+
+  private static boolean isFixed(KeySources.Source source) {
+    return switch (source.scan()) {
+      case PhysicalPlan.Append partitions ->
+          partitions.inputs().stream().allMatch(each -> isFixed(each, source.column()));
+      case TableScan scan ->
+          scan.bounds().stream()
+              .anyMatch(
+                  bound ->
+                      bound.comparison() == TableScan.Comparison.EQUAL
+                          && bound.column() == scan.columns().get(source.column()));
+      default -> false;
+    };
   }
 
   /** The keys at other columns, up to the first whose column becomes negative. */
@@ -147,24 +193,28 @@ final class FirstRowsJoined {
     return moved;
   }
 
-  /** Whether a plan reads a table or partitions, in which an index finds the outer row's rows. */
-  private static boolean isLookedUp(PhysicalPlan plan) {
+  /** Whether a plan reads a table or partitions, in which an index finds the rows of the run. */
+  private boolean isLookedUp(PhysicalPlan plan) {
     return switch (plan) {
-      case PhysicalPlan.TableScan scan -> SearchCosts.hasLeadingBound(scan, true);
+      case TableScan scan ->
+          isOfSubquery
+              ? SearchCosts.hasLeadingBound(scan, true)
+              : new FewRows(factory.context().access()).of(scan, List.of());
       case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.Append _ ->
-          Plans.inputs(plan).stream().allMatch(FirstRowsJoined::isLookedUp);
+          Plans.inputs(plan).stream().allMatch(this::isLookedUp);
       default -> false;
     };
   }
 
   private PhysicalPlan firstOf(PhysicalPlan table, List<SortKey> keys) {
     // Where further keys come from other tables, any of the rows that tie may be the first.
+    // The pages of a query must agree on which one that is.
     first =
         new PhysicalPlan.Limit(
             new PhysicalPlan.Sort(table, keys),
             null,
             new Expr.Constant(firstCount, BuiltinTypes.INT8),
-            keys.size() < sort.keys().size() ? keys : List.of());
+            keys.size() < sort.keys().size() || !isOfSubquery ? keys : List.of());
     return first;
   }
 

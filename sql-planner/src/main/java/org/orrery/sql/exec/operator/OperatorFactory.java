@@ -594,9 +594,9 @@ public final class OperatorFactory implements Operators {
     return ordered == null ? EarlyRows.of(sort, rowsNeeded, this) : ordered;
   }
 
-  /** {@link #topOfSort}, unless a run of a subquery gets them from {@link FirstRowsJoined}. */
+  /** {@link #topOfSort}, unless {@link FirstRowsJoined} gives the rows. */
   private Operator topOfRun(PhysicalPlan.Sort sort, int rows) {
-    if (context.isParallelSafe() || rows == 0) {
+    if (rows == 0 || !FirstRowsJoined.maySuit(sort, this)) {
       return topOfSort(sort, rows);
     }
     firstJoined = firstJoined == null ? new IdentityHashMap<>(1) : firstJoined;

@@ -42,6 +42,9 @@ public final class RowEstimates {
   /** So many rows are read in the time of starting a look-up. */
   private static final double FEW_ROWS_A_VALUE = 32;
 
+  /** So many rows are joined and sorted in the time of a run that joins only the first ones. */
+  private static final double MANY_ROWS_A_VALUE = 256;
+
   private static final double SYSTEM_ROWS = 1_000;
 
   /** The rows of a recursion's round, and of a whole recursion for each of its first rows. */
@@ -212,6 +215,11 @@ public final class RowEstimates {
       }
     }
     return false;
+  }
+
+  /** Whether a plan has so many rows for a value of its keys that a run for the first ones pays. */
+  public boolean hasLargeKeys(PhysicalPlan plan, List<Expr> keys) {
+    return keys.stream().allMatch(key -> rows(plan) * valueShare(plan, key) > MANY_ROWS_A_VALUE);
   }
 
   /** The share of all pairs of rows in which some columns are equal to some others. */
