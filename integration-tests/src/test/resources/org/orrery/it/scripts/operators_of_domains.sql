@@ -35,6 +35,15 @@ SELECT min(a) OVER () = ANY (SELECT b FROM tagged), 'x'::text === 'X'::text, 'x'
 --> (?column? bool, ?column? bool, ?column? bool, ?column? bool, ?column? bool)
 --> f | t | f | f | f
 --> f | t | f | f | f
+CREATE TABLE chosen (a tag, bs tag[], CHECK (a = ANY (bs)));
+INSERT INTO chosen VALUES ('x', '{X}');
+--> 1 row
+INSERT INTO chosen VALUES ('x', '{y}');
+--> ERROR | 23514 | new row for relation "chosen" violates check constraint "chosen_check"
+--> detail: Failing row contains (x, {y}).
+--> schema: operators_of_domains
+--> table: chosen
+--> constraint: chosen_check
 CREATE SCHEMA aside;
 CREATE OPERATOR aside.< (FUNCTION = same_tag, LEFTARG = tag, RIGHTARG = tag);
 SELECT a < b, a OPERATOR(aside.<) b FROM tagged ORDER BY a;

@@ -201,17 +201,19 @@ final class ExplicitComparisons {
   }
 
   private Expression quantified(Expression.QuantifiedArray test) {
-    SqlType array = types.of(test.array());
+    SqlType array = types.declared(test.array());
     return quantified(
-        test, array == null || array == BuiltinTypes.UNKNOWN ? array : array.element());
+        test,
+        array == null || array == BuiltinTypes.UNKNOWN ? array : array.underlying().element());
   }
 
-  /** A comparison with an array of {@code element}, converted to what the operator takes. */
-  private Expression quantified(Expression.QuantifiedArray test, @Nullable SqlType element) {
-    OperatorResolver.Match match = match(test.operator(), test.left(), element);
-    if (match == null || element == null) {
+  /** A comparison with an array of {@code declared}, converted to what the operator takes. */
+  private Expression quantified(Expression.QuantifiedArray test, @Nullable SqlType declared) {
+    OperatorResolver.Match match = match(test.operator(), test.left(), declared);
+    if (match == null || declared == null) {
       return explicit.done(test);
     }
+    SqlType element = match.right() == declared ? declared : declared.base();
     // A subquery alone would be read as rows, not as an array.
     boolean isSubquery = explicit.of(test.array()) instanceof Expression.ScalarSubquery;
     // Rows keep their type, which says how their fields are ordered.
