@@ -36,11 +36,15 @@ DO $$BEGIN EXECUTE 'CREATE TABLE unbound AS SELECT $1::int'; EXCEPTION WHEN unde
 DO $$BEGIN EXECUTE 'EXPLAIN ANALYZE SELECT $1::int'; EXCEPTION WHEN undefined_parameter THEN RAISE 'refused: %', sqlerrm; END$$;
 --> ERROR | P0001 | refused: there is no parameter $1
 --> context: PL/pgSQL function inline_code_block line 1 at RAISE
+CREATE TYPE term AS (y interval year, d years);
+CREATE FUNCTION terms(OUT h interval, OUT d years, OUT a interval[], OUT t term, OUT ts term[]) LANGUAGE plpgsql AS $$DECLARE x interval day to hour; ys interval year[]; BEGIN x := '1 2'; h := x; d := '2'; ys[1] := '3'; a := ys; t.y := '4'; t.d := '5'; ts[1].y := '6'; END$$;
+SELECT * FROM terms();
+--> (h interval, d interval, a _interval, t term, ts _term)
+--> 1 day 02:00:00 | 2 years | {"3 years"} | ("4 years","5 years") | {"(\"6 years\",)"}
 CREATE TYPE pair AS (a int, b int);
 CREATE FUNCTION total(pair) RETURNS int LANGUAGE sql IMMUTABLE AS 'SELECT $1.a + $1.b';
-CREATE TABLE pairs (p pair CHECK ((p).total::int > 0));
+CREATE TEMP TABLE pairs (p pair CHECK ((p).total::int > 0));
 SET search_path = pg_catalog;
-INSERT INTO public.pairs VALUES ('(1,2)');
---> ERROR | 42P01 | relation "public.pairs" does not exist
---> position: 13
+INSERT INTO pairs VALUES ('(1,2)');
+--> 1 row
 RESET search_path;

@@ -15,6 +15,7 @@ import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Field;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Step;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Subscripts;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Target;
+import org.orrery.sql.session.StatementPlanner.TypeReference;
 
 /** Puts values into variables and into their fields, elements and slices. */
 final class Assigner {
@@ -130,11 +131,13 @@ final class Assigner {
     Object given = value.value();
     SqlType type = value.type();
     int literal = expression.literalPosition();
-    SqlType wanted = literal == OrreryException.NO_POSITION ? null : typeOf(target);
+    TypeReference wanted = literal == OrreryException.NO_POSITION ? null : typeOf(target);
     if (wanted != null) {
       try {
-        given = frame.convert(given, type, wanted, -1);
-        type = wanted;
+        // An interval's modifier says how to read the text. Others are applied by the assignment.
+        int typmod = wanted.type() == BuiltinTypes.INTERVAL ? wanted.typmod() : -1;
+        given = frame.convert(given, type, wanted.type(), typmod);
+        type = wanted.type();
       } catch (OrreryException e) {
         throw expression.explained(e.at(literal));
       }
@@ -156,30 +159,40 @@ final class Assigner {
   }
 
   /** The type of what is assigned, without a domain's rules; null when it is not known. */
-  private @Nullable SqlType typeOf(Target target) {
+  private @Nullable TypeReference typeOf(Target target) {
     SqlType type = frame.type(target.variable(), Frame.WHOLE);
+    int typmod = frame.variable(target.variable()).typmod();
     if (target.field() != null) {
       Row row = frame.shape(target.variable());
       int index = row == null ? -1 : row.names().indexOf(target.field());
-      type = row == null || index < 0 ? null : row.types().get(index);
+      if (row == null || index < 0) {
+        return null;
+      }
+      type = row.types().get(index);
+      typmod = row.typmod(index);
+    } else if (type.isConstrained()) {
+      typmod = type.baseTypmod();
     }
     for (Step step : target.path()) {
+      switch (step) {
+        case Field(String name) -> {
+          SqlType.Attribute field =
+              type.base().attributes().stream()
+                  .filter(each -> each.name().equals(name))
+                  .findFirst()
+                  .orElse(null);
+          type = field == null ? null : field.type();
+          typmod = field == null ? -1 : field.typmod();
+        }
+        case Subscripts each ->
+            type =
+                each.isSlice() || type.base() == BuiltinTypes.JSONB ? type : type.base().element();
+      }
       if (type == null) {
         return null;
       }
-      type =
-          switch (step) {
-            case Field(String name) ->
-                type.base().attributes().stream()
-                    .filter(each -> each.name().equals(name))
-                    .map(SqlType.Attribute::type)
-                    .findFirst()
-                    .orElse(null);
-            case Subscripts each ->
-                each.isSlice() || type.base() == BuiltinTypes.JSONB ? type : type.base().element();
-          };
     }
-    return type == null ? null : type.base();
+    return new TypeReference(type.base(), typmod);
   }
 
   private void assign(Target target, @Nullable Object value, SqlType type) {
