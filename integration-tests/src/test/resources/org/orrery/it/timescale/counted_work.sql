@@ -907,7 +907,7 @@ INSERT INTO names SELECT g, 'item ' || g FROM generate_series(1, 300) g;
 CREATE TABLE tariffs (item text, since int, price int, PRIMARY KEY (item, since));
 INSERT INTO tariffs SELECT 'item ' || g / 10, g % 10, g FROM generate_series(0, 9999) g;
 --> 10000 rows
-VACUUM FULL tariffs;
+CHECKPOINT;
 SELECT answer, rows_read < 100 AS few FROM work_of('SELECT sum(price) FROM tariffs JOIN names ON name = item
   WHERE id = 77 AND since <= 3', 'tariffs');
 --> (answer text, few bool)
