@@ -70,7 +70,7 @@ class ReplicationSimulationTest {
         });
   }
 
-  private static void randomFaults(SimCluster cluster, SimTime time) throws IOException {
+  static void randomFaults(SimCluster cluster, SimTime time) throws IOException {
     for (int fault = 0; fault < FAULTS; fault++) {
       strike(cluster, time.rng());
       time.pause((time.rng().nextInt(3) == 0 ? 2_500 : 150) * MILLI);

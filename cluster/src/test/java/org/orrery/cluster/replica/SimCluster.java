@@ -42,9 +42,13 @@ import org.orrery.storage.api.cluster.NodeStatus;
  */
 final class SimCluster {
 
-  private static final SharedFiles SHARED =
-      new SharedFiles(
-          List.of(Ledger.DIRECTORY, Keeping.PLACEMENT.getParent(), Shelves.DIRECTORY), List.of());
+  /** What a leader starts before it serves, and writes to along with its ledger. */
+  interface Engine extends AutoCloseable {
+    default void write() {}
+
+    @Override
+    default void close() {}
+  }
 
   /** What the product counts on; a test takes one of these away to see that it is noticed. */
   interface World {
@@ -73,6 +77,15 @@ final class SimCluster {
     /** The size of a journal's file. A node that is away may lack four of them. */
     default int journalFileBytes() {
       return 8 << 10;
+    }
+
+    /** What all nodes share beside the ledger. */
+    default List<Path> directories() {
+      return List.of(Keeping.PLACEMENT.getParent(), Shelves.DIRECTORY);
+    }
+
+    default Engine start(FileStore files, Scheduler scheduler, Clock clock) {
+      return new Engine() {};
     }
 
     /** Starts what a leader runs beside its ledger. */
@@ -113,6 +126,7 @@ final class SimCluster {
   private final SimTime time;
   private final Rng rng;
   private final World world;
+  private final SharedFiles shared;
   private final SimWires wires;
   private final Map<String, Node> nodes = new TreeMap<>();
   private final Ledger.Promises promises = new Ledger.Promises();
@@ -235,7 +249,7 @@ final class SimCluster {
         Clock clock = world.clock(node.name(), time.clock());
         var outside = new RaftNode.Surroundings(files, plug, clock, scheduler, rng);
         int bytes = world.journalFileBytes();
-        var options = new ClusterMember.Options(SHARED, "test", bytes, 4L * bytes, world.keeping());
+        var options = new ClusterMember.Options(shared, "test", bytes, 4L * bytes, world.keeping());
         try (ClusterMember started =
             ClusterMember.start(outside, world.calls(plug), options, this)) {
           member = started;
@@ -258,7 +272,7 @@ final class SimCluster {
       if (!view.isLeading()) {
         return;
       }
-      try {
+      try (Engine engine = world.start(started.files(view.term()), scheduler, time.clock())) {
         var ledger = new Ledger(started.files(view.term()), promises);
         if (!isOver && started.raft().confirm(view.term())) {
           started.raft().setServing(view.term(), true);
@@ -267,12 +281,16 @@ final class SimCluster {
           while (!isOver && started.raft().view().term() == view.term()) {
             if (isWriting) {
               ledger.add(rng.nextLong() | 1);
+              engine.write();
             }
             time.pause(30 * MILLI);
             started.files(view.term()).requireOwned();
           }
         }
       } catch (IOException | OrreryException e) {
+        if (e instanceof OrreryException known && known.state() == SqlState.DATA_CORRUPTED) {
+          started.distrustFiles();
+        }
         started.raft().resign(view.term(), "its engine has failed: " + e.getMessage());
       }
     }
@@ -322,12 +340,15 @@ final class SimCluster {
     this.time = time;
     this.rng = time.rng();
     this.world = world;
+    List<Path> directories = new ArrayList<>(world.directories());
+    directories.addFirst(Ledger.DIRECTORY);
+    this.shared = new SharedFiles(directories, List.of());
     this.wires = new SimWires(time, scheduler, rng);
     for (int each = 0; each < count; each++) {
       var _ = nodes.computeIfAbsent(String.valueOf((char) ('a' + each)), Node::new);
     }
     Node first = node("a");
-    SHARED.syncNames(first.disk);
+    shared.syncNames(first.disk);
     var directory = new ClusterDirectory(first.disk, world.chance("a", rng));
     directory.found(first.peer, peers());
     cluster = Objects.requireNonNull(directory.ballot()).cluster();
@@ -463,7 +484,7 @@ final class SimCluster {
   private Map<Path, ByteBuffer> content(Node node) {
     try {
       Map<Path, ByteBuffer> content = new HashMap<>();
-      SHARED.list(node.disk).forEach(f -> content.put(f, ByteBuffer.wrap(node.disk.content(f))));
+      shared.list(node.disk).forEach(f -> content.put(f, ByteBuffer.wrap(node.disk.content(f))));
       return content;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -475,10 +496,11 @@ final class SimCluster {
     var _ =
         new ClusterDirectory(node.disk, rng)
             .detach(
-                KeptFiles.ofStopped(node.disk, SHARED.directories(), time.clock()),
+                KeptFiles.ofStopped(node.disk, shared.directories(), time.clock()),
                 missing -> assertThat(missing).isEmpty());
     assertThat(new ClusterDirectory(node.disk, rng).ballot()).isNull();
     new Ledger(node.disk, promises).query();
+    world.start(node.disk, scheduler, time.clock()).close();
   }
 
   void stop() {

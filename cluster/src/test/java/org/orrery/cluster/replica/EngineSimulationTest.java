@@ -1,0 +1,142 @@
+package org.orrery.cluster.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.orrery.cluster.replica.SimTime.MILLI;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.CountedRows;
+import org.orrery.cluster.LocalNode;
+import org.orrery.cluster.replica.SimCluster.Node;
+
+/**
+ * Leaders run a whole {@link LocalNode} in simulated time. Its start must refuse damaged files and
+ * no others. {@code -Dorrery.seed} starts another series, {@code -Dorrery.engine.seeds} makes it
+ * longer.
+ */
+class EngineSimulationTest {
+
+  private static final long SEED = Long.getLong("orrery.seed", 1);
+  private static final int SEEDS = Integer.getInteger("orrery.engine.seeds", 2);
+
+  private static final class Engines implements SimCluster.World {
+    private final CountedRows rows = new CountedRows();
+    private final List<String> refusals = new ArrayList<>();
+    private @Nullable LocalNode latest;
+
+    @Override
+    public List<Path> directories() {
+      return LocalNode.directories();
+    }
+
+    @Override
+    public int journalFileBytes() {
+      return 256 << 10;
+    }
+
+    @Override
+    public SimCluster.Engine start(FileStore files, Scheduler scheduler, Clock clock) {
+      LocalNode node = open(files, scheduler, clock);
+      latest = node;
+      return new SimCluster.Engine() {
+        private int turns;
+
+        @Override
+        public void write() {
+          // Any faster, and a copy would never catch up on these slow disks.
+          if (turns++ % 4 == 0) {
+            rows.add(node);
+          }
+        }
+
+        @Override
+        public void close() {
+          node.giveUp();
+          node.close();
+        }
+      };
+    }
+
+    private LocalNode open(FileStore files, Scheduler scheduler, Clock clock) {
+      try {
+        return rows.open(files, scheduler, clock);
+      } catch (OrreryException e) {
+        if (e.state() == SqlState.DATA_CORRUPTED) {
+          refusals.add(e.getMessage());
+        }
+        throw e;
+      }
+    }
+  }
+
+  private interface Story {
+    void tell(SimCluster cluster, Engines engines, SimTime time) throws IOException;
+  }
+
+  private static void simulate(long seed, Story story) {
+    SimCluster.simulate(
+        seed,
+        (scheduler, time) -> {
+          var engines = new Engines();
+          var cluster = new SimCluster(scheduler, time, engines, 3);
+          cluster.await("the first rows", () -> cluster.isWhole() && engines.rows.count() > 3);
+          story.tell(cluster, engines, time);
+          cluster.stop();
+        });
+  }
+
+  @Test
+  void noFaultMakesSoundFilesLookDamaged() {
+    for (long seed = SEED; seed < SEED + SEEDS; seed++) {
+      simulate(
+          seed,
+          (cluster, engines, time) -> {
+            ReplicationSimulationTest.randomFaults(cluster, time);
+            cluster.resume();
+            time.pause(300 * MILLI);
+            Node leader = Objects.requireNonNull(cluster.leader());
+            cluster.stop();
+
+            cluster.checkAlone(leader);
+
+            assertThat(engines.refusals).isEmpty();
+          });
+    }
+  }
+
+  @Test
+  void aFollowerWithADamagedLastEditDoesNotCutItOffForAll() {
+    simulate(
+        SEED,
+        (cluster, engines, time) -> {
+          cluster.rest();
+          time.sleep(500 * MILLI);
+          Objects.requireNonNull(engines.latest).sealAll();
+          time.sleep(1_000 * MILLI);
+          Node leader = Objects.requireNonNull(cluster.leader());
+          List<Node> followers = cluster.nodes().stream().filter(n -> !n.equals(leader)).toList();
+          Node damaged = followers.getFirst();
+          Path manifest = Path.of("manifest", "shard-1.manifest");
+          damaged.disk().flipBit(manifest, 8L * (damaged.disk().content(manifest).length - 16));
+          followers.getLast().cutPower(true);
+          time.sleep(2_000 * MILLI);
+
+          assertThat(leader.raft().handOver(leader.view().term(), "a test")).isTrue();
+          cluster.await("a refusal", () -> !engines.refusals.isEmpty());
+
+          cluster.resume();
+          cluster.recover();
+          assertThat(engines.refusals).allMatch(text -> text.contains("has lost its end"));
+        });
+  }
+}
