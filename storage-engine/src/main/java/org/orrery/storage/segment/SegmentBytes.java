@@ -48,16 +48,23 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
     this.held = held;
   }
 
-  /** Takes over an open file, which is closed with this. */
+  /** Takes over an open file, which is closed with this, or at once on a failure. */
   static SegmentBytes of(StoredFile file) throws IOException {
-    long size = file.length();
-    if (size > HELD_BYTES_MAX) {
-      return new SegmentBytes(file, size, MemorySegment.NULL);
+    boolean isKept = false;
+    try {
+      var unheld = new SegmentBytes(file, file.length(), MemorySegment.NULL);
+      isKept = unheld.size > HELD_BYTES_MAX;
+      if (isKept) {
+        return unheld;
+      }
+      var bytes = new byte[(int) unheld.size];
+      unheld.read(0, bytes, 0, bytes.length);
+      return new SegmentBytes(file, unheld.size, MemorySegment.ofArray(bytes));
+    } finally {
+      if (!isKept) {
+        file.close();
+      }
     }
-    var bytes = new byte[(int) size];
-    new SegmentBytes(file, size, MemorySegment.NULL).read(0, bytes, 0, bytes.length);
-    file.close();
-    return new SegmentBytes(file, size, MemorySegment.ofArray(bytes));
   }
 
   /** Takes the bytes that are held anew from a file that was repaired. */

@@ -2,6 +2,7 @@ package org.orrery.storage.chunk.container;
 
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
@@ -211,6 +212,24 @@ public final class OnDemandRows implements SealedRows {
     SealedRows rows = tryRows();
     Reader reader = rows == null ? null : rows.open();
     return reader != null || isReleased ? reader : reopen();
+  }
+
+  /**
+   * As {@link #open} if the file is open anyway, and else null.
+   *
+   * @param whileClosed run in that case, unless the file was let go; nobody opens it meanwhile
+   */
+  @Nullable Reader openOrElse(BiConsumer<SegmentFiles, SegmentFile> whileClosed) {
+    lock.lock();
+    try {
+      SealedRows rows = opened;
+      if (rows == null && !isReleased) {
+        whileClosed.accept(files, file);
+      }
+      return rows == null ? null : rows.open();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Opens a file that was closed just now: with a reader at once, so that it stays open. */

@@ -257,7 +257,11 @@ public final class SegmentIndexes {
   }
 
   private void delete(List<Integer> columnIds) {
-    AtomicFiles.delete(files.files(), path(columnIds));
+    delete(files, segment, columnIds);
+  }
+
+  private static void delete(SegmentFiles files, SegmentFile segment, List<Integer> columnIds) {
+    AtomicFiles.delete(files.files(), files.path(nameOf(segment.fileName(), columnIds)));
     files.forgetIndexSizes(segment.fileName());
   }
 
@@ -295,7 +299,7 @@ public final class SegmentIndexes {
     }
   }
 
-  /** Removes an index of segments, where it is. */
+  /** Removes an index of segments, where it is. Reads nothing: a rollback must not fail. */
   public static void drop(SegmentView[] segments, List<Integer> columnIds) {
     for (SegmentView segment : segments) {
       // The size is known without opening the segment; a cancelled CREATE INDEX has reached few.
@@ -322,7 +326,10 @@ public final class SegmentIndexes {
   }
 
   private static void drop(SealedRows rows, List<Integer> columnIds) {
-    SealedRows.Reader reader = rows.open();
+    SealedRows.Reader reader =
+        rows instanceof OnDemandRows lazy
+            ? lazy.openOrElse((files, segment) -> delete(files, segment, columnIds))
+            : rows.open();
     if (reader != null) {
       try (reader) {
         rows.indexes().drop(columnIds);

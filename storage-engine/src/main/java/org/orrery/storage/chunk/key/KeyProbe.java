@@ -143,14 +143,24 @@ public final class KeyProbe implements AutoCloseable {
     return true;
   }
 
-  /** Ready for use; null when the file was let go. */
+  /** Ready for use, and among the {@link #segments} to be closed; null when the file was let go. */
   private @Nullable SegmentKeys keysOf(SealedRows rows, TableSchema rowsSchema) {
     SegmentKeys known = segments.get(rows);
     if (known != null) {
       return known.reopen() ? known : null;
     }
     SealedRows.Reader reader = rows.open();
-    return reader == null ? null : new SegmentKeys(rows, reader, rowsSchema, key);
+    if (reader == null) {
+      return null;
+    }
+    try {
+      var keys = new SegmentKeys(rows, reader, rowsSchema, key);
+      segments.put(rows, keys);
+      return keys;
+    } catch (RuntimeException e) {
+      reader.close();
+      throw e;
+    }
   }
 
   private KeyIndex index(HotView table, ChunkVersion version) {
