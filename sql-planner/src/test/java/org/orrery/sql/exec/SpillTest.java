@@ -2,6 +2,7 @@ package org.orrery.sql.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.orrery.sql.exec.Lab.BIGINT;
 import static org.orrery.sql.exec.Lab.INT;
 import static org.orrery.sql.exec.Lab.TEXT;
@@ -90,6 +91,30 @@ class SpillTest {
     assertThat(lab.memory.files().created()).as("it had to use files").isPositive();
     assertThat(lab.memory.files().bytes()).isZero();
     assertThat(little.bytes()).isZero();
+  }
+
+  /** Lets the files run into ever larger limits, until they suffice. */
+  private void assertFailuresLeaveNothing(PhysicalPlan plan, long bytesMax) {
+    for (long limit = 10_000; ; limit *= 2) {
+      MemoryPool little = Lab.pool(bytesMax);
+      lab.memory = little.query();
+      lab.memory.files().limit(limit);
+
+      Throwable failure = catchThrowable(() -> Executor.run(plan, lab.context(), _ -> {}));
+
+      assertThat(lab.memory.files().bytes()).as("files left at a limit of %d", limit).isZero();
+      assertThat(little.bytes()).isZero();
+      if (failure == null) {
+        return;
+      }
+      assertThat(failure).hasMessageContaining("temp_file_limit");
+    }
+  }
+
+  @Test
+  void groupingThatFailsLeavesNoFiles() {
+    assertFailuresLeaveNothing(
+        group(table(1, 20_000), List.of(0, 3, 4), agg("count(any)", BIGINT, 1)), 1_000_000);
   }
 
   @Test

@@ -19,7 +19,6 @@ import org.orrery.sql.exec.fragment.StateWriter;
 import org.orrery.sql.exec.plan.DecidingKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.KeyTable;
-import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillPartitions;
@@ -39,7 +38,7 @@ public final class Grouping {
   private static final int SMALL_ROWS = 16;
 
   private final PhysicalPlan.HashAggregate plan;
-  private final QueryMemory memory;
+  private final ExecutionContext context;
   private final List<Integer> keyIndexes;
   private final List<SqlType> outputTypes;
   private final int setNumber;
@@ -71,7 +70,7 @@ public final class Grouping {
       boolean isExact,
       ExecutionContext context) {
     this.plan = plan;
-    this.memory = context.memory();
+    this.context = context;
     this.keyIndexes = keyIndexes;
     this.outputTypes = plan.types();
     this.setNumber = setNumber;
@@ -102,14 +101,15 @@ public final class Grouping {
 
   private SpillPartitions newOverflow(int level) {
     List<Integer> keys = keyIndexes.stream().map(plan.keys()::get).toList();
-    return new SpillPartitions(memory.files(), plan.input().types(), keys, level);
+    return new SpillPartitions(context.memory().files(), plan.input().types(), keys, level);
   }
 
   /** The rows of groups that were not admitted; the caller closes the files. */
   public List<SpillFile> finishOverflow() {
-    SpillPartitions finished = overflow;
+    // Finishing writes, and may fail: until then the files are for this grouping to close.
+    List<SpillFile> files = overflow == null ? List.of() : overflow.finish();
     overflow = null;
-    return finished == null ? List.of() : finished.finish();
+    return files;
   }
 
   /** The set's place among the plan's grouping sets. */
@@ -208,7 +208,6 @@ public final class Grouping {
     all.add(this);
     List<SpillPartitions> overflows =
         all.stream().map(grouping -> grouping.overflow).filter(Objects::nonNull).toList();
-    overflow = null;
     // With all keys known, the states grow once.
     List<int[]> numbers = others.stream().map(other -> new int[other.groupCount()]).toList();
     if (table != null) {
@@ -221,15 +220,18 @@ public final class Grouping {
       }
     }
     if (!overflows.isEmpty()) {
-      admitNoMore(0);
-      for (SpillPartitions each : overflows) {
-        for (SpillFile file : each.finish()) {
-          try (var rows = new SpillScanOperator(file)) {
-            for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-              add(batch);
-            }
-          }
-        }
+      try (SpillPartitions _ = overflow) {
+        overflow = newOverflow(0);
+        overflows.forEach(each -> each.finish().forEach(this::addAndClose));
+      }
+    }
+  }
+
+  private void addAndClose(SpillFile file) {
+    try (var rows = new SpillScanOperator(file)) {
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        context.checkCancelled();
+        add(batch);
       }
     }
   }
