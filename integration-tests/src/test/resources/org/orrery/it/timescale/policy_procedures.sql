@@ -139,3 +139,13 @@ CALL _timescaledb_functions.policy_compression_execute(0, aging_id(), now(), 0, 
 --> ERROR | 22023 | lag must be an interval or an integer
 CALL _timescaledb_functions.chunk_rewrite_cleanup();
 --> NOTICE | 00000 | cleaned up 0 orphaned rewrite relations, skipped 0
+
+-- No policy runs where transactions are read-only.
+SET default_transaction_read_only = on;
+DO $$ BEGIN CALL run_job((SELECT job_id FROM timescaledb_information.jobs WHERE proc_name = 'policy_refresh_continuous_aggregate' AND hypertable_name = 'daily')); END $$;
+--> ERROR | 25006 | cannot execute policy_refresh_continuous_aggregate() in a read-only transaction
+CALL _timescaledb_functions.policy_reorder(0, '{}');
+--> ERROR | 25006 | cannot execute policy_reorder() in a read-only transaction
+CALL _timescaledb_functions.policy_compression_execute(0, aging_id(), interval '1 year', 0, false, true, true, false);
+--> ERROR | 25006 | cannot execute policy_compression_execute() in a read-only transaction
+RESET default_transaction_read_only;

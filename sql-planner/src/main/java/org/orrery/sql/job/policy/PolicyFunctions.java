@@ -79,6 +79,7 @@ public final class PolicyFunctions {
             throw OrreryException.of(
                 SqlState.INVALID_PARAMETER_VALUE, "lag must be an interval or an integer");
           }
+          checkWritable(context, "policy_compression_execute()");
           ColumnstorePolicy.run(context, a);
           return null;
         });
@@ -124,6 +125,7 @@ public final class PolicyFunctions {
         name,
         List.of(required("job_id", INT4), required("config", JSONB)),
         (context, a, _) -> {
+          checkWritable(context, name + "()");
           run.accept(context, a[0] instanceof Long id ? id.intValue() : 0, JobConfig.of(a[1]));
           return null;
         });
