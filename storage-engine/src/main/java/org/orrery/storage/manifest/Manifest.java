@@ -34,7 +34,8 @@ import org.orrery.data.ByteSink;
  *
  * <p>A file that has lost its end, or an older copy, is told by its {@link #editCount}. The second
  * record drops the chunk minus N, which there never is either, and each later edit adds one to N.
- * Earlier builds pass over that record and do not write it; their files are written anew.
+ * Earlier builds pass over that record and do not write it; their files are written anew when
+ * there is room.
  */
 public final class Manifest implements AutoCloseable {
 
@@ -65,6 +66,9 @@ public final class Manifest implements AutoCloseable {
   private long length;
   private long rewriteAt = REWRITE_BYTES_MIN;
   private long editCount;
+
+  /** Whether the file that was read has the record that the count begins with. */
+  private boolean wasCounted;
 
   /** Whether the file may end in the middle of a record, and has to be written anew. */
   private boolean isTorn;
@@ -105,6 +109,9 @@ public final class Manifest implements AutoCloseable {
         open.write(0, ByteBuffer.wrap(content));
         open.sync();
         manifest.markEnd(open);
+        if (!manifest.wasCounted) {
+          manifest.file = manifest.rewritten(open);
+        }
       }
       return manifest;
     } catch (IOException e) {
@@ -163,7 +170,6 @@ public final class Manifest implements AutoCloseable {
     }
     int lastPlace = 0;
     int second = at;
-    boolean isCounted = false;
     while (at < content.length) {
       int next = endOfRecord(content, at);
       if (next < 0) {
@@ -180,14 +186,14 @@ public final class Manifest implements AutoCloseable {
       ByteBuffer record = ByteBuffer.wrap(content, at + HEADER_BYTES, payload);
       ManifestEdit edit = decode(record, schemas, version);
       if (at == second) {
-        isCounted = edit.chunkId() < 0;
-        editCount = isCounted ? -edit.chunkId() : editCountMin;
+        wasCounted = edit.chunkId() < 0;
+        editCount = wasCounted ? -edit.chunkId() : editCountMin;
       }
       apply(edit);
       at = next;
     }
     length = at;
-    return version == VERSION && isCounted ? content : null;
+    return version == VERSION ? content : null;
   }
 
   private static int versionOf(byte[] content) {
@@ -308,7 +314,7 @@ public final class Manifest implements AutoCloseable {
     return List.copyOf(chunks.values());
   }
 
-  /** A number that is never 0, grows with each durable edit and never falls. */
+  /** A number that grows with each durable edit and never falls. */
   public long editCount() {
     return editCount;
   }
@@ -405,7 +411,7 @@ public final class Manifest implements AutoCloseable {
     }
   }
 
-  /** Writes the file anew to make it smaller, which can wait when the disk is full. */
+  /** Writes the file anew where that can wait when the disk is full. */
   private StoredFile rewritten(StoredFile open) {
     try {
       rewrite();

@@ -22,6 +22,7 @@ class ManifestVersionTest {
   private static final Path PATH = Path.of("shard");
   private static final int HEADER_BYTES = 16;
   private static final int RECORD_BYTES = 24;
+  private static final int DROP_BYTES = 32;
 
   private final SimFileStore files = new SimFileStore();
 
@@ -81,6 +82,31 @@ class ManifestVersionTest {
     Manifest.open(files, PATH).close();
 
     assertThat(content()).isEqualTo(now);
+  }
+
+  @Test
+  void aFileWithoutACountOpensOnAFullDiskAndGetsOneWhenThereIsRoom() throws IOException {
+    Manifest.open(files, PATH).close();
+    byte[] now = content();
+    files.delete(PATH);
+    try (StoredFile file = files.open(PATH, FileStore.Mode.CREATE)) {
+      file.write(0, ByteBuffer.wrap(now, 0, RECORD_BYTES));
+      file.write(RECORD_BYTES, ByteBuffer.wrap(now, now.length - DROP_BYTES, DROP_BYTES));
+    }
+    files.setVolumeBytes(files.volumeBytes() - files.freeBytes());
+
+    long count;
+    try (Manifest manifest = Manifest.open(files, PATH)) {
+      files.setVolumeBytes(Long.MAX_VALUE);
+      manifest.append(List.of(new ManifestEdit.DropChunk(5)));
+      count = manifest.editCount();
+    }
+    try (Manifest manifest = Manifest.open(files, PATH, count)) {
+      count = manifest.editCount();
+    }
+
+    long more = count + 1;
+    assertThatThrownBy(() -> Manifest.read(files, PATH, more)).hasMessageContaining("older copy");
   }
 
   @Test
