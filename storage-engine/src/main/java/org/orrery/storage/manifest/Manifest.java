@@ -34,8 +34,8 @@ import org.orrery.data.ByteSink;
  *
  * <p>A file that has lost its end, or an older copy, is told by its {@link #editCount}. The second
  * record drops the chunk minus N, which there never is either, and each later edit adds one to N.
- * Earlier builds pass over that record and do not write it; their files are written anew when
- * there is room.
+ * Earlier builds pass over that record and do not write it; their files are written anew when there
+ * is room.
  */
 public final class Manifest implements AutoCloseable {
 
