@@ -29,6 +29,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
+import org.orrery.sql.algebra.PgRexBuilder;
 import org.orrery.sql.algebra.PgTypeFactory;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.catalog.Catalog;
@@ -70,7 +71,7 @@ public final class Analysis {
   public final Catalog catalog;
   public final FunctionRegistry functions;
   public final PgTypeFactory types = new PgTypeFactory();
-  public final RexBuilder rex = new RexBuilder(types);
+  public final RexBuilder rex = new PgRexBuilder(types);
   public final RelOptCluster cluster;
   private final RulePlanner planner;
   public final ParameterTypes parameters;

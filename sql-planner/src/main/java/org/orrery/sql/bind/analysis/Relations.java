@@ -98,14 +98,10 @@ public final class Relations {
     var references = new ArrayList<Target>();
     for (int i = 0; i < columns.size(); i++) {
       Target column = columns.get(i);
-      // An outer join may give NULL also for what cannot be NULL by itself, such as IS NULL.
-      RelDataType type =
-          analysis.types.createTypeWithNullability(
-              rel.getRowType().getFieldList().get(i).getType(), true);
       references.add(
           column.withValue(
               new Bound.Value(
-                  analysis.rex.makeInputRef(type, i),
+                  analysis.rex.makeInputRef(rel, i),
                   column.value().type(),
                   column.value().typmod(),
                   column.value().position(),

@@ -141,7 +141,7 @@ final class FunctionTableBinder {
     RelNode inlined = isAlone && last != null ? inlined(last, columns) : null;
     RelNode rel =
         constrained(inlined == null ? node(item, calls, columns, isPlain) : inlined, columns);
-    Namespace.Item named = numbered.item(analysis, written, name, targets(columns, item));
+    Namespace.Item named = numbered.item(analysis, written, name, targets(rel, columns, item));
     return new Source(rel, List.of(isAlone ? alone(named, isComposite, rowType) : named));
   }
 
@@ -415,7 +415,7 @@ final class FunctionTableBinder {
         Rels.rowType(analysis.types, unique, types));
   }
 
-  private List<Target> targets(List<Column> columns, TableRef.Function item) {
+  private List<Target> targets(RelNode rel, List<Column> columns, TableRef.Function item) {
     var definitions = new ArrayList<>(item.columnDefinitions());
     item.functions().forEach(function -> definitions.addAll(function.columnDefinitions()));
 
@@ -426,10 +426,7 @@ final class FunctionTableBinder {
           Target.of(
                   column.name(),
                   new Bound.Value(
-                          analysis.rex.makeInputRef(analysis.relType(column.type()), i),
-                          column.type(),
-                          column.typmod(),
-                          -1)
+                          analysis.rex.makeInputRef(rel, i), column.type(), column.typmod(), -1)
                       .as(analysis.catalog.type(column.domainOid())))
               .withCollation(collation(definitions, column)));
     }
