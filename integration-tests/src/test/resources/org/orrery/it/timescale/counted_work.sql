@@ -933,3 +933,13 @@ SELECT answer, rows_read < 100 AS few FROM work_of('SELECT at, code FROM probes 
   WHERE id = 3 ORDER BY at DESC LIMIT 1', 'early_probes');
 --> (answer text, few bool)
 --> {"(11993,3)"} | t
+
+-- Without an index for a key's many rows, the table is not searched once for each outer row.
+CREATE TABLE stamps (parent int, at int);
+INSERT INTO stamps SELECT g % 300 + 1, g FROM generate_series(0, 89999) g;
+--> 90000 rows
+ANALYZE stamps, parents;
+SELECT answer, scans < 50 AS few FROM work_of('SELECT sum(x.at) FROM generate_series(1, 300) g, LATERAL (
+  SELECT at, up FROM stamps JOIN parents p ON p.id = parent WHERE p.id = g ORDER BY at DESC LIMIT 1) x', 'stamps');
+--> (answer text, few bool)
+--> {(26954850)} | t

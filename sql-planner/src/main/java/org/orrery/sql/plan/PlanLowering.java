@@ -157,7 +157,8 @@ final class PlanLowering {
     boolean isLimited = rowsMax < Long.MAX_VALUE;
     boolean isListable =
         context.estimates().isListable(rows.plan(), compared.ofRows(), isLimited)
-            && !(isLimited && context.estimates().hasLargeKeys(rows.plan(), compared.ofRows()));
+            && !(isLimited
+                && context.estimates().hasLargeKeys(rows.plan(), compared.ofRows(), each));
     // Where keys have many rows, storage may know the first one of each.
     return Plans.isSameThroughout(all)
             && (isListable || rowsMax > 1 || !Plans.has(each, PhysicalPlan.Sort.class::isInstance))

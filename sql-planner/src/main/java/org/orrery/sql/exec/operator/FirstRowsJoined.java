@@ -195,15 +195,10 @@ final class FirstRowsJoined {
 
   /** Whether a plan reads a table or partitions, in which an index finds the rows of the run. */
   private boolean isLookedUp(PhysicalPlan plan) {
-    return switch (plan) {
-      case TableScan scan ->
-          isOfSubquery
-              ? SearchCosts.hasLeadingBound(scan, true)
-              : new FewRows(factory.context().access()).of(scan, List.of());
-      case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.Append _ ->
-          Plans.inputs(plan).stream().allMatch(this::isLookedUp);
-      default -> false;
-    };
+    return isOfSubquery
+        ? SearchCosts.isLookedUp(plan)
+        : SearchCosts.readsOnly(
+            plan, scan -> new FewRows(factory.context().access()).of(scan, List.of()));
   }
 
   private PhysicalPlan firstOf(PhysicalPlan table, List<SortKey> keys) {

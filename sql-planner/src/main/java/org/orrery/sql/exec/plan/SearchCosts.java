@@ -1,6 +1,8 @@
 package org.orrery.sql.exec.plan;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.schema.TableSchema;
@@ -45,8 +47,35 @@ public final class SearchCosts {
     return rows / REJECTED_A_KEPT_ROW;
   }
 
+  /** Whether a plan reads a table or partitions, in which an index finds the outer row's rows. */
+  public static boolean isLookedUp(PhysicalPlan plan) {
+    return readsOnly(plan, scan -> hasLeadingBound(scan, true));
+  }
+
+  /** The same for an index whose further columns may tell which of these rows come first. */
+  public static boolean isLookedUpInOrder(PhysicalPlan plan) {
+    return readsOnly(
+        plan,
+        scan ->
+            scan.bounds().stream()
+                .anyMatch(
+                    bound ->
+                        Exprs.has(bound.value(), Expr.Outer.class::isInstance)
+                            && leadsOrder(scan.table(), bound.column(), 2)));
+  }
+
+  /** Whether a plan just reads a table or partitions, by scans that all pass a test. */
+  public static boolean readsOnly(PhysicalPlan plan, Predicate<TableScan> test) {
+    return switch (plan) {
+      case TableScan scan -> test.test(scan);
+      case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.Append _ ->
+          Plans.inputs(plan).stream().allMatch(input -> readsOnly(input, test));
+      default -> false;
+    };
+  }
+
   /** Whether a scan bounds a leading column by a value of an outer row, or by another value. */
-  public static boolean hasLeadingBound(TableScan scan, boolean isOfOuterRow) {
+  private static boolean hasLeadingBound(TableScan scan, boolean isOfOuterRow) {
     return scan.bounds().stream()
         .anyMatch(
             bound ->
@@ -62,8 +91,12 @@ public final class SearchCosts {
 
   /** Whether a column is the first of an index, or of the order of sealed rows. */
   public static boolean leadsOrder(TableSchema table, int column) {
+    return leadsOrder(table, column, 1);
+  }
+
+  private static boolean leadsOrder(TableSchema table, int column, int columnsMin) {
     int id = table.columns().get(column).columnId();
-    return (!table.sortColumnIds().isEmpty() && table.sortColumnIds().getFirst() == id)
-        || table.indexes().stream().anyMatch(index -> index.getFirst() == id);
+    Predicate<List<Integer>> isLed = order -> order.size() >= columnsMin && order.getFirst() == id;
+    return isLed.test(table.sortColumnIds()) || table.indexes().stream().anyMatch(isLed);
   }
 }

@@ -21,6 +21,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -217,9 +218,15 @@ public final class RowEstimates {
     return false;
   }
 
-  /** Whether a plan has so many rows for a value of its keys that a run for the first ones pays. */
-  public boolean hasLargeKeys(PhysicalPlan plan, List<Expr> keys) {
-    return keys.stream().allMatch(key -> rows(plan) * valueShare(plan, key) > MANY_ROWS_A_VALUE);
+  /**
+   * Whether a plan has so many rows for a value of its keys that a run for the first ones pays.
+   *
+   * @param run the plan for one value, in which an index must find these rows in order
+   */
+  public boolean hasLargeKeys(PhysicalPlan plan, List<Expr> keys, PhysicalPlan run) {
+    return keys.stream().allMatch(key -> rows(plan) * valueShare(plan, key) > MANY_ROWS_A_VALUE)
+        && Plans.has(
+            run, node -> SearchCosts.isLookedUpInOrder(node) && rows(node) > MANY_ROWS_A_VALUE);
   }
 
   /** The share of all pairs of rows in which some columns are equal to some others. */
