@@ -120,11 +120,15 @@ public record SubqueryJoin(
       return conjunct;
     }
     List<RexNode> operands = ((RexCall) conjunct).getOperands();
-    boolean isFirst = operands.get(1).isAlwaysTrue();
-    for (int i = 3; i < operands.size(); i += i + 2 < operands.size() ? 2 : 1) {
-      isFirst &= operands.get(i).isAlwaysFalse() || RexUtil.isNullLiteral(operands.get(i), true);
+    boolean isFirst = operands.get(1).isAlwaysTrue() && isNeverTrue(operands.getLast());
+    for (int then = 3; then < operands.size(); then += 2) {
+      isFirst &= isNeverTrue(operands.get(then));
     }
     return isFirst ? operands.getFirst() : conjunct;
+  }
+
+  private static boolean isNeverTrue(RexNode value) {
+    return value.isAlwaysFalse() || RexUtil.isNullLiteral(value, true);
   }
 
   /**
