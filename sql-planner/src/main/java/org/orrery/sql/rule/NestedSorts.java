@@ -5,9 +5,11 @@ import java.util.List;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexInputRef;
+import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.PlanShuttle;
 
 /**
@@ -26,6 +28,9 @@ final class NestedSorts extends PlanShuttle {
 
   @Override
   public RelNode visit(RelNode node) {
+    if (node instanceof LimitRel limit && limit.withTies()) {
+      return belowFirstSort(limit);
+    }
     RelNode visited = super.visit(node);
     if (!(visited instanceof LogicalSort outer)) {
       return visited;
@@ -45,6 +50,15 @@ final class NestedSorts extends PlanShuttle {
       return project.copy(project.getTraitSet(), List.of(sorted(below, inner)));
     }
     return outer;
+  }
+
+  /** Leaves the keys of the first sort as they are, because they say which rows tie. */
+  private RelNode belowFirstSort(RelNode node) {
+    if (node instanceof LogicalSort || !(node instanceof SingleRel single)) {
+      return visitChildren(node);
+    }
+    RelNode input = belowFirstSort(single.getInput());
+    return input.equals(single.getInput()) ? node : node.copy(node.getTraitSet(), List.of(input));
   }
 
   /** The rows of a sort, by other keys before its own. */
