@@ -55,3 +55,23 @@ DELETE FROM devices WHERE id IN (SELECT id FROM devices LEFT JOIN flagged USING 
 TABLE devices;
 --> (id int4)
 --> 3
+
+-- Rewrites put a flag that cannot be NULL where one stood that can, and the other way round.
+INSERT INTO devices VALUES (1), (2);
+--> 2 rows
+CREATE VIEW device_flags AS SELECT id, is_alarmed, is_open FROM devices LEFT JOIN flagged USING (id);
+SELECT is_alarmed, count(*) FROM device_flags GROUP BY is_alarmed HAVING is_alarmed;
+--> (is_alarmed bool, count int8)
+--> t | 2
+SELECT count(*) FILTER (WHERE is_open) FROM devices LEFT JOIN flagged USING (id) WHERE is_alarmed;
+--> (count int8)
+--> 1
+SELECT DISTINCT ON (is_open) is_open, f.id FROM devices d LEFT JOIN flagged f ON f.id = d.id WHERE is_open OR f.id > 1 ORDER BY is_open;
+--> (is_open bool, id int4)
+--> f | 2
+--> t | 1
+WITH RECURSIVE r AS (SELECT id, is_alarmed FROM device_flags WHERE is_open UNION SELECT id + 1, id < 2 FROM r WHERE is_alarmed) SELECT * FROM r ORDER BY id;
+--> (id int4, is_alarmed bool)
+--> 1 | t
+--> 2 | t
+--> 3 | f

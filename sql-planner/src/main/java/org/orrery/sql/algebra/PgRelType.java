@@ -4,11 +4,18 @@ import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.type.AbstractSqlType;
 import org.apache.calcite.sql.type.SqlTypeName;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 
-/** A PostgreSQL type with its modifier, as Calcite sees it. Identity is (type, modifier). */
+/**
+ * A PostgreSQL type with its modifier, as Calcite sees it. Identity is (type, modifier).
+ *
+ * <p>Calcite demands "not null" of TRUE, of GROUPING and of an aggregate's filter, and hands it on
+ * to whatever reads them. It says nothing about values, and is no part of equality: Calcite refuses
+ * a rewrite whose columns' types do not equal those before it.
+ */
 public final class PgRelType extends AbstractSqlType {
 
   private final SqlType type;
@@ -48,6 +55,18 @@ public final class PgRelType extends AbstractSqlType {
       return pg;
     }
     throw Invariant.broken("not a PostgreSQL type: " + type);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof PgRelType that
+        && type.oid() == that.type.oid()
+        && typmod == that.typmod;
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * type.oid() + typmod;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.orrery.sql.algebra;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -27,9 +28,12 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
    */
   private final Map<RelDataType, RelDataType> known = new HashMap<>();
 
+  /** Those that are marked "not null", and equal their twins among the others. */
+  private final Map<RelDataType, RelDataType> knownNotNull = new HashMap<>();
+
   /** What a row type is made of, which costs far less to compare than the type costs to make. */
   private record Row(
-      StructKind kind, List<String> names, List<RelDataType> types, boolean isNullable) {
+      StructKind kind, List<String> names, List<RelDataType> types, BitSet notNull, boolean isNullable) {
 
     RelDataType type() {
       var fields = new ArrayList<RelDataTypeField>();
@@ -53,15 +57,20 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
 
   @Override
   protected RelDataType canonize(RelDataType type) {
-    RelDataType same = known.putIfAbsent(type, type);
+    RelDataType same = (type.isNullable() ? known : knownNotNull).putIfAbsent(type, type);
     return same == null ? type : same;
   }
 
   @Override
   protected RelDataType canonize(
       StructKind kind, List<String> names, List<RelDataType> types, boolean isNullable) {
+    var notNull = new BitSet();
+    List<RelDataType> copied = List.copyOf(types);
+    for (int i = 0; i < copied.size(); i++) {
+      notNull.set(i, !copied.get(i).isNullable());
+    }
     return rows.computeIfAbsent(
-        new Row(kind, List.copyOf(names), List.copyOf(types), isNullable), Row::type);
+        new Row(kind, List.copyOf(names), copied, notNull, isNullable), Row::type);
   }
 
   /** A nullable type without modifier. */
