@@ -146,7 +146,7 @@ public final class FillGapsRel extends SingleRel {
         .item("bucket", bucketColumn)
         .item("roles", roles)
         .item("width", width)
-        .item("zone", String.valueOf(timeZone))
+        .item("zone", timeZone)
         .item("start", start)
         .item("finish", finish);
   }

@@ -56,8 +56,8 @@ public final class LimitRel extends SingleRel {
   @Override
   public RelWriter explainTerms(RelWriter writer) {
     return super.explainTerms(writer)
-        .item("offset", String.valueOf(offset))
-        .item("fetch", String.valueOf(fetch))
+        .item("offset", offset)
+        .item("fetch", fetch)
         .item("ties", withTies);
   }
 }

@@ -42,6 +42,7 @@ public final class PgAggregate extends SqlAggFunction {
   public boolean equals(@Nullable Object other) {
     return other instanceof PgAggregate that
         && that.function.oid() == function.oid()
+        && that.function.name().equals(function.name())
         && that.resultType.equals(resultType);
   }
 

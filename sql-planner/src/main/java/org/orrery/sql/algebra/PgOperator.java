@@ -19,6 +19,7 @@ public final class PgOperator extends SqlFunction {
 
   private final FunctionDef function;
   private final RelDataType resultType;
+  private final boolean isUnique;
 
   /**
    * An operator for calls of {@code function}.
@@ -27,6 +28,10 @@ public final class PgOperator extends SqlFunction {
    * @param resultType the call's type, polymorphic results resolved
    */
   public PgOperator(FunctionDef function, SqlKind kind, RelDataType resultType) {
+    this(function, kind, resultType, false);
+  }
+
+  private PgOperator(FunctionDef function, SqlKind kind, RelDataType resultType, boolean isUnique) {
     super(
         function.name(),
         kind,
@@ -36,6 +41,12 @@ public final class PgOperator extends SqlFunction {
         SqlFunctionCategory.USER_DEFINED_FUNCTION);
     this.function = function;
     this.resultType = resultType;
+    this.isUnique = isUnique;
+  }
+
+  /** The same operator, but equal only to itself. */
+  PgOperator unique() {
+    return new PgOperator(function, kind, resultType, true);
   }
 
   /** The function. */
@@ -68,8 +79,10 @@ public final class PgOperator extends SqlFunction {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public boolean equals(@Nullable Object other) {
     return other instanceof PgOperator operator
+        && (operator == this || !(isUnique || operator.isUnique))
         && operator.function.oid() == function.oid()
         && operator.function.name().equals(function.name())
         && operator.kind == kind

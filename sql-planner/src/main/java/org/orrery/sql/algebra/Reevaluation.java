@@ -1,7 +1,10 @@
 package org.orrery.sql.algebra;
 
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -35,6 +38,27 @@ public final class Reevaluation {
             ? subquery.isOneValue() && !isVolatile(subquery.plan()) && !locks(subquery.plan())
             : !(call instanceof RexSubQuery) && call.getOperator().isDeterministic();
     return isOwnMovable && call.getOperands().stream().allMatch(Reevaluation::isMovable);
+  }
+
+  /**
+   * A filter or join whose volatile calls equal no others; any other node as it is. Calcite keeps
+   * one of equal conditions, but {@code random() < 0.5} in a view and again above it are two draws.
+   */
+  public static RelNode withUniqueCalls(RelNode node) {
+    if (!(node instanceof Filter || node instanceof Join)) {
+      return node;
+    }
+    RexBuilder rex = node.getCluster().getRexBuilder();
+    return node.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitCall(RexCall written) {
+            var call = (RexCall) super.visitCall(written);
+            return call.getOperator() instanceof PgOperator operator && !operator.isDeterministic()
+                ? rex.makeCall(call.getType(), operator.unique(), call.getOperands())
+                : call;
+          }
+        });
   }
 
   private static boolean locks(RelNode plan) {

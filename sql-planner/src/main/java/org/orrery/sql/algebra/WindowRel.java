@@ -87,12 +87,14 @@ public final class WindowRel extends SingleRel {
       Call call = calls.get(i);
       writer.item(
           "call" + i,
-          call.function().oid()
-              + call.type().getFullTypeString()
-              + call.arguments()
-              + call.filter()
-              + call.limits()
-              + call.frame());
+          List.of(
+              call.function().oid(),
+              call.function().name(),
+              call.type(),
+              call.arguments(),
+              call.filter(),
+              call.limits(),
+              call.frame()));
     }
     return writer;
   }
