@@ -33,7 +33,11 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
 
   /** What a row type is made of, which costs far less to compare than the type costs to make. */
   private record Row(
-      StructKind kind, List<String> names, List<RelDataType> types, BitSet notNull, boolean isNullable) {
+      StructKind kind,
+      List<String> names,
+      List<RelDataType> types,
+      BitSet notNull,
+      boolean isNullable) {
 
     RelDataType type() {
       var fields = new ArrayList<RelDataTypeField>();

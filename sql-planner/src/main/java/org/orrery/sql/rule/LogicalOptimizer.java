@@ -153,7 +153,8 @@ public final class LogicalOptimizer {
               @Override
               public RelNode visit(RelNode node) {
                 RulePlanner.check(node);
-                return Reevaluation.withUniqueCalls(visitChildren(node)).accept(new SubqueryOptimizer(context));
+                return Reevaluation.withUniqueCalls(visitChildren(node))
+                    .accept(new SubqueryOptimizer(context));
               }
             });
     RelNode plain = ConstantConditions.decided(OneRowJoins.removed(withSubqueries), context);

@@ -16,6 +16,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.SubqueryFinder;
@@ -128,7 +129,7 @@ public record SubqueryJoin(
   }
 
   private static boolean isNeverTrue(RexNode value) {
-    return value.isAlwaysFalse() || RexUtil.isNullLiteral(value, true);
+    return Folding.isConstant(value) && !value.isAlwaysTrue();
   }
 
   /**
