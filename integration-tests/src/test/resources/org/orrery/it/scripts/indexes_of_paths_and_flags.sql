@@ -96,3 +96,19 @@ select c.id, count(a.id) from node c left join node a on a.path @> c.path where 
 select count(*), sum(d.id) from node c join node d on d.path <@ c.path where c.id = 5;
 --> (count int8, sum int8)
 --> 30 | 43650
+-- A path with too many ancestors to list: for many outer rows, and as the choice of partitions.
+create table leaf as select g, (repeat('a.', case when g % 2 = 0 then 900 else 3 end) || g)::ltree as path from generate_series(1, 60) g;
+--> 60 rows
+select sum(cardinality(array(select id from node where node.path @> leaf.path))) from leaf;
+--> (sum int8)
+--> 120
+create table branch (path ltree) partition by range (path);
+create table branch_a partition of branch for values from (minvalue) to ('b');
+create table branch_b partition of branch for values from ('b') to (maxvalue);
+create index on branch (path);
+insert into branch values ('a'), ('a.a'), ('b');
+--> 3 rows
+select path from branch where path @> (repeat('a.', 900) || 'a')::ltree order by 1;
+--> (path ltree)
+--> a
+--> a.a

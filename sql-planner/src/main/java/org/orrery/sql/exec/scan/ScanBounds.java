@@ -78,15 +78,14 @@ public final class ScanBounds {
 
   /**
    * What partitions are compared with; nothing for NULL, to which no row compares. Null where the
-   * value fails, which is left to the scans.
+   * value fails or bounds nothing, which is left to the scans.
    */
   public static @Nullable List<Object> valuesOf(
       PartitionChoice.Wanted wanted, ExpressionCompiler expressions) {
     return switch (valueOf(wanted.value(), expressions)) {
       case null -> List.of();
       case Failure _ -> null;
-      case byte[] array when wanted.comparison() == Comparison.ANY ->
-          elements(wanted.value().type(), array);
+      case byte[] array when wanted.comparison() == Comparison.ANY -> listed(wanted.value(), array);
       case Object value -> List.of(value);
     };
   }
@@ -241,15 +240,18 @@ public final class ScanBounds {
         failures.accept(failure);
         continue;
       }
-      ColumnRange range =
-          bound.comparison() == Comparison.ANY
-              ? anyOf(bound.column(), elements(bound.value().type(), (byte[]) value))
-              : range(
-                  bound.column(),
-                  bound.comparison(),
-                  value,
-                  ScanOrder.isSame(BuiltinTypes.TEXT, bound.value().type()));
-      if (range == null ? !PossibleValues.areListedBy(bound.value()) : !narrow(ranges, range)) {
+      ColumnRange range;
+      if (bound.comparison() == Comparison.ANY) {
+        List<Object> listed = listed(bound.value(), (byte[]) value);
+        if (listed == null) {
+          continue;
+        }
+        range = anyOf(bound.column(), listed);
+      } else {
+        boolean isText = ScanOrder.isSame(BuiltinTypes.TEXT, bound.value().type());
+        range = range(bound.column(), bound.comparison(), value, isText);
+      }
+      if (range == null || !narrow(ranges, range)) {
         return null;
       }
     }
@@ -286,6 +288,16 @@ public final class ScanBounds {
     }
     all.add(merged);
     return all;
+  }
+
+  /**
+   * The values that a bound's list leaves to its column; null when it leaves any.
+   *
+   * @param array what the list has come to
+   */
+  public static @Nullable List<Object> listed(Expr list, byte[] array) {
+    List<Object> values = elements(list.type(), array);
+    return values.isEmpty() && PossibleValues.areListedBy(list) ? null : values;
   }
 
   /** What of an array is not NULL. */

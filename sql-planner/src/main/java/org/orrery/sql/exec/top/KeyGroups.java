@@ -9,6 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
@@ -28,8 +29,8 @@ final class KeyGroups {
   private final List<Evaluator> keyValues;
   private final int[] order;
 
-  /** The type of the last key's values, if they are a list. */
-  private final @Nullable SqlType listType;
+  /** The last key's values, if they are a list. */
+  private final @Nullable Expr list;
 
   /** Where each group begins in {@link #order}, and the last ends. */
   private final int[] starts;
@@ -41,7 +42,7 @@ final class KeyGroups {
     this.keyTypes = keyColumns.stream().map(rows.types()::get).toList();
     this.keys = new KeyTable(keyTypes);
     this.keyValues = compile(bounds.keyBounds(), factory);
-    this.listType = bounds.hasList() ? bounds.keyBounds().getLast().value().type() : null;
+    this.list = bounds.hasList() ? bounds.keyBounds().getLast().value() : null;
     int[] numbers = numbers();
     this.starts = new int[Math.max(1, keys.count()) + 1];
     for (int row : sorted) {
@@ -88,17 +89,20 @@ final class KeyGroups {
     return find(1, List.of())[0];
   }
 
-  /** The groups for that row, each of them once; null when its list is longer than a batch. */
+  /** The groups for that row, each of them once; null when its list is too long. */
   int @Nullable [] allCurrent() {
-    if (listType == null) {
+    if (list == null) {
       return find(1, List.of());
     }
     List<Object> listed =
         ExpressionCompiler.evaluateOnce(keyValues.getLast()) instanceof byte[] array
-            ? ScanBounds.elements(listType, array)
+            ? ScanBounds.listed(list, array)
             : List.of();
-    if (listed.isEmpty() || listed.size() > Batch.ROWS_MAX) {
-      return listed.isEmpty() ? new int[0] : null;
+    if (listed == null || listed.size() > Batch.ROWS_MAX) {
+      return null;
+    }
+    if (listed.isEmpty()) {
+      return new int[0];
     }
     int[] found = find(listed.size(), listed);
     Arrays.sort(found);
