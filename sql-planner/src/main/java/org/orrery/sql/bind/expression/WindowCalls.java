@@ -27,6 +27,7 @@ import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Collations;
 import org.orrery.sql.bind.analysis.Placeholder;
 import org.orrery.sql.bind.analysis.Relations;
+import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.exec.plan.WindowCall;
 import org.orrery.sql.exec.plan.WindowFrame;
 import org.orrery.sql.function.FunctionDef;
@@ -149,21 +150,17 @@ public final class WindowCalls {
       expressions.add(analysis.rex.makeInputRef(input, i));
     }
     places = new int[inputs.size()];
-    var sortKeys = new LinkedHashMap<Integer, Integer>();
+    Map<Integer, Integer> derived = derivedFromVolatile();
     for (int i = 0; i < places.length; i++) {
-      RexNode value = volatileKeys.contains(i) ? Collations.volatileUnder(inputs.get(i)) : null;
       if (inputs.get(i) instanceof RexInputRef reference) {
         places[i] = reference.getIndex();
-      } else if (value != null && volatileKey(value) >= 0) {
-        sortKeys.put(i, volatileKey(value));
-      } else {
+      } else if (!derived.containsKey(i)) {
         places[i] = expressions.size();
         names.add("$w" + expressions.size());
         expressions.add(inputs.get(i));
       }
     }
-    RelNode rel =
-        withSortKeys(Relations.project(input, expressions, names, correlations), sortKeys);
+    RelNode rel = withDerived(Relations.project(input, expressions, names, correlations), derived);
     Map<Spec, List<Integer>> windows = new LinkedHashMap<>();
     for (int i = 0; i < calls.size(); i++) {
       windows.computeIfAbsent(calls.get(i).spec(), _ -> new ArrayList<>()).add(i);
@@ -175,22 +172,49 @@ public final class WindowCalls {
     return rel;
   }
 
-  /**
-   * Adds the sort keys of volatile values, which are so computed once.
-   *
-   * @param values the input that is the value, by the input that is its key
-   */
-  private RelNode withSortKeys(RelNode rows, Map<Integer, Integer> values) {
+  /** For sort keys and ends of frames that are computed from a volatile input: that input. */
+  private Map<Integer, Integer> derivedFromVolatile() {
+    var sources = new LinkedHashMap<Integer, Integer>();
+    for (int key : volatileKeys) {
+      RexNode value = Collations.volatileUnder(inputs.get(key));
+      if (value != null && volatileKey(value) >= 0) {
+        sources.put(key, volatileKey(value));
+      }
+    }
+    for (Call call : calls) {
+      for (int limit : call.limits()) {
+        int key = call.spec().order().getFirst().input();
+        if (limit != key && Volatility.isVolatile(inputs.get(key))) {
+          sources.put(limit, key);
+        }
+      }
+    }
+    return sources;
+  }
+
+  /** Adds inputs over the columns of their volatile sources, which are so computed once. */
+  private RelNode withDerived(RelNode rows, Map<Integer, Integer> sources) {
     var expressions = new ArrayList<RexNode>(analysis.rex.identityProjects(rows.getRowType()));
     var names = new ArrayList<>(rows.getRowType().getFieldNames());
-    values.forEach(
-        (key, value) -> {
-          var call = (RexCall) inputs.get(key);
-          places[key] = expressions.size();
+    sources.forEach(
+        (input, source) -> {
+          places[input] = expressions.size();
           names.add("$w" + expressions.size());
-          expressions.add(call.clone(call.getType(), List.of(expressions.get(places[value]))));
+          expressions.add(
+              replaced(inputs.get(input), inputs.get(source), expressions.get(places[source])));
         });
     return Relations.project(rows, expressions, names);
+  }
+
+  private static RexNode replaced(RexNode expression, RexNode part, RexNode column) {
+    if (expression.equals(part)) {
+      return column;
+    }
+    return expression instanceof RexCall call
+        ? call.clone(
+            call.getType(),
+            call.getOperands().stream().map(each -> replaced(each, part, column)).toList())
+        : expression;
   }
 
   /**
