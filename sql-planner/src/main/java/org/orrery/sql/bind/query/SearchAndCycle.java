@@ -209,7 +209,7 @@ final class SearchAndCycle {
     }
     var extended =
         new QueryBody.Select(
-            select.distinct(),
+            shifted(select.distinct(), columns.size() - names.size()),
             inner,
             null,
             select.from(),
@@ -234,6 +234,17 @@ final class SearchAndCycle {
     targets.addFirst(
         target(new Expression.ColumnRef(List.of(before, column), false, NO_POSITION), column));
     columns.addFirst(column);
+  }
+
+  /** DISTINCT ON with its positions counted from behind the carried columns. */
+  private static QueryBody.Distinct shifted(QueryBody.Distinct distinct, int carried) {
+    var keys = new ArrayList<>(distinct.on());
+    keys.replaceAll(
+        key ->
+            key instanceof Expression.IntegerLiteral(int number, int position) && number > 0
+                ? new Expression.IntegerLiteral(number + carried, position)
+                : key);
+    return new QueryBody.Distinct(distinct.isDistinct(), keys);
   }
 
   /** What the recursive query is called in a FROM list; null when it is not in it. */
