@@ -92,6 +92,12 @@ public final class Analysis {
   /** Outer references made, by identity: their names and places, for errors. */
   public final IdentityHashMap<RexNode, OuterReference> outerReferences = new IdentityHashMap<>();
 
+  /**
+   * Operands of ANY and ALL that the subquery's plan computes, by identity, with the rows of the
+   * query that they were written in. They may be keys of its groups.
+   */
+  public final IdentityHashMap<RexNode, CorrelationId> movedOperands = new IdentityHashMap<>(1);
+
   /** For the test of each field that IS NULL of a row has become: the test of the whole row. */
   public final IdentityHashMap<RexNode, RexCall> rowTests = new IdentityHashMap<>(1);
 

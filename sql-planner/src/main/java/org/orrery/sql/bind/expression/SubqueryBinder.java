@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -254,6 +256,13 @@ public final class SubqueryBinder {
     }
   }
 
+  /**
+   * How an operand is compared with its column.
+   *
+   * @param collation of an operator like ILIKE; equality and order compare keys that have it
+   */
+  private record Comparison(OperatorResolver.Match match, @Nullable DerivedCollation collation) {}
+
   private RexNode compared(
       Bound operand, OperatorName operator, boolean isAll, BoundQuery query, int position) {
     List<Bound> left = operand instanceof Bound.Row row ? row.fields() : List.of(operand);
@@ -261,7 +270,7 @@ public final class SubqueryBinder {
     checkWidth(left.size(), count, position);
     var operands = new ArrayList<RexNode>();
     var columns = new ArrayList<RexNode>();
-    var matches = new ArrayList<OperatorResolver.Match>();
+    var comparisons = new ArrayList<Comparison>();
     boolean isConverted = false;
     boolean isByKey = operator.symbol().equals(isAll ? "<>" : "=");
     boolean isEquality = operator.symbol().equals("=") || operator.symbol().equals("<>");
@@ -272,7 +281,6 @@ public final class SubqueryBinder {
       OperatorResolver.Match match =
           binder.operators.select(operator, left.get(i), column.value(), position);
       requireBoolean(match, position);
-      matches.add(match);
       // The rules take a symbol for the built-in operator, and turn it into its negator.
       isKnown &= !match.operator().isUsers() && !HashKeys.isGeometric(match.right());
       // Rows of one type keep it: it says how their fields are ordered.
@@ -302,6 +310,7 @@ public final class SubqueryBinder {
               analysis.collations.of(value),
               column.collation() == null ? null : column.collation().asColumn(position));
       SqlKind kind = OperatorResolver.kind(match.operator());
+      comparisons.add(new Comparison(match, kind == SqlKind.OTHER_FUNCTION ? collation : null));
       List<RexNode> keys = keysOfRows(left.get(i), field, column, match);
       operands.add(
           keys == null ? analysis.collations.compared(value, collation, kind) : keys.get(0));
@@ -316,7 +325,7 @@ public final class SubqueryBinder {
       return isAll ? analysis.logic(SqlStdOperatorTable.NOT, List.of(isIn)) : isIn;
     }
     return count > 1 || !isKnown
-        ? byConditions(rel, operands, matches, operator, isAll, position)
+        ? byConditions(rel, operands, comparisons, operator, isAll, position)
         : quantified(rel, operands, operator, isAll);
   }
 
@@ -362,25 +371,31 @@ public final class SubqueryBinder {
   private RexNode byConditions(
       RelNode rel,
       List<RexNode> operands,
-      List<OperatorResolver.Match> matches,
+      List<Comparison> comparisons,
       OperatorName operator,
       boolean isAll,
       int position) {
+    Comparison first = comparisons.getFirst();
+    boolean isStrict = first.match().operator().function().isStrict();
+    if (operands.stream().anyMatch(each -> Placeholder.findWindowIn(each) != null)
+        || (isStrict && fitsArray(rel) && Volatility.isVolatile(rel))) {
+      return byArray(rel, operands, first, isAll, position);
+    }
     var left = new ArrayList<Bound>();
     var right = new ArrayList<Bound>();
     for (int i = 0; i < operands.size(); i++) {
-      if (Placeholder.findWindowIn(operands.get(i)) != null) {
-        return byArray(rel, operands, matches.getFirst().operator(), isAll, position);
-      }
       RexNode operand = operands.get(i);
+      OperatorResolver.Match match = comparisons.get(i).match();
       left.add(
           Bound.Value.of(
                   RecordKeys.shaped(
                       analysis,
                       fromInside(operand),
                       Composites.shape(operand, analysis.collations)))
-              .as(matches.get(i).left()));
-      right.add(Bound.Value.of(analysis.rex.makeInputRef(rel, i)).as(matches.get(i).right()));
+              .as(match.left()));
+      RexNode column = analysis.rex.makeInputRef(rel, i);
+      analysis.collations.column(column, comparisons.get(i).collation(), position);
+      right.add(Bound.Value.of(column).as(match.right()));
     }
     RexNode holds =
         left.size() == 1
@@ -408,25 +423,43 @@ public final class SubqueryBinder {
   /** An expression of this query, with its aggregates, as a subquery reads it. */
   private RexNode fromInside(RexNode operand) {
     AggregateCalls owner = binder.aggregates;
-    return binder
-        .scope
-        .fromInside(operand)
-        .accept(
-            new RexShuttle() {
-              @Override
-              public RexNode visitDynamicParam(RexDynamicParam parameter) {
-                return parameter instanceof Placeholder call && call.isAggregate() && owner != null
-                    ? new OuterAggregate(analysis.nextNumber(), owner, call, binder.scope.rows())
-                    : parameter;
-              }
-            });
+    RexNode moved =
+        binder
+            .scope
+            .fromInside(operand)
+            .accept(
+                new RexShuttle() {
+                  @Override
+                  public RexNode visitDynamicParam(RexDynamicParam parameter) {
+                    return parameter instanceof Placeholder call
+                            && call.isAggregate()
+                            && owner != null
+                        ? new OuterAggregate(
+                            analysis.nextNumber(), owner, call, binder.scope.rows())
+                        : parameter;
+                  }
+                });
+    if (RexUtil.containsInputRef(operand)) {
+      analysis.movedOperands.put(moved, binder.scope.rows());
+    }
+    return moved;
   }
 
-  /** The comparison with an array of the query's values, for a window function's result. */
+  private static boolean fitsArray(RelNode rel) {
+    List<RelDataTypeField> columns = rel.getRowType().getFieldList();
+    SqlType element = PgRelType.typeOf(columns.getFirst().getType());
+    return columns.size() == 1 && !element.isArray() && BuiltinTypes.arrayOf(element) != null;
+  }
+
+  /**
+   * The comparison with an array of the query's values. It runs the query once, and leaves the
+   * operand outside of it.
+   */
   private RexNode byArray(
-      RelNode rel, List<RexNode> operands, OperatorDef operator, boolean isAll, int position) {
+      RelNode rel, List<RexNode> operands, Comparison comparison, boolean isAll, int position) {
+    OperatorDef operator = comparison.match().operator();
     SqlType element = PgRelType.typeOf(rel.getRowType().getFieldList().getFirst().getType());
-    if (operands.size() > 1 || element.isArray()) {
+    if (!fitsArray(rel)) {
       throw OrreryException.notSupported(
               "comparing a row of window functions with a subquery's rows by %s is not supported",
               operator.name())
@@ -435,6 +468,7 @@ public final class SubqueryBinder {
     RexNode array =
         RexSubQuery.array(rel)
             .clone(analysis.relType(Polymorphism.arrayOf(element, position)), ImmutableList.of());
+    analysis.collations.column(array, comparison.collation(), position);
     return analysis.form(
         new PgForm.Quantified(operator.function(), isAll),
         BuiltinTypes.BOOL,

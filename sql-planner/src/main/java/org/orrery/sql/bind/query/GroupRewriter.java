@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -151,36 +152,75 @@ final class GroupRewriter extends RexShuttle {
 
   /** Rewrites what a subquery says about the grouped rows. */
   private RelNode inner(RelNode rel) {
-    var fields =
-        new RexShuttle() {
-          @Override
-          public RexNode visitFieldAccess(RexFieldAccess access) {
-            return access.getReferenceExpr() instanceof RexCorrelVariable variable
-                    && outerIds.contains(variable.id)
-                ? outer(access, variable)
-                : access;
-          }
-
-          @Override
-          public RexNode visitDynamicParam(RexDynamicParam parameter) {
-            return determined == null
-                    && parameter instanceof OuterAggregate aggregate
-                    && groups.isOf(aggregate.owner())
-                ? ofGroup(aggregate)
-                : parameter;
-          }
-
-          @Override
-          public RexNode visitSubQuery(RexSubQuery nested) {
-            RexSubQuery rewritten = (RexSubQuery) super.visitSubQuery(nested);
-            return rewritten.clone(inner(rewritten.rel));
-          }
-        };
     return rel.accept(
         new PlanShuttle() {
           @Override
           public RelNode visit(RelNode node) {
-            return super.visit(node).accept(fields);
+            return super.visit(node).accept(new Inside(null));
+          }
+        });
+  }
+
+  /** Rewrites an expression of a subquery. */
+  private final class Inside extends RexShuttle {
+
+    /** The grouped rows, if it was written beside them: then any key matches, not only columns. */
+    private final @Nullable CorrelationId movedFrom;
+
+    Inside(@Nullable CorrelationId movedFrom) {
+      this.movedFrom = movedFrom;
+    }
+
+    @Override
+    public RexNode visitFieldAccess(RexFieldAccess access) {
+      return access.getReferenceExpr() instanceof RexCorrelVariable variable
+              && outerIds.contains(variable.id)
+          ? outer(access, variable)
+          : access;
+    }
+
+    @Override
+    public RexNode visitDynamicParam(RexDynamicParam parameter) {
+      return determined == null
+              && parameter instanceof OuterAggregate aggregate
+              && groups.isOf(aggregate.owner())
+          ? ofGroup(aggregate)
+          : parameter;
+    }
+
+    @Override
+    public RexNode visitCall(RexCall call) {
+      if (movedFrom == null) {
+        CorrelationId rows = analysis.movedOperands.get(call);
+        return rows != null && outerIds.contains(rows)
+            ? call.accept(new Inside(rows))
+            : super.visitCall(call);
+      }
+      RexNode written = asWritten(call, movedFrom);
+      int key = RexUtil.containsInputRef(written) ? groups.find(written) : -1;
+      if (key < 0) {
+        return super.visitCall(call);
+      }
+      return determined == null ? ofGroup(movedFrom, key) : call;
+    }
+
+    @Override
+    public RexNode visitSubQuery(RexSubQuery nested) {
+      RexSubQuery rewritten = (RexSubQuery) super.visitSubQuery(nested);
+      return rewritten.clone(inner(rewritten.rel));
+    }
+  }
+
+  /** An expression of a subquery as one over the {@code rows} around it. */
+  private RexNode asWritten(RexNode moved, CorrelationId rows) {
+    return moved.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitFieldAccess(RexFieldAccess access) {
+            return access.getReferenceExpr() instanceof RexCorrelVariable variable
+                    && variable.id.equals(rows)
+                ? analysis.rex.makeInputRef(access.getType(), access.getField().getIndex())
+                : access;
           }
         });
   }
