@@ -97,3 +97,29 @@ ROLLBACK;
 SELECT count(*), sum(n) FROM readings;
 --> (count int8, sum int8)
 --> 13718 | 58249744
+
+-- DO UPDATE draws numbers in the order in which the rows came, also across partitions.
+CREATE SEQUENCE versions;
+CREATE TABLE versioned (id int PRIMARY KEY, version int);
+INSERT INTO versioned SELECT generate_series(1, 3000);
+--> 3000 rows
+INSERT INTO versioned SELECT 3001 - g FROM generate_series(1, 3000) g ON CONFLICT (id) DO UPDATE SET version = nextval('versions');
+--> 3000 rows
+SELECT min(id + version), max(id + version) FROM versioned;
+--> (min int4, max int4)
+--> 3001 | 3001
+INSERT INTO versioned SELECT 3001 - g FROM generate_series(1, 3000) g ON CONFLICT (id) DO UPDATE SET version = 0 WHERE nextval('versions') <= 3010;
+--> 10 rows
+SELECT min(id), max(id) FROM versioned WHERE version = 0;
+--> (min int4, max int4)
+--> 2991 | 3000
+CREATE TABLE spread (id int PRIMARY KEY, version int) PARTITION BY HASH (id);
+CREATE TABLE spread_0 PARTITION OF spread FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+CREATE TABLE spread_1 PARTITION OF spread FOR VALUES WITH (MODULUS 2, REMAINDER 1);
+INSERT INTO spread SELECT generate_series(1, 100);
+--> 100 rows
+INSERT INTO spread SELECT generate_series(1, 100) ON CONFLICT (id) DO UPDATE SET version = nextval('versions');
+--> 100 rows
+SELECT min(version - id), max(version - id) FROM spread;
+--> (min int4, max int4)
+--> 6000 | 6000

@@ -22,6 +22,8 @@ import org.orrery.sql.function.FunctionDef;
  * @param hasSubquery whether any of its expressions has one
  * @param draws the sequences that its own expressions use
  * @param sharesState whether later steps may see a sequence or setting that the input changes
+ * @param hasLateEffects whether a step after the input, as DO UPDATE, calls {@code nextval} or its
+ *     like
  */
 public record WriteTraits(
     boolean readsTarget,
@@ -33,11 +35,22 @@ public record WriteTraits(
     boolean readsByKey,
     boolean hasSubquery,
     SequenceDraws draws,
-    boolean sharesState) {
+    boolean sharesState,
+    boolean hasLateEffects) {
 
   private static final WriteTraits NONE =
       new WriteTraits(
-          false, false, false, List.of(), false, false, false, false, SequenceDraws.NONE, false);
+          false,
+          false,
+          false,
+          List.of(),
+          false,
+          false,
+          false,
+          false,
+          SequenceDraws.NONE,
+          false,
+          false);
 
   /** The traits of a write of these parts. */
   static WriteTraits of(
@@ -94,7 +107,8 @@ public record WriteTraits(
         source(input) instanceof PhysicalPlan.TableScan scan && isByKey(scan),
         hasSubquery[0],
         ofInput.and(ofLater),
-        ofInput.meet(ofLater) || Plans.hasExpression(input, WriteTraits::setsSetting));
+        ofInput.meet(ofLater) || Plans.hasExpression(input, WriteTraits::setsSetting),
+        Plans.hasExpression(later, WriteTraits::isBuiltInWithEffects));
   }
 
   /** What a write computes for the rows of its input, also in partitions and children. */
@@ -109,6 +123,13 @@ public record WriteTraits(
       }
     }
     return new PhysicalPlan.Project(new PhysicalPlan.Values(List.of(), List.of()), expressions);
+  }
+
+  /** What users' routines show of the order of rows is found out when the write begins. */
+  private static boolean isBuiltInWithEffects(Expr node) {
+    return node instanceof Expr.Call call
+        && call.function().hasEffects()
+        && !call.function().runsStatements();
   }
 
   private static boolean setsSetting(Expr node) {

@@ -535,7 +535,10 @@ public final class Write implements AutoCloseable {
 
   /** Whether RETURNING, a trigger or a function shows in which order rows are written. */
   boolean showsOrder() {
-    return plan.returning() != null || isRowByRow() || hasTriggers();
+    return plan.returning() != null
+        || plan.traits().hasLateEffects()
+        || isRowByRow()
+        || hasTriggers();
   }
 
   /** Whether rows of different tables or actions must not overtake each other. */
