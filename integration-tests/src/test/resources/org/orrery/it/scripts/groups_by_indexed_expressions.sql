@@ -91,3 +91,11 @@ select s, id, n from (values ('7.0'), ('8')) v(s), lateral (
 --> 7.0 | 3009 | 4
 --> 8 | 8 | 4
 --> 8 | 3010 | 4
+
+-- An index of an expression does not serve one whose constant has another scale.
+create table scaled as select n::numeric as amount from generate_series(1, 3000) n;
+--> 3000 rows
+create index on scaled (((amount * 1.0)::text));
+select amount from scaled where (amount * 1.00)::text = '3.00';
+--> (amount numeric)
+--> 3

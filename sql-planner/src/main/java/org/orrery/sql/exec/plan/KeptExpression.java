@@ -2,7 +2,6 @@ package org.orrery.sql.exec.plan;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.orrery.data.type.SqlType;
 
@@ -48,10 +47,7 @@ public record KeptExpression(int column, SqlType type, Expr value) {
           b instanceof Expr.Input(int other, SqlType otherType)
               && columns.applyAsInt(index) == other
               && type == otherType;
-      case Expr.Constant(Object constant, SqlType type) ->
-          b instanceof Expr.Constant(Object other, SqlType otherType)
-              && Objects.deepEquals(constant, other)
-              && type == otherType;
+      case Expr.Constant constant -> constant.equals(b);
       case Expr.Call call ->
           b instanceof Expr.Call other
               && call.function().equals(other.function())
