@@ -467,3 +467,10 @@ SELECT * FROM (SELECT n, rank() OVER () FROM generate_series(1, 3) n) ranked WHE
 --> 1 | 1
 --> 2 | 1
 --> 3 | 1
+SELECT n, ntile(nullif(n, 1)) OVER (ORDER BY n) FROM generate_series(1, 5) n ORDER BY 1;
+--> (n int4, ntile int4)
+--> 1 | NULL
+--> 2 | 1
+--> 3 | 1
+--> 4 | 1
+--> 5 | 2

@@ -79,19 +79,23 @@ final class WindowRanks {
     }
   }
 
-  /** {@code ntile}: the partition's first row gives the number of buckets. */
+  /** {@code ntile}: the partition's first number that is not NULL counts, from its row on. */
   static WindowEvaluator tiles(int column) {
     return (rows, partition, target) -> {
       int start = rows.partitionStart(partition);
       int end = rows.partitionEnd(partition);
-      Vector counts = rows.store().columnOf(start, column);
-      int first = RowStore.positionOf(start);
-      if (counts.isNull(first)) {
-        for (int row = start; row < end; row++) {
-          target.of(row).setNull(RowStore.positionOf(row));
-        }
+      int counted = start;
+      for (;
+          counted < end
+              && rows.store().columnOf(counted, column).isNull(RowStore.positionOf(counted));
+          counted++) {
+        target.of(counted).setNull(RowStore.positionOf(counted));
+      }
+      if (counted == end) {
         return;
       }
+      Vector counts = rows.store().columnOf(counted, column);
+      int first = RowStore.positionOf(counted);
       long buckets = ((LongVector) counts).getLong(first);
       if (buckets <= 0) {
         throw OrreryException.of(
@@ -102,8 +106,8 @@ final class WindowRanks {
       // The first buckets take one row more each until no rows are left over.
       long larger = (end - start) % buckets;
       long inLarger = larger * (size + 1);
-      for (int row = start; row < end; row++) {
-        int place = row - start;
+      for (int row = counted; row < end; row++) {
+        int place = row - counted;
         setLong(
             target,
             row,
