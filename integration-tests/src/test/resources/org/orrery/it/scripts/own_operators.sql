@@ -150,3 +150,14 @@ drop function near(int, int);
 drop schema own_operators_two cascade;
 --> NOTICE | 00000 | drop cascades to operator own_operators_two.~==(integer,integer)
 drop function near(int, int);
+
+-- ANY and ALL ask an operator that is not strict about NULLs too.
+create function same(int, int) returns bool language sql immutable as 'select $1 is not distinct from $2';
+create operator <=> (function = same, leftarg = int, rightarg = int);
+select k, k <=> any (array[null, 1]) as of_one, k <=> all (array[k, null]) as of_each,
+  k <=> any (select nullif(n, 2) from generate_series(1, 2) n where n >= coalesce(k, 0)) as of_rows
+from (values (1), (2), (null)) v (k) order by 1;
+--> (k int4, of_one bool, of_each bool, of_rows bool)
+--> 1 | t | f | t
+--> 2 | f | f | f
+--> NULL | t | t | t

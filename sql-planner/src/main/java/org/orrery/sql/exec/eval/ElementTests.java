@@ -16,6 +16,7 @@ final class ElementTests implements QuantifiedEvaluator.ArrayTest {
 
   private final EvaluationContext context;
   private final ScalarKernel kernel;
+  private final boolean isStrict;
   private final ArrayValue array;
   private final int count;
   private final boolean isAll;
@@ -24,9 +25,15 @@ final class ElementTests implements QuantifiedEvaluator.ArrayTest {
   private final Vector[] arguments = new Vector[2];
   private int[] open = new int[0];
 
-  ElementTests(EvaluationContext context, ScalarKernel kernel, ArrayValue array, boolean isAll) {
+  ElementTests(
+      EvaluationContext context,
+      ScalarKernel kernel,
+      boolean isStrict,
+      ArrayValue array,
+      boolean isAll) {
     this.context = context;
     this.kernel = kernel;
+    this.isStrict = isStrict;
     this.array = array;
     this.count = array.count();
     this.isAll = isAll;
@@ -43,7 +50,7 @@ final class ElementTests implements QuantifiedEvaluator.ArrayTest {
     for (int i = 0; i < rowCount; i++) {
       int row = selection == null ? i : selection[i];
       booleans[row] = 1 - deciding;
-      if (count > 0 && operands.isNull(row)) {
+      if (isStrict && count > 0 && operands.isNull(row)) {
         result.setNull(row);
       } else {
         open[openCount++] = row;
@@ -52,7 +59,7 @@ final class ElementTests implements QuantifiedEvaluator.ArrayTest {
     arguments[0] = operands;
     boolean hasNull = false;
     for (int element = 0; element < count && openCount > 0; element++) {
-      if (array.elements().isNull(element)) {
+      if (isStrict && array.elements().isNull(element)) {
         hasNull = true;
         continue;
       }

@@ -14,11 +14,13 @@ final class QuantifiedComparison {
 
   /**
    * Whether the comparison holds for any (or all) of {@code count} candidates: 1, 0, or null for
-   * unknown, by SQL's rules for NULLs and no candidates.
+   * unknown, by SQL's rules for NULLs and no candidates. An operator that is not strict is asked
+   * about NULLs too.
    */
   static @Nullable Long quantify(
       EvaluationContext context,
       ScalarKernel kernel,
+      boolean isStrict,
       SqlType operandType,
       Vector operands,
       int row,
@@ -28,14 +30,14 @@ final class QuantifiedComparison {
     if (count == 0) {
       return isAll ? 1L : 0L;
     }
-    if (operands.isNull(row)) {
+    if (isStrict && operands.isNull(row)) {
       return null;
     }
     Vector repeated = Vector.allocate(operandType.kind(), count);
     var present = new int[count];
     int presentCount = 0;
     for (int i = 0; i < count; i++) {
-      if (!candidates.isNull(i)) {
+      if (!isStrict || !candidates.isNull(i)) {
         repeated.copyFrom(operands, row, i);
         present[presentCount++] = i;
       }

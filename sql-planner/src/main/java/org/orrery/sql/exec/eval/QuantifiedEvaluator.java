@@ -96,6 +96,7 @@ final class QuantifiedEvaluator implements Evaluator {
           QuantifiedComparison.quantify(
               context,
               kernel,
+              operator.isStrict(),
               operandType,
               operands,
               row,
@@ -147,6 +148,8 @@ final class QuantifiedEvaluator implements Evaluator {
       return (operands, selection, count) -> set.test(operands, selection, count, isAll);
     }
     PatternTests patterns = PatternTests.of(context, operator, value, isAll);
-    return patterns != null ? patterns : new ElementTests(context, kernel, value, isAll);
+    return patterns != null
+        ? patterns
+        : new ElementTests(context, kernel, operator.isStrict(), value, isAll);
   }
 }

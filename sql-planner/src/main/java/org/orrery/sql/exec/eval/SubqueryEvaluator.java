@@ -404,6 +404,7 @@ final class SubqueryEvaluator implements Evaluator {
     return QuantifiedComparison.quantify(
         context,
         comparison,
+        subquery.operators().getFirst().isStrict(),
         operandType,
         compared,
         row,
