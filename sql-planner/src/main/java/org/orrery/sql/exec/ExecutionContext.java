@@ -2,6 +2,7 @@ package org.orrery.sql.exec;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.json.ListedJson;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -50,6 +52,13 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final QueryMemory memory;
   private final Map<Integer, OuterRow> outerRows = new HashMap<>();
   private final Map<Integer, Stored> spools = new HashMap<>();
+
+  /** By the number of an outer row or a work table, the spools that were computed from it. */
+  private final Map<Integer, List<Integer>> dependents = new HashMap<>();
+
+  /** The spools that were entered into {@link #dependents}. */
+  private final Set<Integer> entered = new HashSet<>();
+
   private final Queue<QueryMemory.Share> shares = new ConcurrentLinkedQueue<>();
   private @Nullable Map<Integer, QueryMemory.Share> resultShares;
   private final Map<String, Long> numbers = new ConcurrentHashMap<>();
@@ -58,6 +67,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final AtomicLong scannedRows = new AtomicLong();
   private @Nullable Map<Object, Object> kept;
   private @Nullable IdentityHashMap<PhysicalPlan, Reruns> reruns;
+  private @Nullable IdentityHashMap<PhysicalPlan, RowStore> runOnce;
   private @Nullable PlanMeasures measures;
   private boolean isUndone;
 
@@ -172,11 +182,8 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   public void nextStatement(Set<Integer> kept) {
     snapshot = transaction().snapshot();
     namings.clear();
-    forget(
-        spools.keySet().stream()
-            .filter(each -> !kept.contains(each))
-            .mapToInt(each -> each)
-            .toArray());
+    runOnce = null;
+    forget(spools.keySet().stream().filter(each -> !kept.contains(each)).toList());
   }
 
   /** Hides the transaction's writes from a savepoint on from the statement's snapshot. */
@@ -238,6 +245,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** Binds the row that {@code Outer} expressions of this correlation read. */
   public void bindOuter(int correlation, Batch batch, int position) {
     outerRows.put(correlation, new OuterRow(batch, position));
+    forgetDependents(correlation);
   }
 
   /** Value of a bound row's column. */
@@ -262,8 +270,27 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
    * @param share what counts them; null when the caller does
    */
   public void store(int number, RowStore rows, QueryMemory.@Nullable Share share) {
-    forget(new int[] {number});
-    spools.put(number, new Stored(rows, share));
+    Stored earlier = spools.put(number, new Stored(rows, share));
+    if (earlier != null) {
+      earlier.close();
+    }
+    forgetDependents(number);
+  }
+
+  /** Keeps the rows of a spool until an outer row or a work table that it reads is replaced. */
+  public void store(PhysicalPlan.Spool spool, RowStore rows, QueryMemory.Share share) {
+    if (entered.add(spool.number())) {
+      for (int read : Plans.unbound(spool.input())) {
+        dependents.computeIfAbsent(read, _ -> new ArrayList<>()).add(spool.number());
+      }
+    }
+    store(spool.number(), rows, share);
+  }
+
+  private void forgetDependents(int number) {
+    if (!dependents.isEmpty()) {
+      forget(dependents.getOrDefault(number, List.of()));
+    }
   }
 
   /** Counts rows that a scan has looked at. Any thread. */
@@ -305,7 +332,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   }
 
   /** Drops rows kept under these numbers, so that they are computed again. */
-  public void forget(int[] numbers) {
+  private void forget(List<Integer> numbers) {
     for (int number : numbers) {
       Stored stored = spools.remove(number);
       if (stored != null) {
@@ -405,6 +432,18 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   public Reruns reruns(PhysicalPlan plan) {
     reruns = reruns == null ? new IdentityHashMap<>(1) : reruns;
     return reruns.computeIfAbsent(plan, Reruns::of);
+  }
+
+  /** The rows of a plan that must not run twice, from its first run. */
+  public RowStore once(PhysicalPlan plan, Supplier<RowStore> run) {
+    runOnce = runOnce == null ? new IdentityHashMap<>(1) : runOnce;
+    RowStore rows = runOnce.get(plan);
+    if (rows == null) {
+      rows = run.get();
+      shareOfExecution("A subquery").set(rows.retainedBytes());
+      runOnce.put(plan, rows);
+    }
+    return rows;
   }
 
   /** What all calls of a function share during this execution, made by the first of them. */

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.eval;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -135,12 +136,12 @@ final class SubqueryEvaluator implements Evaluator {
     Vector[] compared = compared(input, selection, count);
     Vector result = scratch.cleared(Selections.extent(selection, count));
     if (subquery.isByKey() && subquery.correlation() < 0) {
-      members(subquery.plan()).test(compared, selection, count, result);
+      members(this::run).test(compared, selection, count, result);
       return result;
     }
     Expr.Subquery.Membership membership = together;
     if (membership != null && isWorthAll(membership, count) && readAll(membership)) {
-      members(membership.plan()).test(compared, selection, count, result);
+      members(() -> allRows(membership)).test(compared, selection, count, result);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         result.set(row, Long.valueOf(1).equals(result.get(row)) ? 1L : 0L);
@@ -301,9 +302,13 @@ final class SubqueryEvaluator implements Evaluator {
         "more than one row returned by a subquery used as an expression");
   }
 
-  private MemberRows members(PhysicalPlan plan) {
+  private RowStore allRows(Expr.Subquery.Membership membership) {
+    return read(operators.create(membership.plan()), membership.plan(), _ -> false);
+  }
+
+  private MemberRows members(Supplier<RowStore> rows) {
     if (members == null) {
-      members = new MemberRows(read(operators.create(plan), plan, _ -> false));
+      members = new MemberRows(rows.get());
       remember(members.retainedBytes());
     }
     return members;
@@ -312,7 +317,7 @@ final class SubqueryEvaluator implements Evaluator {
   /** Reads the rows of EXISTS for all keys; false when one of them fails. */
   private boolean readAll(Expr.Subquery.Membership membership) {
     try {
-      members = members(membership.plan());
+      members = members(() -> allRows(membership));
       return true;
     } catch (OrreryException e) {
       if (!ValueErrors.mayWaitForRow(e)) {
@@ -465,7 +470,6 @@ final class SubqueryEvaluator implements Evaluator {
   private RowStore runFor(Batch captured, int row, @Nullable EarlyAnswer early) {
     context.bindOuter(subquery.correlation(), captured, row);
     Reruns reruns = context.reruns(subquery.plan());
-    context.forget(reruns.variantSpools());
     Operator operator = lastRun;
     if (operator == null || !operator.rewind()) {
       mayRewind &= operator == null && reruns.mayRewind();
@@ -482,8 +486,13 @@ final class SubqueryEvaluator implements Evaluator {
     }
   }
 
+  /** The rows of a subquery that binds nothing. Volatile calls are made once in an execution. */
   private RowStore run() {
-    return read(start(), subquery.plan(), this::isDecided);
+    PhysicalPlan plan = subquery.plan();
+    if (plan instanceof PhysicalPlan.Spool || Plans.isRepeatable(plan) || !Plans.isClosed(plan)) {
+      return read(start(), plan, this::isDecided);
+    }
+    return context.once(plan, () -> read(start(), plan, this::isDecided));
   }
 
   private Operator start() {

@@ -297,7 +297,6 @@ final class NestedLoopOperator implements Operator {
       reruns = factory.context().reruns(join.right());
     }
     factory.context().bindOuter(join.correlation(), batch, position);
-    factory.context().forget(reruns.variantSpools());
     if (run == null || !reruns.mayRewind() || !run.rewind()) {
       closeRun();
       run = factory.create(join.right());

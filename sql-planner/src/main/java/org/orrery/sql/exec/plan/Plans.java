@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
@@ -281,26 +280,13 @@ public final class Plans {
                 });
   }
 
-  /**
-   * Numbers of the spools in a plan whose rows depend on what is bound around them (outer columns,
-   * or the last round of a recursion): those must be computed anew for each run of the plan.
-   */
-  public static int[] variantSpools(PhysicalPlan plan) {
-    var numbers = IntStream.builder();
-    visit(
-        plan,
-        node -> {
-          if (node instanceof PhysicalPlan.Spool spool && readsAround(spool.input())) {
-            numbers.add(spool.number());
-          }
-        });
-    return numbers.build().distinct().toArray();
-  }
-
   /** Whether nothing but outer columns can make a plan give other rows later in an execution. */
   public static boolean isSameThroughout(PhysicalPlan plan) {
-    return variantSpools(plan).length == 0
-        && !has(plan, node -> node instanceof PhysicalPlan.WorkTable);
+    return !has(
+        plan,
+        node ->
+            node instanceof PhysicalPlan.WorkTable
+                || (node instanceof PhysicalPlan.Spool spool && readsAround(spool.input())));
   }
 
   /** Whether a plan reads outer columns or the last round of a recursion. */
@@ -399,37 +385,35 @@ public final class Plans {
 
   /** Whether a plan itself binds all outer rows and rounds of recursions that it reads. */
   public static boolean isClosed(PhysicalPlan plan) {
-    return isClosed(plan, -1);
+    return unbound(plan).isEmpty();
   }
 
-  /** The same, but for one outer row that the caller binds. */
-  static boolean isClosed(PhysicalPlan plan, int bound) {
-    var rounds = new HashSet<Integer>();
-    var correlations = new HashSet<>(List.of(bound));
-    visit(
-        plan,
+  /** The numbers of the outer rows and work tables that a plan reads and does not bind itself. */
+  public static Set<Integer> unbound(PhysicalPlan plan) {
+    var read = new HashSet<Integer>();
+    var bound = new HashSet<Integer>();
+    Predicate<PhysicalPlan> ofNodes =
         node -> {
-          if (node instanceof PhysicalPlan.RecursiveUnion union) {
-            rounds.add(union.number());
-          } else if (node instanceof PhysicalPlan.NestedLoop join) {
-            correlations.add(join.correlation());
+          switch (node) {
+            case PhysicalPlan.WorkTable table -> read.add(table.number());
+            case PhysicalPlan.RecursiveUnion union -> bound.add(union.number());
+            case PhysicalPlan.NestedLoop join -> bound.add(join.correlation());
+            default -> {}
           }
-        });
-    visitExpressions(
-        plan,
+          return false;
+        };
+    Predicate<Expr> ofExpressions =
         node -> {
-          if (node instanceof Expr.Subquery subquery) {
-            correlations.add(subquery.correlation());
+          switch (node) {
+            case Expr.Outer outer -> read.add(outer.correlation());
+            case Expr.Subquery subquery -> bound.add(subquery.correlation());
+            default -> {}
           }
-        });
-    return !has(
-            plan,
-            node ->
-                node instanceof PhysicalPlan.WorkTable table && !rounds.contains(table.number()))
-        && !hasExpression(
-            plan,
-            node ->
-                node instanceof Expr.Outer outer && !correlations.contains(outer.correlation()));
+          return false;
+        };
+    boolean _ = new PlanSearch(ofNodes, ofExpressions).finds(plan);
+    read.removeAll(bound);
+    return read;
   }
 
   /** The first rows of a plan. */

@@ -5,23 +5,20 @@ package org.orrery.sql.exec.plan;
  * recursion.
  *
  * @param isRepeatable see {@link Plans#isRepeatable}
- * @param variantSpools see {@link Plans#variantSpools}
  * @param mayRewind whether its expressions may serve several runs. A subquery keeps results, which
  *     stay right only if it reads nothing but its own captured values
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
-public record Reruns(boolean isRepeatable, int[] variantSpools, boolean mayRewind) {
+public record Reruns(boolean isRepeatable, boolean mayRewind) {
 
   public static Reruns of(PhysicalPlan plan) {
     return new Reruns(
         Plans.isRepeatable(plan),
-        Plans.variantSpools(plan),
         !Plans.hasExpression(
             plan, node -> node instanceof Expr.Subquery subquery && !isOnItsOwn(subquery)));
   }
 
   private static boolean isOnItsOwn(Expr.Subquery subquery) {
     return Plans.isRepeatable(subquery.plan())
-        && Plans.isClosed(subquery.plan(), subquery.correlation());
+        && Plans.unbound(subquery.plan()).stream().allMatch(each -> each == subquery.correlation());
   }
 }

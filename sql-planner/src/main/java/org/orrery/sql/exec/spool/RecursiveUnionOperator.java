@@ -74,7 +74,6 @@ public final class RecursiveUnionOperator implements Operator {
     current = null;
     if (round.rowCount() > 0) {
       factory.context().store(union.number(), round, null);
-      factory.context().forget(rounds.variantSpools());
       round = new RowStore(types);
       if (isRecursive && rounds.mayRewind() && last != null && last.rewind()) {
         current = last;

@@ -38,7 +38,7 @@ public final class SpoolOperator implements Operator {
       // Other readers of the spool may come later, so the rows last as long as the execution.
       QueryMemory.Share memory = context.memory().share("A common table");
       stored = readAll(factory, spool.input(), memory);
-      context.store(spool.number(), stored, memory);
+      context.store(spool, stored, memory);
     }
     return stored;
   }

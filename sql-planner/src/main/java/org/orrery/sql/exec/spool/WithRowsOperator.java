@@ -6,7 +6,6 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 
 /** Computes a WITH query for the present outer row, then runs the plan that reads its rows. */
@@ -28,7 +27,6 @@ public final class WithRowsOperator implements Operator {
       QueryMemory.Share memory = context.memory().share("A common table");
       context.store(
           plan.number(), SpoolOperator.readAll(factory, plan.definition(), memory), memory);
-      context.forget(Plans.variantSpools(plan.input()));
       input = factory.create(plan.input());
     }
     return input.next();
