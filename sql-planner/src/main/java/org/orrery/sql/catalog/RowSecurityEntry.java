@@ -45,7 +45,7 @@ public record RowSecurityEntry(int oid, boolean isEnabled, boolean isForced, Lis
    *
    * @param isPermissive whether it lets rows pass; others take rows away
    * @param roles whom it is for; 0 is everybody
-   * @param usingQuery which rows there are; null for all
+   * @param usingQuery which rows there are; null if the policy neither opens nor hides any
    * @param checkQuery which rows there may come to be; null for what {@code usingQuery} says
    */
   public record Policy(

@@ -97,12 +97,13 @@ public final class RowSecurity {
     return conditions;
   }
 
+  /** A permissive policy that lacks the condition opens no row. */
   private RexNode any(
       List<Policy> permissive,
       Function<Policy, @Nullable String> query,
       Function<@Nullable String, RexNode> binder) {
     List<RexNode> conditions =
-        permissive.stream().map(policy -> binder.apply(query.apply(policy))).toList();
+        permissive.stream().map(query).filter(Objects::nonNull).map(binder).toList();
     return switch (conditions.size()) {
       case 0 -> analysis.bool(false);
       case 1 -> conditions.getFirst();
