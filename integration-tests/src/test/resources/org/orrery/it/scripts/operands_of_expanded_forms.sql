@@ -90,3 +90,10 @@ WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT DISTINCT ON (1) n + step FROM
 --> 1
 --> 2
 --> 3
+
+-- A user's function with the name of a built-in one is not taken for it in a loop.
+CREATE FUNCTION operands_of_expanded_forms.int4pl(int, int) RETURNS int IMMUTABLE LANGUAGE internal AS 'int4mi';
+CREATE FUNCTION counted_down() RETURNS int LANGUAGE plpgsql AS 'DECLARE n int := 0; BEGIN FOR i IN 1..9 LOOP n := operands_of_expanded_forms.int4pl(n, i); END LOOP; RETURN n; END';
+SELECT counted_down();
+--> (counted_down int4)
+--> -45

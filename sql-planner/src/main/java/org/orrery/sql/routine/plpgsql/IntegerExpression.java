@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExpandedArray;
 import org.orrery.sql.exec.plan.Expr;
@@ -126,7 +127,9 @@ final class IntegerExpression {
 
   private static @Nullable IntegerExpression call(Expr.Call call, FrameNames names) {
     List<Expr> arguments = call.arguments();
-    if (arguments.isEmpty() || !arguments.stream().allMatch(each -> each.type().isInteger())) {
+    if (!Oids.isBuiltIn(call.function().oid())
+        || arguments.isEmpty()
+        || !arguments.stream().allMatch(each -> each.type().isInteger())) {
       return null;
     }
     String name = call.function().name();
