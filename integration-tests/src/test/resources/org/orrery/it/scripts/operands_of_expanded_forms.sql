@@ -97,3 +97,12 @@ CREATE FUNCTION counted_down() RETURNS int LANGUAGE plpgsql AS 'DECLARE n int :=
 SELECT counted_down();
 --> (counted_down int4)
 --> -45
+
+-- A volatile subquery that runs for each row ends at the first match.
+CREATE SEQUENCE tries;
+SELECT count(*) FROM hosts WHERE name LIKE ANY (SELECT '%' || left(nextval('tries')::text, 0) FROM generate_series(id, 20000)) AND id = 1;
+--> (count int8)
+--> 1
+SELECT currval('tries') < 10000 AS is_short;
+--> (is_short bool)
+--> t

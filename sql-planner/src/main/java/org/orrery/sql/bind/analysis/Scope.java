@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCorrelVariable;
@@ -286,6 +288,11 @@ public final class Scope {
   /** The variable by which a subquery reads the rows of this scope. */
   public CorrelationId rows() {
     return ((RexCorrelVariable) correlationVariable()).id;
+  }
+
+  /** Whether a subquery reads the rows of this scope, and so runs again for each. */
+  public boolean isReadBy(RelNode subquery) {
+    return rowVariable != null && RelOptUtil.getVariablesUsed(subquery).contains(rowVariable);
   }
 
   private RexNode correlationVariable() {

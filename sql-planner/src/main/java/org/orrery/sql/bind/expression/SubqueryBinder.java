@@ -378,7 +378,10 @@ public final class SubqueryBinder {
     Comparison first = comparisons.getFirst();
     boolean isStrict = first.match().operator().function().isStrict();
     if (operands.stream().anyMatch(each -> Placeholder.findWindowIn(each) != null)
-        || (isStrict && fitsArray(rel) && Volatility.isVolatile(rel))) {
+        || (isStrict
+            && fitsArray(rel)
+            && Volatility.isVolatile(rel)
+            && !binder.scope.isReadBy(rel))) {
       return byArray(rel, operands, first, isAll, position);
     }
     var left = new ArrayList<Bound>();
