@@ -183,3 +183,28 @@ SELECT count(following.id), sum(following.id) FROM generate_series(1, 200) g
   LEFT JOIN LATERAL (SELECT id FROM unindexed WHERE id > g AND g % 2 = 0 ORDER BY id LIMIT 1) following ON true;
 --> (count int8, sum int8)
 --> 100 | 10200
+
+-- The side of a repeated join that stays the same has a LATERAL look-up of its own in a large table.
+CREATE TABLE parcels (id int PRIMARY KEY, weight int);
+INSERT INTO parcels SELECT g, g % 11 FROM generate_series(1, 3000) g;
+--> 3000 rows
+CREATE TABLE scans (parcel int, depot int);
+INSERT INTO scans SELECT g * 7 % 3000, g % 5 FROM generate_series(1, 200) g;
+--> 200 rows
+CREATE TABLE depots (id int, size int);
+INSERT INTO depots VALUES (1, 1), (2, 2), (3, 3);
+--> 3 rows
+SELECT n, (SELECT sum(p.weight) FROM scans s JOIN LATERAL (SELECT * FROM parcels WHERE id = s.parcel) p ON true JOIN depots d ON d.id = s.depot WHERE d.size < n) FROM generate_series(0, 4) n ORDER BY n;
+--> (n int4, sum int8)
+--> 0 | NULL
+--> 1 | NULL
+--> 2 | 201
+--> 3 | 396
+--> 4 | 596
+SELECT n, (SELECT sum(p.weight) FROM scans s, LATERAL (SELECT * FROM parcels WHERE id = s.parcel LIMIT 1) p, depots d WHERE d.id = s.depot AND d.size < n) FROM generate_series(0, 4) n ORDER BY n;
+--> (n int4, sum int8)
+--> 0 | NULL
+--> 1 | NULL
+--> 2 | 201
+--> 3 | 396
+--> 4 | 596

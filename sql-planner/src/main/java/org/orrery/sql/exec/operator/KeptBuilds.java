@@ -194,10 +194,12 @@ final class KeptBuilds {
   /** A table's rows, unless storage finds only a few for the scan's own bounds. */
   private double rowsRead(PhysicalPlan.TableScan scan) {
     double rows = context.access().rowsEstimate(scan.table().storageId());
+    // Below a loop of the plan, bounds may read a left row, and there is none yet.
+    if (rows <= FEW_ROWS || Plans.readsAround(scan) || Plans.hasSubqueries(scan)) {
+      return rows;
+    }
     try {
-      return rows > FEW_ROWS && !Plans.hasSubqueries(scan) && factory.findsAtMost(scan, FEW_ROWS)
-          ? FEW_ROWS
-          : rows;
+      return factory.findsAtMost(scan, FEW_ROWS) ? FEW_ROWS : rows;
     } catch (OrreryException e) {
       // A bound fails, which counts only for a run that reads the scan.
       if (ValueErrors.mayWaitForRow(e)) {
