@@ -161,3 +161,19 @@ from (values (1), (2), (null)) v (k) order by 1;
 --> 1 | t | f | t
 --> 2 | f | f | f
 --> NULL | t | t | t
+
+-- A volatile operator is called for each row, also in ANY.
+create table asked (n int);
+create function noted(int, int) returns bool language plpgsql as 'begin insert into asked values ($1); return $1 = $2; end';
+create operator =!= (function = noted, leftarg = int, rightarg = int);
+select count(*) from generate_series(1, 5) where 1 =!= any (array[1]);
+--> (count int8)
+--> 5
+select count(*) from asked;
+--> (count int8)
+--> 5
+insert into asked select n from asked where n =!= any (array[1]);
+--> 5 rows
+select count(*) from asked;
+--> (count int8)
+--> 15

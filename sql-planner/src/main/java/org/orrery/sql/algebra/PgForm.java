@@ -205,6 +205,15 @@ public final class PgForm extends SqlFunction {
     return resultType;
   }
 
+  @Override
+  public boolean isDeterministic() {
+    return switch (form) {
+      case Quantified quantified -> !quantified.operator().isVolatile();
+      case IsDistinct distinct -> !distinct.equality().isVolatile();
+      default -> true;
+    };
+  }
+
   /** What a call means. */
   public Form form() {
     return form;

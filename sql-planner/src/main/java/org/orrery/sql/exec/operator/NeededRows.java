@@ -58,11 +58,9 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
         expression,
         node ->
             switch (node) {
-              case Expr.Call call ->
-                  call.function().runsStatements() || call.function().hasEffects();
               case Expr.Subquery subquery ->
                   Plans.hasExpression(subquery.plan(), Exprs::changesState);
-              default -> false;
+              default -> Exprs.isCallWithEffects(node);
             });
   }
 

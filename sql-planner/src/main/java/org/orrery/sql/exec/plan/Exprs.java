@@ -31,12 +31,21 @@ public final class Exprs {
     if (isLeaf(expression)) {
       return false;
     }
-    return has(
-        expression,
-        node ->
-            node instanceof Expr.Call call
-                && call.function().runsStatements()
-                && call.function().isVolatile());
+    return has(expression, Exprs::isWriter);
+  }
+
+  static boolean isWriter(Expr node) {
+    return calls(node, function -> function.runsStatements() && function.isVolatile());
+  }
+
+  /** Whether a node itself calls a function that passes a test, be it as its operator. */
+  static boolean calls(Expr node, Predicate<FunctionDef> test) {
+    return switch (node) {
+      case Expr.Call call -> test.test(call.function());
+      case Expr.Quantified quantified -> test.test(quantified.operator());
+      case Expr.IsDistinct distinct -> test.test(distinct.equality());
+      default -> false;
+    };
   }
 
   /** Indexes of the input columns an expression reads, ascending. All of them when unknown. */
@@ -65,8 +74,7 @@ public final class Exprs {
             switch (node) {
               case Expr.Input _ -> false;
               case Expr.Subquery subquery -> subquery.plan() instanceof PhysicalPlan.Spool;
-              case Expr.Call call -> !call.function().isVolatile();
-              default -> true;
+              default -> !isVolatileCall(node);
             });
   }
 
@@ -165,7 +173,7 @@ public final class Exprs {
   }
 
   static boolean isVolatileCall(Expr node) {
-    return node instanceof Expr.Call call && call.function().isVolatile();
+    return calls(node, FunctionDef::isVolatile);
   }
 
   /** Tests what reads a value of its expression's operand, which is no input of that expression. */
@@ -234,9 +242,9 @@ public final class Exprs {
     return has(expression, Exprs::isCallWithEffects);
   }
 
-  static boolean isCallWithEffects(Expr node) {
-    return node instanceof Expr.Call(FunctionDef function, var _, var _)
-        && (function.runsStatements() || function.hasEffects());
+  /** Whether a node itself is what {@link #hasEffects} looks for. */
+  public static boolean isCallWithEffects(Expr node) {
+    return calls(node, function -> function.runsStatements() || function.hasEffects());
   }
 
   /** Whether an expression calls {@code current_setting}, which sees what other calls have set. */
@@ -251,9 +259,7 @@ public final class Exprs {
 
   /** Whether a node itself is a call of a volatile function with {@link #hasEffects effects}. */
   public static boolean changesState(Expr node) {
-    return node instanceof Expr.Call(FunctionDef function, var _, var _)
-        && function.isVolatile()
-        && (function.runsStatements() || function.hasEffects());
+    return isVolatileCall(node) && isCallWithEffects(node);
   }
 
   /** Whether an expression calls a volatile function, apart from the plans of its subqueries. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.RowLock;
 
@@ -329,17 +330,15 @@ public final class Plans {
 
   /** Whether a plan writes rows, or calls a function that may. */
   public static boolean mayWrite(PhysicalPlan plan) {
-    return writesOrHas(plan, node -> node instanceof Expr.Call && Exprs.mayWrite(node));
+    return writesOrHas(plan, Exprs::isWriter);
   }
 
   /** Whether a plan calls a user's function that may write, be it one of many rows. */
   public static boolean callsWriter(PhysicalPlan plan) {
-    return hasExpression(
-        plan,
-        node ->
-            node instanceof Expr.Call call
-                && call.function().isVolatile()
-                && (call.function().runsStatements() || !Oids.isBuiltIn(call.function().oid())));
+    Predicate<FunctionDef> mayWrite =
+        function ->
+            function.isVolatile() && (function.runsStatements() || !Oids.isBuiltIn(function.oid()));
+    return hasExpression(plan, node -> Exprs.calls(node, mayWrite));
   }
 
   /** The one expression that a plan without input computes for its one row, or null. */
