@@ -85,3 +85,32 @@ select o.id, (select sum((select max(c.id) from t c where c.id <= o.id) + b.id) 
 --> 1 | 9
 --> 2 | 12
 --> 3 | 15
+-- A recursion does not bind the outer row that has its number.
+select o.id, z.* from t o, lateral (select a.id + (with recursive r(x, n) as (select o.id, 0 union all select x + o.id, n + 1 from r where n < 2) select sum(x) from r) from t a) z order by 1, 2;
+--> (id int4, ?column? int8)
+--> 1 | 7
+--> 1 | 8
+--> 1 | 9
+--> 2 | 13
+--> 2 | 14
+--> 2 | 15
+--> 3 | 19
+--> 3 | 20
+--> 3 | 21
+select o.id, z.* from t o, lateral (select distinct a.id + b.x from t a left join lateral (with recursive r(x, n) as (select o.id, 0 union all select x + o.id, n + 1 from r where n < 2) select x from r order by 1 desc limit 2) b on true) z order by 1, 2;
+--> (id int4, ?column? int4)
+--> 1 | 3
+--> 1 | 4
+--> 1 | 5
+--> 1 | 6
+--> 2 | 5
+--> 2 | 6
+--> 2 | 7
+--> 2 | 8
+--> 2 | 9
+--> 3 | 7
+--> 3 | 8
+--> 3 | 9
+--> 3 | 10
+--> 3 | 11
+--> 3 | 12

@@ -53,8 +53,8 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final Map<Integer, OuterRow> outerRows = new HashMap<>();
   private final Map<Integer, Stored> spools = new HashMap<>();
 
-  /** By the number of an outer row or a work table, the spools that were computed from it. */
-  private final Map<Integer, List<Integer>> dependents = new HashMap<>();
+  /** For an outer row or a work table, the spools that were computed from it. */
+  private final Map<Plans.Binding, List<Integer>> dependents = new HashMap<>();
 
   /** The spools that were entered into {@link #dependents}. */
   private final Set<Integer> entered = new HashSet<>();
@@ -245,7 +245,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** Binds the row that {@code Outer} expressions of this correlation read. */
   public void bindOuter(int correlation, Batch batch, int position) {
     outerRows.put(correlation, new OuterRow(batch, position));
-    forgetDependents(correlation);
+    forgetDependents(Plans.Binding.outerRow(correlation));
   }
 
   /** Value of a bound row's column. */
@@ -274,22 +274,22 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     if (earlier != null) {
       earlier.close();
     }
-    forgetDependents(number);
+    forgetDependents(Plans.Binding.workTable(number));
   }
 
   /** Keeps the rows of a spool until an outer row or a work table that it reads is replaced. */
   public void store(PhysicalPlan.Spool spool, RowStore rows, QueryMemory.Share share) {
     if (entered.add(spool.number())) {
-      for (int read : Plans.unbound(spool.input())) {
+      for (Plans.Binding read : Plans.unbound(spool.input())) {
         dependents.computeIfAbsent(read, _ -> new ArrayList<>()).add(spool.number());
       }
     }
     store(spool.number(), rows, share);
   }
 
-  private void forgetDependents(int number) {
+  private void forgetDependents(Plans.Binding replaced) {
     if (!dependents.isEmpty()) {
-      forget(dependents.getOrDefault(number, List.of()));
+      forget(dependents.getOrDefault(replaced, List.of()));
     }
   }
 

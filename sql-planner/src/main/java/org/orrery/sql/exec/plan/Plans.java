@@ -387,16 +387,16 @@ public final class Plans {
     return unbound(plan).isEmpty();
   }
 
-  /** The numbers of the outer rows and work tables that a plan reads and does not bind itself. */
-  public static Set<Integer> unbound(PhysicalPlan plan) {
-    var read = new HashSet<Integer>();
-    var bound = new HashSet<Integer>();
+  /** The outer rows and work tables that a plan reads and does not bind itself. */
+  public static Set<Binding> unbound(PhysicalPlan plan) {
+    var read = new HashSet<Binding>();
+    var bound = new HashSet<Binding>();
     Predicate<PhysicalPlan> ofNodes =
         node -> {
           switch (node) {
-            case PhysicalPlan.WorkTable table -> read.add(table.number());
-            case PhysicalPlan.RecursiveUnion union -> bound.add(union.number());
-            case PhysicalPlan.NestedLoop join -> bound.add(join.correlation());
+            case PhysicalPlan.WorkTable table -> read.add(Binding.workTable(table.number()));
+            case PhysicalPlan.RecursiveUnion union -> bound.add(Binding.workTable(union.number()));
+            case PhysicalPlan.NestedLoop join -> bound.add(Binding.outerRow(join.correlation()));
             default -> {}
           }
           return false;
@@ -404,8 +404,8 @@ public final class Plans {
     Predicate<Expr> ofExpressions =
         node -> {
           switch (node) {
-            case Expr.Outer outer -> read.add(outer.correlation());
-            case Expr.Subquery subquery -> bound.add(subquery.correlation());
+            case Expr.Outer outer -> read.add(Binding.outerRow(outer.correlation()));
+            case Expr.Subquery subquery -> bound.add(Binding.outerRow(subquery.correlation()));
             default -> {}
           }
           return false;
@@ -413,6 +413,17 @@ public final class Plans {
     boolean _ = new PlanSearch(ofNodes, ofExpressions).finds(plan);
     read.removeAll(bound);
     return read;
+  }
+
+  /** An outer row or a work table. Each kind has its own numbers, so one of each may share one. */
+  public record Binding(boolean isWorkTable, int number) {
+    public static Binding outerRow(int correlation) {
+      return new Binding(false, correlation);
+    }
+
+    public static Binding workTable(int number) {
+      return new Binding(true, number);
+    }
   }
 
   /** The first rows of a plan. */

@@ -19,6 +19,7 @@ public record Reruns(boolean isRepeatable, boolean mayRewind) {
 
   private static boolean isOnItsOwn(Expr.Subquery subquery) {
     return Plans.isRepeatable(subquery.plan())
-        && Plans.unbound(subquery.plan()).stream().allMatch(each -> each == subquery.correlation());
+        && Plans.unbound(subquery.plan()).stream()
+            .allMatch(Plans.Binding.outerRow(subquery.correlation())::equals);
   }
 }
