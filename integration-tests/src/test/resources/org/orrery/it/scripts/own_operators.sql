@@ -177,3 +177,15 @@ insert into asked select n from asked where n =!= any (array[1]);
 select count(*) from asked;
 --> (count int8)
 --> 15
+
+-- A volatile subquery runs once for all rows, also if the operator is not strict.
+create sequence runs;
+select k, k <=> any (select nullif(nextval('runs')::int, 2) from (values (1), (2)) two) as of_any
+from (values (1), (2), (null)) v (k) order by 1;
+--> (k int4, of_any bool)
+--> 1 | t
+--> 2 | f
+--> NULL | t
+select last_value from runs;
+--> (last_value int8)
+--> 2

@@ -375,14 +375,9 @@ public final class SubqueryBinder {
       OperatorName operator,
       boolean isAll,
       int position) {
-    Comparison first = comparisons.getFirst();
-    boolean isStrict = first.match().operator().function().isStrict();
     if (operands.stream().anyMatch(each -> Placeholder.findWindowIn(each) != null)
-        || (isStrict
-            && fitsArray(rel)
-            && Volatility.isVolatile(rel)
-            && !binder.scope.isReadBy(rel))) {
-      return byArray(rel, operands, first, isAll, position);
+        || (fitsArray(rel) && Volatility.isVolatile(rel) && !binder.scope.isReadBy(rel))) {
+      return byArray(rel, operands, comparisons.getFirst(), isAll, position);
     }
     var left = new ArrayList<Bound>();
     var right = new ArrayList<Bound>();
