@@ -45,6 +45,15 @@ SELECT relacl::text FROM pg_class WHERE oid = 'later'::regclass;
 --> (relacl text)
 --> {=r/options_owner,options_owner=arwdDxt/options_owner,options_bob=r/options_owner}
 
+-- DROP OWNED of a grantee leaves an empty list of defaults, and removes one that is built in again.
+ALTER DEFAULT PRIVILEGES REVOKE ALL ON FUNCTIONS FROM PUBLIC, options_owner;
+ALTER DEFAULT PRIVILEGES GRANT USAGE ON SEQUENCES TO options_bob;
 RESET ROLE;
+DROP OWNED BY options_bob;
+SELECT defaclobjtype::text, defaclacl::text FROM pg_default_acl WHERE defaclrole = 'options_owner'::regrole ORDER BY 1;
+--> (defaclobjtype text, defaclacl text)
+--> f | {}
+--> r | {=r/options_owner}
+
 DROP OWNED BY options_owner;
 DROP ROLE options_member, options_ann, options_bob, options_owner;

@@ -1,6 +1,9 @@
 package org.orrery.sql.catalog;
 
+import static java.util.Objects.requireNonNull;
+
 import org.orrery.sql.privilege.Acl;
+import org.orrery.sql.privilege.Grantable;
 
 /**
  * Privileges on objects that a role will make, as in {@code pg_default_acl}.
@@ -28,8 +31,19 @@ public record DefaultAclEntry(int oid, int roleOid, int schemaOid, char objectTy
     return roleOid;
   }
 
-  /** A copy with another list. */
-  public DefaultAclEntry withList(Acl changed) {
-    return new DefaultAclEntry(oid, roleOid, schemaOid, objectType, changed);
+  /** What holds without an entry. Defaults for one schema add to those for all, so it is empty. */
+  public static Acl builtIn(int roleOid, int schemaOid, char objectType) {
+    Grantable kind =
+        objectType == 'S' ? Grantable.SEQUENCE : requireNonNull(Grantable.ofCode(objectType));
+    return schemaOid == 0 ? Acl.byDefault(kind, roleOid) : Acl.NONE;
+  }
+
+  /** Adds to a change that this entry has another list; the built-in list needs no entry. */
+  public void replaceList(CatalogChange change, Acl changed) {
+    if (changed.equals(builtIn(roleOid, schemaOid, objectType))) {
+      change.remove(this);
+    } else {
+      change.put(new DefaultAclEntry(oid, roleOid, schemaOid, objectType, changed));
+    }
   }
 }

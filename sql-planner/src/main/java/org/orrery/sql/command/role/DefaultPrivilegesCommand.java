@@ -79,8 +79,7 @@ final class DefaultPrivilegesCommand {
           case TYPE -> 'T';
           default -> 'n';
         };
-    // Defaults for one schema add to the defaults for all schemas, so they begin empty.
-    Acl builtIn = schema == 0 ? Acl.byDefault(kind, role) : Acl.NONE;
+    Acl builtIn = DefaultAclEntry.builtIn(role, schema, type);
     DefaultAclEntry present = session.catalog().authorizations().defaults(role, schema, type);
     Acl list = present == null ? builtIn : present.list();
     for (int grantee : grantees) {
@@ -97,8 +96,8 @@ final class DefaultPrivilegesCommand {
         session.apply(change.put(new DefaultAclEntry(oid, role, schema, type, list)));
       }
     } else {
-      session.apply(
-          list.equals(builtIn) ? change.remove(present) : change.put(present.withList(list)));
+      present.replaceList(change, list);
+      session.apply(change);
     }
   }
 }

@@ -135,10 +135,8 @@ final class OwnedObjects {
     }
     for (DefaultAclEntry entry : catalog.authorizations().defaults()) {
       Acl kept = entry.list().without(entry.roleOid(), role);
-      if (kept.items().isEmpty()) {
-        change.remove(entry);
-      } else if (!kept.equals(entry.list())) {
-        change.put(entry.withList(kept));
+      if (!kept.equals(entry.list())) {
+        entry.replaceList(change, kept);
       }
     }
     session.apply(change);
