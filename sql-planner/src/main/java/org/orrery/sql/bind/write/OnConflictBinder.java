@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexCall;
@@ -157,13 +158,6 @@ final class OnConflictBinder {
     var relations = new RelationBinder(analysis);
     TableEntry table = target.table();
     RelNode rows = relations.scan(table, false);
-    Namespace.Item present = target.item(rows, name, null);
-    Namespace.Item moved = present.shifted(target.columns().size());
-    // The row is in no table, so it has the target's row type and no system columns.
-    int rowTypeOid = RowTypes.oid(Objects.requireNonNull(present.relation()));
-    var excluded =
-        new Namespace.Item(EXCLUDED, null, null, moved.columns(), true, true)
-            .withRowType(Objects.requireNonNull(analysis.catalog.type(rowTypeOid)));
     var names = new ArrayList<String>();
     var types = new ArrayList<RelDataType>();
     for (String prefix : List.of("", EXCLUDED + ".")) {
@@ -172,6 +166,16 @@ final class OnConflictBinder {
         types.add(field.getType());
       }
     }
+    // The subqueries in a view's columns must be bound to the second row; they cannot be shifted.
+    RelNode both =
+        LogicalValues.createEmpty(rows.getCluster(), Rels.rowType(analysis.types, names, types));
+    Namespace.Item moved =
+        target.item(both, name, null, item -> item.shifted(target.columns().size()));
+    // The row is in no table, so it has the target's row type and no system columns.
+    int rowTypeOid = RowTypes.oid(Objects.requireNonNull(moved.relation()));
+    var excluded =
+        new Namespace.Item(EXCLUDED, null, null, moved.columns(), true, true)
+            .withRowType(Objects.requireNonNull(analysis.catalog.type(rowTypeOid)));
     names.addAll(List.of(Rels.CHUNK_COLUMN, Rels.ROW_COLUMN, "$table"));
     Stream.of(BuiltinTypes.INT8, BuiltinTypes.INT8, BuiltinTypes.OID)
         .forEach(type -> types.add(analysis.relType(type)));

@@ -12,6 +12,7 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Composites;
+import org.orrery.sql.bind.analysis.HeldValues;
 import org.orrery.sql.bind.analysis.Target;
 import org.orrery.sql.bind.expression.ArrayBinder;
 import org.orrery.sql.bind.expression.ExpressionBinder;
@@ -32,16 +33,22 @@ final class PartAssignment {
   private final Analysis analysis;
   private final ExpressionBinder binder;
   private final String column;
+  private final HeldValues held;
 
   /** An assignment to parts of a column, with a binder for its subscripts. */
   PartAssignment(Analysis analysis, ExpressionBinder binder, String column) {
     this.analysis = analysis;
     this.binder = binder;
     this.column = column;
+    this.held = new HeldValues(analysis);
   }
 
   /** The value with a part that a path leads to changed. */
   RexNode changed(Bound.Value whole, List<Indirection> path, Bound value) {
+    return held.around(replaced(analysis.coercion.value(held.hold(whole)), path, value));
+  }
+
+  private RexNode replaced(Bound.Value whole, List<Indirection> path, Bound value) {
 
     Indirection first = path.getFirst();
     return first.field() == null
@@ -93,7 +100,7 @@ final class PartAssignment {
             converted(
                 value, old.type(), old.typmod(), "subfield \"" + name + "\" is of", position));
       } else {
-        fields.add(isMeant ? changed(old, path.subList(1, path.size()), value) : old.rex());
+        fields.add(isMeant ? replaced(old, path.subList(1, path.size()), value) : old.rex());
       }
     }
     if (!isFound) {
@@ -154,13 +161,13 @@ final class PartAssignment {
     if (indexes.stream().anyMatch(Expression.Index::slice)) {
       if (!rest.isEmpty()) {
         // A slice is an array, which has no fields.
-        return changed(whole, rest, value);
+        return replaced(whole, rest, value);
       }
       operands.add(converted(value, whole.type(), whole.typmod(), requires, whole.position()));
       List<Boolean> given = binder.arrays().limits(indexes, operands);
       return analysis.call(SliceAssignment.function(whole.type(), given), whole.type(), operands);
     }
-    List<RexNode> numbers = binder.arrays().numbers(indexes);
+    List<RexNode> numbers = binder.arrays().numbers(indexes).stream().map(held::hold).toList();
     if (rest.isEmpty()) {
       operands.add(converted(value, element, whole.typmod(), requires, whole.position()));
     } else {
@@ -172,7 +179,7 @@ final class PartAssignment {
               element,
               whole.typmod(),
               whole.position());
-      operands.add(changed(part, rest, value));
+      operands.add(replaced(part, rest, value));
     }
     operands.addAll(numbers);
     return analysis.call(ArrayAssignment.PUT, whole.type(), operands);
