@@ -201,7 +201,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     List<KeyChanges> changes = heldChanges;
     heldChanges = null;
     if (changes != null && !changes.isEmpty()) {
-      session(KeyListener.class).changed(changes);
+      session(KeyListener.class).changed(this, changes);
     }
   }
 
@@ -210,7 +210,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     if (heldChanges != null) {
       heldChanges.addAll(changes);
     } else if (!changes.isEmpty()) {
-      session(KeyListener.class).changed(changes);
+      session(KeyListener.class).changed(this, changes);
     }
   }
 

@@ -15,7 +15,7 @@ public interface KeyListener {
    * @param changes in the order of the foreign keys
    * @throws org.orrery.base.error.OrreryException {@code 23503}, or what actions raise
    */
-  void changed(List<KeyChanges> changes);
+  void changed(ExecutionContext statement, List<KeyChanges> changes);
 
   /**
    * Whether a stored row is in the way of a new one by an exclusion constraint. Waits for the

@@ -156,6 +156,16 @@ final class ReferenceSql {
     return new ReferenceSql(key, false, types, 0).distinctKeys();
   }
 
+  /** Finds a referencing row whose key is NULL only in part. */
+  static String mixedRow(ForeignKey key) {
+    var sql = new ReferenceSql(key, false, List.of(), 0);
+    return "SELECT 1 FROM %s AS c WHERE pg_catalog.num_nulls(%s) NOT IN (0, %s) LIMIT 1"
+        .formatted(
+            sql.table(),
+            list(sql.width(), ", ", i -> "c." + identifier(sql.columns.get(i))),
+            sql.width());
+  }
+
   /** Those of the keys that rows have. */
   String referencedKeys() {
     return distinctKeys() + " WHERE " + condition();

@@ -17,6 +17,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.operator.Executor;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.PlannedStatement;
@@ -28,6 +29,7 @@ final class ReferencingRows {
 
   private final SessionAccess session;
   private int changeDepth;
+  private @Nullable ExecutionContext running;
 
   ReferencingRows(SessionAccess session) {
     this.session = session;
@@ -36,6 +38,23 @@ final class ReferencingRows {
   /** How many actions are changing rows, each but the first from a trigger of another. */
   int changeDepth() {
     return changeDepth;
+  }
+
+  /** Whether a statement is one of these, and not one of a routine that they call. */
+  boolean isRunning(ExecutionContext statement) {
+    return statement.equals(running);
+  }
+
+  /** Whether a row has a key now that is NULL only in part. */
+  boolean hasMixed(ForeignKey key) {
+    boolean[] isFound = {false};
+    run(
+        ReferenceSql.mixedRow(key),
+        List.of(),
+        List.of(),
+        session.transaction()::newest,
+        batch -> isFound[0] |= batch.size() > 0);
+    return isFound[0];
   }
 
   /** For each key whether a row references it now. */
@@ -232,14 +251,26 @@ final class ReferencingRows {
       Consumer<Batch> output) {
     PlannedStatement plan = session.planOwn(sql, types);
     ExecutionContext context = session.execution(new ArrayList<>(values), snapshot.get());
-    var _ =
-        session
-            .rerunPoint()
-            .<Boolean>repeat(
-                context,
-                each -> {
-                  Executor.run(plan.plan(), each, output);
-                  return true;
-                });
+    // An action queues its triggers with those of its statement, which does not run again with it.
+    Runnable forgetTriggers =
+        plan.isWriting() ? context.session(StatementTriggers.Source.class).mark() : () -> {};
+    ExecutionContext around = running;
+    try {
+      var _ =
+          session
+              .rerunPoint()
+              .<Boolean>repeat(
+                  context,
+                  each -> {
+                    if (!each.equals(context)) {
+                      forgetTriggers.run();
+                    }
+                    running = each;
+                    Executor.run(plan.plan(), each, output);
+                    return true;
+                  });
+    } finally {
+      running = around;
+    }
   }
 }

@@ -20,13 +20,13 @@ import org.orrery.sql.catalog.ForeignKeyEntry.Action;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.KeyChanges;
 import org.orrery.sql.exec.KeyListener;
 import org.orrery.sql.exec.plan.WatchedKey;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.inheritance.ReferencedParts;
-import org.orrery.sql.pgcatalog.KeyTrigger;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
@@ -36,7 +36,9 @@ import org.orrery.storage.api.lock.LockMode;
  * Keeps the constraints over several rows true that storage does not enforce, foreign keys above
  * all, as PostgreSQL's triggers do: after each statement in the order in which things happened, or
  * at the transaction's end. The changes of an action are queued behind the pending work, so that NO
- * ACTION looks when all cascades are done. Thread: the session's.
+ * ACTION looks when all cascades are done. A statement in a trigger of an action has its own queue:
+ * it must be finished before the trigger goes on, which may also roll it back. Thread: the
+ * session's.
  *
  * @see <a href="https://www.postgresql.org/docs/15/ddl-constraints.html#DDL-CONSTRAINTS-FK">Foreign
  *     Keys</a>
@@ -48,8 +50,9 @@ public final class ReferentialIntegrity implements KeyListener {
   private final ReferencedKeys referenced;
   private final ReferencingRows referencing;
   private final ExcludingRows excluding;
-  private final Deque<List<KeyChanges>> queue = new ArrayDeque<>();
-  private boolean isRunning;
+
+  /** What the actions of the innermost statement have changed. */
+  private Deque<List<KeyChanges>> queue = new ArrayDeque<>();
 
   public ReferentialIntegrity(SessionAccess session, DeferredChecks deferred) {
     this.session = session;
@@ -65,7 +68,7 @@ public final class ReferentialIntegrity implements KeyListener {
   }
 
   @Override
-  public void changed(List<KeyChanges> changes) {
+  public void changed(ExecutionContext statement, List<KeyChanges> changes) {
     List<KeyChanges> due = new ArrayList<>();
     for (KeyChanges each : changes) {
       if (isResting(each)) {
@@ -78,7 +81,7 @@ public final class ReferentialIntegrity implements KeyListener {
         due.add(each);
       }
     }
-    if (isRunning) {
+    if (referencing.isRunning(statement)) {
       queue.add(due);
     } else {
       run(due, false);
@@ -197,7 +200,8 @@ public final class ReferentialIntegrity implements KeyListener {
    * @param isLate whether rows may have changed since
    */
   private void run(List<KeyChanges> changes, boolean isLate) {
-    isRunning = true;
+    Deque<List<KeyChanges>> around = queue;
+    queue = new ArrayDeque<>(1);
     try {
       boolean mayBeGone = isLate;
       for (List<KeyChanges> next = changes; next != null; next = queue.poll()) {
@@ -218,8 +222,7 @@ public final class ReferentialIntegrity implements KeyListener {
         mayBeGone = true;
       }
     } finally {
-      isRunning = false;
-      queue.clear();
+      queue = around;
     }
   }
 
@@ -280,10 +283,8 @@ public final class ReferentialIntegrity implements KeyListener {
     if (before == null) {
       if (after != null) {
         // A trigger that has fired before the key may have changed the rows.
-        boolean hasEarly =
-            session.catalog().triggers(key.entry().tableOid()).stream()
-                .anyMatch(KeyTrigger::isBefore);
-        requirePresent(key, after, mayBeGone || hasEarly);
+        requirePresent(
+            key, after, mayBeGone || !session.catalog().triggers(key.entry().tableOid()).isEmpty());
       }
       return;
     }
@@ -326,13 +327,15 @@ public final class ReferentialIntegrity implements KeyListener {
     if (mayBeGone && !missing.isEmpty()) {
       missing = missing.where(referencing.areReferenced(key, missing));
     }
-    refuse(key, wanted, missing);
+    refuse(key, wanted, missing, mayBeGone);
   }
 
   /** Throws {@code 23503} for the first of some keys that is missing, or NULL only in part. */
-  private void refuse(ForeignKey key, RowStore wanted, KeySet missing) {
+  private void refuse(ForeignKey key, RowStore wanted, KeySet missing, boolean mayBeGone) {
     int mixed = key.entry().isFull() ? firstMixed(wanted) : -1;
-    if (mixed >= 0 && (missing.isEmpty() || mixed < missing.row(0))) {
+    if (mixed >= 0
+        && (missing.isEmpty() || mixed < missing.row(0))
+        && (!mayBeGone || referencing.hasMixed(key))) {
       throw key.mixed();
     }
     if (!missing.isEmpty()) {
@@ -493,7 +496,11 @@ public final class ReferentialIntegrity implements KeyListener {
     Snapshot now = session.transaction().newest();
     RowStore wanted = referencing.allKeys(key, now);
     KeySet keys = KeySet.complete(wanted);
-    refuse(key, wanted, keys.isEmpty() ? keys : keys.where(not(referenced.seenBy(now, key, keys))));
+    refuse(
+        key,
+        wanted,
+        keys.isEmpty() ? keys : keys.where(not(referenced.seenBy(now, key, keys))),
+        false);
   }
 
   /**

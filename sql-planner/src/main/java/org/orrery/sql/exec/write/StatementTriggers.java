@@ -40,6 +40,9 @@ public interface StatementTriggers extends AutoCloseable {
           && quiet(call.function().oid()).map(Quiet::inserts).orElse(true);
     }
 
+    /** Returns what makes the innermost statement forget all that it does for triggers from now. */
+    Runnable mark();
+
     /** Whether a statement that has called the running routine writes a relation. */
     boolean isWritten(int relationOid);
   }

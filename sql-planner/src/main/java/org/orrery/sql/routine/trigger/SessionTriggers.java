@@ -58,6 +58,12 @@ public final class SessionTriggers implements StatementTriggers.Source {
   }
 
   @Override
+  public Runnable mark() {
+    Open statement = statements.peekLast();
+    return statement == null ? () -> {} : statement.queue.mark();
+  }
+
+  @Override
   public boolean isWritten(int relationOid) {
     return statements.stream().anyMatch(each -> each.written.contains(relationOid));
   }

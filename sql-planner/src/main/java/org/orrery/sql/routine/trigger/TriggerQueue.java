@@ -48,6 +48,34 @@ final class TriggerQueue {
   private final Set<Action> begun = new HashSet<>();
   private final Map<Action, Rows> transitions = new HashMap<>();
 
+  /** Returns what takes the queue back to its present state, any number of times. */
+  Runnable mark() {
+    List<Entry> queued = List.copyOf(entries);
+    Set<Action> fired = Set.copyOf(begun);
+    Map<Action, int[]> counts = new HashMap<>();
+    transitions.forEach(
+        (action, rows) ->
+            counts.put(action, new int[] {rows.former.rowCount(), rows.now.rowCount()}));
+    return () -> {
+      entries.clear();
+      entries.addAll(queued);
+      begun.retainAll(fired);
+      transitions.replaceAll(
+          (action, rows) -> {
+            int[] kept = counts.getOrDefault(action, new int[2]);
+            return new Rows(first(rows.former, kept[0]), first(rows.now, kept[1]));
+          });
+    };
+  }
+
+  private static RowStore first(RowStore rows, int count) {
+    var first = new RowStore(rows.types());
+    for (int row = 0; row < count; row++) {
+      int _ = first.appendRow(rows.pageOf(row), RowStore.positionOf(row));
+    }
+    return first;
+  }
+
   /** Whether the statement does something for the first time, so that BEFORE triggers fire. */
   boolean begin(Action action) {
     return begun.add(action);
