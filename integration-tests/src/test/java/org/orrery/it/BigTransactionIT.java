@@ -141,6 +141,22 @@ class BigTransactionIT {
   }
 
   @Test
+  void cursorsAndFunctionsKeepMoreRowsThanTheHeapHolds() throws SQLException {
+    String wide = "SELECT g, repeat('x', 1000) || g FROM generate_series(1, 250000) g";
+    try (Connection connection = connect()) {
+      execute(connection, "DECLARE held NO SCROLL CURSOR WITH HOLD FOR " + wide);
+      execute(connection, "MOVE 249999 IN held");
+      assertThat(one(connection, "FETCH held")).isEqualTo(250_000);
+      execute(connection, "CLOSE held");
+      execute(
+          connection,
+          "CREATE FUNCTION wide() RETURNS TABLE (n int, t text) LANGUAGE plpgsql AS $$ BEGIN RETURN QUERY %s; END $$"
+              .formatted(wide));
+      assertThat(one(connection, "SELECT count(t) FROM wide()")).isEqualTo(250_000);
+    }
+  }
+
+  @Test
   void rowsOfAnOpenTransactionGoToFilesAndItsCommitPublishesThem(TestReporter reporter)
       throws SQLException {
     for (String table : new String[] {"plain", "series"}) {

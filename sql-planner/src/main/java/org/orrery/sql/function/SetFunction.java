@@ -61,5 +61,8 @@ public interface SetFunction {
 
     /** The next rows, valid until the next call; null at the end. */
     @Nullable Batch next();
+
+    /** Frees what the call holds. Idempotent. */
+    default void close() {}
   }
 }

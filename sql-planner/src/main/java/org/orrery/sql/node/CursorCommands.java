@@ -239,8 +239,7 @@ final class CursorCommands {
             true,
             declare.hold());
     portals.declare(cursor);
-    cursor.remember(
-        new CursorRows(cursor, plan, declare.scroll(), session.node().memory().query()));
+    cursor.remember(new CursorRows(cursor, plan, declare.scroll(), session.access().memory()));
     return UtilityExecution.done("DECLARE CURSOR");
   }
 
@@ -279,17 +278,23 @@ final class CursorCommands {
       throw OrreryException.of(
           SqlState.INVALID_CURSOR_DEFINITION, "cursor \"%s\" does not return rows", fetch.cursor());
     }
-    var rows = new RowStore(StatementRouter.types(columns));
+    List<SqlType> types = StatementRouter.types(columns);
     CursorRows place = cursor.rows();
     if (place == null) {
       // A portal of the protocol, which only goes forward and is not looked back at.
-      place = new CursorRows(cursor, rows.types(), false, session.node().memory().query());
+      place = new CursorRows(cursor, types, false, session.access().memory());
       cursor.remember(place);
     }
-    long count = place.fetch(fetch, fetch.move() ? null : rows);
-    return fetch.move()
-        ? UtilityExecution.done("MOVE " + count)
-        : UtilityExecution.rows("FETCH " + count, columns, rows);
+    if (fetch.move()) {
+      return UtilityExecution.done("MOVE " + place.fetch(fetch, null));
+    }
+    var rows = new RowStore(types, session.access().memory().share("FETCH"));
+    try {
+      return UtilityExecution.rows("FETCH " + place.fetch(fetch, rows), columns, rows);
+    } catch (RuntimeException e) {
+      rows.close();
+      throw e;
+    }
   }
 
   Execution close(ClosePortal close) {
@@ -298,7 +303,10 @@ final class CursorCommands {
       portals.closeAll();
       return UtilityExecution.done("CLOSE CURSOR ALL");
     }
-    portals.cursor(name);
+    if (portals.cursor(name).isGiving()) {
+      throw OrreryException.of(
+          SqlState.INVALID_CURSOR_STATE, "cannot drop active portal \"%s\"", name);
+    }
     portals.close(name);
     return UtilityExecution.done("CLOSE CURSOR");
   }

@@ -176,9 +176,12 @@ final class Portals {
     }
   }
 
+  /** Closes all but those whose functions ask for it. */
   void closeAll() {
-    for (String name : new ArrayList<>(byName.keySet())) {
-      close(name);
+    for (Portal each : all()) {
+      if (!each.isGiving()) {
+        close(each.name());
+      }
     }
   }
 
@@ -246,6 +249,7 @@ final class Portals {
     return portal.execution() instanceof QueryExecution query
         && query.isQuery()
         && !portal.isDone()
+        && !portal.hasFailed()
         && !portal.isGiving()
         && isExposed.test(query);
   }
@@ -265,10 +269,11 @@ final class Portals {
             });
   }
 
-  private static void keep(Portal portal) {
+  private void keep(Portal portal) {
     CursorRows rows = portal.rows();
     List<ResultColumn> columns = Objects.requireNonNull(portal.columns());
-    portal.materialize(rows == null ? StatementRouter.types(columns) : rows.types());
+    portal.materialize(
+        rows == null ? StatementRouter.types(columns) : rows.types(), access.memory());
   }
 
   /**
@@ -278,7 +283,7 @@ final class Portals {
    */
   void beforeEnd(boolean isCommit) {
     // A loop's cursor has no statement of its own.
-    Predicate<Portal> stays = each -> each.isHeld() && (isCommit || each.statement() == null);
+    Predicate<Portal> stays = each -> mayStay(each) && (isCommit || each.statement() == null);
     try {
       boolean _ = keepAll(stays);
     } finally {
@@ -288,7 +293,11 @@ final class Portals {
 
   /** Keeps the rows of cursors WITH HOLD that deferred triggers have declared, if there are any. */
   boolean keepHeld() {
-    return keepAll(Portal::isHeld);
+    return keepAll(Portals::mayStay);
+  }
+
+  private static boolean mayStay(Portal portal) {
+    return portal.isHeld() && !portal.hasFailed();
   }
 
   private boolean keepAll(Predicate<Portal> stays) {
@@ -314,7 +323,7 @@ final class Portals {
   }
 
   private static boolean isKept(Portal portal) {
-    return portal.isHeld() && portal.execution() instanceof UtilityExecution;
+    return mayStay(portal) && portal.execution() instanceof UtilityExecution;
   }
 
   /** Refuses with {@code 0A000} cursors that would outlive a transaction about to be prepared. */

@@ -12,8 +12,8 @@ public interface RoutineBody {
    */
   @Nullable Object value(RoutineCall call);
 
-  /** The rows of a call, with the columns of its result. */
-  RowStore rows(RoutineCall call);
+  /** Appends the rows of a call to a store with the columns of its result. */
+  void addRows(RoutineCall call, RowStore rows);
 
   /** Runs as a trigger; gives the row to go on with. Only a procedural language has triggers. */
   default @Nullable Row trigger(RoutineCall call, TriggerCall trigger) {

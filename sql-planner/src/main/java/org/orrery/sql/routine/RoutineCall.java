@@ -7,6 +7,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.session.PlannedStatement;
@@ -108,5 +109,10 @@ public record RoutineCall(
     return collationOid != 0 && SortKeys.isCollatable(type)
         ? collationOid
         : ColumnCollations.ofType(session.catalog(), type);
+  }
+
+  /** A store for any number of rows, which go to a file once memory is short; to be closed. */
+  public RowStore newRows(List<SqlType> types) {
+    return new RowStore(types, session.runner().memory().share("A routine"));
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -250,7 +251,7 @@ public final class RoutineFunctions {
     public SetFunction.Rows call(
         EvaluationContext context, @Nullable Object[] arguments, SqlType[] argumentTypes) {
       SessionAccess session = SessionAccess.of(context);
-      RowStore.Reader rows =
+      RowStore rows =
           Routines.of(session)
               .rows(
                   new RoutineCall(
@@ -261,9 +262,19 @@ public final class RoutineFunctions {
                       result(routine, List.of(argumentTypes), columns),
                       arguments,
                       snapshot(routine, context),
-                      true))
-              .reader();
-      return rows::next;
+                      true));
+      RowStore.Reader reader = rows.reader();
+      return new SetFunction.Rows() {
+        @Override
+        public @Nullable Batch next() {
+          return reader.next();
+        }
+
+        @Override
+        public void close() {
+          rows.close();
+        }
+      };
     }
   }
 }

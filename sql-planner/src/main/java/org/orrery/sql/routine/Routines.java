@@ -6,13 +6,13 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.CarriedSession;
 import org.orrery.sql.catalog.RoutineEntry;
@@ -122,9 +122,22 @@ public final class Routines {
     return run(checked(call), () -> body(call).value(call));
   }
 
-  /** The rows of a call, in the columns of its result. */
+  /** The rows of a call, in the columns of its result; the caller closes them. */
   RowStore rows(RoutineCall call) {
-    return Objects.requireNonNull(run(checked(call), () -> body(call).rows(call)));
+    RoutineCall.Result result = call.result();
+    RowStore rows =
+        call.newRows(result.isShapeless() ? List.of(BuiltinTypes.RECORD) : result.types());
+    try {
+      return run(
+          checked(call),
+          () -> {
+            body(call).addRows(call, rows);
+            return rows;
+          });
+    } catch (RuntimeException e) {
+      rows.close();
+      throw e;
+    }
   }
 
   /**

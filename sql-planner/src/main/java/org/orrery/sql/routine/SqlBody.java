@@ -116,9 +116,8 @@ final class SqlBody implements RoutineBody {
   }
 
   @Override
-  public RowStore rows(RoutineCall call) {
+  public void addRows(RoutineCall call, RowStore rows) {
     RoutineCall.Result result = call.result();
-    var rows = new RowStore(result.isShapeless() ? List.of(BuiltinTypes.RECORD) : result.types());
     runAll(
         call,
         (columns, isWhole, batch) -> {
@@ -131,7 +130,6 @@ final class SqlBody implements RoutineBody {
             rows.append(Routines.of(session).conversions().fitted(batch, columns, result.shape()));
           }
         });
-    return rows;
   }
 
   /** Rows that come as records, or that the caller takes as records. */

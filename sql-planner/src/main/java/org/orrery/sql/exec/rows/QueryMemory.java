@@ -121,6 +121,14 @@ public final class QueryMemory {
           && (bytes.get() > pool.queryBytesMax() / 2 || pool.bytes() > pool.bytesMax() / 2);
     }
 
+    /** Says that the operator holds these rows now. They go to a file once memory is short. */
+    public void hold(RowStore rows) {
+      if (isTight()) {
+        rows.spill(files);
+      }
+      set(rows.retainedBytes());
+    }
+
     /** Gives everything back. Idempotent. */
     @Override
     public void close() {

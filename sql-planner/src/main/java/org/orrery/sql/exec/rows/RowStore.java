@@ -31,6 +31,7 @@ public final class RowStore implements AutoCloseable {
   private final List<SqlType> types;
   private final List<Page> pages = new ArrayList<>();
   private final @Nullable Page[] cached = new Page[CACHED_PAGES];
+  private final QueryMemory.@Nullable Share share;
   private @Nullable SpillFile file;
   private int rowCount;
   private int capacity;
@@ -51,7 +52,18 @@ public final class RowStore implements AutoCloseable {
 
   /** An empty store for rows of these types. */
   public RowStore(List<SqlType> types) {
+    this(types, null);
+  }
+
+  /**
+   * An empty store that must be closed.
+   *
+   * @param share is told of each full page, has the rows put into a file once memory is short, and
+   *     is closed with the store
+   */
+  public RowStore(List<SqlType> types, QueryMemory.@Nullable Share share) {
     this.types = List.copyOf(types);
+    this.share = share;
   }
 
   /** Types of the columns. */
@@ -127,6 +139,9 @@ public final class RowStore implements AutoCloseable {
     if (used == 0 && rowCount / ROWS == pages.size()) {
       capacity = pages.isEmpty() ? Math.min(ROWS, wanted) : ROWS;
       if (!pages.isEmpty()) {
+        if (share != null) {
+          share.hold(this);
+        }
         HeapGuard.require(8L * ROWS * types.size());
       }
       addPage(VectorCopy.allocate(types, capacity));
@@ -204,6 +219,10 @@ public final class RowStore implements AutoCloseable {
   /** Removes the file, if there is one; the rows must not be used any more. Idempotent. */
   @Override
   public void close() {
+    if (share != null) {
+      share.close();
+    }
+
     SpillFile spilled = file;
     if (spilled != null) {
       file = null;

@@ -61,7 +61,8 @@ public final class RecursiveUnionOperator implements Operator {
       }
       Batch fresh = seen == null ? batch : unseen(seen, batch);
       if (fresh.size() > 0) {
-        SpoolOperator.append(round, fresh, factory.context().memory(), memory);
+        round.append(fresh);
+        memory.hold(round);
         known.set(seen == null ? 0 : seen.retainedBytes());
         return fresh;
       }

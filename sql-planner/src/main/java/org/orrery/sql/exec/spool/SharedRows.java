@@ -74,7 +74,8 @@ public final class SharedRows implements AutoCloseable {
       source = null;
       isDone = true;
     } else {
-      SpoolOperator.append(rows, batch, context.memory(), memory);
+      rows.append(batch);
+      memory.hold(rows);
     }
   }
 

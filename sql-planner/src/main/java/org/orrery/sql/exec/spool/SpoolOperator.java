@@ -60,7 +60,8 @@ public final class SpoolOperator implements Operator {
     try {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
         context.checkCancelled();
-        append(rows, batch, context.memory(), memory);
+        rows.append(batch);
+        memory.hold(rows);
       }
       return rows;
     } catch (RuntimeException e) {
@@ -68,15 +69,6 @@ public final class SpoolOperator implements Operator {
       memory.close();
       throw e;
     }
-  }
-
-  /** Keeps the selected rows of a batch, in a file once memory is short. */
-  static void append(RowStore rows, Batch batch, QueryMemory memory, QueryMemory.Share share) {
-    rows.append(batch);
-    if (share.isTight()) {
-      rows.spill(memory.files());
-    }
-    share.set(rows.retainedBytes());
   }
 
   @Override

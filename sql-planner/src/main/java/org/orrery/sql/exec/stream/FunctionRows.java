@@ -70,7 +70,7 @@ final class FunctionRows {
 
   /** Starts a call for one row of an input. */
   void start(Batch input, int position) {
-    rows = null;
+    close();
     batch = null;
     index = 0;
     hasRow = false;
@@ -97,6 +97,14 @@ final class FunctionRows {
     if (function.implementation() instanceof FunctionDef.Implementation.SetReturning(var set)) {
       rows = set.call(context, values, argumentTypes);
       batch = rows.next();
+    }
+  }
+
+  /** Ends the current call. */
+  void close() {
+    if (rows != null) {
+      rows.close();
+      rows = null;
     }
   }
 

@@ -85,5 +85,7 @@ public final class FunctionScanOperator implements Operator {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    calls.forEach(FunctionRows::close);
+  }
 }

@@ -99,6 +99,7 @@ public final class ProjectSetOperator implements Operator {
 
   @Override
   public void close() {
+    calls.forEach(FunctionRows::close);
     input.close();
   }
 }

@@ -15,13 +15,13 @@ final class WindowColumn implements AutoCloseable {
 
   private final RowStore results;
   private final int rowCount;
-  private final QueryMemory memory;
+
   private final QueryMemory.Share share;
 
   WindowColumn(SqlType type, int rowCount, QueryMemory memory) {
     this.results = new RowStore(List.of(type));
     this.rowCount = rowCount;
-    this.memory = memory;
+
     this.share = memory.share("A window");
   }
 
@@ -29,10 +29,7 @@ final class WindowColumn implements AutoCloseable {
   Vector of(int row) {
     while (row >= results.rowCount()) {
       results.extend(Math.min(Batch.ROWS_MAX, rowCount - results.rowCount()));
-      if (share.isTight()) {
-        results.spill(memory.files());
-      }
-      share.set(results.retainedBytes());
+      share.hold(results);
     }
     return results.columnOf(row, 0);
   }

@@ -75,10 +75,7 @@ final class Returning implements AutoCloseable {
     }
     Vector[] columns = expressions.evaluate(BatchViews.withColumns(rows, input));
     result.append(BatchViews.withColumns(rows, columns));
-    if (memory.isTight()) {
-      result.spill(context.memory().files());
-    }
-    memory.set(result.retainedBytes());
+    memory.hold(result);
   }
 
   /** The result, once all rows are added. */

@@ -31,15 +31,12 @@ public final class CursorRows implements AutoCloseable {
   private final List<PlannedStatement.Dependency> relations;
   private final boolean isLocking;
   private final boolean isScroll;
-  private final QueryMemory memory;
+
   private final QueryMemory.Share share;
   private @Nullable RowStore kept;
 
   /** Rows that the portal has given. */
   private long readCount;
-
-  /** Whether a FETCH has failed, after which the place among the rows is unknown. */
-  private boolean hasFailed;
 
   /** The values of each of {@link #names} in the row that the portal has given last. */
   private final @Nullable Long[][] last;
@@ -88,7 +85,7 @@ public final class CursorRows implements AutoCloseable {
     this.isLocking = isLocking;
     this.last = names.stream().map(each -> new @Nullable Long[each.width()]).toArray(Long[][]::new);
     this.isScroll = Boolean.TRUE.equals(scroll);
-    this.memory = memory;
+
     this.share = memory.share("A cursor");
     this.kept = Boolean.FALSE.equals(scroll) ? null : new RowStore(types);
   }
@@ -106,14 +103,11 @@ public final class CursorRows implements AutoCloseable {
    * @throws OrreryException {@code 55000} when it would have to go back and cannot
    */
   public long fetch(Fetch fetch, @Nullable RowStore output) {
-    if (hasFailed) {
-      throw OrreryException.of(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "portal \"%s\" cannot be run", portal.name());
-    }
+    portal.requireSound();
     try {
       return move(fetch, output);
     } catch (OrreryException e) {
-      hasFailed = true;
+      portal.fail();
       throw e;
     }
   }
@@ -283,10 +277,7 @@ public final class CursorRows implements AutoCloseable {
       return;
     }
     rows.append(batch);
-    if (share.isTight()) {
-      rows.spill(memory.files());
-    }
-    share.set(rows.retainedBytes());
+    share.hold(rows);
   }
 
   /** Whether it can go back now. */

@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.pgcatalog.SessionStatement;
@@ -33,6 +36,7 @@ public final class Portal implements AutoCloseable {
   private boolean isFromBefore;
   private boolean isLeaving;
   private boolean isGiving;
+  private boolean hasFailed;
   private long spentNanos;
   private long spentRows;
 
@@ -163,12 +167,41 @@ public final class Portal implements AutoCloseable {
    * @return rows given; the portal {@link #isDone} when there are no more
    */
   public long run(long rowsMax, Consumer<Batch> output) {
+    if (isGiving) {
+      throw cannotRun();
+    }
+    requireSound();
     isGiving = true;
     try {
       return give(rowsMax, output);
+    } catch (RuntimeException e) {
+      fail();
+      throw e;
     } finally {
       isGiving = false;
     }
+  }
+
+  /** A run or a FETCH has failed, so that its place among the rows is unknown. */
+  void fail() {
+    hasFailed = true;
+  }
+
+  /** Whether it can give no more rows, see {@link #fail}. */
+  public boolean hasFailed() {
+    return hasFailed;
+  }
+
+  /** Refuses with {@code 55000} a portal that has failed. */
+  void requireSound() {
+    if (hasFailed) {
+      throw cannotRun();
+    }
+  }
+
+  private OrreryException cannotRun() {
+    return OrreryException.of(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "portal \"%s\" cannot be run", name);
   }
 
   /** Whether it gives rows right now, on behalf of which functions may write. */
@@ -209,9 +242,14 @@ public final class Portal implements AutoCloseable {
   }
 
   /** Runs to the end and keeps the rows, so that nothing of the transaction is needed any more. */
-  public void materialize(List<SqlType> types) {
-    var rest = new RowStore(types);
-    run(Long.MAX_VALUE, rest::append);
+  public void materialize(List<SqlType> types, QueryMemory memory) {
+    var rest = new RowStore(types, memory.share("A cursor"));
+    try {
+      run(Long.MAX_VALUE, rest::append);
+    } catch (RuntimeException e) {
+      rest.close();
+      throw e;
+    }
     closeExecution();
     isDone = false;
     batch = null;

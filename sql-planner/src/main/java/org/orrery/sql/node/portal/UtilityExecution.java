@@ -14,13 +14,15 @@ public final class UtilityExecution implements Execution {
 
   private final String tag;
   private final @Nullable List<ResultColumn> columns;
+  private final @Nullable RowStore store;
   private final RowStore.@Nullable Reader rows;
 
   private UtilityExecution(
-      String tag, @Nullable List<ResultColumn> columns, RowStore.@Nullable Reader rows) {
+      String tag, @Nullable List<ResultColumn> columns, @Nullable RowStore store) {
     this.tag = tag;
     this.columns = columns;
-    this.rows = rows;
+    this.store = store;
+    this.rows = store == null ? null : store.reader();
   }
 
   /** No rows. */
@@ -41,12 +43,12 @@ public final class UtilityExecution implements Execution {
       }
       store.append(new Batch(row, 1));
     }
-    return new UtilityExecution(tag, columns, store.reader());
+    return new UtilityExecution(tag, columns, store);
   }
 
-  /** Any rows. */
+  /** Any rows, which are closed with it. */
   public static UtilityExecution rows(String tag, List<ResultColumn> columns, RowStore store) {
-    return new UtilityExecution(tag, columns, store.reader());
+    return new UtilityExecution(tag, columns, store);
   }
 
   @Override
@@ -65,5 +67,9 @@ public final class UtilityExecution implements Execution {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    if (store != null) {
+      store.close();
+    }
+  }
 }

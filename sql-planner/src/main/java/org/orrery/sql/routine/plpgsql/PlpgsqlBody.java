@@ -170,12 +170,9 @@ public final class PlpgsqlBody implements RoutineBody {
   }
 
   @Override
-  public RowStore rows(RoutineCall call) {
-
-    var rows = new RowStore(call.result().types());
+  public void addRows(RoutineCall call, RowStore rows) {
     var frame = new Frame(program, call, null, rows);
     Object _ = run(frame, () -> null);
-    return rows;
   }
 
   @Override

@@ -22,7 +22,6 @@ import org.orrery.sql.exec.ExpandedArray;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.parser.ParsedStatement;
@@ -79,18 +78,9 @@ final class Queries {
    *
    * @param columns null when it gives none
    * @param command what the statement is called, such as {@code INSERT}
-   * @param share what the rows hold; null for a few that nobody counts
    */
-  record Result(
-      @Nullable List<ResultColumn> columns,
-      RowStore rows,
-      long rowCount,
-      String command,
-      QueryMemory.@Nullable Share share)
+  record Result(@Nullable List<ResultColumn> columns, RowStore rows, long rowCount, String command)
       implements AutoCloseable {
-    Result(@Nullable List<ResultColumn> columns, RowStore rows, long rowCount, String command) {
-      this(columns, rows, rowCount, command, null);
-    }
 
     /** Whether the statement writes rows, as INSERT does. */
     boolean isWriting() {
@@ -100,9 +90,6 @@ final class Queries {
     @Override
     public void close() {
       rows.close();
-      if (share != null) {
-        share.close();
-      }
     }
 
     /** A row of NULLs with the fields of these rows. */
@@ -399,47 +386,22 @@ final class Queries {
   }
 
   private Result collected(PlannedStatement plan, List<@Nullable Object> parameters, long rowsMax) {
-    if (rowsMax == Long.MAX_VALUE) {
-      return all(plan, parameters);
-    }
     List<ResultColumn> columns = plan.columns();
-    var rows = new RowStore(columns == null ? List.of() : types(columns));
-    long count =
-        run(
-            plan,
-            parameters,
-            batch -> {
-              if (columns != null && rows.rowCount() < rowsMax) {
-                rows.append(batch);
-              }
-            });
-    return new Result(columns, rows, count, plan.kind().command());
-  }
-
-  /** All rows of a query, to be closed. */
-  private Result all(PlannedStatement plan, List<@Nullable Object> parameters) {
-    List<ResultColumn> columns = plan.columns();
-    var rows = new RowStore(columns == null ? List.of() : types(columns));
-    QueryMemory memory = frame.session().runner().memory();
-    QueryMemory.Share share = memory.share("A routine");
-    var result = new Result(columns, rows, 0, plan.kind().command(), share);
+    List<SqlType> types = columns == null ? List.of() : types(columns);
+    RowStore rows = rowsMax == Long.MAX_VALUE ? frame.call().newRows(types) : new RowStore(types);
     try {
       long count =
           run(
               plan,
               parameters,
               batch -> {
-                if (columns != null) {
+                if (columns != null && rows.rowCount() < rowsMax) {
                   rows.append(batch);
-                  if (share.isTight()) {
-                    rows.spill(memory.files());
-                  }
-                  share.set(rows.retainedBytes());
                 }
               });
-      return new Result(columns, rows, count, result.command(), share);
+      return new Result(columns, rows, count, plan.kind().command());
     } catch (RuntimeException e) {
-      result.close();
+      rows.close();
       throw e;
     }
   }
@@ -573,6 +535,7 @@ final class Queries {
     Result last = new Result(null, new RowStore(List.of()), 0, "empty");
     TransitionTables tables = frame.transitionTables();
     for (ParsedStatement parsed : all) {
+      last.close();
       if (parsed.statement() instanceof PreparableStatement statement) {
         Bound bound = plan(statement, composed, all.size() == 1);
         last = collected(bound.plan(), bound.parameters(), rowsMax);
