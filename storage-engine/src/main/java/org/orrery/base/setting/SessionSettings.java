@@ -337,8 +337,13 @@ public final class SessionSettings implements SettingView {
    * @throws OrreryException as {@link #set}
    */
   public String checked(String name, List<String> parts) {
-    checkContext(server.registry().resolve(name), name, true, true);
+    requireInitial(name);
     return text(name, parts);
+  }
+
+  /** Refuses a setting that the session may not store for sessions to begin with. */
+  public void requireInitial(String name) {
+    checkContext(server.registry().resolve(name), name, true, true);
   }
 
   /** The text of any setting's value that SET gives in parts. */
@@ -369,10 +374,23 @@ public final class SessionSettings implements SettingView {
       }
       case SUPERUSER, USER -> {}
     }
-    boolean isForSuperusers =
-        setting.context() == SettingContext.SUPERUSER
-            || setting.context() == SettingContext.SUPERUSER_BACKEND;
-    if (isForSuperusers && isByUser && !maySet.test(setting.name())) {
+    if (isByUser) {
+      requireRightTo(name);
+    }
+  }
+
+  /** Whether a setting is reserved for superusers, and the session may not set it. */
+  public boolean lacksRightTo(String name) {
+    Setting setting = server.registry().find(name);
+    return setting != null
+        && (setting.context() == SettingContext.SUPERUSER
+            || setting.context() == SettingContext.SUPERUSER_BACKEND)
+        && !maySet.test(setting.name());
+  }
+
+  /** Refuses with {@code 42501} a setting that the session {@link #lacksRightTo}. */
+  public void requireRightTo(String name) {
+    if (lacksRightTo(name)) {
       throw OrreryException.of(
           SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set parameter \"%s\"", name);
     }

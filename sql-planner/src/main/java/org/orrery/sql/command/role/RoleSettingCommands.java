@@ -16,6 +16,7 @@ import org.orrery.sql.parser.ast.UtilityStatement.SetVariable;
 import org.orrery.sql.parser.ast.UtilityStatement.VariableStatement;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.HiddenSettings;
 import org.orrery.sql.session.RoleSwitch;
 import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
@@ -44,6 +45,8 @@ public final class RoleSettingCommands {
           && role.oid() != current.oid()) {
         throw Roles.denied("permission denied");
       }
+    } else if (database != null) {
+      session.permissions().requireOwner(session.database(database));
     } else if (!current.isSuperuser()) {
       throw Roles.denied("must be superuser to alter settings globally");
     }
@@ -86,11 +89,15 @@ public final class RoleSettingCommands {
     RoleSettingsEntry present = session.catalog().authorizations().settings(databaseOid, roleOid);
     Map<String, String> values = new TreeMap<>(present == null ? Map.of() : present.values());
     switch (statement) {
-      case ResetVariable(var name, int _) when name == null -> values.clear();
-      case ResetVariable reset -> values.remove(name(String.valueOf(reset.name())));
-      case SetVariable set when set.toDefault() -> values.remove(name(set.name()));
-      case SetVariable set when set.fromCurrent() ->
-          values.put(name(set.name()), session.settings().show(set.name()));
+      case ResetVariable(var name, int _) when name == null ->
+          values.keySet().removeIf(each -> !session.settings().lacksRightTo(each));
+      case ResetVariable reset -> remove(String.valueOf(reset.name()), values);
+      case SetVariable set when set.toDefault() -> remove(set.name(), values);
+      case SetVariable set when set.fromCurrent() -> {
+        String value = HiddenSettings.show(session, set.name());
+        session.settings().requireInitial(set.name());
+        values.put(name(set.name()), value);
+      }
       case SetVariable set -> {
         String name = name(set.name());
         String value = session.settings().checked(set.name(), SettingTexts.parts(set));
@@ -101,6 +108,15 @@ public final class RoleSettingCommands {
       }
     }
     put(present, databaseOid, roleOid, values);
+  }
+
+  /**
+   * What a superuser has set for a role, such as the logging of its statements, is not the role's
+   * to undo.
+   */
+  private void remove(String written, Map<String, String> values) {
+    session.settings().requireRightTo(written);
+    values.remove(name(written));
   }
 
   /** A setting's name as it is declared. */
