@@ -498,6 +498,8 @@ public final class ClusterTransaction implements Transaction {
   public int savepoint() {
     requireOpen();
     buffers.stage();
+    // A rollback forgets the writes under way with their errors, so none may be older than it.
+    window.awaitAll();
     return savepoints.add();
   }
 

@@ -303,7 +303,10 @@ public interface Transaction extends AutoCloseable {
     return place(storageId, chunkId, number, time, slices, 0);
   }
 
-  /** Begins a sub-transaction; returns its number for {@link #rollbackTo}. */
+  /**
+   * Begins a sub-transaction; returns its number for {@link #rollbackTo}. Earlier writes that fail
+   * do so here, before it has begun.
+   */
   int savepoint();
 
   /**

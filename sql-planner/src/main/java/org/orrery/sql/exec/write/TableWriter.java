@@ -504,8 +504,6 @@ final class TableWriter implements AutoCloseable {
     if (!write.isRowByRow()) {
       Transaction transaction = context.transaction();
       int savepoint = transaction.savepoint();
-      // A rollback forgets the writes under way, with their errors.
-      transaction.flush();
       Batch _ = RowIdsByChunk.lock(context, schema, rows, width, RowLock.NO_KEY_UPDATE);
       transaction.rollbackTo(savepoint);
       transaction.release(savepoint);
