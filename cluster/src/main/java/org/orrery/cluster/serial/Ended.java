@@ -9,6 +9,9 @@ final class Ended {
   /** No transaction. */
   static final long NEVER = Long.MAX_VALUE;
 
+  /** A commit that every snapshot sees. */
+  static final long LONG_AGO = 0;
+
   /** By which others wait until the last of them has ended. */
   private long id;
 

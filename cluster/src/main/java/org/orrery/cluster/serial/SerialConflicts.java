@@ -208,6 +208,7 @@ public final class SerialConflicts {
         transaction.opened(timestamp, Set.of(), 0);
       } else {
         opened(transaction, timestamp);
+        open.forEach(each -> each.joined(transaction));
       }
       return true;
     } finally {
@@ -480,6 +481,9 @@ public final class SerialConflicts {
 
   /** The first commit among the transactions that one overlooks; NEVER when there is none. */
   private static long firstOverwriter(SerialTransaction transaction, Collection<Ended> unseen) {
+    if (transaction.mayHaveOverlooked()) {
+      return Ended.LONG_AGO;
+    }
     for (Ended each : unseen) {
       if (isOverlooked(each, transaction)) {
         return each.first();
@@ -541,6 +545,8 @@ public final class SerialConflicts {
       for (Ended each : ended) {
         noteCount -= each.noteCount();
         each.reads().move(from, to);
+        // An older snapshot reads the rows from before these writes under the new storage's id.
+        each.writes().move(from, to);
         noteCount += each.noteCount();
       }
       open.forEach(each -> each.move(from, to));

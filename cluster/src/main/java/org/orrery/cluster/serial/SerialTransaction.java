@@ -60,6 +60,9 @@ public final class SerialTransaction implements ReadWatch {
   /** The number of such a one that snapshots may not see yet; 0 for none. */
   private long decided;
 
+  /** Whether it may have overlooked a commit before the node's restart, of which no notes are. */
+  private boolean mayHaveOverlooked;
+
   private @Nullable Ended ended;
 
   SerialTransaction(SerialConflicts conflicts, boolean isReadOnly, boolean isDeferrable) {
@@ -231,11 +234,13 @@ public final class SerialTransaction implements ReadWatch {
   /**
    * Makes a shared snapshot the one of this transaction.
    *
+   * @param number as for {@link #openSnapshot}
    * @return false when no open transaction has it
    * @throws OrreryException {@code 0A000} when it is not of a serializable transaction, or of one
    *     that was to write less than this one
    */
-  public boolean join(long timestamp) {
+  public boolean join(long timestamp, long number) {
+    id = number;
     return conflicts.join(this, timestamp);
   }
 
@@ -297,6 +302,7 @@ public final class SerialTransaction implements ReadWatch {
   /** Takes over what a transaction had noted before the node's restart. */
   void recover(long number, SerialNotes notes) {
     id = number;
+    mayHaveOverlooked = !notes.reads().isEmpty();
     writes.addKept(notes.writes());
     readsLock.lock();
     try {
@@ -308,6 +314,10 @@ public final class SerialTransaction implements ReadWatch {
 
   long id() {
     return id;
+  }
+
+  boolean mayHaveOverlooked() {
+    return mayHaveOverlooked;
   }
 
   boolean isSafe() {
@@ -343,6 +353,13 @@ public final class SerialTransaction implements ReadWatch {
     decided = danger;
     isUnsafe = danger != 0;
     settle();
+  }
+
+  /** Another transaction has joined a snapshot, and so may have begun before this one after all. */
+  void joined(SerialTransaction other) {
+    if (isReadOnly && !other.isReadOnly && other.readTimestamp < readTimestamp) {
+      writers.add(other);
+    }
   }
 
   /** A transaction that this read-only one did not see has ended. */

@@ -111,7 +111,11 @@ public final class ClusterTransaction implements Transaction {
   }
 
   private long openSnapshot(SerialTransaction notes) {
-    return notes.openSnapshot(locks, notes.isReadOnly() ? 0 : id());
+    return notes.openSnapshot(locks, writerId(notes));
+  }
+
+  private long writerId(SerialTransaction notes) {
+    return notes.isReadOnly() ? 0 : id();
   }
 
   @Override
@@ -146,8 +150,10 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public boolean join(long readTimestamp) {
     requireOpen();
+    SerialTransaction notes = serial;
     return snapshots.join(
-        readTimestamp, serial == null ? context.oracle()::joinSnapshot : serial::join);
+        readTimestamp,
+        notes == null ? context.oracle()::joinSnapshot : at -> notes.join(at, writerId(notes)));
   }
 
   private void requireOpen() {

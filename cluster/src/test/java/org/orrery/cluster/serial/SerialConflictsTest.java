@@ -157,4 +157,37 @@ class SerialConflictsTest {
     report.end(false);
     commitPrepared(prepared);
   }
+
+  @Test
+  void suchAReportFailsAfterARestartToo() {
+    SerialTransaction prepared = reader(Isolation.SERIALIZABLE, 1);
+    prepared.wrote(TABLE, row(2));
+    SerialNotes notes = prepared.prepare();
+    commitOne(3, 1);
+    prepared.end(false);
+
+    SerialTransaction recovered = conflicts.recover(7, notes);
+    SerialTransaction report = reader(Isolation.SERIALIZABLE, 2);
+    assertThatThrownBy(report::commitReads).isInstanceOf(OrreryException.class);
+    report.end(false);
+    commitPrepared(recovered);
+  }
+
+  @Test
+  void aReportWaitsForAWriterThatJoinsAnOlderSnapshotAndFailsBehindIt() {
+    SerialTransaction source = reader(Isolation.SERIALIZABLE, 9);
+    source.share();
+    commitOne(3, 1);
+    SerialTransaction report = reader(Isolation.SERIALIZABLE_READ_ONLY, 1);
+    SerialTransaction joiner = Objects.requireNonNull(conflicts.begin(Isolation.SERIALIZABLE));
+    assertThat(joiner.join(source.readTimestamp(), 7)).isTrue();
+    source.end(false);
+    assertThat(conflicts.writerOf(report)).isEqualTo(7);
+
+    joiner.reads(request(TABLE, new ColumnRange(0, 1L, 1L)), ALL);
+    joiner.wrote(TABLE, row(2));
+    commit(joiner);
+    assertThatThrownBy(() -> report.reads(request(TABLE, new ColumnRange(0, 2L, 2L)), ALL))
+        .isInstanceOf(OrreryException.class);
+  }
 }
