@@ -53,7 +53,11 @@ public final class SessionTransaction {
     FAILED
   }
 
-  /** A savepoint; what came after it is undone by these marks. */
+  /**
+   * A savepoint; what came after it is undone by these marks.
+   *
+   * @param storage its number in the storage transaction; 0 until that has started
+   */
   private record Savepoint(
       String name,
       int storage,
@@ -61,7 +65,13 @@ public final class SessionTransaction {
       int lockMark,
       int portalMark,
       boolean wasReadOnly,
-      @Nullable SavedCatalog catalog) {}
+      @Nullable SavedCatalog catalog) {
+
+    Savepoint in(Transaction started) {
+      return new Savepoint(
+          name, started.savepoint(), point, lockMark, portalMark, wasReadOnly, catalog);
+    }
+  }
 
   /** Name of the savepoints of routines' sub-transactions; no user can write it. */
   private static final String INNER = "";
@@ -209,7 +219,11 @@ public final class SessionTransaction {
   /** The storage transaction, started if need be. */
   public Transaction storage() {
     if (transaction == null) {
-      transaction = access.begin(modes.isolation().storage(settings, modes.isReadOnly()), locks);
+      boolean isReadOnly =
+          savepoints.isEmpty() ? modes.isReadOnly() : savepoints.getFirst().wasReadOnly();
+      Transaction started = access.begin(modes.isolation().storage(settings, isReadOnly), locks);
+      transaction = started;
+      savepoints.replaceAll(each -> each.in(started));
     }
     return transaction;
   }
@@ -452,7 +466,8 @@ public final class SessionTransaction {
    * @param portalMark portals from this number on are newer
    */
   public void savepoint(String name, int portalMark) {
-    int stored = storage().savepoint();
+    // It starts no storage transaction: once it is released, SET TRANSACTION may still follow.
+    int stored = transaction == null ? 0 : transaction.savepoint();
     SavedCatalog saved = catalog.saved(savedCatalog());
     savepoints.add(
         new Savepoint(
@@ -472,11 +487,17 @@ public final class SessionTransaction {
 
   public void release(String name) {
     int index = find(name);
-    storage().release(savepoints.get(index).storage());
+    releaseStored(savepoints.get(index));
     modes.setReadOnly(savepoints.get(index).wasReadOnly());
     while (savepoints.size() > index) {
       savepoints.removeLast();
       settings.commit();
+    }
+  }
+
+  private void releaseStored(Savepoint savepoint) {
+    if (transaction != null) {
+      transaction.release(savepoint.storage());
     }
   }
 
@@ -501,7 +522,9 @@ public final class SessionTransaction {
 
   /** Undoes what came after a savepoint and lets its locks go. */
   private void undoTo(Savepoint savepoint) {
-    storage().rollbackTo(savepoint.storage());
+    if (transaction != null) {
+      transaction.rollbackTo(savepoint.storage());
+    }
     savepoint.point().forget(true);
     locks.releaseTo(savepoint.lockMark());
     modes.setReadOnly(savepoint.wasReadOnly());
@@ -542,7 +565,7 @@ public final class SessionTransaction {
       undoTo(inner);
       settings.rollback();
     }
-    storage().release(inner.storage());
+    releaseStored(inner);
   }
 
   /** Whether a routine's sub-transaction is open. */
