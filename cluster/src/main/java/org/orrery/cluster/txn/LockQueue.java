@@ -220,6 +220,17 @@ final class LockQueue {
     }
   }
 
+  /** Serves a waiter out of turn; false when more than earlier waiters are in its way. */
+  boolean overtake(Waiter waiter) {
+    if (!waiter.awaited.isEmpty() || !isFreeOfHolders(waiter.session, waiter.mode)) {
+      return false;
+    }
+    waiters.remove(waiter);
+    waiters.addFirst(waiter);
+    serve();
+    return true;
+  }
+
   private static void done(Waiter waiter) {
     waiter.isDone = true;
     waiter.ready.signal();

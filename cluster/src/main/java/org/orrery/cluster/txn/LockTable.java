@@ -29,9 +29,10 @@ import org.orrery.storage.api.lock.SessionLocks;
  * Holders and waiters of all locks: tables, transactions, contended rows and advisory keys. Waiters
  * queue in PostgreSQL's order: behind earlier waiters, unless that would be a deadlock with locks
  * already held. After the deadlock timeout a waiter looks once for a cycle of waits through itself,
- * and gives up if there is one. It gives up at once when it and another waiter in the same queue
- * each hold a lock that the other wants. A cycle through a session that {@linkplain
- * LockWaits#givesWay gives way} is broken when it closes, and only that session fails.
+ * and gives up if there is one that no change of a queue's order ends. It gives up at once when it
+ * and another waiter in the same queue each hold a lock that the other wants. A cycle through a
+ * session that {@linkplain LockWaits#givesWay gives way} is broken when it closes, and only that
+ * session fails.
  *
  * <p>One mutex guards everything; it is held for look-ups only, never while anyone waits.
  */
@@ -340,7 +341,8 @@ public final class LockTable implements LockSpace {
 
   /**
    * Breaks the cycles through {@code waiter} in which a session gives way, by ending that session's
-   * wait. Returns a cycle that cannot be broken so; empty when there is none.
+   * wait, and those in which one may overtake. Returns a cycle that cannot be broken so; empty when
+   * there is none.
    */
   @GuardedBy("mutex")
   private List<Waiter> cycleOfClients(Waiter waiter) {
@@ -348,16 +350,28 @@ public final class LockTable implements LockSpace {
       List<Waiter> cycle = cycle(waiter);
       Waiter victim =
           cycle.stream().filter(each -> each.session.waits().givesWay()).findFirst().orElse(null);
-      if (victim == null) {
+      if (victim != null) {
+        Collections.rotate(cycle, -cycle.indexOf(victim));
+        victim.refusal = Deadlocks.error(cycle);
+        victim.isDone = true;
+        victim.ready.signal();
+        leave(victim);
+      } else if (!letOneOvertake(cycle)) {
         return cycle;
       }
-      Collections.rotate(cycle, -cycle.indexOf(victim));
-      victim.refusal = Deadlocks.error(cycle);
-      victim.isDone = true;
-      victim.ready.signal();
-      leave(victim);
     }
     return List.of();
+  }
+
+  /** Ends a cycle in which a session waits only for its turn; false when there is none such. */
+  @GuardedBy("mutex")
+  private boolean letOneOvertake(List<Waiter> cycle) {
+    for (Waiter each : cycle) {
+      if (queue(each.tag).overtake(each)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @GuardedBy("mutex")
