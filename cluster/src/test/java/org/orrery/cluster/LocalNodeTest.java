@@ -27,6 +27,7 @@ import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.RowLock;
+import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
@@ -178,6 +179,20 @@ class LocalNodeTest {
     assertThat(tables().chunks(16500, new Snapshot(Long.MAX_VALUE - 1, 0))).isEmpty();
     restart();
     assertThat(rows(tables(), SERIES)).isEmpty();
+  }
+
+  @Test
+  void aRollbackForgetsTheSequencesThatItsTransactionMade() {
+    long sequence = 17_000;
+    try (Transaction transaction = tables().begin(Isolation.READ_COMMITTED)) {
+      transaction.change(
+          new CatalogEdit(
+              List.of(), List.of(), Map.of(), List.of(sequence), List.of(), List.of(), List.of()));
+      assertThat(tables().sequences().next(sequence, new SequenceStore.Range(1, 1, 1, 99, false)))
+          .hasValue(1);
+      transaction.rollback();
+    }
+    assertThat(tables().sequences().state(sequence)).isNull();
   }
 
   @Test

@@ -249,7 +249,8 @@ final class CommitProtocol implements AutoCloseable {
   void dropStorages(Collection<Long> storageIds) {
     try {
       for (long storageId : storageIds) {
-        if (context.meta().index(storageId) != null) {
+        if (context.meta().index(storageId) != null
+            || context.meta().sequences().state(storageId) != null) {
           dropChunks(context.meta().dropStorage(storageId));
         }
       }
