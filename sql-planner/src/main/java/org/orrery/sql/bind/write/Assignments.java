@@ -32,17 +32,14 @@ final class Assignments {
   private final Scope scope;
 
   private final List<RexNode> shared = new ArrayList<>();
-  private final boolean canShare;
+  private final int sharedAt;
 
   /** For each column that is assigned to: whether only parts of it are. */
   private final Map<Integer, Boolean> inParts = new HashMap<>();
 
-  /**
-   * The assignments of a statement that adds {@link #shared} to its rows, or not: then each column
-   * runs its subquery.
-   */
-  Assignments(Analysis analysis, WriteTarget target, Scope scope, boolean canShare) {
-    this.canShare = canShare;
+  /** The assignments of a statement that adds {@link #shared} to its rows from a column on. */
+  Assignments(Analysis analysis, WriteTarget target, Scope scope, int sharedAt) {
+    this.sharedAt = sharedAt;
     this.analysis = analysis;
     this.target = target;
     this.scope = scope;
@@ -132,11 +129,8 @@ final class Assignments {
               SqlState.SYNTAX_ERROR, "number of columns does not match number of values")
           .at(subquery.position());
     }
-    if (canShare) {
-      shared.add(record);
-      record =
-          analysis.rex.makeInputRef(record.getType(), rowType.getFieldCount() + shared.size() - 1);
-    }
+    RexNode held = analysis.rex.makeInputRef(record.getType(), sharedAt + shared.size());
+    shared.add(record);
     for (int i = 0; i < shape.size(); i++) {
       AssignmentTarget column = assignment.targets().get(i);
       int index = column(column);
@@ -144,7 +138,7 @@ final class Assignments {
       target.changes(List.of(index));
       target.checkUpdatable(index);
       Bound.Value field =
-          Composites.field(analysis, record, i, analysis.coercion.value(shape.get(i).value()));
+          Composites.field(analysis, held, i, analysis.coercion.value(shape.get(i).value()));
       row.set(
           index,
           column.indirection().isEmpty()

@@ -81,8 +81,13 @@ public final class MergeBinder {
     Joined joined = join(merge, target, outer);
     RelNode chosen = choose(merge.whens(), target, joined);
     List<RexNode> tests = tests(chosen, merge.whens(), target);
-    Set<CorrelationId> correlations = new HashSet<>();
-    List<List<RexNode>> rows = rows(merge.whens(), target, joined, correlations);
+    var shared = new ArrayList<RexNode>();
+    List<List<RexNode>> rows = rows(merge.whens(), target, joined, tests, shared);
+    Set<CorrelationId> correlations = new HashSet<>(joined.matched().takeCorrelations());
+    correlations.addAll(joined.unmatched().takeCorrelations());
+    if (!shared.isEmpty()) {
+      chosen = UpdateBinder.withColumns(analysis, chosen, shared, correlations);
+    }
     var expressions = new ArrayList<RexNode>();
     var names = new ArrayList<String>();
     int width = target.columns().size();
@@ -246,9 +251,17 @@ public final class MergeBinder {
     return analysis.rex.makeCall(analysis.relType(type), SqlStdOperatorTable.CASE, branches);
   }
 
-  /** The new row of each clause; none for one that makes no row. */
+  /**
+   * The new row of each clause; none for one that makes no row.
+   *
+   * @param shared gets the columns that they read behind the number of the clause
+   */
   private List<List<RexNode>> rows(
-      List<MergeWhen> whens, WriteTarget target, Joined joined, Set<CorrelationId> correlations) {
+      List<MergeWhen> whens,
+      WriteTarget target,
+      Joined joined,
+      List<RexNode> tests,
+      List<RexNode> shared) {
     var rows = new ArrayList<List<RexNode>>();
     for (MergeWhen when : whens) {
       switch (when.action()) {
@@ -260,8 +273,7 @@ public final class MergeBinder {
       rows.add(
           switch (when.action()) {
             case MergeAction.Update update ->
-                new Assignments(analysis, target, joined.matched(), false)
-                    .bind(update.assignments(), joined.rel().getRowType());
+                updated(update, target, joined, tests.get(rows.size()), shared);
             case MergeAction.Insert insert ->
                 new InsertBinder(analysis).bind(insert, target, joined.unmatched());
             case MergeAction.Delete _ -> {
@@ -271,9 +283,25 @@ public final class MergeBinder {
             case MergeAction.DoNothing _ -> List.of();
           });
     }
-    correlations.addAll(joined.matched().takeCorrelations());
-    correlations.addAll(joined.unmatched().takeCorrelations());
     return rows;
+  }
+
+  private List<RexNode> updated(
+      MergeAction.Update update,
+      WriteTarget target,
+      Joined joined,
+      RexNode applies,
+      List<RexNode> shared) {
+    RelDataType rowType = joined.rel().getRowType();
+    var assignments =
+        new Assignments(
+            analysis, target, joined.matched(), rowType.getFieldCount() + 1 + shared.size());
+    List<RexNode> row = assignments.bind(update.assignments(), rowType);
+    for (RexNode each : assignments.shared()) {
+      RexNode none = analysis.constant(BuiltinTypes.RECORD, null);
+      shared.add(choice(BuiltinTypes.RECORD, List.of(applies, each, none)));
+    }
+    return row;
   }
 
   @FunctionalInterface

@@ -127,8 +127,9 @@ final class OnConflictBinder {
     }
     Scope scope = Scope.inside(analysis, outer);
     RelDataType rowType = setBothRows(scope);
-    List<RexNode> row =
-        new Assignments(analysis, target, scope, false).bind(conflict.assignments(), rowType);
+    var assignments = new Assignments(analysis, target, scope, rowType.getFieldCount());
+    var row = new ArrayList<>(assignments.bind(conflict.assignments(), rowType));
+    row.addAll(assignments.shared());
     Expression where = conflict.where();
     RexNode condition =
         where == null

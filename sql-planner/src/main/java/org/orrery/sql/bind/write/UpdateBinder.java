@@ -210,14 +210,16 @@ final class UpdateBinder {
         rows(update.table(), outer, update.with(), update.from(), update.where(), Privilege.UPDATE);
     // As in PostgreSQL, a parameter that both use takes its type from WHERE, not from SET.
     RelNode rel = filtered(rows.rel(), update.where(), rows.scope());
-    var assignments = new Assignments(analysis, rows.target(), rows.scope(), true);
+    var assignments =
+        new Assignments(
+            analysis, rows.target(), rows.scope(), rows.rel().getRowType().getFieldCount());
     List<RexNode> row = assignments.bind(update.assignments(), rows.rel().getRowType());
     var correlations = rows.scope().takeCorrelations();
     rel = once(rel, rows.target(), update.from());
     int width = rel.getRowType().getFieldCount();
     List<String> names = rel.getRowType().getFieldNames();
     if (!assignments.shared().isEmpty()) {
-      rel = withColumns(rel, assignments.shared(), correlations);
+      rel = withColumns(analysis, rel, assignments.shared(), correlations);
     }
     if (rules != null) {
       int newAt = rel.getRowType().getFieldCount();
@@ -226,7 +228,7 @@ final class UpdateBinder {
               rows.target(),
               new RuleRows(
                   rows.target().relation(),
-                  withColumns(rel, row, correlations),
+                  withColumns(analysis, rel, row, correlations),
                   0,
                   newAt,
                   rows.others()));
@@ -258,7 +260,9 @@ final class UpdateBinder {
         table -> table.writer() == null ? table : table.withWriter(XminColumn.current(analysis)));
   }
 
-  private RelNode withColumns(RelNode rel, List<RexNode> more, Set<CorrelationId> correlations) {
+  /** Rows with further columns behind their own. */
+  static RelNode withColumns(
+      Analysis analysis, RelNode rel, List<RexNode> more, Set<CorrelationId> correlations) {
     var expressions = new ArrayList<RexNode>();
     var names = new ArrayList<>(rel.getRowType().getFieldNames());
     for (int i = 0; i < names.size(); i++) {

@@ -83,7 +83,8 @@ public record Modify(
    *
    * @param arbiters the keys that decide
    * @param assignments the row instead of the other, by the table's columns, over these of the
-   *     other and then of the row refused; empty for DO NOTHING
+   *     other and then of the row refused; empty for DO NOTHING. Further values are computed first;
+   *     the others find them behind both rows and the place of the other.
    * @param where condition over the same, without which the other row stays as it is; null for none
    * @param exclusions OIDs of the indexes of the exclusion constraints that decide too
    */

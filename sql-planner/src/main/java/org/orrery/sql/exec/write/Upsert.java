@@ -64,6 +64,10 @@ final class Upsert implements AutoCloseable {
   private final QueryMemory.Share memory;
   private final List<CommandKeys> keys = new ArrayList<>();
   private final ColumnEvaluators assignments;
+
+  /** The rows of subqueries that several columns are assigned from; null for none. */
+  private final @Nullable ColumnEvaluators shared;
+
   private final @Nullable Evaluator where;
 
   /** Whether DO UPDATE leaves all unique keys as they are, so that its writes can wait. */
@@ -90,9 +94,15 @@ final class Upsert implements AutoCloseable {
     this.conflict = conflict;
     this.context = write.context();
     this.memory = context.memory().share("ON CONFLICT");
-    this.assignments = new ColumnEvaluators(conflict.assignments(), write.compiler());
-    for (int i = 0; i < conflict.assignments().size(); i++) {
-      if (conflict.assignments().get(i) instanceof Expr.Call call && Exprs.isConstant(call, true)) {
+    List<Expr> values = conflict.assignments();
+    int assigned = Math.min(width, values.size());
+    this.assignments = new ColumnEvaluators(values.subList(0, assigned), write.compiler());
+    this.shared =
+        assigned == values.size()
+            ? null
+            : new ColumnEvaluators(values.subList(width, values.size()), write.compiler());
+    for (int i = 0; i < assigned; i++) {
+      if (values.get(i) instanceof Expr.Call call && Exprs.isConstant(call, true)) {
         // A value that does not fit its column is an error whether or not a row is in the way.
         Object _ = ExpressionCompiler.evaluateOnce(assignments.get(i));
       }
@@ -356,7 +366,7 @@ final class Upsert implements AutoCloseable {
     Vector[] columns = new Vector[width + 2];
     System.arraycopy(both.columns(), 2 * width, columns, width, 2);
     table.requirePolicies(Rows.TO_UPDATE, BatchViews.withColumns(both, columns));
-    System.arraycopy(assignments.evaluate(both), 0, columns, 0, width);
+    System.arraycopy(assignments.evaluate(withShared(both)), 0, columns, 0, width);
     Batch assigned = BatchViews.withColumns(both, columns);
     Batch passed = table.beforeUpdate(table.layout().ofTable(assigned, context.transaction()));
     if (passed.size() == 0) {
@@ -367,6 +377,16 @@ final class Upsert implements AutoCloseable {
     replace(rows, stored);
     keys.forEach(each -> each.setWritten(stored));
     table.updated(rows, stored);
+  }
+
+  private Batch withShared(Batch both) {
+    if (shared == null) {
+      return both;
+    }
+    Vector[] rows = shared.evaluate(both);
+    Vector[] columns = Arrays.copyOf(both.columns(), both.columns().length + rows.length);
+    System.arraycopy(rows, 0, columns, both.columns().length, rows.length);
+    return BatchViews.withColumns(both, columns);
   }
 
   private void replace(Batch rows, Batch stored) {
