@@ -46,6 +46,9 @@ public record ClientText(ClientEncoding encoding) {
   public interface Pieces {
     /** The next piece, without the beginning of a character that it ends with. */
     byte[] next(byte[] piece);
+
+    /** The text has ended; throws {@code 22021} if it has done so within a character. */
+    void end();
   }
 
   /** A converter of a text that comes in pieces. */
@@ -53,6 +56,13 @@ public record ClientText(ClientEncoding encoding) {
     CharsetDecoder decoder = encoding.charset().newDecoder();
     return new Pieces() {
       private byte[] rest = new byte[0];
+
+      @Override
+      public void end() {
+        if (rest.length > 0) {
+          throw invalid(ByteBuffer.wrap(rest));
+        }
+      }
 
       @Override
       public byte[] next(byte[] piece) {

@@ -86,7 +86,11 @@ final class ClientResultSink implements ResultSink {
     ClientText.Pieces pieces = text.pieces();
     return () -> {
       byte[] piece = nextCopyData();
-      return piece == null ? null : pieces.next(piece);
+      if (piece == null) {
+        pieces.end();
+        return null;
+      }
+      return pieces.next(piece);
     };
   }
 

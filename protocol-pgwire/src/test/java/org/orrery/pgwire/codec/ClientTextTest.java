@@ -31,6 +31,16 @@ class ClientTextTest {
   }
 
   @Test
+  void aTextMustNotEndWithinACharacter() {
+    ClientText.Pieces pieces = of("SJIS").pieces();
+
+    assertThat(pieces.next(new byte[] {'a', (byte) 0x82})).hasSize(1);
+    assertThatThrownBy(pieces::end).hasMessageContaining("0x82");
+    assertThat(pieces.next(new byte[] {(byte) 0xa0})).hasSize(3);
+    pieces.end();
+  }
+
+  @Test
   void aCharacterThatTheClientLacksIsNamed() {
     byte[] text = "10 €".getBytes(UTF_8);
 

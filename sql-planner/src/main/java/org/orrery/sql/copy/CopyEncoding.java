@@ -40,7 +40,11 @@ final class CopyEncoding {
     ClientText.Pieces pieces = text.pieces();
     return () -> {
       byte[] piece = source.next();
-      return piece == null ? null : pieces.next(piece);
+      if (piece == null) {
+        pieces.end();
+        return null;
+      }
+      return pieces.next(piece);
     };
   }
 
