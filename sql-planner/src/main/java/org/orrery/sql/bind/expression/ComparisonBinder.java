@@ -326,7 +326,7 @@ final class ComparisonBinder {
                 each ->
                     each instanceof Bound.Literal
                             && type != match.right()
-                            && type.kind() == PhysicalKind.LONG
+                            && (type.kind() == PhysicalKind.LONG || type == BuiltinTypes.CIDR)
                         ? analysis.coercion.convertOrFail(
                             each, type, -1, CastDef.Context.IMPLICIT, each.position())
                         : each)

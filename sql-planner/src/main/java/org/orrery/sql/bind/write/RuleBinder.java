@@ -174,7 +174,7 @@ public final class RuleBinder {
     }
     SelectStatement query = ViewText.parse(view.sql());
     StoredRelation base =
-        UpdatableViews.flaw(query) == null
+        UpdatableViews.flaw(analysis.catalog, query) == null
                 && ((QueryBody.Select) query.body()).from().getFirst()
                     instanceof TableRef.Relation from
             ? StoredRelation.of(from.name())

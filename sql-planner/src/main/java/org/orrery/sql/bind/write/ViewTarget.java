@@ -97,7 +97,7 @@ public final class ViewTarget {
   private static ViewTarget of(
       Analysis analysis, ViewEntry view, String verb, boolean withViewsBelow) {
     SelectStatement statement = ViewText.parse(view.sql());
-    String flaw = UpdatableViews.flaw(statement);
+    String flaw = UpdatableViews.flaw(analysis.catalog, statement);
     if (flaw != null) {
       throw refused(view, verb, flaw);
     }

@@ -24,6 +24,7 @@ import org.orrery.sql.parser.ast.AstNode;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
+import org.orrery.sql.parser.ast.SortItem;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.deparse.Deparser;
@@ -41,7 +42,7 @@ public final class UpdatableViews {
   private UpdatableViews() {}
 
   /** What in the form of a view's query is in the way, in PostgreSQL's words; null for nothing. */
-  public static @Nullable String flaw(SelectStatement statement) {
+  public static @Nullable String flaw(Catalog catalog, SelectStatement statement) {
     String unfit = null;
     if (statement.body() instanceof QueryBody.Values) {
       unfit = NO_SINGLE_TABLE;
@@ -62,6 +63,8 @@ public final class UpdatableViews {
       unfit = NO_SINGLE_TABLE;
     } else if (from.sample() != null) {
       unfit = "Views containing TABLESAMPLE are";
+    } else if (!isOfSingleRows(catalog, statement.orderBy().stream().map(SortItem::expression))) {
+      unfit = "Views that sort by aggregate, window or set-returning functions are";
     }
     return unfit == null ? null : unfit + " not automatically updatable.";
   }
@@ -107,10 +110,10 @@ public final class UpdatableViews {
         .filter(RuleEntry::isReplacing)
         .forEach(rule -> events.add(rule.event()));
     SelectStatement statement = ViewText.parse(view.sql());
-    if (flaw(statement) != null
+    if (flaw(catalog, statement) != null
         || !(statement.body() instanceof QueryBody.Select query)
         || !(query.from().getFirst() instanceof TableRef.Relation from)
-        || !isOfSingleRows(catalog, query)) {
+        || !isOfSingleRows(catalog, query.targets().stream().map(TargetItem::expression))) {
       return events;
     }
     StoredRelation read = StoredRelation.of(from.name());
@@ -167,8 +170,8 @@ public final class UpdatableViews {
     return index < 0 ? 0 : stored.columns().get(index);
   }
 
-  /** Whether a select list calls no aggregate, window function or set-returning function. */
-  private static boolean isOfSingleRows(Catalog catalog, QueryBody.Select query) {
+  /** Whether expressions call no aggregate, window function or set-returning function. */
+  private static boolean isOfSingleRows(Catalog catalog, Stream<Expression> expressions) {
     var calls = new ArrayList<Expression.FunctionCall>();
     var collector =
         new NamesInQuery() {
@@ -184,8 +187,8 @@ public final class UpdatableViews {
             return SelectStatement.of(new Expression.NullLiteral(AstNode.NO_POSITION));
           }
         };
-    for (TargetItem target : query.targets()) {
-      String _ = Deparser.expression(target.expression(), collector);
+    for (Expression each : expressions.toList()) {
+      String _ = Deparser.expression(each, collector);
     }
     return calls.stream()
         .noneMatch(
