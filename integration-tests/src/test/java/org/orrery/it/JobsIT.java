@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -216,6 +217,30 @@ class JobsIT extends HypertableSession {
 
     await(WAITING, "0");
     assertThat(jobs()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"delete_job(job_id)", "alter_job(job_id, scheduled => false)"})
+  void aNewOwnerDoesNotBringBackAPolicyThatIsStoppedMeanwhile(String stop) throws Exception {
+    String policy = " FROM timescaledb_information.jobs WHERE job_id >= 1000";
+    execute(
+        "CREATE ROLE next_owner LOGIN",
+        "SELECT add_retention_policy('readings', interval '1 day', initial_start => '2200-01-01')",
+        "BEGIN",
+        "SELECT " + stop + policy);
+    try (Connection other = subject().connect();
+        Statement statement = other.createStatement()) {
+      var change =
+          new FutureTask<>(() -> statement.execute("ALTER TABLE readings OWNER TO next_owner"));
+      Thread.ofVirtual().start(change);
+      await(WAITING, "1");
+      execute("COMMIT");
+      change.get();
+    }
+    String scheduled = value("SELECT count(*)" + policy + " AND scheduled");
+    execute("DROP TABLE readings", "DROP ROLE next_owner");
+
+    assertThat(scheduled).isEqualTo("0");
   }
 
   @Test

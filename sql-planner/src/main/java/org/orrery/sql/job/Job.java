@@ -1,5 +1,6 @@
 package org.orrery.sql.job;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.TimeZones;
@@ -8,10 +9,20 @@ import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
 import org.orrery.data.json.JsonParser;
 import org.orrery.data.json.JsonValue;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ChunkNames;
+import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.catalog.SchemaEntry;
 
 /** A background job: a row of {@code bgw_job}. Immutable. */
 public record Job(Fields<Column> fields) {
+
+  /** What a job's body takes: the job's number and its configuration. */
+  static final List<SqlType> BODY_ARGUMENTS = List.of(BuiltinTypes.INT4, BuiltinTypes.JSONB);
+
+  /** What the check of a configuration takes. */
+  static final List<SqlType> CHECK_ARGUMENTS = List.of(BuiltinTypes.JSONB);
 
   /** The columns of {@code bgw_job}, in order. */
   public enum Column {
@@ -125,14 +136,18 @@ public record Job(Fields<Column> fields) {
     return get(Column.HYPERTABLE_ID) instanceof Long id ? id.intValue() : 0;
   }
 
-  /** Whether a procedure is its body. */
-  boolean runs(String schema, String procedure) {
-    return schema.equals(text(Column.PROC_SCHEMA)) && procedure.equals(text(Column.PROC_NAME));
+  /** Whether a routine is its body. One of other arguments may be anybody's. */
+  boolean runs(SchemaEntry schema, RoutineEntry routine) {
+    return schema.name().equals(text(Column.PROC_SCHEMA))
+        && routine.name().equals(text(Column.PROC_NAME))
+        && routine.argumentTypes().equals(BODY_ARGUMENTS);
   }
 
-  /** Whether a function checks its configuration. */
-  boolean isCheckedBy(String schema, String function) {
-    return schema.equals(text(Column.CHECK_SCHEMA)) && function.equals(text(Column.CHECK_NAME));
+  /** Whether a routine checks its configuration. */
+  boolean isCheckedBy(SchemaEntry schema, RoutineEntry routine) {
+    return schema.name().equals(text(Column.CHECK_SCHEMA))
+        && routine.name().equals(text(Column.CHECK_NAME))
+        && routine.argumentTypes().equals(CHECK_ARGUMENTS);
   }
 
   /** What its procedure is told. */

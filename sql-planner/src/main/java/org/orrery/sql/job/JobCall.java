@@ -7,7 +7,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.json.JsonValue;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.function.FunctionDef;
@@ -38,7 +37,7 @@ public final class JobCall {
         catalog,
         job.requiredText(Job.Column.PROC_SCHEMA),
         job.requiredText(Job.Column.PROC_NAME),
-        List.of(BuiltinTypes.INT4, BuiltinTypes.JSONB),
+        Job.BODY_ARGUMENTS,
         job.id() + ", " + literal(config));
   }
 
@@ -64,12 +63,7 @@ public final class JobCall {
     String name = job.text(Job.Column.CHECK_NAME);
     return schema == null || name == null
         ? null
-        : text(
-            catalog,
-            schema,
-            name,
-            List.of(BuiltinTypes.JSONB),
-            literal(job.text(Job.Column.CONFIG)));
+        : text(catalog, schema, name, Job.CHECK_ARGUMENTS, literal(job.text(Job.Column.CONFIG)));
   }
 
   private static String literal(@Nullable String json) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -78,6 +79,18 @@ public final class JobStore {
   public @Nullable Job locked(int id) {
     lock(id);
     return job(id);
+  }
+
+  /** Locks some jobs, and gives them as they are after the wait. */
+  private List<Job> locked(Predicate<Job> wanted) {
+    var found = new ArrayList<Job>();
+    for (Job seen : jobs()) {
+      Job job = wanted.test(seen) ? locked(seen.id()) : null;
+      if (job != null && wanted.test(job)) {
+        found.add(job);
+      }
+    }
+    return found;
   }
 
   /** A job as it is now; null when there is none. */
@@ -163,41 +176,26 @@ public final class JobStore {
     delete(job -> isUsedBy(job, routine));
   }
 
-  /** Whether a job knows a user's function, by its name. */
+  /** Whether a job runs a user's function or is checked by it. */
   public boolean isUsedBy(Job job, RoutineEntry routine) {
     SchemaEntry schema = session.catalog().schema(routine.schemaOid());
-    return schema != null
-        && (job.runs(schema.name(), routine.name())
-            || job.isCheckedBy(schema.name(), routine.name()));
+    return schema != null && (job.runs(schema, routine) || job.isCheckedBy(schema, routine));
   }
 
   /** Keeps the jobs of a user's function that gets another schema or name. */
   public void move(RoutineEntry routine, String newSchema, String newName) {
     SchemaEntry schema = session.catalog().schema(routine.schemaOid());
-    for (Job job : jobs()) {
-      if (schema != null && isUsedBy(job, routine)) {
-        Job moved = job;
-        if (job.runs(schema.name(), routine.name())) {
-          moved = moved.with(Job.Column.PROC_SCHEMA, newSchema).with(Job.Column.PROC_NAME, newName);
-        }
-        if (job.isCheckedBy(schema.name(), routine.name())) {
-          moved =
-              moved.with(Job.Column.CHECK_SCHEMA, newSchema).with(Job.Column.CHECK_NAME, newName);
-        }
-        lock(job.id());
-        replace(moved);
-      }
+    for (Job job : locked(each -> isUsedBy(each, routine))) {
+      replace(
+          job.runs(Objects.requireNonNull(schema), routine)
+              ? job.with(Job.Column.PROC_SCHEMA, newSchema).with(Job.Column.PROC_NAME, newName)
+              : job.with(Job.Column.CHECK_SCHEMA, newSchema).with(Job.Column.CHECK_NAME, newName));
     }
   }
 
   /** Deletes some jobs. */
   public void delete(Predicate<Job> wanted) {
-    for (Job job : jobs()) {
-      if (wanted.test(job)) {
-        lock(job.id());
-        delete(job.id());
-      }
-    }
+    locked(wanted).forEach(job -> delete(job.id()));
   }
 
   /**
@@ -210,12 +208,8 @@ public final class JobStore {
 
   /** Gives jobs to another owner. */
   public void give(Predicate<Job> wanted, int ownerOid) {
-    for (Job job : jobs()) {
-      if (wanted.test(job)) {
-        lock(job.id());
-        replace(job.with(Job.Column.OWNER, Integer.toUnsignedLong(ownerOid)));
-      }
-    }
+    locked(wanted)
+        .forEach(job -> replace(job.with(Job.Column.OWNER, Integer.toUnsignedLong(ownerOid))));
   }
 
   /** Has a commit wake the scheduler if SQL statements have written the tables that it reads. */
