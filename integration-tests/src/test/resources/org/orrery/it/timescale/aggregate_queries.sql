@@ -108,3 +108,12 @@ SELECT * FROM tens ORDER BY ten;
 --> 0 | 45
 --> 10 | 145
 --> 20 | 110
+
+-- Buckets of dates that are shifted by a part of a day are named by a date that they do not hold.
+CREATE TABLE of_days (day date NOT NULL, value int);
+SELECT created FROM create_hypertable('of_days', 'day');
+--> (created bool)
+--> t
+CREATE MATERIALIZED VIEW from_noon WITH (timescaledb.continuous) AS SELECT time_bucket('2 days', day, "offset" => interval '12 hours'), sum(value) FROM of_days GROUP BY 1 WITH NO DATA;
+--> ERROR | 0A000 | offset of date buckets must not have sub-day precision
+CREATE MATERIALIZED VIEW from_sunday WITH (timescaledb.continuous) AS SELECT time_bucket('1 week', day, "offset" => interval '-24 hours'), sum(value) FROM of_days GROUP BY 1 WITH NO DATA;

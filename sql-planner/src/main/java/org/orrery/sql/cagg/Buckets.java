@@ -11,6 +11,7 @@ import org.orrery.data.Interval;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.Typmods;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.BucketFunction;
@@ -204,6 +205,12 @@ final class Buckets {
     if (width.months() != 0 && (width.days() != 0 || width.micros() != 0)) {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid interval specified")
           .withHint("Use either months or days and hours, but not months, days and hours together");
+    }
+    if (time == BuiltinTypes.DATE
+        && constant("offset") instanceof Expr.Constant(Interval offset, var _)
+        && offset.micros() % Timestamps.DAY != 0) {
+      // Such a bucket is named by the day before its first, which lies in another bucket.
+      throw OrreryException.notSupported("offset of date buckets must not have sub-day precision");
     }
     BucketFunction _ = function();
     var _ = start(0);
