@@ -78,3 +78,11 @@ SELECT t FROM generate_series(8, 21) t WHERE time_bucket_gapfill(10, nullif(t, 9
 --> 8
 --> 20
 --> 21
+
+-- No line is drawn to a row without a time.
+SELECT time_bucket_gapfill(1, t, 0, 3) t, interpolate(min(v)), interpolate(min(v), NULL, (SELECT (4, 8))) AS looked_up FROM (VALUES (0, 0), (NULL, 100)) r(t, v) GROUP BY 1 ORDER BY 1;
+--> (t int4, interpolate int4, looked_up int4)
+--> 0 | 0 | 0
+--> 1 | null | 2
+--> 2 | null | 4
+--> null | 100 | 100

@@ -74,8 +74,13 @@ final class GapFilledRows {
             : GapFillOperator.bucket(rows, row, plan.bucketColumn());
     boolean isGap = isFilling && fill < present;
     long bucket = isGap ? fill : present;
+    // A row without a time, or at infinity, is no gap's neighbour.
+    int near =
+        isGap && (present == Long.MAX_VALUE || !steps.isBucket(present))
+            ? ColumnFiller.NO_ROW
+            : row;
     for (int column = 0; column < columns.length; column++) {
-      fillers.get(column).fill(bucket, isGap, row, columns[column], targetRow);
+      fillers.get(column).fill(bucket, isGap, near, columns[column], targetRow);
     }
     if (!isGap) {
       member++;
