@@ -255,3 +255,13 @@ SELECT * FROM into_values((SELECT rollup(few) FROM (SELECT max_n_by(n, note, 2) 
 --> (value int8, data text)
 --> 3 | null
 --> 2 |
+
+-- A level line fits perfectly, as for regr_r2; an upright one is none.
+SELECT determination_coeff(stats_agg(1, n)), regr_r2(1, n), determination_coeff(stats_agg(n, 1)) AS upright FROM generate_series(1, 3) AS n;
+--> (determination_coeff float8, regr_r2 float8, upright float8)
+--> 1 | 1 | null
+
+-- Buckets of a tiny error keep the signs of small values.
+SELECT round(approx_percentile(0, s)::numeric, 6) AS least, round(approx_percentile(1, s)::numeric, 6) AS greatest, approx_percentile_rank(1e-300, s) FROM (SELECT uddsketch(100, 1e-12, v) FROM (VALUES (0.1), (-0.001)) AS r(v)) AS sketch(s);
+--> (least numeric, greatest numeric, approx_percentile_rank float8)
+--> -0.001000 | 0.100000 | 0.5

@@ -58,10 +58,7 @@ final class PairMoments implements Summary<PairMoments> {
     functions.reader("intercept", FLOAT8, PairMoments::intercept);
     functions.reader("x_intercept", FLOAT8, PairMoments::root);
     functions.reader("corr", FLOAT8, PairMoments::correlation);
-    functions.reader(
-        "determination_coeff",
-        FLOAT8,
-        pair -> pair.correlation() instanceof Double r ? (Object) (r * r) : null);
+    functions.reader("determination_coeff", FLOAT8, PairMoments::determination);
   }
 
   private @Nullable Object slope() {
@@ -83,6 +80,14 @@ final class PairMoments implements Summary<PairMoments> {
   private @Nullable Object correlation() {
     double spread = x.squares() * y.squares();
     return spread == 0 ? null : (Object) (products / Math.sqrt(spread));
+  }
+
+  /** As {@code regr_r2}: a level line has no correlation, but fits perfectly. */
+  private @Nullable Object determination() {
+    if (x.squares() != 0 && y.squares() == 0) {
+      return 1.0;
+    }
+    return correlation() instanceof Double r ? (Object) (r * r) : null;
   }
 
   @Override

@@ -28,6 +28,10 @@ final class UddSketch implements Summary<UddSketch> {
 
   private static final int DEFAULT_SIZE = 200;
   private static final double DEFAULT_ERROR = 0.001;
+
+  /** With a smaller error, the bucket of a small value would lie beyond {@link #OFFSET}. */
+  private static final double ERROR_MIN = 1e-9;
+
   private static final double ERROR_MAX = 0.999_999;
   private static final double SAME = 1 - 1e-9;
   private static final int HEAD_BYTES = 64;
@@ -101,7 +105,7 @@ final class UddSketch implements Summary<UddSketch> {
           SqlState.INVALID_PARAMETER_VALUE,
           "uddsketch needs a positive size and an error between 0 and 1");
     }
-    return new UddSketch((int) size, error);
+    return new UddSketch((int) size, Math.max(error, ERROR_MIN));
   }
 
   private Object percentiles(Object array) {
