@@ -95,3 +95,9 @@ do $$ begin delete from counted; exception when object_not_in_prerequisite_state
 do $$ begin delete from ranked; exception when object_not_in_prerequisite_state then null; end $$;
 delete from sorted;
 --> 6 rows
+-- A field or element takes no row with more fields than its type has; a whole variable does.
+create type two as (a int, b int);
+create function cut(how int) returns text language plpgsql as $$ declare whole two; many two[]; begin if how = 1 then whole := row(1, 2, 3); else many[1] := row(1, 2, 3); end if; return whole; exception when invalid_text_representation then return 'refused'; end $$;
+select cut(1), cut(2);
+--> (cut text, cut text)
+--> (1,2) | refused

@@ -63,3 +63,48 @@ select * from whole order by 1;
 --> (a int4, b int4)
 --> 1 | 1
 --> NULL | NULL
+-- Rows follow their keys once, also under twins with another order of columns, and for arrays.
+create table t (a int, b int, primary key (a, b));
+create table u (a int, b int, n int, foreign key (a, b) references t on update cascade, foreign key (b, a) references t (b, a) on update cascade);
+insert into t values (1, 1), (2, 1), (3, 1);
+--> 3 rows
+insert into u select a, b, a from t;
+--> 3 rows
+update t set a = a - 1;
+--> 3 rows
+select * from u order by n;
+--> (a int4, b int4, n int4)
+--> 0 | 1 | 1
+--> 1 | 1 | 2
+--> 2 | 1 | 3
+create table lists (k numeric[] primary key);
+create table listed (n int, k numeric[] references lists on update cascade);
+insert into lists values ('{1}'), ('{2}'), ('{3}'), ('{9}');
+--> 4 rows
+insert into listed select k[1], k from lists;
+--> 4 rows
+update lists set k = array[k[1] - 1];
+--> 4 rows
+update lists set k = array[k[1] * 1.0];
+--> 4 rows
+select * from listed order by n;
+--> (n int4, k _numeric)
+--> 1 | {0.0}
+--> 2 | {1.0}
+--> 3 | {2.0}
+--> 9 | {8.0}
+-- PostgreSQL takes a shift upwards only in steps.
+do $$ begin update lists set k = array[k[1] + 1]; exception when unique_violation then update lists set k = array[k[1] + 101]; update lists set k = array[k[1] - 100]; end $$;
+select * from listed order by n;
+--> (n int4, k _numeric)
+--> 1 | {1.0}
+--> 2 | {2.0}
+--> 3 | {3.0}
+--> 9 | {9.0}
+do $$ begin update lists set k = array[3 - k[1]] where k[1] < 3; exception when unique_violation or feature_not_supported then null; end $$;
+select * from listed order by n;
+--> (n int4, k _numeric)
+--> 1 | {1.0}
+--> 2 | {2.0}
+--> 3 | {3.0}
+--> 9 | {9.0}

@@ -2,14 +2,17 @@ package org.orrery.sql.reference;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
 
@@ -62,9 +65,56 @@ final class KeySet {
    * would take composite values apart.
    */
   List<KeySet> parts() {
-    return types().stream().anyMatch(type -> type.base().isArray() || type.isRow())
+    return areSingle()
         ? Arrays.stream(rows).mapToObj(row -> new KeySet(keys, new int[] {row})).toList()
         : List.of(this);
+  }
+
+  private boolean areSingle() {
+    return types().stream().anyMatch(type -> type.base().isArray() || type.isRow());
+  }
+
+  /**
+   * The keys in an order in which their {@link #parts} can be replaced: one that gets another's
+   * value comes after it, or its rows would move twice.
+   *
+   * @param after the new keys, beside the old
+   * @throws OrreryException {@code 0A000} when there is no such order
+   */
+  KeySet toBeReplacedBy(RowStore after) {
+    if (rows.length == 1 || !areSingle()) {
+      return this;
+    }
+    int[] takesFrom = indexesOf(new KeySet(after, rows));
+    var ordered = new LinkedHashSet<Integer>();
+    for (int first = 0; first < rows.length; first++) {
+      var chain = new LinkedHashSet<Integer>();
+      for (int at = first; at >= 0 && !ordered.contains(rows[at]); at = takesFrom[at]) {
+        if (!chain.add(rows[at])) {
+          throw OrreryException.notSupported(
+              "cannot cascade an exchange of keys that are arrays or rows");
+        }
+      }
+      ordered.addAll(chain.reversed());
+    }
+    return new KeySet(keys, ordered.stream().mapToInt(Integer::intValue).toArray());
+  }
+
+  /** For each of as many others the index of the equal key at another index here, or -1. */
+  private int[] indexesOf(KeySet others) {
+    var known = new KeyTable(types());
+    int[] number = new int[1];
+    int[] indexes = new int[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      known.assign(batch(i, i + 1).columns(), null, 1, number);
+      indexes[number[0]] = i;
+    }
+    int[] found = new int[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      known.find(others.batch(i, i + 1).columns(), null, 1, number);
+      found[i] = number[0] < 0 || indexes[number[0]] == i ? -1 : indexes[number[0]];
+    }
+    return found;
   }
 
   /** The first of the keys, of which there is one. */

@@ -260,9 +260,11 @@ public final class ReferentialIntegrity implements KeyListener {
         continue;
       }
       ForeignKeyEntry whole = ReferencedParts.whole(catalog, key);
-      List<?> ends =
-          List.of(
-              whole.tableOid(), whole.columns(), whole.referencedOid(), whole.referencedColumns());
+      var pairs = new HashMap<Integer, Integer>();
+      for (int i = 0; i < whole.columns().size(); i++) {
+        pairs.put(whole.referencedColumns().get(i), whole.columns().get(i));
+      }
+      List<?> ends = List.of(whole.tableOid(), whole.referencedOid(), pairs);
       if (firstTwins.computeIfAbsent(ends, _ -> whole.oid()) != whole.oid()) {
         continue;
       }
@@ -300,7 +302,7 @@ public final class ReferentialIntegrity implements KeyListener {
         if (after == null) {
           referencing.delete(key, keys);
         } else {
-          referencing.follow(key, keys, after);
+          referencing.follow(key, keys.toBeReplacedBy(after), after);
         }
         requireAllSeen(key, keys);
       }

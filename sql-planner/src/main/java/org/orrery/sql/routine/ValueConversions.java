@@ -4,10 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeNames;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.RowTypes;
@@ -98,8 +101,7 @@ public final class ValueConversions {
       Object row =
           value == null || target == BuiltinTypes.RECORD
               ? value
-              : fitted(Row.ofRecord((byte[]) value, source.base()), Row.ofNulls(target.base()))
-                  .toRecord();
+              : whole(Row.ofRecord((byte[]) value, source.base()), target.base()).toRecord();
       return convert(row, target.base(), target, -1);
     }
     Vector column = Vector.of(source.kind(), value);
@@ -108,6 +110,19 @@ public final class ValueConversions {
     return conversion.callsRoutines
         ? evaluate(conversion, row, null, 1).get(0)
         : evaluator(conversion).evaluate(row, null, 1).get(0);
+  }
+
+  /** A row as a value of a composite type, which must have a place for each of its fields. */
+  private Row whole(Row row, SqlType composite) {
+    if (row.values().length > composite.attributes().size()
+        && row.type().oid() != composite.oid()) {
+      throw OrreryException.of(
+              SqlState.INVALID_TEXT_REPRESENTATION,
+              "malformed record literal for type %s",
+              TypeNames.format(composite, -1))
+          .withDetail("Too many columns.");
+    }
+    return fitted(row, Row.ofNulls(composite));
   }
 
   @SuppressWarnings("ReferenceEquality") // Each statement has a context of its own.
