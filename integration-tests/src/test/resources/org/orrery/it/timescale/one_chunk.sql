@@ -189,3 +189,19 @@ SELECT count(*) FROM sparse WHERE v = 1;
 --> (count int8)
 --> 3
 DROP TABLE sparse;
+
+-- A chunk's own key holds for the converted rows.
+CREATE TABLE converted (t int NOT NULL, n numeric);
+SELECT table_name FROM create_hypertable('converted', 't', chunk_time_interval => 10);
+--> (table_name name)
+--> converted
+INSERT INTO converted VALUES (1, 1.1), (2, 1.2);
+--> 2 rows
+DO $$ BEGIN EXECUTE format('CREATE UNIQUE INDEX converted_n ON %s (n)', (SELECT show_chunks('converted'))); END $$;
+ALTER TABLE converted ALTER n TYPE int;
+--> ERROR | 23505 | could not create unique index "converted_n"
+--> detail: Key (n)=(1) is duplicated.
+ALTER TABLE converted ALTER n TYPE int USING n * 10;
+INSERT INTO converted VALUES (3, 11);
+--> ERROR | 23505 | duplicate key value violates unique constraint "converted_n"
+--> detail: Key (n)=(11) already exists.

@@ -71,6 +71,18 @@ public final class RowTypes {
     return (oid & ARRAY_FLAG) == 0 ? BuiltinTypes.RECORD : BuiltinTypes.RECORD_ARRAY;
   }
 
+  /** Whether a key's type only stands for a row type, which its expression tells. */
+  public static boolean isRowKey(IndexEntry.Key key) {
+    return key.type() == BuiltinTypes.RECORD || key.type() == BuiltinTypes.RECORD_ARRAY;
+  }
+
+  /** The indexes of a table that may have its whole row as a key, without naming its type. */
+  public static List<IndexEntry> indexesOfRows(Catalog catalog, int tableOid) {
+    return catalog.indexes(tableOid).stream()
+        .filter(index -> index.keys().stream().anyMatch(RowTypes::isRowKey))
+        .toList();
+  }
+
   /** What stands for a row type until its relation is known: without attributes. */
   static SqlType unresolved(int oid) {
     int row = oid & ~ARRAY_FLAG;
@@ -169,7 +181,7 @@ public final class RowTypes {
         return true;
       }
     }
-    return false;
+    return !indexesOfRows(catalog, table.oid()).isEmpty();
   }
 
   /** The composite type whose row of {@code pg_class} has an OID; null when there is none. */

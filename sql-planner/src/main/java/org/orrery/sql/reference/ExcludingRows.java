@@ -220,6 +220,12 @@ final class ExcludingRows {
     }
     if (pair != null) {
       ErrorSubject subject = subject(constraint, pair.laterId);
+      if (index.isUnique()) {
+        throw OrreryException.of(
+                SqlState.UNIQUE_VIOLATION, "could not create unique index \"%s\"", nameIn(subject))
+            .withDetail("Key " + shown(constraint, pair.earlier) + " is duplicated.")
+            .about(subject);
+      }
       throw OrreryException.of(
               SqlState.EXCLUSION_VIOLATION,
               "could not create exclusion constraint \"%s\"",

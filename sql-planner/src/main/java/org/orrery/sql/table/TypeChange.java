@@ -41,6 +41,7 @@ import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.WholeRows;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ColumnNames;
+import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.TargetItem;
@@ -110,6 +111,26 @@ public final class TypeChange {
     CatalogValue before = session.catalog();
     CatalogValue after = change.appliedTo(before);
     Set<TableEntry> outdated = outdated(after);
+    applyWithConstants(change, users, before, after);
+    session.lockAll(_ -> List.copyOf(outdated), LockMode.ACCESS_EXCLUSIVE).forEach(this::rewrite);
+    renewKeys(before, users, outdated);
+  }
+
+  /**
+   * Carries on a column that a rewrite of its table has added already.
+   *
+   * @param before the catalog without the column
+   */
+  public void follow(CatalogValue before, TableEntry rewritten) {
+    Set<CatalogEntry> users = users();
+    if (!users.isEmpty()) {
+      applyWithConstants(new CatalogChange(session.catalog()), users, before, session.catalog());
+      renewKeys(before, users, Set.of(rewritten));
+    }
+  }
+
+  private void applyWithConstants(
+      CatalogChange change, Set<CatalogEntry> users, CatalogValue before, CatalogValue after) {
     var constants = new ChangedConstants(before, after, session.planning().evaluation().format());
     for (CatalogEntry user : users) {
       CatalogEntry kept = after.entry(CatalogKeys.of(user));
@@ -118,9 +139,11 @@ public final class TypeChange {
       }
     }
     session.apply(change);
-    session.lockAll(_ -> List.copyOf(outdated), LockMode.ACCESS_EXCLUSIVE).forEach(this::rewrite);
+  }
+
+  private void renewKeys(CatalogValue before, Set<CatalogEntry> users, Set<TableEntry> rewritten) {
     session
-        .lockAll(_ -> withFormerKeys(before, users, outdated), LockMode.ACCESS_EXCLUSIVE)
+        .lockAll(_ -> withFormerKeys(before, users, rewritten), LockMode.ACCESS_EXCLUSIVE)
         .forEach(this::complete);
   }
 
@@ -154,6 +177,7 @@ public final class TypeChange {
             new ObjectDescriptions(session).of(use.dependent()));
       }
     }
+    new TypeChange(session, List.of()).renewKeys(before, Set.of(), Set.of());
   }
 
   private static void put(CatalogChange change, CatalogEntry entry, CatalogEntry edited) {
@@ -185,7 +209,13 @@ public final class TypeChange {
         }
       }
     }
-    return holders(session.catalog(), uses);
+    Set<CatalogEntry> users = holders(session.catalog(), uses);
+    for (int type : typeOids) {
+      if (RowTypes.isOid(type)) {
+        users.addAll(RowTypes.indexesOfRows(session.catalog(), RowTypes.relationOid(type)));
+      }
+    }
+    return users;
   }
 
   /** The entries that hold dependent objects. */
@@ -276,14 +306,40 @@ public final class TypeChange {
     return was != null && RecordShapes.isWrittenOtherwise(was, is);
   }
 
+  /** The type of a key; null for an expression in a catalog that is older than their types. */
+  static @Nullable SqlType keyType(SessionAccess session, TableEntry table, IndexEntry.Key key) {
+    String sql = key.expressionSql();
+    if (sql == null) {
+      return table.column(key.column()).type();
+    }
+    return RowTypes.isRowKey(key)
+        ? session
+            .planner()
+            .transformType(table, ExpressionSql.parse(sql), session.planning().ofCatalog())
+        : key.type();
+  }
+
   /** Goes by the types alone: others may have made or refilled the index during a wait. */
   private boolean isFormer(CatalogValue before, TableEntry table, IndexEntry.Key key) {
-    SqlType type = key.column() == 0 ? key.type() : table.column(key.column()).type();
+    SqlType type = keyType(session, table, key);
     SqlType was = type == null ? null : before.type(type.oid());
     SqlType is = type == null ? null : session.catalog().type(type.oid());
     return was != null
         && is != null
-        && (RecordShapes.hasGainedFields(was, is) || RecordShapes.isOutdated(was, is));
+        && (RecordShapes.hasGainedFields(was, is)
+            || RecordShapes.isOutdated(was, is)
+            || (key.column() == 0 && !key.isBySortKey() && !names(was).equals(names(is))));
+  }
+
+  /** The names of all fields in a type, which the bytes of its values have too. */
+  private static List<String> names(SqlType type) {
+    SqlType element = type.base().element();
+    if (element != null) {
+      return names(element);
+    }
+    return type.base().attributes().stream()
+        .flatMap(each -> Stream.concat(Stream.of(each.name()), names(each.type()).stream()))
+        .toList();
   }
 
   /**

@@ -149,7 +149,9 @@ final class ColumnCommands {
     if (!TableRows.exist(session, table)) {
       rowType.apply(change.put(after));
     } else if (isComputed) {
+      CatalogValue before = session.catalog();
       rewrite(table, after, change);
+      rowType.follow(before, table);
       new RowChecks(session).domain(alteration.current(table), column);
     } else {
       String missing = mayHaveDefault ? Constants.text(session, after, column) : null;

@@ -21,10 +21,9 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.ChunkIndexes;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
-import org.orrery.sql.catalog.Dependencies;
-import org.orrery.sql.catalog.Dependency;
 import org.orrery.sql.catalog.ExtendedStatistics;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
@@ -33,7 +32,6 @@ import org.orrery.sql.catalog.OidNames;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.StoredTexts;
-import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -51,8 +49,8 @@ import org.orrery.sql.parser.ast.SequenceOptions;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.parser.deparse.NamesInQuery;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
-import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.privilege.RowReader;
+import org.orrery.sql.reference.ReferentialIntegrity;
 import org.orrery.sql.routine.event.EventTriggers;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.SessionAccess;
@@ -62,6 +60,7 @@ import org.orrery.sql.session.StatementPlanner.WrittenExpressions;
 import org.orrery.sql.session.TypeFinder;
 import org.orrery.sql.table.ChunkLayout;
 import org.orrery.sql.table.NewColumns;
+import org.orrery.sql.table.RetypedField;
 import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.hypertable.TimeDimension;
@@ -246,7 +245,7 @@ final class ColumnTypeChange {
     var change = new CatalogChange(session.catalog());
     TableEntry changed = table.nextVersion();
     for (Change each : changes) {
-      refuseDependents(table, each.before());
+      field(table, each.before()).refuseDependents();
       requireDefaultFits(table, each.after());
       changed = changed.withColumn(keepsRows ? each.after() : each.after().withMissing(null));
       SequenceEntry identity = new SequenceCommands(session).lockedIdentity(table, each.before());
@@ -293,7 +292,10 @@ final class ColumnTypeChange {
       new ColumnStorage(session).change(after, each.after(), said -> said.stored("", ""));
       alteration.add(
           Alteration.Pass.OTHER_CONSTRAINTS,
-          () -> new ForeignKeyCommands(session).recheck(after, each.after()));
+          () -> {
+            new ForeignKeyCommands(session).recheck(after, each.after());
+            field(after, each.after()).recheckOthers();
+          });
     }
   }
 
@@ -387,6 +389,19 @@ final class ColumnTypeChange {
             check ->
                 changes.stream().anyMatch(each -> reads(after, check.conditionSql(), each.after())))
         .forEach(check -> checks.check(after, check));
+    checkUnenforcedKeys(after, changes);
+  }
+
+  /** Storage took the rows without asking deferrable keys, chunks' own keys and EXCLUDE. */
+  private void checkUnenforcedKeys(TableEntry table, List<Change> changes) {
+    var indexes = new ArrayList<>(session.catalog().indexes(table.oid()));
+    indexes.addAll(ChunkIndexes.checkedOfChunks(session.catalog(), table.oid()));
+    for (IndexEntry index : indexes) {
+      if (index.exclusion() != null
+          && changes.stream().anyMatch(each -> reads(table, index, each.after()))) {
+        ReferentialIntegrity.of(session).validate(index);
+      }
+    }
   }
 
   /** Words a duplicate among the converted rows as a failure to build the index. */
@@ -463,40 +478,9 @@ final class ColumnTypeChange {
             after, ExpressionSql.parse(sql), isPredicate, session.planning().ofCatalog());
   }
 
-  /** Indexes, constraints and statistics follow a column's new type; other dependents cannot. */
-  private void refuseDependents(TableEntry table, ColumnEntry column) {
-    Dependencies graph = session.catalog().dependencies();
-    for (Dependency edge : graph.dependents(ObjectAddress.column(table.oid(), column.number()))) {
-      ObjectAddress user = edge.dependent();
-      if (user.classOid() == SystemClasses.PG_ATTRDEF && user.part() != column.number()) {
-        throw OrreryException.notSupported(
-                "cannot alter type of a column used by a generated column")
-            .withDetail(
-                "Column \"%s\" is used by generated column \"%s\"."
-                    .formatted(column.name(), table.column(user.part()).name()));
-      }
-      String use =
-          switch (user.classOid()) {
-            case SystemClasses.PG_CLASS,
-                SystemClasses.PG_CONSTRAINT,
-                SystemClasses.PG_ATTRDEF,
-                SystemClasses.PG_STATISTIC_EXT ->
-                null;
-            case SystemClasses.PG_REWRITE -> "by a view or rule";
-            case SystemClasses.PG_TRIGGER -> "in a trigger definition";
-            case SystemClasses.PG_POLICY -> "in a policy definition";
-            case SystemClasses.PG_PROC -> "by a function or procedure";
-            default -> "by a publication WHERE clause";
-          };
-      if (use != null) {
-        throw OrreryException.notSupported("cannot alter type of a column used %s", use)
-            .withDetail(
-                new ObjectDescriptions(session).of(user)
-                    + " depends on column \""
-                    + column.name()
-                    + "\"");
-      }
-    }
+  private RetypedField field(TableEntry table, ColumnEntry column) {
+    return new RetypedField(
+        session, ObjectAddress.column(table.oid(), column.number()), column.name());
   }
 
   /** A time column may become one of another type of time; converted chunks keep their types. */

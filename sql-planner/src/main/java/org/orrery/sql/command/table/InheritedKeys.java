@@ -72,22 +72,28 @@ final class InheritedKeys {
   private void completeBelow(TableEntry parent, Set<Integer> former) {
     if (TableTree.isPartitioned(session.catalog(), parent)) {
       for (TableEntry partition : TableTree.children(session.catalog(), parent)) {
-        complete(parent, partition, former);
+        complete(parent, partition, former, false);
       }
     }
   }
 
   /** Completes a new partition and those below it. */
   void passOn(TableEntry parent, TableEntry partition) {
-    complete(parent, partition, Set.of());
+    complete(parent, partition, Set.of(), true);
     check();
   }
 
-  private void complete(TableEntry parent, TableEntry partition, Set<Integer> former) {
+  /**
+   * Gives a partition what its parent has got.
+   *
+   * @param isNew whether the partition is new, not what the parent has
+   */
+  private void complete(
+      TableEntry parent, TableEntry partition, Set<Integer> former, boolean isNew) {
     Set<Integer> own = of(partition);
     for (IndexEntry index : session.catalog().indexes(parent.oid())) {
       if (!former.contains(index.oid()) && partOf(index.oid(), partition) == null) {
-        addIndex(parent, index, table(partition.oid()));
+        addIndex(parent, index, table(partition.oid()), isNew);
       }
     }
     for (ForeignKeyEntry key : session.catalog().foreignKeys(parent.oid())) {
@@ -177,7 +183,7 @@ final class InheritedKeys {
     return columns;
   }
 
-  private void addIndex(TableEntry parent, IndexEntry index, TableEntry partition) {
+  private void addIndex(TableEntry parent, IndexEntry index, TableEntry partition, boolean isNew) {
     if (ForeignTableEntry.isOne(session.catalog(), partition)) {
       if (index.isUnique()) {
         throw OrreryException.of(
@@ -193,7 +199,10 @@ final class InheritedKeys {
     for (IndexEntry each : session.catalog().indexes(partition.oid())) {
       InheritanceEntry inheritance = session.catalog().inheritance(each.oid());
       boolean isFree = inheritance == null || inheritance.parents().isEmpty();
-      if (isFree && isSame(each, wanted)) {
+      // Else the partitions that lack their parts would leave a valid index of the parent
+      // unenforced.
+      boolean isUsable = !isNew || TableTree.isComplete(session.catalog(), each);
+      if (isFree && isUsable && isSame(each, wanted)) {
         attach(each, index);
         return;
       }

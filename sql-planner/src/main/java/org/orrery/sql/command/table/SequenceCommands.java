@@ -108,6 +108,7 @@ public final class SequenceCommands {
     if (options.dataType() != null) {
       throw Option.conflict();
     }
+    session.permissions().requireCreate(schemaOid);
     String name = options.sequenceName() == null ? chosen : options.sequenceName().name();
     if (Names.isTaken(session.catalog(), schemaOid, name)) {
       throw Names.duplicate(name);

@@ -27,6 +27,7 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.StatementPlanner.TypeReference;
 import org.orrery.sql.session.TypeFinder;
+import org.orrery.sql.table.RetypedField;
 import org.orrery.sql.table.TypeChange;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -98,6 +99,7 @@ public final class AttributeCommands {
           int at = indexOf(fields, change.column());
           requireField(type, at, change.column());
           requireUnused(type);
+          retyped(composite, change.column()).refuseDependents();
           TypeReference reference = session.planner().type(change.type(), session.planning());
           TypeFinder.use(session, reference.type());
           fields.set(
@@ -111,12 +113,7 @@ public final class AttributeCommands {
         }
         default -> throw OrreryException.notSupported("this form of ALTER TYPE is not supported");
       }
-      boolean isCascade =
-          switch (command) {
-            case AlterTableCommand.AddColumn add -> add.cascade();
-            case AlterTableCommand.DropColumn drop -> drop.cascade();
-            default -> ((AlterTableCommand.AlterColumnType) command).cascade();
-          };
+      boolean isCascade = isCascade(command);
       alterTables(
           type,
           isCascade,
@@ -130,8 +127,24 @@ public final class AttributeCommands {
       } else {
         put(type, composite, fields, last);
       }
+      if (command instanceof AlterTableCommand.AlterColumnType change) {
+        retyped(composite, change.column()).recheckOthers();
+      }
     }
     return "ALTER TYPE";
+  }
+
+  private static boolean isCascade(AlterTableCommand command) {
+    return switch (command) {
+      case AlterTableCommand.AddColumn add -> add.cascade();
+      case AlterTableCommand.DropColumn drop -> drop.cascade();
+      default -> ((AlterTableCommand.AlterColumnType) command).cascade();
+    };
+  }
+
+  private RetypedField retyped(TypeEntry.Composite composite, String name) {
+    int number = composite.fields().get(indexOf(composite.fields(), name)).number();
+    return new RetypedField(session, ObjectAddress.column(composite.relationOid(), number), name);
   }
 
   /** RENAME ATTRIBUTE; the tag. */

@@ -11,7 +11,9 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CastEntry;
+import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.drop.MissingParts;
@@ -23,6 +25,7 @@ import org.orrery.sql.parser.ast.DdlStatement.DropCast;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.text.SqlNames;
+import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TypeFinder;
 
@@ -100,7 +103,10 @@ public final class CastCommands {
   private void requireOwner(SqlType... types) {
     for (SqlType type : types) {
       TypeEntry entry = session.catalog().definedType(type.oid());
-      if (entry != null && session.permissions().hasPrivilegesOf(entry.ownerOid())) {
+      Relation relation = RowTypes.relation(session.catalog(), type);
+      if ((entry != null && session.permissions().hasPrivilegesOf(entry.ownerOid()))
+          || (relation != null
+              && session.permissions().owns(SecuredObject.of(session.catalog(), relation)))) {
         return;
       }
     }
