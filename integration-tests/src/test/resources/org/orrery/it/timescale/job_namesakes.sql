@@ -3,9 +3,9 @@
 CREATE SCHEMA namesakes_away;
 CREATE PROCEDURE nightly(job int, config jsonb) LANGUAGE plpgsql AS 'BEGIN RAISE NOTICE ''runs''; END';
 CREATE FUNCTION valid(config jsonb) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
-SELECT add_job('nightly', '1 day', scheduled => false, check_config => 'valid') AS id INTO TEMPORARY job;
+SELECT add_job('nightly', '1 day', scheduled => false, check_config => 'valid') AS id INTO job;
 --> 1 rows
-CREATE TEMPORARY VIEW own AS SELECT proc_schema, proc_name, check_schema, check_name FROM timescaledb_information.jobs JOIN job ON id = job_id;
+CREATE VIEW own AS SELECT proc_schema, proc_name, check_schema, check_name FROM timescaledb_information.jobs JOIN job ON id = job_id;
 
 CREATE FUNCTION nightly(config jsonb) RETURNS int RETURN 1;
 CREATE FUNCTION valid(job int, config jsonb) RETURNS int RETURN 1;
