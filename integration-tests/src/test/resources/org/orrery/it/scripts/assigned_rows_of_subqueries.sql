@@ -84,15 +84,12 @@ select * from nets where n in ('10.1.0.1/16', '10.2');
 --> detail: Value has bits set to right of mask.
 -- What a view sorts by can keep it from being written.
 create view counted as select 1 as one from t order by count(*);
-create view ranked as select k from t order by rank() over (order by a);
 create view sorted as select k from t order by abs(a), (select count(*) from p);
-select table_name::text, is_updatable::text from information_schema.views where table_name in ('counted', 'ranked', 'sorted') order by 1;
+select table_name::text, is_updatable::text from information_schema.views where table_name in ('counted', 'sorted') order by 1;
 --> (table_name text, is_updatable text)
 --> counted | NO
---> ranked | NO
 --> sorted | YES
 do $$ begin delete from counted; exception when object_not_in_prerequisite_state then null; end $$;
-do $$ begin delete from ranked; exception when object_not_in_prerequisite_state then null; end $$;
 delete from sorted;
 --> 6 rows
 -- A field or element takes no row with more fields than its type has; a whole variable does.

@@ -63,8 +63,8 @@ public final class UpdatableViews {
       unfit = NO_SINGLE_TABLE;
     } else if (from.sample() != null) {
       unfit = "Views containing TABLESAMPLE are";
-    } else if (!isOfSingleRows(catalog, statement.orderBy().stream().map(SortItem::expression))) {
-      unfit = "Views that sort by aggregate, window or set-returning functions are";
+    } else if (sortsByAggregate(catalog, statement)) {
+      unfit = "Views that return aggregate functions are";
     }
     return unfit == null ? null : unfit + " not automatically updatable.";
   }
@@ -113,7 +113,7 @@ public final class UpdatableViews {
     if (flaw(catalog, statement) != null
         || !(statement.body() instanceof QueryBody.Select query)
         || !(query.from().getFirst() instanceof TableRef.Relation from)
-        || !isOfSingleRows(catalog, query.targets().stream().map(TargetItem::expression))) {
+        || !isOfSingleRows(catalog, query)) {
       return events;
     }
     StoredRelation read = StoredRelation.of(from.name());
@@ -170,8 +170,25 @@ public final class UpdatableViews {
     return index < 0 ? 0 : stored.columns().get(index);
   }
 
-  /** Whether expressions call no aggregate, window function or set-returning function. */
-  private static boolean isOfSingleRows(Catalog catalog, Stream<Expression> expressions) {
+  /** Whether a select list calls no aggregate, window function or set-returning function. */
+  private static boolean isOfSingleRows(Catalog catalog, QueryBody.Select query) {
+    return calls(query.targets().stream().map(TargetItem::expression))
+        .noneMatch(
+            call ->
+                call.over() != null
+                    || call.withinGroup()
+                    || functions(catalog, call)
+                        .anyMatch(each -> each.returnsSet() || each.kind() == 'a'));
+  }
+
+  private static boolean sortsByAggregate(Catalog catalog, SelectStatement statement) {
+    return calls(statement.orderBy().stream().map(SortItem::expression))
+        .filter(call -> call.over() == null)
+        .flatMap(call -> functions(catalog, call))
+        .anyMatch(each -> each.kind() == 'a');
+  }
+
+  private static Stream<Expression.FunctionCall> calls(Stream<Expression> expressions) {
     var calls = new ArrayList<Expression.FunctionCall>();
     var collector =
         new NamesInQuery() {
@@ -190,19 +207,14 @@ public final class UpdatableViews {
     for (Expression each : expressions.toList()) {
       String _ = Deparser.expression(each, collector);
     }
-    return calls.stream()
-        .noneMatch(
-            call ->
-                call.over() != null || call.withinGroup() || isOfSeveralRows(catalog, call.name()));
+    return calls.stream();
   }
 
-  private static boolean isOfSeveralRows(Catalog catalog, List<String> name) {
-    int oid = StoredFunction.oid(name);
-    Stream<FunctionDef> functions =
-        oid == 0
-            ? catalog.functions().functions(name.getLast()).stream()
-            : Stream.ofNullable(catalog.functions().function(oid));
-    return functions.anyMatch(each -> each.returnsSet() || each.kind() == 'a');
+  private static Stream<FunctionDef> functions(Catalog catalog, Expression.FunctionCall call) {
+    int oid = StoredFunction.oid(call.name());
+    return oid == 0
+        ? catalog.functions().functions(call.name().getLast()).stream()
+        : Stream.ofNullable(catalog.functions().function(oid));
   }
 
   /** Whether triggers of a view write instead of a statement. */
