@@ -350,6 +350,26 @@ class CompactionTest {
   }
 
   @Test
+  void rowsAreSortedInPiecesThatFitTheMemory() {
+    addSegment(0, 200_000);
+    shard.apply((chunk, _) -> chunk.applySchema(Tables.sortedBy(2, 1)));
+    MergeInput input = requireNonNull(shard.chunk.upkeep().planMerge(LIMITS, true));
+    int before = segmentFiles();
+    var most = new AtomicInteger();
+
+    MergedSegments merged =
+        new Compactor(shard.files, 3 << 20)
+            .merge(input, () -> most.accumulateAndGet(segmentFiles() - before, Math::max) < 0);
+
+    assertThat(most.get()).isBetween(2, MergeInput.scratchCount(input.sources(), input.schema()));
+    assertThat(requireNonNull(requireNonNull(merged).file()).rowCount()).isEqualTo(200_000);
+  }
+
+  private int segmentFiles() {
+    return (int) files(store).stream().filter(name -> name.endsWith(".oseg")).count();
+  }
+
+  @Test
   void onlyAQuietChunkHasOneSegmentSortedAnew() {
     addSegment(0, 3000);
     shard.apply((chunk, _) -> chunk.applySchema(Tables.sortedBy(2, 1)));

@@ -29,7 +29,7 @@ public final class Compactor {
   /**
    * A compactor of segments.
    *
-   * @param bytesMax heap for the blocks that a merge has at hand
+   * @param bytesMax heap for the blocks that a merge has at hand, or the rows that it sorts
    */
   public Compactor(SegmentFiles files, long bytesMax) {
     this.files = files;
@@ -64,7 +64,7 @@ public final class Compactor {
             throw new Stopped();
           }
         };
-    try (var pieces = new SortedPieces(files, input, stop)) {
+    try (var pieces = new SortedPieces(files, input, bytesMax, stop)) {
       for (SegmentView each : input.sources()) {
         int[] names = new int[each.rows().rowCount()];
         Arrays.fill(names, -1);
@@ -155,6 +155,10 @@ public final class Compactor {
     for (MergeSource each : sources) {
       bytes += Vector.retainedBytes(each.vectors());
     }
+    requireFits(bytes, bytesMax);
+  }
+
+  static void requireFits(long bytes, long bytesMax) {
     if (bytes > bytesMax) {
       throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of memory")
           .withDetail("Merging segments needs more than %d bytes.".formatted(bytesMax));

@@ -18,11 +18,17 @@ import org.orrery.storage.manifest.SegmentFile;
  */
 final class SortedPieces implements AutoCloseable {
 
-  /** Rows sorted in memory at once. */
-  static final int PIECE_ROWS = 262_144;
+  /** Most rows sorted in memory at once. */
+  private static final int PIECE_ROWS = 262_144;
+
+  /**
+   * Pieces that a segment becomes at most for want of memory: each uses up a container's number.
+   */
+  private static final int SMALL_PIECES_MAX = 64;
 
   private final SegmentFiles files;
   private final MergeInput input;
+  private final long bytesMax;
   private final Runnable stop;
   private final List<SealedRows> pieces = new ArrayList<>();
   private int nextContainer;
@@ -30,9 +36,11 @@ final class SortedPieces implements AutoCloseable {
   /**
    * No pieces yet.
    *
+   * @param bytesMax heap that a piece may take; it aims at half of that
    * @param stop called for each block; throws to give up
    */
-  SortedPieces(SegmentFiles files, MergeInput input, Runnable stop) {
+  SortedPieces(SegmentFiles files, MergeInput input, long bytesMax, Runnable stop) {
+    this.bytesMax = bytesMax;
     this.files = files;
     this.input = input;
     this.stop = stop;
@@ -41,7 +49,13 @@ final class SortedPieces implements AutoCloseable {
 
   /** How many pieces a segment becomes at most. */
   static int count(SegmentView segment) {
-    return (segment.rows().rowCount() + PIECE_ROWS - 1) / PIECE_ROWS;
+    return Math.ceilDiv(segment.rows().rowCount(), rowsMin(segment));
+  }
+
+  /** Rows of each piece but the last. */
+  private static int rowsMin(SegmentView segment) {
+    return Math.clamp(
+        Math.ceilDiv(segment.rows().rowCount(), SMALL_PIECES_MAX), Batch.ROWS_MAX, PIECE_ROWS);
   }
 
   /**
@@ -55,7 +69,7 @@ final class SortedPieces implements AutoCloseable {
       while (hasMore) {
         var rows = new HotRows(input.schema());
         int[] origins = new int[Math.min(PIECE_ROWS, segment.rows().rowCount())];
-        while (hasMore && rows.rowCount() < origins.length) {
+        while (hasMore && rows.rowCount() < origins.length && takesMore(rows, segment)) {
           int count = Math.min(source.runBefore(null, true), origins.length - rows.rowCount());
           for (int i = 0; i < count; i++) {
             origins[rows.rowCount() + i] = source.ordinal() + i;
@@ -70,6 +84,14 @@ final class SortedPieces implements AutoCloseable {
         sources.add(piece(segment, rows, origins, ordinals));
       }
     }
+  }
+
+  private boolean takesMore(HotRows rows, SegmentView segment) {
+    if (rows.rowCount() >= rowsMin(segment)) {
+      return rows.bytes() < bytesMax / 2;
+    }
+    Compactor.requireFits(rows.bytes(), bytesMax);
+    return true;
   }
 
   private MergeSource piece(SegmentView segment, HotRows rows, int[] origins, int[] ordinals) {
