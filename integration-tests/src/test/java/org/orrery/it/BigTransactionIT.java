@@ -141,6 +141,38 @@ class BigTransactionIT {
   }
 
   @Test
+  void statementsJoinAndLockMoreRowsThanAQueryMayHold() throws SQLException {
+    try (Connection connection = connect()) {
+      execute(connection, "CREATE TABLE wide (id int PRIMARY KEY, note text)");
+      String rows =
+          "(SELECT g % 70000 AS id, g, repeat('x', 1000) || g AS note FROM generate_series(1,"
+              + " 90000) g) s";
+      String latest =
+          "SELECT DISTINCT ON (id) id, note FROM %s ORDER BY id, g DESC".formatted(rows);
+      assertThat(
+              one(
+                  connection,
+                  "SELECT count(*) FROM (SELECT *, row_number() OVER () AS n FROM (%s) l) r WHERE n = id + 1 AND substr(note, 1001)::int > 20000"
+                      .formatted(latest)))
+          .isEqualTo(70_000);
+      execute(connection, "INSERT INTO wide SELECT g, '' FROM generate_series(0, 69999) g");
+      assertThat(
+              execute(
+                  connection,
+                  "UPDATE wide SET note = s.note FROM %s WHERE s.id = wide.id".formatted(rows)))
+          .isEqualTo(70_000);
+      assertThat(one(connection, "SELECT count(note) FROM (SELECT * FROM wide FOR UPDATE) w"))
+          .isEqualTo(70_000);
+      assertThat(
+              execute(
+                  connection,
+                  "INSERT INTO wide %s ON CONFLICT (id) DO UPDATE SET note = excluded.note"
+                      .formatted(latest)))
+          .isEqualTo(70_000);
+    }
+  }
+
+  @Test
   void cursorsAndFunctionsKeepMoreRowsThanTheHeapHolds() throws SQLException {
     String wide = "SELECT g, repeat('x', 1000) || g FROM generate_series(1, 250000) g";
     try (Connection connection = connect()) {

@@ -1,23 +1,32 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.group.DistinctOnOperator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.SpillFile;
+import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.sort.SortedRows;
+import org.orrery.sql.exec.spool.SpillScanOperator;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.top.FirstRowByKey;
 
 /**
  * DISTINCT ON over a sort: the first row of each key, in order. Keeps one row a key instead of
- * sorting all rows; a large table scan is read in parts.
+ * sorting all rows; a large table scan is read in parts. When the heap is short of room for the
+ * keys, the rows found so far go to a file, which is sorted at the end.
  */
 final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
 
@@ -25,7 +34,16 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   private final PhysicalPlan.Sort sort;
   private final OperatorFactory factory;
   private final Queue<QueryMemory.Share> memories = new ConcurrentLinkedQueue<>();
+  private final ReentrantLock lock = new ReentrantLock();
   private @Nullable SortedRows sorted;
+
+  /** False where the rows are for another node, which takes them all at once. */
+  private boolean maySpill;
+
+  /** Rows that were the first of their keys when memory ran short. Written under {@link #lock}. */
+  private @Nullable SpillFile file;
+
+  private @Nullable Operator ofFile;
 
   FirstOfKeyOperator(
       PhysicalPlan.DistinctOn distinct, PhysicalPlan.Sort sort, OperatorFactory factory) {
@@ -36,10 +54,41 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
 
   @Override
   public @Nullable Batch next() {
-    if (sorted == null) {
-      sorted = readAll().sorted(sort.keys());
+    if (sorted == null && ofFile == null) {
+      maySpill = true;
+      FirstRowByKey first = readAll();
+      if (file == null) {
+        sorted = first.sorted(sort.keys());
+      } else {
+        ofFile = firstRowsOf(spill(first));
+        memories.forEach(QueryMemory.Share::close);
+      }
     }
-    return sorted.next();
+    return sorted == null ? Objects.requireNonNull(ofFile).next() : sorted.next();
+  }
+
+  private SpillFile spill(FirstRowByKey first) {
+    RowStore.Reader rows = first.rows().reader();
+    lock.lock();
+    try {
+      if (file == null) {
+        file = factory.context().memory().files().create(sort.types());
+      }
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        file.append(batch);
+      }
+      return file;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Sorts twice, since rows of many keys lose their order while the first ones are picked. */
+  private Operator firstRowsOf(SpillFile rows) {
+    rows.finish();
+    ExecutionContext context = factory.context();
+    var all = new SortOperator(new SpillScanOperator(rows), sort, context);
+    return new SortOperator(new DistinctOnOperator(all, distinct, context), sort, context);
   }
 
   @Override
@@ -81,6 +130,11 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
         factory.context().checkCancelled();
         first.addForSort(batch);
         memory.set(first.retainedBytes());
+        if (maySpill && memory.isShort()) {
+          var _ = spill(first);
+          first = new FirstRowByKey(distinct.keys(), sort.keys(), sort.types());
+          memory.set(0);
+        }
       }
     }
     return first;
@@ -89,6 +143,12 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   @Override
   public void close() {
     sorted = null;
+    if (ofFile != null) {
+      ofFile.close();
+    }
+    if (file != null) {
+      file.close();
+    }
     memories.forEach(QueryMemory.Share::close);
   }
 }

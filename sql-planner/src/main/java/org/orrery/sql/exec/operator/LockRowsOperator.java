@@ -31,6 +31,7 @@ final class LockRowsOperator implements Operator {
   private final QueryMemory.Share memory;
   private final long rowsNeeded;
   private long count;
+  private final RowStore rows;
   private RowStore.@Nullable Reader locked;
 
   /** Locks the rows of an input that may ask how many more are needed. */
@@ -44,19 +45,20 @@ final class LockRowsOperator implements Operator {
     this.context = context;
     this.memory = context.memory().share("FOR UPDATE");
     this.rowsNeeded = rowsNeeded;
+    this.rows = new RowStore(plan.types());
     this.input = input.apply(() -> rowsNeeded - count);
   }
 
   @Override
   public @Nullable Batch next() {
     if (locked == null) {
-      locked = lockAll().reader();
+      lockAll();
+      locked = rows.reader();
     }
     return locked.next();
   }
 
-  private RowStore lockAll() {
-    var rows = new RowStore(plan.types());
+  private void lockAll() {
     while (count < rowsNeeded) {
       Batch batch = input.next();
       if (batch == null) {
@@ -70,9 +72,8 @@ final class LockRowsOperator implements Operator {
         count += part.size();
         from = to;
       }
-      memory.set(rows.retainedBytes());
+      memory.hold(rows);
     }
-    return rows;
   }
 
   /** The rows {@code [from, to)} of a batch that are locked now. */
@@ -90,16 +91,16 @@ final class LockRowsOperator implements Operator {
         }
       }
       byChunk.forEach(
-          (chunk, rows) -> {
-            var ids = new long[rows.size()];
+          (chunk, ofChunk) -> {
+            var ids = new long[ofChunk.size()];
             for (int i = 0; i < ids.length; i++) {
-              ids[i] = rowIds[batch.position(from + rows.get(i))];
+              ids[i] = rowIds[batch.position(from + ofChunk.get(i))];
             }
             boolean[] done =
                 context
                     .transaction()
                     .lock(
-                        schemaOf(table, batch, batch.position(from + rows.getFirst())),
+                        schemaOf(table, batch, batch.position(from + ofChunk.getFirst())),
                         context.snapshot(),
                         chunk,
                         ids,
@@ -107,7 +108,7 @@ final class LockRowsOperator implements Operator {
                         table.lock(),
                         table.policy());
             for (int i = 0; i < done.length; i++) {
-              isLocked[rows.get(i)] = done[i];
+              isLocked[ofChunk.get(i)] = done[i];
             }
           });
     }
@@ -132,6 +133,7 @@ final class LockRowsOperator implements Operator {
   @Override
   public void close() {
     input.close();
+    rows.close();
     memory.close();
   }
 }

@@ -114,9 +114,11 @@ public final class QueryMemory {
 
     /** Whether the operator should put what it holds into files. */
     public boolean isTight() {
-      if (held > heldMax) {
-        return true;
-      }
+      return held > heldMax || isShort();
+    }
+
+    /** Whether the heap asks for files, whatever {@code work_mem} says. */
+    public boolean isShort() {
       return held > pool.queryBytesMax() / SPILL_DIVISOR_MAX
           && (bytes.get() > pool.queryBytesMax() / 2 || pool.bytes() > pool.bytesMax() / 2);
     }

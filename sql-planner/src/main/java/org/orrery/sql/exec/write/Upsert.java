@@ -400,6 +400,7 @@ final class Upsert implements AutoCloseable {
     successors.append(stored);
     if (!keepsKeys
         || pendingCount >= PENDING_ROWS_MAX
+        || memory.isTight()
         || write.isRowByRow()
         || table.needsNewRowIds()) {
       writePending();
