@@ -173,6 +173,25 @@ class BigTransactionIT {
   }
 
   @Test
+  void triggersSeeMoreRowsThanTheHeapHolds() throws SQLException {
+    try (Connection connection = connect()) {
+      execute(
+          connection,
+          """
+          CREATE SEQUENCE seen;
+          CREATE FUNCTION of_row() RETURNS trigger LANGUAGE plpgsql AS $$
+            BEGIN IF substr(NEW.note, 1001)::int = NEW.id THEN PERFORM nextval('seen'); END IF; RETURN NULL; END $$;
+          CREATE FUNCTION of_all() RETURNS trigger LANGUAGE plpgsql AS $$
+            BEGIN PERFORM setval('seen', currval('seen') + count(note)) FROM added; RETURN NULL; END $$;
+          CREATE TRIGGER of_row AFTER INSERT ON plain FOR EACH ROW EXECUTE FUNCTION of_row();
+          CREATE TRIGGER of_all AFTER INSERT ON plain REFERENCING NEW TABLE added EXECUTE FUNCTION of_all();
+          INSERT INTO plain (id, time, note) SELECT g, now(), repeat('x', 1000) || g FROM generate_series(1, 80000) g
+          """);
+      assertThat(one(connection, "SELECT currval('seen')")).isEqualTo(160_000);
+    }
+  }
+
+  @Test
   void cursorsAndFunctionsKeepMoreRowsThanTheHeapHolds() throws SQLException {
     String wide = "SELECT g, repeat('x', 1000) || g FROM generate_series(1, 250000) g";
     try (Connection connection = connect()) {

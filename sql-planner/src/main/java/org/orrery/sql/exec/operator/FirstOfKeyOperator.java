@@ -122,7 +122,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
 
   @Override
   public FirstRowByKey read(Operator input) {
-    QueryMemory.Share memory = factory.context().memory().share("A sort");
+    QueryMemory.Share memory = factory.context().memory().heapShare("A sort");
     memories.add(memory);
     var first = new FirstRowByKey(distinct.keys(), sort.keys(), sort.types());
     try (input) {
@@ -130,7 +130,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
         factory.context().checkCancelled();
         first.addForSort(batch);
         memory.set(first.retainedBytes());
-        if (maySpill && memory.isShort()) {
+        if (maySpill && memory.isTight()) {
           var _ = spill(first);
           first = new FirstRowByKey(distinct.keys(), sort.keys(), sort.types());
           memory.set(0);

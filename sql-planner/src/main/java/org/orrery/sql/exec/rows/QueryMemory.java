@@ -61,6 +61,13 @@ public final class QueryMemory {
     return new Share(what, workBytes);
   }
 
+  /**
+   * A share for rows that go to files only when the heap is short, whatever {@code work_mem} says.
+   */
+  public Share heapShare(String what) {
+    return new Share(what, Long.MAX_VALUE);
+  }
+
   /** A share for an operator that hashes: {@code hash_mem_multiplier} gives it more. */
   public Share hashShare(String what) {
     return new Share(what, (long) (workBytes * hashFactor));
@@ -114,11 +121,9 @@ public final class QueryMemory {
 
     /** Whether the operator should put what it holds into files. */
     public boolean isTight() {
-      return held > heldMax || isShort();
-    }
-
-    /** Whether the heap asks for files, whatever {@code work_mem} says. */
-    public boolean isShort() {
+      if (held > heldMax) {
+        return true;
+      }
       return held > pool.queryBytesMax() / SPILL_DIVISOR_MAX
           && (bytes.get() > pool.queryBytesMax() / 2 || pool.bytes() > pool.bytesMax() / 2);
     }

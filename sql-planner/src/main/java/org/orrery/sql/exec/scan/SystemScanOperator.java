@@ -11,7 +11,9 @@ import org.orrery.sql.exec.plan.RowSource.Wanted;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
-/** Reads a system relation, which is small: all its rows are made at the first call. */
+/**
+ * Reads a system relation or a trigger's transition table: all its rows are made at the first call.
+ */
 public final class SystemScanOperator implements Operator {
 
   private final PhysicalPlan.SystemScan scan;
@@ -20,6 +22,7 @@ public final class SystemScanOperator implements Operator {
   /** Null when no row can match. */
   private final @Nullable Wanted wanted;
 
+  private final RowStore rows;
   private RowStore.@Nullable Reader reader;
 
   /** The rows that are in further ranges too, by the relation's columns. */
@@ -27,6 +30,7 @@ public final class SystemScanOperator implements Operator {
       PhysicalPlan.SystemScan scan, Operators factory, List<ColumnRange> further) {
     this.scan = scan;
     this.context = factory.context();
+    this.rows = new RowStore(scan.types(), context.memory().heapShare("A scan"));
     // The filter above raises the error of a bound if a row gets that far.
     List<ColumnRange> ranges = ScanBounds.ranges(scan.bounds(), factory.expressions(), _ -> {});
     for (ColumnRange range : further) {
@@ -42,16 +46,15 @@ public final class SystemScanOperator implements Operator {
   @Override
   public @Nullable Batch next() {
     if (reader == null) {
-      var rows = new RowStore(scan.types());
       if (wanted != null) {
-        scan.source().produce(context, wanted, batch -> append(batch, rows));
+        scan.source().produce(context, wanted, this::append);
       }
       reader = rows.reader();
     }
     return reader.next();
   }
 
-  private void append(Batch batch, RowStore rows) {
+  private void append(Batch batch) {
     context.checkCancelled();
     var kept = new Batch(batch.columns(scan.columns()), batch.rowCount());
     kept.select(batch.selection(), batch.size());
@@ -59,5 +62,7 @@ public final class SystemScanOperator implements Operator {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    rows.close();
+  }
 }

@@ -82,8 +82,8 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
    * @param byTrigger for the OID of each trigger the numbers of the rows that fire it
    */
   private record Queued(RowStore pairs, Map<Integer, BitSet> byTrigger) {
-    Queued(List<SqlType> types) {
-      this(new RowStore(twice(types)), new HashMap<>());
+    Queued(TriggerQueue queue, List<SqlType> types) {
+      this(queue.newRows(twice(types)), new HashMap<>());
     }
 
     private static List<SqlType> twice(List<SqlType> types) {
@@ -141,7 +141,8 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
   /** The triggers of a table that is truncated; null when there are none. */
   public static @Nullable FiringTriggers ofTruncate(SessionAccess session, int tableOid) {
     var written = new TableTarget.Triggered(tableOid, Set.of(), Set.of(), false, false);
-    return of(session, new TriggerQueue(), session.execution(), written);
+    ExecutionContext execution = session.execution();
+    return of(session, new TriggerQueue(execution.memory()), execution, written);
   }
 
   /** Fires TRUNCATE triggers. */
@@ -467,7 +468,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
     Event event = event(kind);
     int count = Objects.requireNonNullElse(now, former).size();
     Batch pairs = pairs(former, now, count);
-    Queued rows = queued.computeIfAbsent(event, _ -> new Queued(types));
+    Queued rows = queued.computeIfAbsent(event, _ -> new Queued(queue, types));
     // WHEN is decided now, so that only rows for which a trigger fires are kept.
     var wanted = new BitSet(count);
     var chosen = new HashMap<Integer, Batch>();

@@ -94,7 +94,7 @@ public final class SessionTriggers implements StatementTriggers.Source {
   /** A statement, with its writes in WITH and the actions of its foreign keys. */
   private final class Open implements StatementTriggers {
     private final ExecutionContext execution;
-    private final TriggerQueue queue = new TriggerQueue();
+    private final TriggerQueue queue;
     private final Map<TableTarget.Triggered, Optional<FiringTriggers>> relations = new HashMap<>();
     private final Set<Integer> written = new HashSet<>();
     private int writes;
@@ -104,6 +104,7 @@ public final class SessionTriggers implements StatementTriggers.Source {
 
     Open(ExecutionContext execution) {
       this.execution = execution;
+      this.queue = new TriggerQueue(execution.memory());
     }
 
     boolean isJoinedBy(ExecutionContext other) {
@@ -146,6 +147,7 @@ public final class SessionTriggers implements StatementTriggers.Source {
       writes--;
       if (writes == 0) {
         statements.removeLast();
+        queue.close();
       }
     }
   }

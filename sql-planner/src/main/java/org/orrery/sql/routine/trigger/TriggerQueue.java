@@ -11,6 +11,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.catalog.TriggerEntry.Event;
+import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.pgcatalog.KeyTrigger;
 
@@ -25,10 +26,6 @@ final class TriggerQueue {
 
   /** The transition tables: the rows that were there, and the rows that are there now. */
   record Rows(RowStore former, RowStore now) {
-
-    Rows(List<SqlType> types) {
-      this(new RowStore(types), new RowStore(types));
-    }
 
     /** Adds rows; a store takes the first columns of a batch. */
     void add(@Nullable Batch formerRows, @Nullable Batch newRows) {
@@ -47,6 +44,24 @@ final class TriggerQueue {
   private final List<Entry> entries = new ArrayList<>();
   private final Set<Action> begun = new HashSet<>();
   private final Map<Action, Rows> transitions = new HashMap<>();
+  private final List<RowStore> stores = new ArrayList<>();
+  private final QueryMemory memory;
+
+  TriggerQueue(QueryMemory memory) {
+    this.memory = memory;
+  }
+
+  /** A store for rows that triggers will see, which lasts until {@link #close}. */
+  RowStore newRows(List<SqlType> types) {
+    var rows = new RowStore(types, memory.heapShare("A trigger"));
+    stores.add(rows);
+    return rows;
+  }
+
+  /** Frees the rows. */
+  void close() {
+    stores.forEach(RowStore::close);
+  }
 
   /** Returns what takes the queue back to its present state, any number of times. */
   Runnable mark() {
@@ -68,11 +83,14 @@ final class TriggerQueue {
     };
   }
 
-  private static RowStore first(RowStore rows, int count) {
-    var first = new RowStore(rows.types());
+  /** The first rows of a store, in its place. */
+  private RowStore first(RowStore rows, int count) {
+    RowStore first = newRows(rows.types());
     for (int row = 0; row < count; row++) {
       int _ = first.appendRow(rows.pageOf(row), RowStore.positionOf(row));
     }
+    rows.close();
+    stores.remove(rows);
     return first;
   }
 
@@ -83,7 +101,7 @@ final class TriggerQueue {
 
   /** The transition tables of an action. */
   Rows transitions(Action action, List<SqlType> types) {
-    return transitions.computeIfAbsent(action, _ -> new Rows(types));
+    return transitions.computeIfAbsent(action, _ -> new Rows(newRows(types), newRows(types)));
   }
 
   /** Queues the triggers for the kept rows from number {@code from} to before {@code to}. */
