@@ -67,6 +67,9 @@ final class KeptBuilds {
     long runCount;
     long scannedAtFirstRun;
 
+    /** The runs that ended at their first rows, and that are not among the others. */
+    long shortRunCount;
+
     /** The join, or its turned form, whose right rows may be kept. */
     @Nullable HashJoin steady;
 
@@ -107,6 +110,11 @@ final class KeptBuilds {
       }
       return known(join).turned;
     }
+  }
+
+  /** Counts a run that ends at its first rows; false once such runs cost as much as some rows. */
+  synchronized boolean beginShortRun(HashJoin join, double rows) {
+    return ++known(join).shortRunCount * ROWS_A_RUN <= rows;
   }
 
   private Known known(HashJoin join) {

@@ -267,7 +267,7 @@ public final class OperatorFactory implements Operators {
   @Override
   public Operator anyRow(PhysicalPlan plan) {
     Operator first = pieces == null && !isInKeptRange(plan) ? AnyRow.of(plan, this) : null;
-    return first == null ? create(plan) : first;
+    return first == null ? RightRounds.anyRow(plan, this) : first;
   }
 
   @Override
@@ -455,11 +455,11 @@ public final class OperatorFactory implements Operators {
     return new LimitOperator(input, limit, expressions);
   }
 
-  /** Whether a limit wants one row of a plain table for each outer row. Chunks keep their order. */
+  /** Whether a limit wants one row of plain tables for each outer row. Chunks keep their order. */
   private boolean isAnyRowEnough(PhysicalPlan.Limit limit) {
-    PhysicalPlan.TableScan scan = context.isParallelSafe() ? null : Pipelines.scan(limit.input());
-    return scan != null
-        && scan.table().partitioning() == null
+    PhysicalPlan.TableScan scan = Pipelines.scan(limit.input());
+    return !context.isParallelSafe()
+        && (scan == null ? Plans.readsSeveral(limit.input()) : scan.table().partitioning() == null)
         && limit.tieKeys().isEmpty()
         && LimitOperator.rowsNeeded(limit, expressions) == 1;
   }

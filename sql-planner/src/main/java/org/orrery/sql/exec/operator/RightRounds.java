@@ -11,6 +11,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
@@ -20,10 +21,14 @@ import org.orrery.sql.exec.stream.SliceOperator;
  * An inner join of which a limit wants any few rows, where an index finds the partners of each
  * right row in a large table. Each round joins some more right rows, and the last one the rest. The
  * rounds do not depend on the limit, so that pages without ORDER BY fit together.
+ *
+ * <p>The same serves a subquery that wants one row for each outer row, such as any order of an
+ * organisation's users.
  */
 final class RightRounds implements Operator {
 
   private static final int FIRST_ROWS = 16;
+  private static final int FIRST_ROWS_OF_RUN = 2;
   private static final int GROWTH = 8;
 
   /** The left table must have so many rows for each right row of a round. */
@@ -33,7 +38,7 @@ final class RightRounds implements Operator {
   private final OperatorFactory factory;
   private final Operator right;
   private final double roundRowsMax;
-  private long roundRows = FIRST_ROWS;
+  private long roundRows;
   private boolean isLast;
 
   /** How many more right rows this round may take. */
@@ -42,10 +47,12 @@ final class RightRounds implements Operator {
   private @Nullable SharedInput prepared;
   private @Nullable Operator round;
 
-  private RightRounds(HashJoin join, OperatorFactory factory) {
+  private RightRounds(HashJoin join, int firstRows, OperatorFactory factory) {
     this.join = join;
+    this.roundRows = firstRows;
     this.factory = factory;
-    this.right = new SliceOperator(factory.create(join.right()), () -> allowed);
+    // The right input of a run may be such a join too.
+    this.right = new SliceOperator(anyRow(join.right(), factory), () -> allowed);
     this.roundRowsMax = Math.min(KeyFilter.LISTED_MAX, leftRows(join, factory) / TABLE_ROWS_A_KEY);
   }
 
@@ -53,6 +60,9 @@ final class RightRounds implements Operator {
   static boolean suits(PhysicalPlan plan, OperatorFactory factory) {
     return JoinInRounds.belowProjections(plan) instanceof HashJoin join
         && join.kind() == JoinKind.INNER
+        && join.left() instanceof PhysicalPlan.TableScan left
+        && left.filter() == null
+        && left.bounds().isEmpty()
         && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY
         // Rounds of left rows suit better unless a condition takes most of their partners.
         && !(JoinInRounds.isRead(join.right(), false) && JoinInRounds.suits(join, factory))
@@ -60,11 +70,20 @@ final class RightRounds implements Operator {
         && !Plans.readsAround(join);
   }
 
-  /** The rows of the left table, if each that an index finds is a partner; else 0. */
+  /** The same for a join whose right rows alone depend on an outer row. */
+  private static boolean suitsRuns(HashJoin join, OperatorFactory factory) {
+    return join.kind() == JoinKind.INNER
+        && join.left() instanceof PhysicalPlan.TableScan left
+        && left.indexes().ofBounds() == 0
+        && left.indexes().asked().equals(ScanIndexes.NONE.asked())
+        && Plans.readsAround(join.right())
+        && Plans.isClosed(left)
+        && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY;
+  }
+
+  /** The rows of the left table, if an index finds the partners in it; else 0. */
   private static double leftRows(HashJoin join, OperatorFactory factory) {
     if (!(join.left() instanceof PhysicalPlan.TableScan scan)
-        || scan.filter() != null
-        || !scan.bounds().isEmpty()
         || scan.table().partitioning() != null
         || !factory.context().hasTables()) {
       return 0;
@@ -87,11 +106,24 @@ final class RightRounds implements Operator {
 
   /** All rows of a plan that {@link #suits}. */
   static Operator of(PhysicalPlan plan, OperatorFactory factory) {
+    return of(plan, FIRST_ROWS, factory);
+  }
+
+  private static Operator of(PhysicalPlan plan, int firstRows, OperatorFactory factory) {
     if (plan instanceof PhysicalPlan.Project(PhysicalPlan input, var outputs)) {
-      var rows = new ProjectOperator(of(input, factory), outputs, factory.expressions());
+      var rows = new ProjectOperator(of(input, firstRows, factory), outputs, factory.expressions());
       return MeasuredOperator.of(plan, rows, factory.context(), null);
     }
-    return new RightRounds((HashJoin) plan, factory);
+    return new RightRounds((HashJoin) plan, firstRows, factory);
+  }
+
+  /** All rows of any plan, for a subquery that needs one of them. */
+  static Operator anyRow(PhysicalPlan plan, OperatorFactory factory) {
+    return JoinInRounds.belowProjections(plan) instanceof HashJoin join
+            && suitsRuns(join, factory)
+            && Plans.isPure(plan)
+        ? new Runs(plan, join, factory)
+        : factory.create(plan);
   }
 
   @Override
@@ -131,6 +163,47 @@ final class RightRounds implements Operator {
     isLast = true;
     endRound();
     right.close();
+  }
+
+  /** Runs in rounds, until plain runs may pay by what they keep ({@link KeptBuilds}). */
+  private static final class Runs implements Operator {
+    private final PhysicalPlan plan;
+    private final HashJoin join;
+    private final OperatorFactory factory;
+    private @Nullable Operator run;
+
+    Runs(PhysicalPlan plan, HashJoin join, OperatorFactory factory) {
+      this.plan = plan;
+      this.join = join;
+      this.factory = factory;
+    }
+
+    @Override
+    public @Nullable Batch next() {
+      if (run == null) {
+        run =
+            factory.builds().beginShortRun(join, leftRows(join, factory))
+                ? of(plan, FIRST_ROWS_OF_RUN, factory)
+                : factory.create(plan);
+      }
+      return run.next();
+    }
+
+    @Override
+    public boolean rewind() {
+      if (run != null && !run.rewind()) {
+        run.close();
+        run = null;
+      }
+      return true;
+    }
+
+    @Override
+    public void close() {
+      if (run != null) {
+        run.close();
+      }
+    }
   }
 
   /** The right rows of one round. */
