@@ -23,6 +23,7 @@ import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.RowWidths;
 
 /**
  * The rows of a subquery for each row around it. Once they were asked for often enough, it reads
@@ -63,6 +64,9 @@ public final class RowsByKey implements Subplans.Keyed {
 
   /** What reading the rows for all keys costs, in rows of a plain scan. */
   private final double cost;
+
+  /** See {@link RowWidths#surcharge}; negative until it is needed. */
+  private double surcharge = -1;
 
   private double runs;
 
@@ -121,7 +125,7 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(double count) {
     runs += count;
-    if (!isRead && !isHopeless && runs > 1 && Math.max(runs * rowsARun, searchCost()) > cost) {
+    if (!isRead && !isHopeless && runs > 1 && isDue()) {
       isRead = readAll();
       isHopeless = !isRead;
       if (isHopeless) {
@@ -129,6 +133,18 @@ public final class RowsByKey implements Subplans.Keyed {
       }
     }
     return isRead;
+  }
+
+  /** Whether the runs so far have cost as much as reading the rows for all keys does. */
+  private boolean isDue() {
+    // Runs that look at many rows may unpack its strings too.
+    if (searchCost() > cost) {
+      return true;
+    }
+    if (surcharge < 0 && runs * rowsARun > cost) {
+      surcharge = RowWidths.surcharge(plan.each(), plan.all(), plan.rowsRead(), factory);
+    }
+    return surcharge >= 0 && runs * rowsARun > cost + surcharge;
   }
 
   /** No plan tells how many blocks of a hypertable a key's search leaves out; its runs do. */

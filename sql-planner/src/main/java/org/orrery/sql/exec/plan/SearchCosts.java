@@ -25,6 +25,9 @@ public final class SearchCosts {
    * @param run the plan for one outer row
    */
   public static double ofAll(PhysicalPlan run, TableAccess tables) {
+    if (!needsNoSearch(run)) {
+      return 0;
+    }
     var scans = new ArrayList<TableScan>();
     Plans.visit(
         run,
@@ -35,9 +38,6 @@ public final class SearchCosts {
         });
     double rows = 0;
     for (TableScan scan : scans) {
-      if (!hasLeadingBound(scan, true)) {
-        return 0;
-      }
       boolean isNarrowed =
           hasLeadingBound(scan, false)
               || scan.indexes().ofPartial() != 0
@@ -45,6 +45,16 @@ public final class SearchCosts {
       rows += isNarrowed ? 0 : tables.rowsEstimate(scan.table().storageId());
     }
     return rows / REJECTED_A_KEPT_ROW;
+  }
+
+  /** Whether an index finds the outer row's rows in each scan that reads that row. */
+  public static boolean needsNoSearch(PhysicalPlan run) {
+    return !Plans.has(
+        run,
+        node ->
+            node instanceof TableScan scan
+                && Plans.readsAround(scan)
+                && !hasLeadingBound(scan, true));
   }
 
   /** Whether a plan reads a table or partitions, in which an index finds the outer row's rows. */

@@ -22,6 +22,7 @@ import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.RowWidths;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.storage.api.schema.TableSchema;
@@ -42,6 +43,12 @@ final class OuterBounds {
   private final List<Integer> keyColumns = new ArrayList<>();
   private final List<Bound> keyBounds = new ArrayList<>();
   private final List<Bound> others = new ArrayList<>();
+
+  /** See {@link RowWidths#surcharge}; negative until it is needed. */
+  private double surcharge = -1;
+
+  /** How many rows the execution had scanned when the surcharge was found. */
+  private long scannedBefore;
 
   OuterBounds(TableScan scan) {
     this.scan = scan;
@@ -205,6 +212,25 @@ final class OuterBounds {
         own.isEmpty() ? null : own.size() == 1 ? own.getFirst() : new Expr.And(own),
         scan.chunks(),
         false);
+  }
+
+  /**
+   * Whether so many starts have cost as much as reading the rows of {@link #alone} does.
+   *
+   * @param rows how many these are
+   * @param rowsAStart how many narrow rows are read in the time of a start
+   */
+  boolean isDue(long starts, long rows, long rowsAStart, Operators factory) {
+    if (starts < rows / rowsAStart) {
+      return false;
+    }
+    if (surcharge < 0) {
+      surcharge = RowWidths.surcharge(scan, alone(), (double) rows, factory);
+      scannedBefore = factory.context().scannedRows();
+    }
+    // Starts that look at many rows may unpack their strings too.
+    return starts >= (long) (rows + surcharge) / rowsAStart
+        || factory.context().scannedRows() - scannedBefore >= rows;
   }
 
   /** Whether the scan's own bounds, such as one device, leave rows that cost less than starts. */

@@ -76,7 +76,13 @@ public final class RepeatedOrder {
   private final List<Bound> rowEdge;
 
   private long starts;
-  private long startsMin = -1;
+
+  /** The rows for all rows around; negative until there were {@link #STARTS_MIN} starts. */
+  private long allRows = -1;
+
+  /** How many of them are read and sorted in the time of a start. */
+  private long rowsAStart;
+
   private boolean isHopeless;
 
   /** The start at which storage is next asked for the first rows of all keys. */
@@ -189,24 +195,24 @@ public final class RepeatedOrder {
   private void readIfDue() {
     readKnown();
     readSkipped();
-    if (startsMin < 0 && starts >= STARTS_MIN) {
-      long rows = 0;
-      List<Split> chunks = TableScanOperator.splits(bounds.alone(), factory).all();
-      for (Split split : chunks) {
-        rows += split.rowsEstimate();
-      }
+    if (allRows < 0 && starts >= STARTS_MIN) {
+      ScanSplits splits = TableScanOperator.splits(bounds.alone(), factory);
+      List<Split> chunks = splits.all();
+      allRows = splits.rows();
       long opened = opensAllChunks() ? Math.max(1, chunks.size()) : 1;
       boolean isMerged =
           opensAllChunks()
               && SearchCosts.leadsOrder(scan.table(), scan.columns().get(sortColumn(0)));
       int rowsAChunk = isMerged ? ROWS_PER_MERGED_CHUNK : OuterBounds.ROWS_PER_START;
-      startsMin =
-          STARTS_MIN + rows / (isLookup() ? OuterBounds.ROWS_PER_LOOKUP : rowsAChunk * opened);
+      rowsAStart = isLookup() ? OuterBounds.ROWS_PER_LOOKUP : rowsAChunk * opened;
       if (scan.table().partitioning() != null && keyColumns.isEmpty() && !isMerged) {
-        startsMin = Math.min(startsMin, STARTS_MIN + STARTS_A_CHUNK * chunks.size());
+        long startsMax = STARTS_A_CHUNK * Math.max(1, chunks.size());
+        rowsAStart = Math.max(rowsAStart, allRows / startsMax);
       }
     }
-    if (groups == null && startsMin >= 0 && (starts >= startsMin || hasFewRows())) {
+    if (groups == null
+        && allRows >= 0
+        && (bounds.isDue(starts - STARTS_MIN, allRows, rowsAStart, factory) || hasFewRows())) {
       groups = read(TableScanOperator.splits(bounds.alone(), factory), Long.MAX_VALUE);
       isHopeless = groups == null;
     }
@@ -325,8 +331,8 @@ public final class RepeatedOrder {
       boolean isBounded = known != null && (isLookup() || isFilteredLookup());
       startOfFirsts = isBounded ? 4 * asked : Long.MAX_VALUE;
       // A start in a hypertable may ask several chunks.
-      int rowsAStart = isLookup() ? KEYS_PER_LOOKUP : OuterBounds.ROWS_PER_LOOKUP;
-      long rowsMax = isBounded ? asked * rowsAStart : Long.MAX_VALUE;
+      int keysAStart = isLookup() ? KEYS_PER_LOOKUP : OuterBounds.ROWS_PER_LOOKUP;
+      long rowsMax = isBounded ? asked * keysAStart : Long.MAX_VALUE;
       firsts =
           known == null
               ? null

@@ -26,7 +26,6 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.sort.RadixSort;
-import org.orrery.storage.api.Split;
 
 /**
  * The few rows that a subquery reads for each row around it by keys and a range, such as a device's
@@ -58,7 +57,12 @@ public final class RepeatedRanges {
 
   private final List<Bound> edges;
   private long starts;
-  private long startsMin;
+
+  /** The rows for all rows around. */
+  private long allRows;
+
+  /** How many of them are read and grouped in the time of a start. */
+  private long rowsAStart;
 
   /** The start at which storage is next asked how many rows the scan's own bounds leave. */
   private long startOfCounting = STARTS_MIN;
@@ -137,15 +141,11 @@ public final class RepeatedRanges {
   /** Whether the starts so far have cost as much as reading the rows for all does. */
   private boolean isDue() {
     if (starts == STARTS_MIN) {
-      long rows =
-          TableScanOperator.splits(bounds.alone(), factory).all().stream()
-              .mapToLong(Split::rowsEstimate)
-              .sum();
-      startsMin =
-          rows
-              / (bounds.isLookup(edges) ? OuterBounds.ROWS_PER_LOOKUP : OuterBounds.ROWS_PER_START);
+      allRows = TableScanOperator.splits(bounds.alone(), factory).rows();
+      rowsAStart =
+          bounds.isLookup(edges) ? OuterBounds.ROWS_PER_LOOKUP : OuterBounds.ROWS_PER_START;
     }
-    if (starts >= startsMin) {
+    if (bounds.isDue(starts, allRows, rowsAStart, factory)) {
       return true;
     }
     if (starts < startOfCounting) {
