@@ -398,6 +398,20 @@ VACUUM FULL maintained;
 VACUUM ANALYZE maintained;
 ANALYZE maintained;
 CREATE UNIQUE INDEX ON maintained (a) WHERE records(a) > 0;
+ALTER TABLE maintained ADD by name DEFAULT CASE WHEN random() < 2 THEN current_user END;
+SELECT by FROM maintained;
+--> (by name)
+--> postgres
+ALTER TABLE maintained ALTER by TYPE text USING by || ' and ' || current_user;
+SELECT by FROM maintained;
+--> (by text)
+--> postgres and postgres
+BEGIN;
+ALTER TABLE maintained DROP by;
+SELECT a FROM maintained FOR UPDATE;
+--> (a int4)
+--> 1
+COMMIT;
 SELECT DISTINCT role FROM runs WHERE role <> 'whose_ann';
 --> (role name)
 

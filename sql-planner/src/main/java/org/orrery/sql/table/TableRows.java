@@ -29,6 +29,7 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.RowReader;
+import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
@@ -90,6 +91,7 @@ public final class TableRows {
                 each ->
                     each.column() >= names.size()
                         || isComputed.test(table.columns().get(each.column())))
+            .map(each -> each.column() < names.size() ? each : asOwner(session, table, each))
             .toList();
     session.authorizeCalls(computed.stream().map(TableTarget.Computed::value).toList());
     return new TableTarget(
@@ -106,6 +108,14 @@ public final class TableRows {
         null,
         null,
         ShownRow.of(schema, names, Set.of()));
+  }
+
+  /** A key of rows that are there already is computed as CREATE INDEX computes it. */
+  private static TableTarget.Computed asOwner(
+      SessionAccess session, TableEntry table, TableTarget.Computed key) {
+    return session.currentRole().oid() == table.ownerOid()
+        ? key
+        : key.as(work -> session.actingAs(table.ownerOid(), Acting.Reason.MAINTENANCE, work));
   }
 
   /** Inserts the rows of a plan, of the target's columns; returns how many. */

@@ -74,7 +74,7 @@ public final class TableExpressionBinder {
     /** Lowers a bound expression for the executor. */
     public TableTarget.Computed lowered(RexBuilder rex, Catalog catalog) {
       return new TableTarget.Computed(
-          column, type, RowExpressions.lower(List.of(value), rex, catalog).getFirst(), false);
+          column, type, RowExpressions.lower(List.of(value), rex, catalog).getFirst(), false, null);
     }
   }
 

@@ -5,10 +5,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -170,13 +172,27 @@ public record TableTarget(
    * @param value over the table's columns, generated ones in place
    * @param isKept whether updated rows keep their values, since the statement assigns to none of
    *     the columns that it reads
+   * @param role in whose name it is computed; null for the statement's role
    */
-  public record Computed(int column, SqlType type, Expr value, boolean isKept) {
+  public record Computed(
+      int column, SqlType type, Expr value, boolean isKept, @Nullable OtherRole role) {
 
     /** The same column for a statement whose updates leave it as it is. */
     public Computed kept() {
-      return new Computed(column, type, value, true);
+      return new Computed(column, type, value, true, role);
     }
+
+    /** The same column, computed in another name. */
+    public Computed as(OtherRole other) {
+      return new Computed(column, type, value, isKept, other);
+    }
+  }
+
+  /** Computes values in the name of another role than the statement's. */
+  public interface OtherRole {
+
+    /** What the work gives. */
+    Vector compute(Supplier<Vector> work);
   }
 
   /**

@@ -34,7 +34,15 @@ public final class ComputedColumns {
       int tableWidth, List<TableTarget.Computed> computed, ExpressionCompiler compiler) {
     this.tableWidth = tableWidth;
     for (TableTarget.Computed each : computed) {
-      var column = new Column(each.column(), compiler.compile(each.value()));
+      Evaluator value = compiler.compile(each.value());
+      TableTarget.OtherRole role = each.role();
+      var column =
+          new Column(
+              each.column(),
+              role == null
+                  ? value
+                  : (rows, selection, count) ->
+                      role.compute(() -> value.evaluate(rows, selection, count)));
       (each.column() < tableWidth ? generated : keys).add(column);
     }
   }
