@@ -95,3 +95,42 @@ INSERT INTO by_function VALUES (1);
 --> detail: Partition key of the failing row contains (doubled(n)) = (2).
 --> schema: fields_in_stored_text
 --> table: by_function
+
+-- Rows that come through joins, unions and recursion, and a column with the name of its table.
+CREATE TYPE spot AS (x int, y int);
+CREATE TABLE place (place spot CHECK ((place).x > 0));
+CREATE UNIQUE INDEX ON place (((place).x));
+INSERT INTO place VALUES ('(1,2)');
+--> 1 row
+CREATE VIEW routes (way, x) AS
+  SELECT 'named like its table', (place).x FROM place
+  UNION ALL SELECT 'join', (j.place).x FROM (place a JOIN place b USING (place)) j
+  UNION ALL SELECT 'using', (j.place).x FROM place a JOIN place b USING (place) AS j
+  UNION ALL SELECT 'union', (s.p).x FROM (SELECT NULL AS p UNION ALL SELECT a.place FROM place a) s
+  UNION ALL SELECT 'values', (s.p).x FROM (VALUES (NULL), ('(3,4)'::spot)) s (p)
+  UNION ALL SELECT 'whole row', ((s).p).x FROM (SELECT a.place AS p FROM place a) s;
+CREATE VIEW walk AS
+  WITH RECURSIVE r AS (SELECT a.place AS p, 0 AS n FROM place a UNION ALL SELECT p, n + (p).y FROM r WHERE n < 1)
+  SELECT n FROM r;
+ALTER TYPE spot DROP ATTRIBUTE y;
+--> ERROR | 2BP01 | cannot drop column y of composite type spot because other objects depend on it
+--> detail: view walk depends on column y of composite type spot
+--> hint: Use DROP ... CASCADE to drop the dependent objects too.
+ALTER TYPE spot RENAME ATTRIBUTE x TO east;
+ALTER TYPE spot RENAME ATTRIBUTE y TO north;
+SELECT * FROM routes ORDER BY 1, 2;
+--> (way text, x int4)
+--> join | 1
+--> named like its table | 1
+--> union | 1
+--> union | NULL
+--> using | 1
+--> values | 3
+--> values | NULL
+--> whole row | 1
+SELECT * FROM walk;
+--> (n int4)
+--> 0
+--> 2
+INSERT INTO place VALUES ('(1,5)'), ('(2,5)') ON CONFLICT DO NOTHING;
+--> 1 row

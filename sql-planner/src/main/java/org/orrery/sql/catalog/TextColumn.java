@@ -43,6 +43,19 @@ record TextColumn(
     return result;
   }
 
+  /**
+   * The columns of a union, with the names of its first part and the first types that are known.
+   */
+  static List<TextColumn> united(List<TextColumn> first, List<TextColumn> second) {
+    var result = new ArrayList<TextColumn>();
+    for (int i = 0; i < first.size(); i++) {
+      TextColumn own = first.get(i);
+      boolean isOpen = own.type() == null && i < second.size();
+      result.add(new TextColumn(own.name(), isOpen ? second.get(i).type() : own.type()));
+    }
+    return result;
+  }
+
   static List<TextColumn> of(Relation relation) {
     return relation.columns().stream()
         .map(

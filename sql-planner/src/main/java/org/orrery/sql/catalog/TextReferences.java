@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,10 @@ public final class TextReferences {
 
   /** The type of the first column of each subquery that was searched. */
   private final IdentityHashMap<SelectStatement, @Nullable SqlType> subqueryTypes =
+      new IdentityHashMap<>();
+
+  /** For the union of a recursive query, what makes the columns of its first part known. */
+  private final IdentityHashMap<QueryBody, Consumer<List<TextColumn>>> recursions =
       new IdentityHashMap<>();
 
   TextReferences(Catalog catalog, @Nullable Relation over) {
@@ -248,8 +253,12 @@ public final class TextReferences {
           .forEach(cte -> scope.addQuery(cte.name(), TextColumn.renamed(List.of(), cte.columns())));
     }
     for (WithClause.CommonTableExpression cte : with.ctes()) {
-      scope.addQuery(
-          cte.name(), TextColumn.renamed(statement(cte.statement(), scope), cte.columns()));
+      Consumer<List<TextColumn>> known =
+          columns -> scope.addQuery(cte.name(), TextColumn.renamed(columns, cte.columns()));
+      if (with.recursive() && cte.statement() instanceof SelectStatement query) {
+        recursions.put(query.body(), known);
+      }
+      known.accept(statement(cte.statement(), scope));
     }
   }
 
@@ -260,22 +269,29 @@ public final class TextReferences {
       case QueryBody.Nested nested -> statement(nested.query(), scope);
       case QueryBody.SetOperation operation -> {
         List<TextColumn> result = body(operation.left(), List.of(), scope);
-        body(operation.right(), List.of(), scope);
-        yield result.stream().map(each -> new TextColumn(each.name(), each.type())).toList();
+        recursions.getOrDefault(operation, _ -> {}).accept(result);
+        yield TextColumn.united(result, body(operation.right(), List.of(), scope));
       }
       case QueryBody.Values values -> {
         values.rows().forEach(row -> row.forEach(value -> visit(value, scope)));
-        List<Expression> first = values.rows().getFirst();
         List<TextColumn> result =
-            IntStream.range(0, first.size())
-                .mapToObj(i -> new TextColumn("column" + (i + 1), type(first.get(i), scope)))
-                .toList();
+            values.rows().stream()
+                .map(row -> listed(row, scope))
+                .reduce(TextColumn::united)
+                .orElseThrow();
         var sorting = new TextScope(scope);
         sorting.add(new Item("", result, null));
         orderBy.forEach(item -> visit(item.expression(), sorting));
         yield result;
       }
     };
+  }
+
+  /** The columns of a row of VALUES. */
+  private List<TextColumn> listed(List<Expression> row, TextScope scope) {
+    return IntStream.range(0, row.size())
+        .mapToObj(i -> new TextColumn("column" + (i + 1), type(row.get(i), scope)))
+        .toList();
   }
 
   private List<TextColumn> select(
@@ -424,7 +440,15 @@ public final class TextReferences {
         common.add(column.name());
       }
     }
-    var columns = new ArrayList<>(TextColumn.renamed(List.of(), common));
+    var columns = new ArrayList<TextColumn>();
+    for (String name : common) {
+      SqlType type = TextColumn.typeOf(TextColumn.named(left, name));
+      boolean isAlike = Objects.equals(type, TextColumn.typeOf(TextColumn.named(right, name)));
+      columns.add(new TextColumn(name, isAlike ? type : null));
+    }
+    if (join.usingAlias() != null) {
+      scope.add(new Item(join.usingAlias(), List.copyOf(columns), null));
+    }
     for (TextColumn column : Stream.concat(left.stream(), right.stream()).toList()) {
       if (common.contains(column.name())) {
         use(List.of(column));
@@ -475,7 +499,9 @@ public final class TextReferences {
       return outputs.stream().map(each -> new TextColumn(each.name(), each.type())).toList();
     }
     List<TextColumn> whole =
-        row instanceof Expression.ColumnRef item && !item.names().isEmpty()
+        row instanceof Expression.ColumnRef item
+                && !item.names().isEmpty()
+                && (item.star() || meant(item.names(), scope).isEmpty())
             ? scope.columns(item.names())
             : List.of();
     return whole.isEmpty() ? TextColumn.fields(catalog, type(row, scope)) : whole;
@@ -489,6 +515,9 @@ public final class TextReferences {
                   case Expression.ColumnRef column -> typeOf(column, scope);
                   case Expression.Parameter(int number, int _) ->
                       number <= parameters.size() ? parameters.get(number - 1).type() : null;
+                  case Expression.FieldSelection(Expression row, String field, int _, int _)
+                      when field != null ->
+                      TextColumn.typeOf(TextColumn.named(fields(row, scope), field));
                   default -> subqueryTypes.get(Operands.subquery(named));
                 })
         .of(value);

@@ -24,8 +24,8 @@ final class TextTypes {
   private final Function<Expression, @Nullable SqlType> ofNamed;
 
   /**
-   * For one scope; {@code ofNamed} gives the type of a column, of a parameter or of a subquery's
-   * first column.
+   * For one scope; {@code ofNamed} gives the type of a column or its field, of a parameter or of a
+   * subquery's first column.
    */
   TextTypes(Catalog catalog, Function<Expression, @Nullable SqlType> ofNamed) {
     this.catalog = catalog;
@@ -90,6 +90,10 @@ final class TextTypes {
       if (output.name().equals(name)) {
         return output.type();
       }
+    }
+    if (name != null && selection.operand() instanceof Expression.ColumnRef) {
+      // The whole row of a subquery has no type.
+      return ofNamed.apply(selection);
     }
     SqlType row = of(selection.operand());
     return row == null
