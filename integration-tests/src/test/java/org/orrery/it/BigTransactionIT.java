@@ -192,6 +192,17 @@ class BigTransactionIT {
   }
 
   @Test
+  void aMergeSortsAndIndexesMoreTextThanTheHeapHolds() throws SQLException {
+    execute("CREATE INDEX ON series USING hash (note)");
+    execute(
+        "INSERT INTO series (id, time, a, note) SELECT g, '2026-01-01', g % 50,"
+            + " repeat(md5(g::text), 100) FROM generate_series(1, 50000) g");
+    execute("ALTER TABLE series SET (timescaledb.compress, timescaledb.compress_segmentby = 'a')");
+    execute("SELECT compress_chunk(c) FROM show_chunks('series') c");
+    assertThat(one("SELECT id FROM series WHERE note = repeat(md5('777'), 100)")).isEqualTo(777);
+  }
+
+  @Test
   void cursorsAndFunctionsKeepMoreRowsThanTheHeapHolds() throws SQLException {
     String wide = "SELECT g, repeat('x', 1000) || g FROM generate_series(1, 250000) g";
     try (Connection connection = connect()) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -15,13 +16,17 @@ import org.orrery.storage.segment.StoredOrder;
 
 /**
  * Writes the rows of a {@code SegmentIndex}. Runs of a million rows are sorted each, or of fewer
- * when their values are long, so that memory stays below about 100 MiB whatever the segment. {@link
- * IndexRunMerge} makes one run of them. One use, one thread.
+ * when their values are long, so that memory is bounded whatever the segment. {@link IndexRunMerge}
+ * makes one run of them. One use, one thread.
  */
 final class SegmentIndexWriter {
 
   private static final int RUN_ROWS_MAX = 1 << 20;
-  private static final long RUN_BYTES_MAX = 64L << 20;
+
+  /** Sorting a run of distinct texts takes up to four times its bytes. */
+  static final long RUN_BYTES_MAX = Math.min(64L << 20, HeapGuard.divisibleBytes() / 24);
+
+  private static final long MERGE_BYTES_MAX = Math.min(64L << 20, HeapGuard.divisibleBytes() / 6);
 
   private final SealedRows.Reader source;
   private final int rowCount;
@@ -91,7 +96,7 @@ final class SegmentIndexWriter {
    * keys are so long that a block of each run does not fit into memory.
    */
   List<Integer> runsToMerge() {
-    return starts.size() > 1 && mergeBytes <= RUN_BYTES_MAX ? starts : List.of();
+    return starts.size() > 1 && mergeBytes <= MERGE_BYTES_MAX ? starts : List.of();
   }
 
   /** Reads the run that begins at a row; returns its rows. */

@@ -18,14 +18,15 @@ import org.orrery.storage.segment.SegmentWriter;
 
 /**
  * Writes a {@link SegmentIndex} by terms of a column: columns of the terms, or of where values
- * begin and end, and of the ordinals. Runs have some million entries. One use, one thread.
+ * begin and end, and of the ordinals. Runs have up to two million entries. One use, one thread.
  */
 public final class TermIndexWriter {
 
   public static final ColumnSchema FIRST = column(1, "first");
   public static final ColumnSchema LAST = column(2, "last");
 
-  private static final int RUN_ENTRIES_MAX = 1 << 21;
+  private static final int ENTRY_BYTES = 32;
+  private static final long RUN_ENTRIES_MAX = SegmentIndexWriter.RUN_BYTES_MAX / ENTRY_BYTES;
 
   /** An entry for the first row, written when no row has a term, since no file may be empty. */
   private static final TermRun NONE =
