@@ -23,14 +23,8 @@ final class BytesEncoder {
   static final int DICT = 2;
   static final int FRAMES = 3;
 
-  /** A frame of {@link #FRAMES} ends at the latest when its values take so much. */
+  /** A frame of {@link #FRAMES} ends when its values take so much; smaller ones compress worse. */
   private static final int FRAME_BYTES = 128 << 10;
-
-  /**
-   * About what such a frame is compressed to. A look-up unpacks a whole frame, in a time that goes
-   * by this size. Against frames of {@link #FRAME_BYTES}, prose and JSON take 5 to 7 % more room.
-   */
-  private static final int PACKED_FRAME_BYTES = 8 << 10;
 
   /** Level 1 came within 2 % of level 3 with 1,024 strings a frame. */
   private static final int ZSTD_LEVEL = 1;
@@ -221,21 +215,15 @@ final class BytesEncoder {
     int count = 0;
     int first = 0;
     long bytes = 0;
-    long written = 0;
-    long bytesMax = FRAME_BYTES / 4;
     for (int row = 0; row < rows; row++) {
       bytes += lengths[row];
-      if (bytes >= bytesMax
+      if (bytes >= FRAME_BYTES
           || row == rows - 1
           || Math.max(lengths[row], lengths[row + 1]) >= StringFrame.BYTES_MIN) {
         frameRows[count] = row + 1 - first;
         frameBytes[count++] = writeFrame(vector, from, first, row + 1, nulls, (int) bytes);
         first = row + 1;
-        written += bytes;
         bytes = 0;
-        if (written > 0) {
-          bytesMax = Math.min(FRAME_BYTES, PACKED_FRAME_BYTES * written / frames.size());
-        }
       }
     }
     target.putVarint(count);

@@ -9,10 +9,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.data.BytesVector;
-import org.orrery.data.RowSelection;
 
 /** Long strings stay compressed on their way from block to block. */
 class LongStringsTest {
@@ -89,29 +87,6 @@ class LongStringsTest {
     new ColumnEncoder().encode(vector, 0, ROWS, block);
 
     assertThat(block.size()).isLessThan(2 * value.length);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"16, 20000", "1, 140000"})
-  void oneRowUnpacksLessWhereValuesCompressWorse(int letters, int bytesMax) {
-    var random = new Random(letters);
-    int rows = BlockLimits.BLOCK_ROWS_MAX;
-    var vector = new BytesVector(rows);
-    for (int row = 0; row < rows; row++) {
-      var text = new StringBuilder().append(row);
-      random.ints(1000, 'a', 'a' + letters).forEach(text::appendCodePoint);
-      vector.setString(row, text.toString());
-    }
-    var block = new EncodeBuffer(0);
-    new ColumnEncoder().encode(vector, 0, rows, block);
-    var target = new BytesVector(rows);
-    var wanted = new RowSelection(new int[] {500}, 1);
-
-    new ColumnDecoder()
-        .decode(MemorySegment.ofArray(block.array()), 0, block.size(), wanted, target);
-
-    assertThat(target.getString(500)).isEqualTo(vector.getString(500));
-    assertThat(target.data().length).isBetween(bytesMax / 2, bytesMax);
   }
 
   /** NULLs and empty, short, compressible long and incompressible long values. */
