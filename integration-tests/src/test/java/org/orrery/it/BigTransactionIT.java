@@ -203,6 +203,22 @@ class BigTransactionIT {
   }
 
   @Test
+  void cursorThatCanNoLongerGoBackLeavesNoFile() throws SQLException {
+    try (Connection connection = connect()) {
+      connection.setAutoCommit(false);
+      execute(connection, "SET work_mem = '1MB'");
+      execute(
+          connection,
+          "DECLARE c CURSOR FOR SELECT repeat('x', 1000) || g FROM generate_series(1, 20000) g");
+      execute(connection, "MOVE 9000 IN c");
+      assertThat(bytesOf(server.data().resolve("tmp"), ".spill")).isPositive();
+      execute(connection, "MOVE ALL IN c");
+      connection.commit();
+      assertThat(bytesOf(server.data().resolve("tmp"), ".spill")).isZero();
+    }
+  }
+
+  @Test
   void cursorsAndFunctionsKeepMoreRowsThanTheHeapHolds() throws SQLException {
     String wide = "SELECT g, repeat('x', 1000) || g FROM generate_series(1, 250000) g";
     try (Connection connection = connect()) {

@@ -31,7 +31,6 @@ public final class CursorRows implements AutoCloseable {
   private final List<PlannedStatement.Dependency> relations;
   private final boolean isLocking;
   private final boolean isScroll;
-
   private final QueryMemory.Share share;
   private @Nullable RowStore kept;
 
@@ -85,7 +84,6 @@ public final class CursorRows implements AutoCloseable {
     this.isLocking = isLocking;
     this.last = names.stream().map(each -> new @Nullable Long[each.width()]).toArray(Long[][]::new);
     this.isScroll = Boolean.TRUE.equals(scroll);
-
     this.share = memory.share("A cursor");
     this.kept = Boolean.FALSE.equals(scroll) ? null : new RowStore(types);
   }
@@ -272,8 +270,7 @@ public final class CursorRows implements AutoCloseable {
       return;
     }
     if (!isScroll && rows.rowCount() + batch.size() > KEPT_ROWS_MAX) {
-      kept = null;
-      share.set(0);
+      close();
       return;
     }
     rows.append(batch);
