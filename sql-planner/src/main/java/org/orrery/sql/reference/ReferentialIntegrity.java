@@ -20,13 +20,16 @@ import org.orrery.sql.catalog.ForeignKeyEntry.Action;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
+import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.KeyChanges;
 import org.orrery.sql.exec.KeyListener;
 import org.orrery.sql.exec.plan.WatchedKey;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.inheritance.ReferencedParts;
+import org.orrery.sql.pgcatalog.KeyTrigger;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
@@ -284,9 +287,8 @@ public final class ReferentialIntegrity implements KeyListener {
     RowStore after = changes.after();
     if (before == null) {
       if (after != null) {
-        // A trigger that has fired before the key may have changed the rows.
-        requirePresent(
-            key, after, mayBeGone || !session.catalog().triggers(key.entry().tableOid()).isEmpty());
+        List<TriggerEntry> triggers = session.catalog().triggers(key.entry().tableOid());
+        requirePresent(key, after, mayBeGone || triggers.stream().anyMatch(this::mayChangeEarly));
       }
       return;
     }
@@ -317,6 +319,21 @@ public final class ReferentialIntegrity implements KeyListener {
         }
       }
     }
+  }
+
+  /**
+   * Whether a trigger may change written rows before their keys are checked. Then a violation costs
+   * a search for its row, which may have no index.
+   */
+  private boolean mayChangeEarly(TriggerEntry trigger) {
+    return trigger.isForEachRow()
+        && (trigger.timing() == TriggerEntry.Timing.BEFORE || KeyTrigger.isBefore(trigger))
+        && session
+            .runner()
+            .evaluation()
+            .session(StatementTriggers.Source.class)
+            .quiet(trigger.functionOid())
+            .isEmpty();
   }
 
   /** Throws {@code 23503} unless all keys that rows reference are there. */

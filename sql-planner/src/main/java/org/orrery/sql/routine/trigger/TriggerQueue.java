@@ -42,6 +42,10 @@ final class TriggerQueue {
   private record Entry(FiringTriggers triggers, Action action, int from, int to) {}
 
   private final List<Entry> entries = new ArrayList<>();
+
+  /** For each action the place of the entry for its statement that counts: the last one. */
+  private final Map<Action, Integer> ends = new HashMap<>();
+
   private final Set<Action> begun = new HashSet<>();
   private final Map<Action, Rows> transitions = new HashMap<>();
   private final List<RowStore> stores = new ArrayList<>();
@@ -65,15 +69,20 @@ final class TriggerQueue {
 
   /** Returns what takes the queue back to its present state, any number of times. */
   Runnable mark() {
-    List<Entry> queued = List.copyOf(entries);
+    // Of the entries only the last can change. A deep cascade has many, and a mark for each step.
+    int settled = Math.max(0, entries.size() - 1);
+    List<Entry> last = List.copyOf(entries.subList(settled, entries.size()));
+    Map<Action, Integer> ended = Map.copyOf(ends);
     Set<Action> fired = Set.copyOf(begun);
     Map<Action, int[]> counts = new HashMap<>();
     transitions.forEach(
         (action, rows) ->
             counts.put(action, new int[] {rows.former.rowCount(), rows.now.rowCount()}));
     return () -> {
-      entries.clear();
-      entries.addAll(queued);
+      entries.subList(settled, entries.size()).clear();
+      entries.addAll(last);
+      ends.clear();
+      ends.putAll(ended);
       begun.retainAll(fired);
       transitions.replaceAll(
           (action, rows) -> {
@@ -119,7 +128,7 @@ final class TriggerQueue {
 
   /** Queues the triggers for the statement. They fire once, behind the last rows of the action. */
   void addStatement(FiringTriggers triggers, Action action) {
-    entries.removeIf(each -> each.to == STATEMENT && each.action.equals(action));
+    ends.put(action, entries.size());
     entries.add(new Entry(triggers, action, STATEMENT, STATEMENT));
   }
 
@@ -128,9 +137,10 @@ final class TriggerQueue {
    * triggers. The first other trigger ends this, so that triggers keep their order.
    */
   void fireBeforeKeys() {
-    for (Entry each : entries) {
-      if (each.to == STATEMENT
-          || !each.triggers.fireRows(each.action.event, each.from, each.to, KeyTrigger::isBefore)) {
+    for (int i = 0; i < entries.size() && !isEnd(i); i++) {
+      Entry each = entries.get(i);
+      if (each.to != STATEMENT
+          && !each.triggers.fireRows(each.action.event, each.from, each.to, KeyTrigger::isBefore)) {
         return;
       }
     }
@@ -140,12 +150,17 @@ final class TriggerQueue {
   void fire() {
     for (int i = 0; i < entries.size(); i++) {
       Entry each = entries.get(i);
-      if (each.to == STATEMENT) {
+      if (isEnd(i)) {
         each.triggers.fireStatement(TriggerEntry.Timing.AFTER, each.action.event);
-      } else {
+      } else if (each.to != STATEMENT) {
         boolean _ = each.triggers.fireRows(each.action.event, each.from, each.to, _ -> true);
       }
     }
     entries.clear();
+    ends.clear();
+  }
+
+  private boolean isEnd(int place) {
+    return ends.getOrDefault(entries.get(place).action, -1) == place;
   }
 }
