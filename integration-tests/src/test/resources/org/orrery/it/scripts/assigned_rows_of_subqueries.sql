@@ -98,3 +98,23 @@ create function cut(how int) returns text language plpgsql as $$ declare whole t
 select cut(1), cut(2);
 --> (cut text, cut text)
 --> (1,2) | refused
+-- The row of a child table becomes a row of its parent by the names of the fields.
+create table elder (a int, b int);
+create table heir (z int, b int, a int);
+alter table heir inherit elder;
+insert into heir values (3, 2, 1);
+--> 1 row
+create function as_elder() returns elder language sql as 'select heir from heir';
+create function as_elders() returns setof elder language sql as 'select heir from heir';
+create function as_field(out e elder, out n int) language sql as 'select heir, 1 from heir';
+create function as_null() returns elder language sql as 'select null::heir';
+select as_elder()::text, as_field()::text, as_null()::text, * from as_elders();
+--> (as_elder text, as_field text, as_null text, a int4, b int4)
+--> (1,2) | ("(1,2)",1) | NULL | 1 | 2
+-- One literal beside a column is an inet.
+select * from nets where n in ('10.1.0.1/16', n);
+--> (n cidr)
+--> 10.1.0.0/16
+select * from nets where n in ('10.1', '10.2', n);
+--> (n cidr)
+--> 10.1.0.0/16

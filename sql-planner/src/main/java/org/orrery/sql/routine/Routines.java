@@ -38,6 +38,7 @@ public final class Routines {
   private final SessionAccess session;
   private final Language plpgsql;
   private final ValueConversions conversions;
+  private final ValueConversions resultConversions;
   private final CallMeter meter;
   private final Map<Integer, Ready> ready =
       new LinkedHashMap<>(16, 0.75f, true) {
@@ -71,8 +72,14 @@ public final class Routines {
   public Routines(SessionAccess session, Language plpgsql) {
     this.plpgsql = plpgsql;
     this.session = session;
-    this.conversions = new ValueConversions(session);
+    this.conversions = new ValueConversions(session, false);
+    this.resultConversions = new ValueConversions(session, true);
     this.meter = new CallMeter(session);
+  }
+
+  /** Conversions of what SQL functions return. */
+  ValueConversions resultConversions() {
+    return resultConversions;
   }
 
   /** Conversions between types, as assignments make them. */

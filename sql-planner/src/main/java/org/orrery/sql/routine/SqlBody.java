@@ -105,7 +105,7 @@ final class SqlBody implements RoutineBody {
     if (result.type() == BuiltinTypes.VOID) {
       return null;
     }
-    ValueConversions conversions = Routines.of(session).conversions();
+    ValueConversions conversions = Routines.of(session).resultConversions();
     if (isWhole) {
       // A value that has the domain already is not checked again: it may be an outer join's NULL.
       SqlType type = result.type();
@@ -127,7 +127,8 @@ final class SqlBody implements RoutineBody {
           if (result.isShapeless() || (isWhole && result.isComposite())) {
             appendRecords(result, isWhole, columns, batch, rows);
           } else {
-            rows.append(Routines.of(session).conversions().fitted(batch, columns, result.shape()));
+            rows.append(
+                Routines.of(session).resultConversions().fitted(batch, columns, result.shape()));
           }
         });
   }
@@ -151,7 +152,7 @@ final class SqlBody implements RoutineBody {
             result.type() == BuiltinTypes.RECORD ? columns.getFirst().type() : result.type();
         row = Row.ofRecord((byte[]) record, type.base());
         RecordShapes.requireQuerySpecified(row.types(), result.types());
-        row = Routines.of(session).conversions().fitted(row, result.shape());
+        row = Routines.of(session).resultConversions().fitted(row, result.shape());
       }
       int _ = rows.appendRow(row.vectors(), 0);
     }

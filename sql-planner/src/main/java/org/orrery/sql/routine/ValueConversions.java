@@ -14,6 +14,7 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.RowTypes;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.operator.OperatorFactory;
@@ -21,6 +22,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.SessionAccess;
 
@@ -72,7 +74,11 @@ public final class ValueConversions {
   /** The catalog whose casts, domains and functions {@link #conversions} call. */
   private @Nullable Catalog catalog;
 
-  ValueConversions(SessionAccess session) {
+  /** Whether the row of a table becomes its ancestor's by the names of fields, not their places. */
+  private final boolean followsInheritance;
+
+  ValueConversions(SessionAccess session, boolean followsInheritance) {
+    this.followsInheritance = followsInheritance;
     this.session = session;
   }
 
@@ -97,7 +103,8 @@ public final class ValueConversions {
     if (source.isRow()
         && target.isRow()
         && source.base() != target.base()
-        && session.catalog().functions().cast(source, target) == null) {
+        && session.catalog().functions().cast(source, target) == null
+        && !(followsInheritance && inherits(source.base(), target.base()))) {
       Object row =
           value == null || target == BuiltinTypes.RECORD
               ? value
@@ -110,6 +117,14 @@ public final class ValueConversions {
     return conversion.callsRoutines
         ? evaluate(conversion, row, null, 1).get(0)
         : evaluator(conversion).evaluate(row, null, 1).get(0);
+  }
+
+  /** Whether a type is of a table's rows and the other of an ancestor's. */
+  private boolean inherits(SqlType source, SqlType target) {
+    Catalog now = session.catalog();
+    return RowTypes.relation(now, source) instanceof TableEntry child
+        && RowTypes.relation(now, target) instanceof TableEntry parent
+        && TableTree.ancestors(now, child).stream().anyMatch(each -> each.oid() == parent.oid());
   }
 
   /** A row as a value of a composite type, which must have a place for each of its fields. */

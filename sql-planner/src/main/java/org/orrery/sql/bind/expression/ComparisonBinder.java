@@ -310,6 +310,10 @@ final class ComparisonBinder {
     if (type == null || type == BuiltinTypes.RECORD || HashKeys.isGeometric(type)) {
       return null;
     }
+    if (type == BuiltinTypes.CIDR && !written.stream().allMatch(ComparisonBinder::readsNoRow)) {
+      // A single literal beside columns is an inet.
+      return null;
+    }
     if (type == BuiltinTypes.FLOAT4 && !operand.isUnknown() && operand.type() != type) {
       // The operand meets reals as a double precision, which keeps more of its digits.
       return null;
