@@ -147,6 +147,7 @@ final class CopyCsvReader extends CopyReader {
         buffer.drain();
         return at;
       }
+      int next = isLineEnd ? afterLineEnd(data, at, limit) : at;
       if (names != null) {
         byte[] name = scratch.toByteArray();
         boolean isNull = !wasQuoted && Arrays.equals(name, options.nullText());
@@ -161,7 +162,7 @@ final class CopyCsvReader extends CopyReader {
           throw badFormat("missing data for column \"" + columns.get(column).name() + "\"")
               .withContext(contextOfLine(start, at));
         }
-        return afterLineEnd(data, at, limit);
+        return next;
       }
       at++;
     }
@@ -206,11 +207,23 @@ final class CopyCsvReader extends CopyReader {
     return at;
   }
 
-  private static int afterLineEnd(byte[] data, int at, int limit) {
+  /**
+   * The place after the line end at {@code at}. A carriage return alone ends all lines or none: a
+   * stray one would cut a row in two.
+   */
+  private int afterLineEnd(byte[] data, int at, int limit) {
     if (at >= limit) {
       return at;
     }
     boolean isPair = data[at] == '\r' && at + 1 < limit && data[at + 1] == '\n';
+    LineEnd found = data[at] == '\r' && !isPair ? LineEnd.RETURN : LineEnd.NEWLINE;
+    if (lineEnd != found && lineEnd != LineEnd.UNKNOWN) {
+      String name = found == LineEnd.RETURN ? "carriage return" : "newline";
+      throw badFormat("unquoted " + name + " found in data")
+          .withHint("Use quoted CSV field to represent " + name + ".")
+          .withContext(contextOf(line + linesInside));
+    }
+    lineEnd = found;
     return at + (isPair ? 2 : 1);
   }
 

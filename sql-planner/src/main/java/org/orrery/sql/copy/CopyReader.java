@@ -15,6 +15,16 @@ public abstract class CopyReader {
   /** A batch ends early when its rows take more. */
   private static final int BATCH_BYTES_MAX = 8 << 20;
 
+  /** How lines end, as the first one shows. */
+  enum LineEnd {
+    UNKNOWN,
+    NEWLINE,
+    RETURN,
+    RETURN_NEWLINE
+  }
+
+  private static final List<LineEnd> LINE_ENDS = List.of(LineEnd.values());
+
   final String tableName;
   final List<CopyColumn> columns;
   final CopyBuffer buffer;
@@ -26,6 +36,7 @@ public abstract class CopyReader {
   long line;
 
   boolean isHeaderRead;
+  LineEnd lineEnd = LineEnd.UNKNOWN;
 
   private final long[] rowLines = new long[Batch.ROWS_MAX];
   private final int[] rowStarts = new int[Batch.ROWS_MAX];
@@ -73,12 +84,14 @@ public abstract class CopyReader {
   }
 
   /** How lines end, as a number from 0 to 3, in formats whose lines must all end alike. */
-  int lineEnd() {
-    return 0;
+  final int lineEnd() {
+    return LINE_ENDS.indexOf(lineEnd);
   }
 
   /** Goes on after lines that ended as another reader's {@link #lineEnd()} says. */
-  void lineEnd(int number) {}
+  final void lineEnd(int number) {
+    lineEnd = LINE_ENDS.get(number);
+  }
 
   /** The batch begins at the current place. */
   abstract void startBatch();

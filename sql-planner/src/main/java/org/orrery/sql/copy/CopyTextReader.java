@@ -18,16 +18,6 @@ final class CopyTextReader extends CopyReader {
 
   private static final int INCOMPLETE = -1;
 
-  /** How lines end, as the first one shows. */
-  enum LineEnd {
-    UNKNOWN,
-    NEWLINE,
-    RETURN,
-    RETURN_NEWLINE
-  }
-
-  private static final List<LineEnd> LINE_ENDS = List.of(LineEnd.values());
-
   private final byte delimiter;
   private final byte[] nullText;
   private final CopyOptions.Header header;
@@ -37,7 +27,6 @@ final class CopyTextReader extends CopyReader {
   /** The columns, for {@link CopyColumn#readPlain}; none when the options forbid that. */
   private final CopyColumn[] plain;
 
-  private LineEnd lineEnd = LineEnd.UNKNOWN;
   private int position;
   private boolean isDone;
 
@@ -52,16 +41,6 @@ final class CopyTextReader extends CopyReader {
     this.header = options.header();
     this.width = columns.size();
     this.plain = hasPlainNumbers(options) ? columns.toArray(CopyColumn[]::new) : new CopyColumn[0];
-  }
-
-  @Override
-  int lineEnd() {
-    return LINE_ENDS.indexOf(lineEnd);
-  }
-
-  @Override
-  void lineEnd(int number) {
-    lineEnd = LINE_ENDS.get(number);
   }
 
   @Override
@@ -257,9 +236,13 @@ final class CopyTextReader extends CopyReader {
     int at = start;
     while (at < end) {
       int c = data[at++];
-      if (c != '\\' || at == end) {
+      if (c != '\\') {
         scratch.writeByte(c);
         continue;
+      }
+      if (at == end) {
+        // A backslash at the end of the data stands for nothing.
+        return;
       }
       c = data[at++];
       switch (c) {

@@ -53,6 +53,11 @@ class CopyTest {
         "COPY t (a, b) FROM STDIN (FORMAT csv, HEADER MATCH)~a,z\\n~ERROR 22P04 column name"
             + " mismatch in header line field 2: got \"z\", expected \"b\" [CONTEXT: COPY t, line"
             + " 1: \"a,z\"]",
+        "COPY t (b) FROM STDIN (FORMAT csv)~x\\ny\\rz\\n~ERROR 22P04 unquoted carriage return"
+            + " found in data [HINT: Use quoted CSV field to represent carriage return.] [CONTEXT:"
+            + " COPY t, line 2]",
+        "COPY t (b) FROM STDIN (FORMAT csv)~x\\ry\\nz\\n~ERROR 22P04 unquoted newline found in"
+            + " data [HINT: Use quoted CSV field to represent newline.] [CONTEXT: COPY t, line 2]",
         "COPY t FROM STDIN (FORMAT binary)~nonsense data~ERROR 22P04 COPY file signature not"
             + " recognized",
         "COPY t (a, nope) FROM STDIN~~ERROR 42703 column \"nope\" of relation \"t\" does not exist",
@@ -113,6 +118,19 @@ class CopyTest {
   void columnsLeftOutGetTheirDefaults() {
     assertThat(client.copyIn("COPY t (b, a) FROM STDIN", "x\t7\n")).isEqualTo("COPY 1");
     assertThat(client.run("SELECT * FROM t")).isEqualTo("7|x|1.5 / SELECT 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"x\ry\r\"z\"\r", "x\ny\r\nz\n"})
+  void csvLinesEndWithReturnsOrWithNewlines(String input) {
+    assertThat(client.copyIn("COPY t (b) FROM STDIN (FORMAT csv)", input)).isEqualTo("COPY 3");
+    assertThat(client.run("SELECT b FROM t")).isEqualTo("x / y / z / SELECT 3");
+  }
+
+  @Test
+  void aBackslashAtTheEndOfTextIsDropped() {
+    assertThat(client.copyIn("COPY t (b) FROM STDIN", "x\\\\\ny\\")).isEqualTo("COPY 2");
+    assertThat(client.run("SELECT b FROM t")).isEqualTo("x\\ / y / SELECT 2");
   }
 
   @Test
