@@ -67,6 +67,23 @@ class NotificationsIT {
   }
 
   @Test
+  void listenersShareTheRoomOfANotification() throws SQLException {
+    try (Connection first = connect();
+        Connection second = connect();
+        Connection sender = connect()) {
+      execute(first, "LISTEN bulk");
+      execute(second, "LISTEN bulk");
+      for (int round = 0; round < 2; round++) {
+        execute(
+            sender,
+            "SELECT pg_notify('bulk', repeat('x', 7000) || g) FROM generate_series(1, 1500) g");
+        assertThat(heard(first, 1500)).hasSize(1500);
+        assertThat(heard(second, 1500)).hasSize(1500);
+      }
+    }
+  }
+
+  @Test
   void anIdleSessionHearsOthersOnceTheyCommitAndInTheirOrder() throws SQLException {
     try (Connection listener = connect();
         Connection first = connect();

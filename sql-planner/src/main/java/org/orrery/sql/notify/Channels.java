@@ -2,6 +2,7 @@ package org.orrery.sql.notify;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -23,9 +24,22 @@ public final class Channels {
   /** Bytes of notifications that wait for their listeners, of all together. */
   public static final long WAITING_BYTES_MAX = 16L << 20;
 
+  /** What a notification takes in each listener's queue; they share the rest. */
+  private static final int PLACE_BYTES = 8;
+
+  /** A notification, and how many listeners have not taken it. */
+  private static final class Waiting {
+    private final Notification notification;
+    private int listeners;
+
+    Waiting(Notification notification) {
+      this.notification = notification;
+    }
+  }
+
   private static final class Listener {
     private final Set<String> channels = new LinkedHashSet<>();
-    private final Deque<Notification> waiting = new ArrayDeque<>();
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
   }
 
   /** Held while a transaction that notifies commits, so that listeners hear in commit order. */
@@ -59,10 +73,12 @@ public final class Channels {
     lock.lock();
     try {
       long bytes = waitingBytes;
-      for (Listener listener : listeners.values()) {
-        for (Notification each : sent) {
-          bytes += listener.channels.contains(each.channel()) ? each.bytes() : 0;
+      for (Notification each : sent) {
+        long places = 0;
+        for (Listener listener : listeners.values()) {
+          places += listener.channels.contains(each.channel()) ? PLACE_BYTES : 0;
         }
+        bytes += places == 0 ? 0 : each.bytes() + places;
       }
       if (bytes > WAITING_BYTES_MAX) {
         throw full();
@@ -80,13 +96,14 @@ public final class Channels {
   private void deliver(Collection<Notification> sent) {
     lock.lock();
     try {
+      List<Waiting> all = sent.stream().map(Waiting::new).toList();
       for (Map.Entry<SessionChannels, Listener> entry : listeners.entrySet()) {
         Listener listener = entry.getValue();
         boolean hasNews = false;
-        for (Notification each : sent) {
-          if (listener.channels.contains(each.channel())) {
+        for (Waiting each : all) {
+          if (listener.channels.contains(each.notification.channel())) {
             listener.waiting.add(each);
-            waitingBytes += each.bytes();
+            waitingBytes += PLACE_BYTES + (each.listeners++ == 0 ? each.notification.bytes() : 0);
             hasNews = true;
           }
         }
@@ -117,10 +134,10 @@ public final class Channels {
       if (listener == null) {
         return;
       }
-      for (Iterator<Notification> all = listener.waiting.iterator(); all.hasNext(); ) {
-        Notification each = all.next();
-        if (channel == null || each.channel().equals(channel)) {
-          waitingBytes -= each.bytes();
+      for (Iterator<Waiting> all = listener.waiting.iterator(); all.hasNext(); ) {
+        Waiting each = all.next();
+        if (channel == null || each.notification.channel().equals(channel)) {
+          release(each);
           all.remove();
         }
       }
@@ -154,15 +171,21 @@ public final class Channels {
       if (listener == null) {
         return List.of();
       }
-      List<Notification> taken = List.copyOf(listener.waiting);
-      listener.waiting.clear();
-      for (Notification each : taken) {
-        waitingBytes -= each.bytes();
+      var taken = new ArrayList<Notification>(listener.waiting.size());
+      for (Waiting each : listener.waiting) {
+        taken.add(each.notification);
+        release(each);
       }
+      listener.waiting.clear();
       return taken;
     } finally {
       lock.unlock();
     }
+  }
+
+  @GuardedBy("lock")
+  private void release(Waiting each) {
+    waitingBytes -= PLACE_BYTES + (--each.listeners == 0 ? each.notification.bytes() : 0);
   }
 
   /** Which part of the room for waiting notifications is taken, from 0 to 1. */
