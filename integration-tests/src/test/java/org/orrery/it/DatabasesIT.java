@@ -1,10 +1,12 @@
 package org.orrery.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +84,22 @@ class DatabasesIT extends SideBySide {
           "DROP DATABASE it_used WITH (FORCE)",
           "SELECT count(*) FROM pg_database WHERE datname = 'it_used'");
     }
+  }
+
+  @Test
+  void anOwnerDoesNotForceASuperuserOut() throws SQLException {
+    same("create role forcing", "create database forced owner forcing");
+    try (Connection ours = connect("forced")) {
+      try (Connection owner = connect("postgres");
+          Statement statement = owner.createStatement()) {
+        statement.execute("set role forcing");
+        assertThatThrownBy(() -> statement.execute("drop database forced with (force)"))
+            .isInstanceOfSatisfying(
+                SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("42501"));
+      }
+      assertThat(ours.isValid(0)).isTrue();
+    }
+    same("drop database forced with (force)", "drop role forcing");
   }
 
   @Test

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -137,8 +136,7 @@ final class StatementFunctions {
       StatementStatistics.Key key,
       StatementCounters statement,
       boolean isWithText) {
-    RoleEntry user = asking.catalog().role(key.userOid());
-    boolean isSeen = asking.maySee(user == null ? "" : user.name());
+    boolean isSeen = asking.maySee(key.userOid());
     StatementCounters.Counts counts = statement.counts();
     var row = new ArrayList<@Nullable Object>();
     row.add(key.userOid());

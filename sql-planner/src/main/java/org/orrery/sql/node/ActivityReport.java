@@ -76,7 +76,6 @@ final class ActivityReport {
         client.processId(),
         database.oid(),
         role.oid(),
-        role.name(),
         moment.applicationName,
         client.peer(),
         client.own(),

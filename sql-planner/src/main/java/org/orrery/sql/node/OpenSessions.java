@@ -19,9 +19,6 @@ import org.orrery.sql.pgcatalog.SessionDirectory;
 /** The sessions that clients have open, by process id. */
 public final class OpenSessions implements SessionDirectory {
 
-  /** Clients' sessions have lesser process ids. */
-  private static final int JOB_ID_FIRST = (1 << 22) - 1_024;
-
   private static final int JOB_IDS = 1_023;
 
   private final Map<Integer, SqlSession> byProcess = new ConcurrentHashMap<>();
@@ -31,7 +28,7 @@ public final class OpenSessions implements SessionDirectory {
   public int processIdOfJob() {
     int id;
     do {
-      id = JOB_ID_FIRST + Math.floorMod(jobCount.getAndIncrement(), JOB_IDS);
+      id = SessionActivity.JOB_ID_FIRST + Math.floorMod(jobCount.getAndIncrement(), JOB_IDS);
     } while (byProcess.containsKey(id));
     return id;
   }
@@ -72,7 +69,7 @@ public final class OpenSessions implements SessionDirectory {
 
   /** How many clients there are. */
   long clientCount() {
-    return byProcess.keySet().stream().filter(id -> id < JOB_ID_FIRST).count();
+    return byProcess.keySet().stream().filter(id -> id < SessionActivity.JOB_ID_FIRST).count();
   }
 
   void remove(SqlSession session) {

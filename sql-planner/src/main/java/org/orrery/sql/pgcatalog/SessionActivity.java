@@ -23,7 +23,6 @@ public record SessionActivity(
     int processId,
     int databaseOid,
     int userOid,
-    String userName,
     String applicationName,
     @Nullable InetSocketAddress peer,
     @Nullable InetSocketAddress own,
@@ -35,9 +34,12 @@ public record SessionActivity(
     State state,
     String query) {
 
+  /** Clients' sessions have lesser process ids than jobs. */
+  public static final int JOB_ID_FIRST = (1 << 22) - 1_024;
+
   /** The activity of a session hidden from {@code pg_stat_activity}. */
   public static final SessionActivity NONE =
-      new SessionActivity(0, 0, 0, "", "", null, null, null, 0, 0, 0, 0, State.ACTIVE, "");
+      new SessionActivity(0, 0, 0, "", null, null, null, 0, 0, 0, 0, State.ACTIVE, "");
 
   /** PostgreSQL's states of a client's session. */
   public enum State {

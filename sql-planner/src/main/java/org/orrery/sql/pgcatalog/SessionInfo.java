@@ -86,10 +86,18 @@ public interface SessionInfo {
   }
 
   /** Whether the current user may see what a role's sessions do. */
-  default boolean maySee(String roleName) {
-    RoleEntry role = catalog().role(roleName);
+  default boolean maySee(int roleOid) {
     return permissions().hasPrivilegesOf(PredefinedRoles.READ_ALL_STATS)
-        || (role != null && permissions().hasPrivilegesOf(role.oid()));
+        || permissions().hasPrivilegesOf(roleOid);
+  }
+
+  /** Whether the current user may cancel and end a role's sessions. */
+  default boolean maySignal(int roleOid) {
+    RoleEntry role = catalog().role(roleOid);
+    return (role != null && role.isSuperuser())
+        ? permissions().role().isSuperuser()
+        : permissions().hasPrivilegesOf(roleOid)
+            || permissions().hasPrivilegesOf(PredefinedRoles.SIGNAL_BACKEND);
   }
 
   /** Name of the database. */

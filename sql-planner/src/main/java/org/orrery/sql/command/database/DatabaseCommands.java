@@ -1,6 +1,7 @@
 package org.orrery.sql.command.database;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
@@ -196,16 +197,26 @@ public final class DatabaseCommands {
   /** Counts the other sessions of a database. */
   private int others(DatabaseEntry database, boolean isEnded) {
     SessionDirectory sessions = session.planning().evaluation().session(SessionDirectory.class);
-    int count = 0;
-    for (SessionActivity other : sessions.activities()) {
-      if (other.databaseOid() == database.oid() && other.processId() != session.processId()) {
-        count++;
-        if (isEnded) {
-          sessions.terminate(other.processId());
-        }
-      }
+    List<SessionActivity> others =
+        sessions.activities().stream()
+            .filter(
+                each ->
+                    each.databaseOid() == database.oid() && each.processId() != session.processId())
+            .toList();
+    if (isEnded) {
+      others.forEach(this::requireMayEnd);
+      others.forEach(each -> sessions.terminate(each.processId()));
     }
-    return count;
+    return others.size();
+  }
+
+  /** The jobs of a database go with it, whoever owns them. */
+  private void requireMayEnd(SessionActivity other) {
+    if (other.processId() < SessionActivity.JOB_ID_FIRST && !session.maySignal(other.userOid())) {
+      throw Roles.denied(
+          "must be a member of the role whose process is being terminated or member of"
+              + " pg_signal_backend");
+    }
   }
 
   /** DROP DATABASE. */

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.time.Waiting;
@@ -15,7 +14,6 @@ import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.pgcatalog.SessionInfo;
-import org.orrery.sql.role.Permissions;
 
 /** Functions that stop another session's statement, or the session. */
 public final class SignalFunctions {
@@ -93,15 +91,11 @@ public final class SignalFunctions {
   private static void check(
       EvaluationContext context, SessionActivity session, String ofSuperuser, String ofOther) {
     SessionInfo asking = SessionInfo.of(context);
-    Permissions permissions = asking.permissions();
-    RoleEntry role = asking.catalog().role(session.userName());
-    boolean isSuperuser = role != null && role.isSuperuser();
-    boolean isOwn = role != null && permissions.hasPrivilegesOf(role.oid());
-    if (permissions.role().isSuperuser()
-        || (!isSuperuser
-            && (isOwn || permissions.hasPrivilegesOf(PredefinedRoles.SIGNAL_BACKEND)))) {
+    if (asking.maySignal(session.userOid())) {
       return;
     }
+    RoleEntry role = asking.catalog().role(session.userOid());
+    boolean isSuperuser = role != null && role.isSuperuser();
     throw OrreryException.of(
         SqlState.INSUFFICIENT_PRIVILEGE, "%s", isSuperuser ? ofSuperuser : ofOther);
   }

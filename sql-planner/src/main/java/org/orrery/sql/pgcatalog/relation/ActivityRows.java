@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.pgwire.spi.Encryption;
 import org.orrery.sql.catalog.DatabaseEntry;
+import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
@@ -38,7 +39,7 @@ final class ActivityRows {
       rows.row().set("pid", session.processId()).set("ssl", encryption != null);
       // sslinfo reads the session's own row, whatever role it has taken.
       boolean isOwn = session.processId() == asking.processId();
-      if (encryption != null && (isOwn || asking.maySee(session.userName()))) {
+      if (encryption != null && (isOwn || asking.maySee(session.userOid()))) {
         rows.set("version", encryption.version())
             .set("cipher", encryption.cipher())
             .set("bits", encryption.cipher().contains("_128_") ? 128 : 256);
@@ -54,15 +55,16 @@ final class ActivityRows {
             .collect(
                 Collectors.toMap(LockInfo::processId, Function.identity(), (first, _) -> first));
     for (SessionActivity session : context.session(SessionDirectory.class).activities()) {
+      RoleEntry user = asking.catalog().role(session.userOid());
       DatabaseEntry database = asking.catalog().database(session.databaseOid());
       rows.row()
           .set("datid", session.databaseOid())
           .set("datname", database == null ? null : database.name())
           .set("pid", session.processId())
           .set("usesysid", session.userOid())
-          .set("usename", session.userName())
+          .set("usename", user == null ? null : user.name())
           .set("application_name", session.applicationName());
-      if (asking.maySee(session.userName())) {
+      if (asking.maySee(session.userOid())) {
         details(session, waits.get(session.processId()), rows);
       } else {
         rows.set("query", HIDDEN);
