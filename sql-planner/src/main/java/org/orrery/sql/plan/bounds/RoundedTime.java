@@ -69,18 +69,23 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width, Expr.@Nullable Call
     };
   }
 
-  private static RoundedTime bucket(List<Expr> arguments, FunctionRegistry functions) {
+  private static @Nullable RoundedTime bucket(List<Expr> arguments, FunctionRegistry functions) {
     Expr time = arguments.get(1);
     if (time.type() == BuiltinTypes.UUID) {
       FunctionDef timeOf = functions.functions("uuid_timestamp").getFirst();
       time = new Expr.Call(timeOf, List.of(time), timeOf.returnType());
     }
+    if (arguments.size() > 2 && mayHaveMonths(arguments.getLast())) {
+      // A month back and forth moves the last days of a month to an earlier one. With days or hours
+      // in the offset too, a bucket may even be named by a later time than it holds.
+      return arguments.getLast() instanceof Expr.Constant(Interval offset, var _)
+              && offset.days() == 0
+              && offset.micros() == 0
+          ? new RoundedTime(time, null)
+          : null;
+    }
     if (!(arguments.getFirst() instanceof Expr.Constant(Object width, SqlType type))
         || !isPositive(width)) {
-      return new RoundedTime(time, null);
-    }
-    if (arguments.size() > 2 && mayHaveMonths(arguments.getLast())) {
-      // A month back and forth moves the last days of a month to an earlier one.
       return new RoundedTime(time, null);
     }
     boolean isLocal = arguments.size() > 2 && arguments.get(2).type() == BuiltinTypes.TEXT;
