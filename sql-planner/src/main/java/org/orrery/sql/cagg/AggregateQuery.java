@@ -526,7 +526,7 @@ final class AggregateQuery {
    * The query over rows of some times.
    *
    * @param bucketName name for the bucket as one more target; null for none
-   * @param conditions on the time column, such as {@code >= $1}
+   * @param conditions on the buckets, such as {@code >= $1}
    */
   SelectStatement over(@Nullable String bucketName, List<Condition> conditions) {
     var operands = new ArrayList<Expression>();
@@ -540,7 +540,11 @@ final class AggregateQuery {
     }
     for (Condition condition : conditions) {
       var builtIn = new OperatorName(List.of("pg_catalog"), condition.operator());
-      operands.add(new Expression.OperatorCall(builtIn, time, condition.value(), position));
+      operands.add(new Expression.OperatorCall(builtIn, time, condition.time(), position));
+      if (buckets().stray() != 0) {
+        operands.add(
+            new Expression.OperatorCall(builtIn, bucketCall, condition.bucket(), position));
+      }
     }
     Expression where =
         operands.isEmpty()
@@ -553,6 +557,6 @@ final class AggregateQuery {
     return select(with(body, sources.qualified(false), where), targets);
   }
 
-  /** A comparison of the time column with a value. */
-  record Condition(String operator, Expression value) {}
+  /** A limit of buckets and that of their times, which differ by {@link Buckets#stray()}. */
+  record Condition(String operator, Expression bucket, Expression time) {}
 }

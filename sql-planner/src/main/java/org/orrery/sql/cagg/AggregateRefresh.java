@@ -168,7 +168,8 @@ public final class AggregateRefresh {
   private Window aligned(ContinuousAggregate aggregate, Window asked) {
     Buckets buckets = aggregate.query().buckets();
     Window within = asked.within(aggregate.time());
-    var window = new Window(buckets.ceiling(within.start()), buckets.start(within.end()));
+    long end = Math.min(within.end(), buckets.start(within.end()));
+    var window = new Window(buckets.ceiling(within.start()), end);
     if (window.isEmpty()) {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "refresh window too small")
           .withDetail("The refresh window must cover at least one bucket of data.")
@@ -191,7 +192,7 @@ public final class AggregateRefresh {
     if (last != null) {
       wanted =
           statements.value(last, newest) instanceof Long lastTime
-              ? buckets.end(buckets.start(lastTime))
+              ? buckets.around(new Window(lastTime, buckets.end(buckets.start(lastTime)))).end()
               : InternalTime.MIN;
       if (!aggregate.entry().isMaterializedOnly()) {
         // Aggregates above may have stored rows that this one showed live, and that are gone.
@@ -203,13 +204,15 @@ public final class AggregateRefresh {
     }
     int id = ContinuousAggregate.idOf(source);
     long before = StateTable.thresholds(session).value(id, newest);
-    long threshold = Math.max(before, InternalTime.of(time, wanted));
+    long needed = buckets.around(new Window(InternalTime.MIN, wanted)).end();
+    long threshold = Math.max(before, InternalTime.of(time, needed));
     InvalidationLog.advance(session, source, id, threshold);
-    return new Window(
-        InternalTime.MIN,
-        threshold <= AggregateSql.first(time)
-            ? InternalTime.MIN
-            : buckets.start(InternalTime.physical(time, threshold)));
+    if (threshold <= AggregateSql.first(time)) {
+      return new Window(InternalTime.MIN, InternalTime.MIN);
+    }
+    Window unlogged =
+        buckets.around(new Window(InternalTime.physical(time, threshold), InternalTime.MAX));
+    return new Window(InternalTime.MIN, buckets.floor(unlogged.start()));
   }
 
   /**
@@ -279,7 +282,7 @@ public final class AggregateRefresh {
       if (!inside.isEmpty()) {
         ranges.add(
             new Window(
-                Math.max(window.start(), buckets.start(inside.start())),
+                Math.max(window.start(), buckets.floor(inside.start())),
                 Math.min(window.end(), buckets.ceiling(inside.end()))));
       }
     }
@@ -317,9 +320,11 @@ public final class AggregateRefresh {
   }
 
   private void computeAsOwner(ContinuousAggregate aggregate, Window range) {
-    Window computed = aggregate.query().buckets().computable(range);
+    Buckets buckets = aggregate.query().buckets();
+    Window computed = buckets.computable(range);
+    Window times = buckets.around(computed);
     RefreshPlans.Plans both = plans.of(aggregate, computed);
-    List<Object> limits = List.of(computed.start(), computed.end());
+    List<Object> limits = List.of(computed.start(), computed.end(), times.start(), times.end());
     Snapshot snapshot = session.snapshot();
     statements.run(both.delete(), new ArrayList<>(limits), snapshot);
     statements.run(both.insert(), new ArrayList<>(limits), snapshot);

@@ -40,9 +40,13 @@ final class AggregateSql {
     return SqlNames.qualified(catalog, table.schemaOid(), table.name());
   }
 
-  /** The watermark as a value of the time column. */
-  private static String watermark(int id, SqlType time) {
+  /** The watermark, less some µs, as a value of the time column. */
+  private static String watermark(int id, SqlType time, long less) {
     String mark = FUNCTIONS + "cagg_watermark(" + id + ")";
+    if (less != 0) {
+      mark = "GREATEST(" + mark + ", '" + (first(time) + less) + "'::bigint)";
+      mark += " OPERATOR(pg_catalog.-) " + less;
+    }
     if (time == BuiltinTypes.TIMESTAMPTZ) {
       return "COALESCE("
           + FUNCTIONS
@@ -114,10 +118,10 @@ final class AggregateSql {
       return kept.strip();
     }
     SqlType time = query.timeColumn().type();
-    String mark = watermark(id, time);
-    Expression value = expression(mark);
-    String live =
-        Deparser.query(query.over(null, List.of(new AggregateQuery.Condition(">=", value))));
+    String mark = watermark(id, time, 0);
+    Expression earliest = expression(watermark(id, time, query.buckets().stray()));
+    var unstored = new AggregateQuery.Condition(">=", expression(mark), earliest);
+    String live = Deparser.query(query.over(null, List.of(unstored)));
     return kept.strip()
         + "\n  WHERE "
         + name
@@ -182,10 +186,10 @@ final class AggregateSql {
       AggregateQuery query, TableEntry table, @Nullable String hidden, Window range) {
     var conditions = new ArrayList<AggregateQuery.Condition>();
     if (range.hasStart()) {
-      conditions.add(new AggregateQuery.Condition(">=", expression("$1")));
+      conditions.add(new AggregateQuery.Condition(">=", expression("$1"), expression("$3")));
     }
     if (range.hasEnd()) {
-      conditions.add(new AggregateQuery.Condition("<", expression("$2")));
+      conditions.add(new AggregateQuery.Condition("<", expression("$2"), expression("$4")));
     }
     String columns =
         kept(table, hidden).stream()

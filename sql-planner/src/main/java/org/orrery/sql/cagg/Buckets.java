@@ -39,6 +39,9 @@ final class Buckets {
   /** How many buckets are compared with others, when these are not all of one width. */
   private static final int SAMPLES = 24;
 
+  /** More than the lengths of months and a change of clocks put between a time and its bucket. */
+  private static final int STRAY_DAYS = 8;
+
   private static final String TIMEZONE = "timezone";
 
   /** Where {@code time_bucket} has the time; optional arguments come behind it. */
@@ -206,14 +209,44 @@ final class Buckets {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid interval specified")
           .withHint("Use either months or days and hours, but not months, days and hours together");
     }
-    if (time == BuiltinTypes.DATE
-        && constant("offset") instanceof Expr.Constant(Interval offset, var _)
-        && offset.micros() % Timestamps.DAY != 0) {
-      // Such a bucket is named by the day before its first, which lies in another bucket.
-      throw OrreryException.notSupported("offset of date buckets must not have sub-day precision");
-    }
     BucketFunction _ = function();
     var _ = start(0);
+  }
+
+  /**
+   * How far a time may lie from the value that names its bucket, in whole days as µs; 0 where each
+   * bucket is the range from its name to the next. It is not if an offset shifts dates by a part of
+   * a day, or is in months, whose last days fall together. Windows, the aggregate's log and its
+   * watermark are then ranges of names, and only the threshold is a time of the source.
+   */
+  static long stray(SqlType time, Interval width, Interval offset) {
+    boolean isInMonths = width.months() != 0 && offset.days() == 0 && offset.micros() == 0;
+    if ((offset.months() == 0 || isInMonths)
+        && (time != BuiltinTypes.DATE || offset.micros() % Timestamps.DAY == 0)) {
+      return 0;
+    }
+    // Months may be longer than they count.
+    long days = width.clampedMicros() / Timestamps.DAY + width.months() + STRAY_DAYS;
+    return Math.min(days, InternalTime.MAX / 4 / Timestamps.DAY) * Timestamps.DAY;
+  }
+
+  /** {@link #stray(SqlType, Interval, Interval)} of these buckets. */
+  long stray() {
+    return constant("offset") instanceof Expr.Constant(Interval offset, var _)
+        ? stray(time, width, offset)
+        : 0;
+  }
+
+  /** The times that the buckets of a window may hold, or the buckets that its times may be in. */
+  Window around(Window window) {
+    Range wide =
+        new Range(window.start(), window.end()).widened(InternalTime.physical(time, stray()));
+    return new Window(wide.low(), wide.high());
+  }
+
+  /** The last limit of a window that is not after a value. Between names, any value is one. */
+  long floor(long value) {
+    return stray() == 0 ? start(value) : value;
   }
 
   /** Start of the bucket that a time is in; infinities stay, and what comes after the least. */
@@ -274,9 +307,9 @@ final class Buckets {
     throw Invariant.broken("a bucket that starts nowhere");
   }
 
-  /** Start of the first bucket that does not start before a time; infinities stay. */
+  /** The first limit of a window that is not before a value; infinities stay. */
   long ceiling(long value) {
-    long start = start(value);
+    long start = floor(value);
     if (start == InternalTime.MIN && value > InternalTime.MIN + 1) {
       return start(earlyTime());
     }

@@ -143,14 +143,22 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
 
   /** Ranges as whole buckets where these are plain, so that changes of neighbours are one row. */
   private static List<Range> widened(List<Range> ranges, BucketFunction buckets, SqlType time) {
+    if (buckets.offset() != null && !time.isInteger()) {
+      long stray = Buckets.stray(time, interval(buckets.width()), interval(buckets.offset()));
+      return ranges.stream().map(each -> each.widened(stray)).toList();
+    }
     if (!buckets.isFixed() || buckets.origin() != null || buckets.offset() != null) {
       return ranges;
     }
     if (time.isInteger()) {
       return widened(ranges, Long.parseLong(buckets.width()), 0);
     }
-    Interval width = JobConfig.interval(buckets.width().getBytes(StandardCharsets.UTF_8));
+    Interval width = interval(buckets.width());
     return widened(ranges, TimeBucket.Width.of(width).micros(), TimeBucket.DEFAULT_ORIGIN);
+  }
+
+  private static Interval interval(String text) {
+    return JobConfig.interval(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static List<Range> widened(List<Range> ranges, long width, long origin) {

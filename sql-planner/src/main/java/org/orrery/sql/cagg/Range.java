@@ -33,6 +33,13 @@ record Range(long low, long high) {
     return merged;
   }
 
+  /** The range with more on both sides; infinities stay. */
+  Range widened(long by) {
+    return new Range(
+        low == InternalTime.MAX ? low : Math.max(low, InternalTime.MIN + by) - by,
+        high == InternalTime.MIN ? high : Math.min(high, InternalTime.MAX - by) + by);
+  }
+
   /** The whole buckets that the range touches, where buckets are aligned to {@code origin}. */
   Range inBuckets(long width, long origin) {
     long phase = Math.floorMod(origin, width);

@@ -19,7 +19,7 @@ import org.orrery.sql.session.SessionAccess;
  */
 final class RefreshPlans {
 
-  /** The parameters of both statements are the start and the end of a range. */
+  /** The parameters of both statements are the limits of a range of buckets, then of its times. */
   record Plans(PlannedStatement delete, PlannedStatement insert) {}
 
   private record Kept(PlannedStatement plan, CatalogValue catalog) {}
@@ -71,7 +71,7 @@ final class RefreshPlans {
     SqlType time = aggregate.time();
     String sql =
         AggregateSql.delete(session.catalog(), aggregate.table(), aggregate.bucket().name(), sides);
-    return new InternalStatements(session).plan(sql, time, time);
+    return new InternalStatements(session).plan(sql, time, time, time, time);
   }
 
   private PlannedStatement insert(ContinuousAggregate aggregate, Window sides) {
@@ -81,7 +81,7 @@ final class RefreshPlans {
             aggregate.qualifiedQuery(session), aggregate.table(), aggregate.hiddenBucket(), sides);
     return session.planStored(
         (PreparableStatement) PgParser.parseStored(sql).getFirst().statement(),
-        List.of(time, time),
+        List.of(time, time, time, time),
         aggregate.reader());
   }
 }
