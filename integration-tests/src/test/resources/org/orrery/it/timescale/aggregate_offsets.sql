@@ -92,3 +92,14 @@ DELETE FROM for_months WHERE at >= '2022-03-30';
 SELECT count(*) FROM for_months WHERE time_bucket('1 month', at, interval '1 month -1 day') >= '2022-03-31';
 --> (count int8)
 --> 4
+
+-- A date of -infinity that comes late gets its bucket, with or without an offset.
+CREATE MATERIALIZED VIEW plain WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', at) AS bucket, sum(value) FROM for_noon GROUP BY 1 WITH NO DATA;
+CALL refresh_continuous_aggregate('plain', NULL, NULL);
+INSERT INTO for_noon VALUES ('-infinity', 7);
+--> 1 rows
+CALL refresh_continuous_aggregate('plain', NULL, NULL);
+CALL refresh_continuous_aggregate('noon', NULL, NULL);
+SELECT plain.sum, noon.sum FROM plain JOIN noon USING (bucket) WHERE bucket = '-infinity';
+--> (sum int8, sum int8)
+--> 7 | 7

@@ -291,9 +291,12 @@ public final class AggregateRefresh {
 
   /** A logged range in the unit of the time column. */
   private static Window window(SqlType time, Range logged) {
-    return new Window(
-        InternalTime.physical(time, logged.low()),
-        after(InternalTime.physical(time, logged.high())));
+    // A date's -infinity is not the least number.
+    long last =
+        logged.high() == InternalTime.MIN
+            ? InternalTime.value(time, logged.high())
+            : InternalTime.physical(time, logged.high());
+    return new Window(InternalTime.physical(time, logged.low()), after(last));
   }
 
   /** The times of the source's chunks, from its first row to its last. */

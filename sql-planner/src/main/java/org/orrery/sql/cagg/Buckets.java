@@ -246,7 +246,7 @@ final class Buckets {
 
   /** The last limit of a window that is not after a value. Between names, any value is one. */
   long floor(long value) {
-    return stray() == 0 ? start(value) : value;
+    return stray() == 0 || value < earlyTime() ? start(value) : value;
   }
 
   /** Start of the bucket that a time is in; infinities stay, and what comes after the least. */
