@@ -57,15 +57,15 @@ final class DirectoryBuilder {
     return blockCount;
   }
 
-  /** Ends a block and returns the blocks of the current row group. */
-  int endBlock(int rows) {
+  /** Ends a block and returns whether the row group must end with it. */
+  boolean endBlock(int rows) {
     page.blockRows.setLong(entry, rows);
     entry++;
     blockCount++;
     if (entry == capacity && capacity < SegmentFormat.PAGE_BLOCKS_MAX) {
       grow();
     }
-    return entry - groupStart;
+    return entry % SegmentFormat.ROW_GROUP_BLOCKS_MAX == 0;
   }
 
   /** Adds the file offset of a column's row group to the blocks in it. */

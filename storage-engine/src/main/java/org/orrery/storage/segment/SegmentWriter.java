@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.data.BytesVector;
@@ -22,12 +23,14 @@ import org.orrery.storage.codec.EncodeBuffer;
 /**
  * Writes a segment file from rows in the order of its sort key. Rows come as vectors, one a column
  * in the order of the columns given; whole blocks are encoded where they lie, without a copy. One
- * row group of encoded blocks (a few MiB) is held in memory.
+ * row group of encoded blocks is held in memory; it ends early when its blocks are large.
  *
  * <p>{@link #finish} makes the file durable under its name; renaming it and syncing the directory
  * is the caller's. Closing before that removes the file. Not thread-safe.
  */
 public final class SegmentWriter implements AutoCloseable {
+
+  private static final long GROUP_BYTES_MAX = Math.min(64L << 20, HeapGuard.divisibleBytes() / 48);
 
   private final FileStore files;
   private final Path path;
@@ -36,7 +39,10 @@ public final class SegmentWriter implements AutoCloseable {
   private final StoredFile file;
   private final ColumnEncoder encoder = new ColumnEncoder();
   private final EncodeBuffer[] groupBuffers;
-  private final Vector[] pending;
+
+  /** No vectors until a row has to wait for its block to be full. */
+  private Vector[] pending = {};
+
   private final DirectoryBuilder directory;
   private final SegmentVersions versions = new SegmentVersions();
   private int pendingRows;
@@ -55,10 +61,8 @@ public final class SegmentWriter implements AutoCloseable {
     this.columns = List.copyOf(columns);
     directory = new DirectoryBuilder(this.columns);
     groupBuffers = new EncodeBuffer[columns.size()];
-    pending = new Vector[columns.size()];
     for (int c = 0; c < columns.size(); c++) {
       groupBuffers[c] = new EncodeBuffer(1 << 12);
-      pending[c] = Vector.allocate(columns.get(c).kind(), BlockLimits.BLOCK_ROWS_MAX);
     }
     try {
       file = files.open(path, FileStore.Mode.CREATE);
@@ -81,6 +85,12 @@ public final class SegmentWriter implements AutoCloseable {
         writeBlock(vectors, at, BlockLimits.BLOCK_ROWS_MAX);
         at += BlockLimits.BLOCK_ROWS_MAX;
         continue;
+      }
+      if (pending.length == 0) {
+        pending =
+            columns.stream()
+                .map(each -> Vector.allocate(each.kind(), BlockLimits.BLOCK_ROWS_MAX))
+                .toArray(Vector[]::new);
       }
       int count = Math.min(end - at, BlockLimits.BLOCK_ROWS_MAX - pendingRows);
       for (int c = 0; c < pending.length; c++) {
@@ -154,6 +164,7 @@ public final class SegmentWriter implements AutoCloseable {
   private void writeBlock(Vector[] vectors, int from, int count) {
     Invariant.check(!isFinished && !isClosed, "append to a finished segment");
     Invariant.check(count <= BlockLimits.BLOCK_ROWS_MAX, "too many rows in a block");
+    long groupBytes = 0;
     for (int c = 0; c < groupBuffers.length; c++) {
       Invariant.check(vectors[c].kind() == columns.get(c).kind(), "kind of a column");
       EncodeBuffer buffer = groupBuffers[c];
@@ -167,9 +178,10 @@ public final class SegmentWriter implements AutoCloseable {
       StatisticsCollector.collect(vectors[c], from, count, encoder, statistics, entry);
       statistics.setCodec(entry, codec);
       statistics.setLocation(entry, start, length, crc);
+      groupBytes += buffer.size();
     }
     rows += count;
-    if (directory.endBlock(count) == SegmentFormat.ROW_GROUP_BLOCKS_MAX) {
+    if (directory.endBlock(count) || groupBytes >= GROUP_BYTES_MAX) {
       writeRowGroup();
     }
   }

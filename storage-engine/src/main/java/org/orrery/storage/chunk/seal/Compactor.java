@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -64,15 +65,20 @@ public final class Compactor {
             throw new Stopped();
           }
         };
+    Consumer<MergeSource> add =
+        source -> {
+          sources.add(source);
+          requireFits(sources, 0);
+        };
     try (var pieces = new SortedPieces(files, input, bytesMax, stop)) {
       for (SegmentView each : input.sources()) {
         int[] names = new int[each.rows().rowCount()];
         Arrays.fill(names, -1);
         ordinals.add(names);
         if (SegmentFiles.isInOrder(each, input.schema())) {
-          sources.add(MergeSource.of(each, input, names));
+          add.accept(MergeSource.of(each, input, names));
         } else {
-          pieces.addTo(sources, each, names);
+          pieces.addTo(add, each, names);
         }
       }
       if (rowCount(input) == 0) {
@@ -128,7 +134,7 @@ public final class Compactor {
     for (MergeSource source : all) {
       if (source.nextBlock()) {
         sources.add(source);
-        requireFits(sources, writer);
+        requireFits(sources, writer.pendingBytes());
       }
     }
     int ordinal = 0;
@@ -145,13 +151,13 @@ public final class Compactor {
         if (!least.nextBlock()) {
           sources.remove(first);
         }
-        requireFits(sources, writer);
+        requireFits(sources, writer.pendingBytes());
       }
     }
   }
 
-  private void requireFits(List<MergeSource> sources, SegmentWriter writer) {
-    long bytes = writer.pendingBytes();
+  private void requireFits(List<MergeSource> sources, long writerBytes) {
+    long bytes = writerBytes;
     for (MergeSource each : sources) {
       bytes += Vector.retainedBytes(each.vectors());
     }

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.seal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.orrery.data.Batch;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentFiles;
@@ -63,7 +64,7 @@ final class SortedPieces implements AutoCloseable {
    *
    * @param ordinals of the segment's rows, for {@link MergeSource#ofPiece}
    */
-  void addTo(List<MergeSource> sources, SegmentView segment, int[] ordinals) {
+  void addTo(Consumer<MergeSource> sources, SegmentView segment, int[] ordinals) {
     try (MergeSource source = MergeSource.of(segment, input, ordinals)) {
       boolean hasMore = source.nextBlock();
       while (hasMore) {
@@ -81,7 +82,7 @@ final class SortedPieces implements AutoCloseable {
             hasMore = source.nextBlock();
           }
         }
-        sources.add(piece(segment, rows, origins, ordinals));
+        sources.accept(piece(segment, rows, origins, ordinals));
       }
     }
   }
