@@ -17,6 +17,7 @@ import org.orrery.base.actor.StackRoom;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
@@ -183,7 +184,7 @@ public final class LocalLog implements ReplicatedLog {
       if (record.type == LogRecord.ENTRY
           && record.group == id.value()
           && record.index > fromIndex) {
-        machine.apply(record.index, reader.payload());
+        HeapGuard.withReserve(() -> machine.apply(record.index, reader.payload()));
       }
     }
   }

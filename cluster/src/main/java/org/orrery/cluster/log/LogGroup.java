@@ -14,6 +14,7 @@ import org.orrery.base.actor.Locks;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.ReadWaits;
 import org.orrery.base.seam.Scheduler;
 
@@ -194,7 +195,7 @@ final class LogGroup {
       try {
         sync.requireIntact();
         Invariant.check(proposal.index() == appliedIndex + 1, "log entries out of order");
-        machine.apply(proposal.index(), proposal.entry().duplicate());
+        HeapGuard.withReserve(() -> machine.apply(proposal.index(), proposal.entry().duplicate()));
         appliedIndex = proposal.index();
       } catch (IOException e) {
         giveUp(e);

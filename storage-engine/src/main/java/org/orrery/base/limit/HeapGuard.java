@@ -11,7 +11,7 @@ import org.orrery.base.error.SqlState;
  * an allocation does not fit, so code that is about to take much asks first, and only one statement
  * fails.
  *
- * <p>Not to be asked where nothing may fail, such as applying a log entry. Any thread.
+ * <p>Work that must not fail, such as applying a log entry, runs {@link #withReserve}. Any thread.
  */
 public final class HeapGuard {
 
@@ -34,7 +34,14 @@ public final class HeapGuard {
   /** What a server needs before anybody has asked it for anything. */
   private static final long IDLE_BYTES = 64L << 20;
 
+  private static final ScopedValue<Boolean> HAS_RESERVE = ScopedValue.newInstance();
+
   private HeapGuard() {}
+
+  /** Does work that is refused nothing, because a refusal would stop the node. */
+  public static void withReserve(Runnable work) {
+    ScopedValue.where(HAS_RESERVE, true).run(work);
+  }
 
   /** Bytes of this JVM's heap that budgets may be shares of; they must not add up to all of it. */
   public static long divisibleBytes() {
@@ -106,7 +113,7 @@ public final class HeapGuard {
 
   private static boolean hasRoom(long bytes) {
     Runtime heap = Runtime.getRuntime();
-    return heap.totalMemory() - heap.freeMemory() + bytes <= usable();
+    return heap.totalMemory() - heap.freeMemory() + bytes <= usable() || HAS_RESERVE.isBound();
   }
 
   private static long usable() {

@@ -43,6 +43,13 @@ class HeapGuardTest {
   }
 
   @Test
+  void workThatMustNotFailIsRefusedNothing() {
+    assertThatCode(() -> HeapGuard.withReserve(() -> HeapGuard.require(HEAP)))
+        .doesNotThrowAnyException();
+    assertRefused(() -> HeapGuard.require(HEAP));
+  }
+
+  @Test
   void garbageDoesNotCount() {
     int bytes = (int) Math.min(HEAP / 8, 1 << 28);
     for (long taken = 0; taken < 3 * HEAP; taken += bytes) {
