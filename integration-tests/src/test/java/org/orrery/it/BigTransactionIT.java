@@ -219,6 +219,29 @@ class BigTransactionIT {
   }
 
   @Test
+  void aMergeWritesMoreRandomBytesThanTheHeapHolds() throws SQLException {
+    execute("CREATE EXTENSION pgcrypto; ALTER TABLE series ADD bytes bytea");
+    execute(
+        "INSERT INTO series (time, bytes) SELECT '2026-01-01', gen_random_bytes(1024) ||"
+            + " gen_random_bytes(1024) FROM generate_series(1, 66000)");
+    execute("ALTER TABLE series SET (timescaledb.compress)");
+    execute("SELECT compress_chunk(c) FROM show_chunks('series') c");
+    assertThat(one("SELECT sum(length(bytes)) FROM series")).isEqualTo(66_000 * 2048);
+  }
+
+  @Test
+  void rowsWithManyTermsAreIndexedInRunsThatFit() throws SQLException {
+    execute("CREATE TABLE lists (a int[]); CREATE INDEX ON lists USING gin (a)");
+    execute(
+        "INSERT INTO lists SELECT b || -g FROM (SELECT array_agg(i) b FROM generate_series(1, 3000)"
+            + " i) x, generate_series(1, 1100) g");
+    String found = "SELECT count(*) FROM lists WHERE a && ARRAY[-1, -500, -1100]";
+    assertThat(one(found)).isEqualTo(3);
+    execute("CHECKPOINT");
+    assertThat(one(found)).isEqualTo(3);
+  }
+
+  @Test
   void cursorsAndFunctionsKeepMoreRowsThanTheHeapHolds() throws SQLException {
     String wide = "SELECT g, repeat('x', 1000) || g FROM generate_series(1, 250000) g";
     try (Connection connection = connect()) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Locks;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.storage.api.lock.LockGroup;
@@ -43,6 +44,12 @@ public final class LockTable implements LockSpace {
 
   /** Locks held and waited for on the node. */
   static final int LOCKS_MAX = 1_000_000;
+
+  /** How often the heap is looked at. */
+  private static final int LOCKS_A_LOOK = 4096;
+
+  /** What a lock costs, roughly. */
+  private static final long LOCK_BYTES = 512;
 
   private final Clock clock;
   private final Scheduler scheduler;
@@ -282,6 +289,9 @@ public final class LockTable implements LockSpace {
       if (queues.size() >= LOCKS_MAX) {
         throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of shared memory")
             .withHint("The node holds at most " + LOCKS_MAX + " locks.");
+      }
+      if ((queues.size() + 1) % LOCKS_A_LOOK == 0) {
+        HeapGuard.requireAgain(LOCKS_A_LOOK * LOCK_BYTES);
       }
       queue = new LockQueue(tag);
       queues.put(tag, queue);

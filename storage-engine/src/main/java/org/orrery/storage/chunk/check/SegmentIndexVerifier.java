@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
@@ -60,19 +61,23 @@ final class SegmentIndexVerifier {
         "columns of an index");
     var values = new BytesVector(Batch.ROWS_MAX);
     var terms = new TermList(kind);
-    long expected = 0;
-    long count = 0;
+    var sum = new LongAdder();
+    var count = new LongAdder();
+    Runnable add =
+        () -> {
+          for (int i = 0; i < terms.count(); i++) {
+            long last = kind.isSpan() ? terms.lasts()[i] : 0;
+            sum.add(Hashes.mixed(Hashes.mixed(terms.firsts()[i]) + 31 * last + terms.rows()[i]));
+          }
+          count.add(terms.count());
+        };
     for (int block = 0; block < segment.blockCount(); block++) {
       segment.decode(segment.columnIndex(columnId), block, values, decoder);
-      terms.clear();
       int start = (int) segment.blockStart(block);
-      HotTerms.read(kind, values, segment.blockRows(block), start, terms);
-      for (int i = 0; i < terms.count(); i++) {
-        long last = kind.isSpan() ? terms.lasts()[i] : 0;
-        expected += Hashes.mixed(Hashes.mixed(terms.firsts()[i]) + 31 * last + terms.rows()[i]);
-      }
-      count += terms.count();
+      HotTerms.read(kind, values, segment.blockRows(block), start, terms, add);
     }
+    add.run();
+    long expected = sum.sum();
     var columns = new ArrayList<LongVector>();
     index.columns().forEach(_ -> columns.add(new LongVector(Batch.ROWS_MAX)));
     for (int block = 0; block < index.blockCount(); block++) {
@@ -87,7 +92,9 @@ final class SegmentIndexVerifier {
       }
     }
     // A row without terms has one entry.
-    check(count == 0 ? index.rowCount() == 1 : expected == 0, "an index differs from its segment");
+    check(
+        count.sum() == 0 ? index.rowCount() == 1 : expected == 0,
+        "an index differs from its segment");
   }
 
   /** A sum over all rows, with their ordinals, that does not depend on their order. */

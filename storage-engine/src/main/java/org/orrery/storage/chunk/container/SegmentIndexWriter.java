@@ -24,7 +24,7 @@ final class SegmentIndexWriter {
   private static final int RUN_ROWS_MAX = 1 << 20;
 
   /** Sorting a run of distinct texts takes up to four times its bytes. */
-  static final long RUN_BYTES_MAX = Math.min(64L << 20, HeapGuard.divisibleBytes() / 24);
+  private static final long RUN_BYTES_MAX = Math.min(64L << 20, HeapGuard.divisibleBytes() / 24);
 
   private static final long MERGE_BYTES_MAX = Math.min(64L << 20, HeapGuard.divisibleBytes() / 6);
 

@@ -25,9 +25,6 @@ public final class TermIndexWriter {
   public static final ColumnSchema FIRST = column(1, "first");
   public static final ColumnSchema LAST = column(2, "last");
 
-  private static final int ENTRY_BYTES = 32;
-  private static final long RUN_ENTRIES_MAX = SegmentIndexWriter.RUN_BYTES_MAX / ENTRY_BYTES;
-
   /** An entry for the first row, written when no row has a term, since no file may be empty. */
   private static final TermRun NONE =
       new TermRun(new long[1], new long[1], new int[1], new long[1]);
@@ -66,11 +63,7 @@ public final class TermIndexWriter {
     for (int from = 0; from < rowCount; from += Batch.ROWS_MAX) {
       int rows = Math.min(Batch.ROWS_MAX, rowCount - from);
       source.read(columnId, from / Batch.ROWS_MAX, values);
-      HotTerms.read(kind, values, rows, from, terms);
-      if (terms.count() >= RUN_ENTRIES_MAX) {
-        write(TermRun.of(terms), target);
-        terms.clear();
-      }
+      HotTerms.read(kind, values, rows, from, terms, () -> write(TermRun.of(terms), target));
     }
     write(terms.count() == 0 && target.rowCount() == 0 ? NONE : TermRun.of(terms), target);
   }

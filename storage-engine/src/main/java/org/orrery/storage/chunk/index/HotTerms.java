@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.term.TermKind;
@@ -20,6 +21,13 @@ import org.roaringbitmap.RoaringBitmap;
  * {@code HotIndex}. It follows the rows when it is asked. Any thread.
  */
 public final class HotTerms {
+
+  /** What sorting takes for an entry, roughly. */
+  private static final long SORT_BYTES = 64;
+
+  /** A run that is sorted at once ends with the row that reaches so many entries. */
+  private static final long RUN_ENTRIES_MAX =
+      Math.min(1 << 21, HeapGuard.divisibleBytes() / 12 / SORT_BYTES);
 
   private final HotColumn column;
   private final TermKind kind;
@@ -58,7 +66,7 @@ public final class HotTerms {
   public long bytes() {
     long bytes = 0;
     for (TermRun run : runs.sorted) {
-      bytes += (long) run.count() * (Long.BYTES + Integer.BYTES) + run.lasts().length * 8L;
+      bytes += run.bytes();
     }
     return bytes;
   }
@@ -83,15 +91,7 @@ public final class HotTerms {
   @GuardedBy("lock")
   private Runs followed(int end) {
     var next = new ArrayList<>(runs.sorted);
-    TermRun run = entries(runs.end, end);
-    while (!next.isEmpty() && next.getLast().count() < 2 * run.count()) {
-      run = next.removeLast().merge(run);
-    }
-    next.add(run);
-    return new Runs(end, List.copyOf(next));
-  }
-
-  private TermRun entries(int from, int end) {
+    int from = runs.end;
     var terms = new TermList(kind);
     int capacity = Math.min(Batch.ROWS_MAX, end - from);
     var rows = new int[capacity];
@@ -103,22 +103,45 @@ public final class HotTerms {
       }
       values.clear();
       column.gather(rows, 0, count, values);
-      read(kind, values, count, at, terms);
+      read(kind, values, count, at, terms, () -> addRun(terms, next));
     }
-    return TermRun.of(terms);
+    addRun(terms, next);
+    return new Runs(end, List.copyOf(next));
+  }
+
+  private static void addRun(TermList terms, List<TermRun> sorted) {
+    HeapGuard.require(SORT_BYTES * terms.count());
+    TermRun run = TermRun.of(terms);
+    while (!sorted.isEmpty() && sorted.getLast().count() < 2 * run.count()) {
+      HeapGuard.require(sorted.getLast().bytes() + run.bytes());
+      run = sorted.removeLast().merge(run);
+    }
+    sorted.add(run);
   }
 
   /**
    * Adds the terms of the first {@code count} values, which belong to the rows from {@code
    * firstRow} on.
+   *
+   * @param whenFull takes the entries of {@code target} when they are enough for a run; it is
+   *     cleared then
    */
   public static void read(
-      TermKind kind, BytesVector values, int count, int firstRow, TermList target) {
+      TermKind kind,
+      BytesVector values,
+      int count,
+      int firstRow,
+      TermList target,
+      Runnable whenFull) {
     for (int i = 0; i < count; i++) {
       if (!values.isNull(i)) {
         target.begin(firstRow + i);
         kind.read(values.data(), values.offsets()[i], values.lengths()[i], target);
         target.end();
+        if (target.count() >= RUN_ENTRIES_MAX) {
+          whenFull.run();
+          target.clear();
+        }
       }
     }
   }

@@ -68,6 +68,11 @@ public record TermRun(long[] firsts, long[] lasts, int[] rows, long[] farthest) 
     return rows.length;
   }
 
+  /** Bytes of heap held. */
+  long bytes() {
+    return (long) count() * (Long.BYTES + Integer.BYTES) + (long) lasts.length * Long.BYTES;
+  }
+
   /** Both runs in one; the rows of {@code newer} come after this run's rows. */
   TermRun merge(TermRun newer) {
     int count = count() + newer.count();
