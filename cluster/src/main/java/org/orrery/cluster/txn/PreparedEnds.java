@@ -62,28 +62,31 @@ public final class PreparedEnds implements PreparedTransactions {
       @Nullable SerialTransaction serial,
       LongConsumer action) {
     SerialNotes notes = serial == null ? null : serial.prepare();
-    var transaction =
-        new Prepared(
-            id,
-            label,
-            List.copyOf(participants),
-            edits.merged(),
-            List.copyOf(edits.created()),
-            locks.held(),
-            heldRows(id),
-            notes);
-    long snapshot = openSnapshot(transaction);
+    // Before the rows are named: the former ids of rows that are sealed meanwhile must be kept.
+    long snapshot = context.oracle().openSnapshot();
     boolean isKept = false;
     try {
+      var transaction =
+          new Prepared(
+              id,
+              label,
+              List.copyOf(participants),
+              edits.merged(),
+              List.copyOf(edits.created()),
+              locks.held(),
+              heldRows(id),
+              notes);
       requirePrepared(decide(new MetaEntry.Prepare(transaction, countMax)), transaction, countMax);
-      isKept = true;
+      isKept = namesRows(transaction);
     } finally {
       if (!isKept) {
         closeSnapshot(snapshot);
       }
     }
     // Until then, sessions that want to end the transaction find it busy.
-    context.preparedRests().put(id, new Rest(locks.detach(), snapshot, serial, action));
+    context
+        .preparedRests()
+        .put(id, new Rest(locks.detach(), isKept ? snapshot : 0, serial, action));
   }
 
   /** What a transaction holds of chunks. */
@@ -119,10 +122,9 @@ public final class PreparedEnds implements PreparedTransactions {
     }
   }
 
-  /** Rows that were locked by their ids must be found by them after a restart. */
-  private long openSnapshot(Prepared transaction) {
-    boolean hasNames = transaction.rows().stream().anyMatch(each -> !each.rows().isEmpty());
-    return hasNames ? context.oracle().openSnapshot() : 0;
+  /** Whether it has locked rows by their ids, which a snapshot must keep valid for a restart. */
+  private static boolean namesRows(Prepared transaction) {
+    return transaction.rows().stream().anyMatch(each -> !each.rows().isEmpty());
   }
 
   private void closeSnapshot(long snapshot) {
@@ -233,7 +235,7 @@ public final class PreparedEnds implements PreparedTransactions {
       var _ = Proposals.await(each.hold(id, held));
     }
     Prepared transaction = known.withRows(rows);
-    long snapshot = openSnapshot(transaction);
+    long snapshot = namesRows(transaction) ? context.oracle().openSnapshot() : 0;
     if (snapshot != 0) {
       // The rows have new ids, and nobody will know the old ones after the next restart.
       MetaResult _ = decide(new MetaEntry.Prepare(transaction, 0));
