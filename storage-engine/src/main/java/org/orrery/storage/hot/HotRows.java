@@ -19,6 +19,9 @@ import org.orrery.storage.api.schema.TableSchema;
  */
 public final class HotRows {
 
+  /** A column's own objects. In small chunks of a wide table they are most of the heap. */
+  private static final long COLUMN_BYTES = 160;
+
   /** What rows to come have. */
   private TableSchema schema;
 
@@ -208,6 +211,6 @@ public final class HotRows {
     for (HotColumn column : all) {
       total += column.bytes();
     }
-    return total;
+    return total + (rowCount == 0 ? 0 : COLUMN_BYTES * all.length);
   }
 }

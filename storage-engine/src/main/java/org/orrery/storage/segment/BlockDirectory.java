@@ -22,6 +22,9 @@ final class BlockDirectory {
   /** An open segment without what is known of its blocks, roughly. */
   private static final long OPEN_BYTES = 2048;
 
+  /** A column's description and summary, roughly. */
+  private static final long COLUMN_BYTES = 160;
+
   /** The size of the statistics for a block of one column: thirteen numbers. */
   private static final long STATISTICS_BYTES = 13L * Long.BYTES;
 
@@ -105,6 +108,7 @@ final class BlockDirectory {
   /** Bytes of heap held, roughly. */
   long retainedBytes() {
     return OPEN_BYTES
+        + COLUMN_BYTES * columns.size()
         + (long) Long.BYTES * (parts.length + blockStarts.length)
         + STATISTICS_BYTES * loadedBlocks;
   }
