@@ -242,6 +242,21 @@ class BigTransactionIT {
   }
 
   @Test
+  void tooManyRowsForADeferredTriggerFailTheStatement() throws SQLException {
+    execute(
+        "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'; CREATE"
+            + " CONSTRAINT TRIGGER t AFTER INSERT ON plain INITIALLY DEFERRED FOR EACH ROW EXECUTE"
+            + " FUNCTION f()");
+    String insert =
+        "INSERT INTO plain (id, time, note) SELECT g, now(), repeat(md5(g::text), 100) FROM"
+            + " generate_series(1, 90000) g";
+    assertThatThrownBy(() -> execute(insert))
+        .isInstanceOfSatisfying(
+            PSQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("53200"));
+    assertThat(one("SELECT count(*) FROM plain")).isZero();
+  }
+
+  @Test
   void cursorsAndFunctionsKeepMoreRowsThanTheHeapHolds() throws SQLException {
     String wide = "SELECT g, repeat('x', 1000) || g FROM generate_series(1, 250000) g";
     try (Connection connection = connect()) {

@@ -10,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.TriggerEntry;
@@ -81,6 +82,7 @@ public final class DeferredChecks {
 
   /** Puts a constraint trigger off. */
   public void add(int constraintOid, Runnable firing) {
+    HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
     state =
         new State(
             state.pending,
@@ -122,6 +124,7 @@ public final class DeferredChecks {
 
   /** Puts changes off. */
   void add(KeyChanges changes) {
+    HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
     state = new State(new Pending(changes, state.pending), state.firings, state.all, state.named);
   }
 
