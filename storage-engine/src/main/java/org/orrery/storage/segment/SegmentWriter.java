@@ -30,7 +30,9 @@ import org.orrery.storage.codec.EncodeBuffer;
  */
 public final class SegmentWriter implements AutoCloseable {
 
-  private static final long GROUP_BYTES_MAX = Math.min(64L << 20, HeapGuard.divisibleBytes() / 48);
+  private static final long GROUP_BYTES_MAX = 64L << 20;
+  private static final long GROUP_BYTES =
+      Math.min(GROUP_BYTES_MAX, HeapGuard.divisibleBytes() / 48);
 
   private final FileStore files;
   private final Path path;
@@ -181,7 +183,7 @@ public final class SegmentWriter implements AutoCloseable {
       groupBytes += buffer.size();
     }
     rows += count;
-    if (directory.endBlock(count) || groupBytes >= GROUP_BYTES_MAX) {
+    if (directory.endBlock(count) || groupBytes >= GROUP_BYTES) {
       writeRowGroup();
     }
   }
