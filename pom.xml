@@ -671,7 +671,7 @@
         <it.flights.step>1</it.flights.step>
         <it.confirm>true</it.confirm>
         <it.follower>*IT</it.follower>
-        <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000 -Dorrery.keeping.seeds=200 -Dorrery.replica.points=2000 -Dorrery.chunk.seeds=50 -Dorrery.it.histories=20 -Dorrery.it.rest.millis=20</model.flags>
+        <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000 -Dorrery.keeping.seeds=200 -Dorrery.replica.points=2000 -Dorrery.chunk.seeds=50 -Dorrery.it.histories=20 -Dorrery.it.rest.millis=20 -Dorrery.it.psql.step=1 -Dorrery.it.endless.seconds=20</model.flags>
       </properties>
     </profile>
     <!-- `./mvnw -N -Pformat validate` formats every Java file in place. -->

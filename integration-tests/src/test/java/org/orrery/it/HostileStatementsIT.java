@@ -38,6 +38,7 @@ class HostileStatementsIT {
   /** Out of memory, of disk, of a limit, of stack; cancelled by the time limit. */
   private static final Set<String> REFUSALS = Set.of("53200", "53100", "54000", "54001", "57014");
 
+  private static final int ENDLESS_SECONDS = Integer.getInteger("orrery.it.endless.seconds", 2);
   private static final int MEGABYTE = 1 << 20;
   private static final int UNREAD_CLIENTS = 90;
 
@@ -114,6 +115,15 @@ class HostileStatementsIT {
         "SELECT repeat('a', 10000) ~ '(.*)*(.*)*(.*)*b'",
         "SELECT (repeat('[', 10000) || repeat(']', 10000))::jsonb IS NULL",
         "SELECT (repeat('[', 10000) || repeat(']', 10000))::json IS NULL",
+        "SELECT 1 WHERE 5 IN (SELECT g FROM generate_series(1, 100000000) g)"
+      })
+  void aStatementThatAsksForTooMuch(String sql) throws SQLException {
+    assertBounded(sql);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "SELECT count(*) FROM (SELECT g FROM generate_series(1, 1000000000000) g ORDER BY g DESC)"
             + " s",
         "SELECT a, b FROM generate_series(1, 20000) a, generate_series(1, 20000) b"
@@ -125,11 +135,10 @@ class HostileStatementsIT {
         "SELECT count(DISTINCT g) FROM generate_series(1, 100000000) g",
         "SELECT max(r) FROM (SELECT row_number() OVER (ORDER BY -g) AS r"
             + " FROM generate_series(1, 100000000) g) s",
-        "SELECT ARRAY(SELECT g FROM generate_series(1, 100000000) g) IS NULL",
-        "SELECT 1 WHERE 5 IN (SELECT g FROM generate_series(1, 100000000) g)"
+        "SELECT ARRAY(SELECT g FROM generate_series(1, 100000000) g) IS NULL"
       })
-  void aStatementThatAsksForTooMuch(String sql) throws SQLException {
-    assertBounded(sql);
+  void aStatementThatRunsUntilItsTimeIsUp(String sql) throws SQLException {
+    assertBounded("SET statement_timeout = '" + ENDLESS_SECONDS + "s'; " + sql);
   }
 
   @ParameterizedTest

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +39,9 @@ class TimescaleIT extends HypertableSession {
           + " relnamespace WHERE c.oid < 16384 AND relkind <> 'S' AND nspname LIKE"
           + " '%timescaledb%'";
 
+  /** One in so many scripts runs a second time, through psql. */
+  private static final int PSQL_STEP = Integer.getInteger("orrery.it.psql.step", 5);
+
   @BeforeAll
   void createExtensions() throws SQLException {
     execute("CREATE EXTENSION timescaledb", "CREATE EXTENSION timescaledb_toolkit CASCADE");
@@ -44,13 +49,14 @@ class TimescaleIT extends HypertableSession {
 
   @TestFactory
   Stream<DynamicTest> scriptsAnswerAsWritten() {
-    return tests((file, _) -> file.differences(sql -> Outcome.ofAll(connection(), sql)));
+    return tests(1, (file, _) -> file.differences(sql -> Outcome.ofAll(connection(), sql)));
   }
 
   @TestFactory
   Stream<DynamicTest> scriptsAnswerAsWrittenInPsql() {
     Psql.require();
     return tests(
+        PSQL_STEP,
         (file, settings) ->
             file.withoutTypes()
                 .differences(statements -> PsqlScript.run(subject(), settings, statements)));
@@ -62,8 +68,11 @@ class TimescaleIT extends HypertableSession {
     List<String> differences(GoldenFile file, List<String> settings) throws Exception;
   }
 
-  private Stream<DynamicTest> tests(Run run) {
+  private Stream<DynamicTest> tests(int step, Run run) {
     return SqlFile.chosen("timescale")
+        .gather(Gatherers.windowFixed(step))
+        .map(List::getFirst)
+
         // That script is about a server that is alone.
         .filter(script -> !(Subject.isCluster() && script.equals("multi_node")))
         .map(script -> DynamicTest.dynamicTest(script, () -> test(script, run)));
@@ -115,16 +124,17 @@ class TimescaleIT extends HypertableSession {
 
   @Test
   void scriptsCallEverythingThatWorks() throws Exception {
-    String statements =
+    Set<String> words =
         SqlFile.names("timescale").stream()
             .flatMap(script -> SqlFile.read("timescale/" + script + ".sql").stream())
             .map(SqlFile.Question::sql)
-            .collect(Collectors.joining("\n"));
+            .flatMap(Pattern.compile("\\W+")::splitAsStream)
+            .collect(Collectors.toSet());
 
     assertThat(CompatibilityDocument.states().entrySet())
         .filteredOn(each -> List.of("works", "partly").contains(each.getValue()))
         .extracting(each -> each.getKey().substring(each.getKey().indexOf('.') + 1))
-        .allMatch(name -> Pattern.compile("\\b" + name + "\\b").matcher(statements).find());
+        .allMatch(words::contains);
   }
 
   private void assertRefused(String function) throws SQLException {
