@@ -164,3 +164,18 @@ SELECT array_to_tsvector(ARRAY['a', '']);
 --> ERROR | 2200F | lexeme array may not contain empty strings
 SELECT ts_filter('a:1A'::tsvector, '{x}');
 --> ERROR | 22023 | unrecognized weight: "x"
+
+-- A query that a function is given as text may only read.
+CREATE TABLE only_read AS SELECT 'a'::tsvector AS v;
+--> 1 row
+SELECT count(*) FROM ts_stat('WITH gone AS (DELETE FROM only_read RETURNING v) SELECT v FROM gone');
+--> ERROR | 0A000 | SELECT is not allowed in a non-volatile function
+--> context: SQL statement "WITH gone AS (DELETE FROM only_read RETURNING v) SELECT v FROM gone"
+SELECT count(*) FROM ts_stat('SELECT v FROM only_read FOR UPDATE');
+--> ERROR | 0A000 | SELECT FOR UPDATE is not allowed in a non-volatile function
+--> context: SQL statement "SELECT v FROM only_read FOR UPDATE"
+DO $$ BEGIN PERFORM query_to_xml('SELECT v FROM only_read FOR SHARE', true, true, ''); EXCEPTION WHEN feature_not_supported THEN RAISE NOTICE '%', SQLERRM; END $$;
+--> NOTICE | 00000 | SELECT FOR SHARE is not allowed in a non-volatile function
+SELECT count(*) FROM only_read;
+--> (count int8)
+--> 1

@@ -2,7 +2,6 @@ package org.orrery.sql.routine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnCollations;
@@ -12,7 +11,6 @@ import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Snapshot;
 
 /**
@@ -37,22 +35,15 @@ public record RoutineCall(
 
   /** Refuses a plan that writes or locks rows, unless the routine is volatile. */
   public void requireAllowed(PlannedStatement plan) {
-    if (routine.volatility() == Volatility.VOLATILE) {
-      return;
-    }
-    if (plan.isWriting()) {
-      requireVolatile(plan.kind().command());
-    }
-    RowLock lock = plan.rowLock();
-    if (lock != null) {
-      requireVolatile("SELECT " + lock.sql());
+    if (routine.volatility() != Volatility.VOLATILE) {
+      plan.requireOnlyReading();
     }
   }
 
   /** Refuses a command, unless the routine is volatile. */
   public void requireVolatile(String command) {
     if (routine.volatility() != Volatility.VOLATILE) {
-      throw OrreryException.notSupported("%s is not allowed in a non-volatile function", command);
+      throw PlannedStatement.needsVolatile(command);
     }
   }
 

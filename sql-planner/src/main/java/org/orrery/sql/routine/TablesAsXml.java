@@ -326,9 +326,7 @@ public final class TablesAsXml {
   }
 
   private void run(PlannedStatement plan, Consumer<Batch> output) {
-    if (plan.isWriting()) {
-      throw OrreryException.notSupported("SELECT is not allowed in a non-volatile function");
-    }
+    plan.requireOnlyReading();
     long _ =
         Routines.of(session)
             .guarded(

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
@@ -122,6 +123,22 @@ public record PlannedStatement(
                     node instanceof PhysicalPlan.LockRows lock
                         && found.add(lock.tables().getFirst().lock()));
     return isLocking ? found.getFirst() : null;
+  }
+
+  /** Refuses with {@code 0A000} a statement that writes or locks rows. */
+  public void requireOnlyReading() {
+    if (isWriting()) {
+      throw needsVolatile(kind.command());
+    }
+    RowLock lock = rowLock();
+    if (lock != null) {
+      throw needsVolatile("SELECT " + lock.sql());
+    }
+  }
+
+  /** The error for a command in a function that may only read. */
+  public static OrreryException needsVolatile(String command) {
+    return OrreryException.notSupported("%s is not allowed in a non-volatile function", command);
   }
 
   /** Whether it reads or writes a relation. */

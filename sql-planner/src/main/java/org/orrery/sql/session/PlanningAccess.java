@@ -116,13 +116,16 @@ public interface PlanningAccess extends SessionInfo {
    * Plans a query that a function is given as text, and checks the caller's rights to run it. An
    * error names that text, as its position is not in the calling statement.
    *
-   * @throws OrreryException {@code 42P11} for a text that is not one SELECT
+   * @throws OrreryException {@code 42P11} for a text that is not one SELECT, {@code 0A000} for one
+   *     that writes or locks rows
    */
   default PlannedStatement planGiven(String sql) {
     try {
       List<ParsedStatement> parsed = PgParser.parse(sql);
       if (parsed.size() == 1 && parsed.getFirst().statement() instanceof SelectStatement query) {
-        return authorize(plan(query, List.of()));
+        PlannedStatement plan = plan(query, List.of());
+        plan.requireOnlyReading();
+        return authorize(plan);
       }
     } catch (OrreryException e) {
       throw e.position() == OrreryException.NO_POSITION
