@@ -66,3 +66,16 @@ CREATE INDEX m_value ON m (value);
 SELECT hypertable_index_size('m_value') > 0 AS has_size;
 --> (has_size bool)
 --> t
+
+-- PostgreSQL's functions count the files of indexes as TimescaleDB's do.
+SELECT pg_relation_size('m_value') = hypertable_index_size('m_value') AS of_index, pg_indexes_size('m') = index_bytes AS of_indexes,
+  pg_table_size('m') = table_bytes AS of_table, pg_total_relation_size('m') = total_bytes AS of_all FROM hypertable_detailed_size('m');
+--> (of_index bool, of_indexes bool, of_table bool, of_all bool)
+--> t | t | t | t
+SELECT sum(pg_relation_size(indexrelid)) = pg_indexes_size('m') AS of_chunks FROM pg_index WHERE indrelid IN (SELECT show_chunks('m'));
+--> (of_chunks bool)
+--> t
+SELECT sum(index_bytes + compressed_index_size) = pg_indexes_size('m') AS of_view FROM _timescaledb_internal.hypertable_chunk_local_size
+  WHERE hypertable_schema = 'sizes' AND hypertable_name = 'm';
+--> (of_view bool)
+--> t

@@ -303,6 +303,16 @@ final class SampleCatalog extends CatalogDouble {
 
   @Override
   public TableSchema storageSchema(TableEntry table) {
-    throw new UnsupportedOperationException();
+    return new TableSchema(
+        table.oid(),
+        table.storageId(),
+        1,
+        "public",
+        table.name(),
+        List.of(),
+        List.of(),
+        null,
+        List.of(),
+        List.of());
   }
 }

@@ -4,27 +4,24 @@ import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.DatabaseEntry;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
-import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.storage.api.ChunkInfo;
-import org.orrery.storage.api.TableAccess;
+import org.orrery.sql.timeseries.hypertable.RelationSize;
 
-/**
- * Bytes that tables take, in memory before they are sealed and on disk after. Indexes take none:
- * they are the order of the rows.
- */
+/** PostgreSQL's functions for the bytes of relations, databases and tablespaces. */
 public final class Sizes {
 
   private static final Set<String> FORKS = Set.of("main", "fsm", "vm", "init");
@@ -32,20 +29,13 @@ public final class Sizes {
   private Sizes() {}
 
   public static void addTo(Contributions to) {
-    for (String name : new String[] {"relation", "table", "total_relation"}) {
-      to.count(
-          "pg_" + name + "_size(regclass)",
-          (context, a, row) -> relation(context, (int) longAt(a, 0, row)));
-    }
+    addPart(to, "pg_relation_size", RelationSize::tableBytes);
+    addPart(to, "pg_table_size", RelationSize::tableBytes);
+    addPart(to, "pg_indexes_size", RelationSize::indexBytes);
+    addPart(to, "pg_total_relation_size", RelationSize::totalBytes);
     to.count(
         "pg_relation_size(regclass,text)",
         (context, a, row) -> fork(context, (int) longAt(a, 0, row), textAt(a, 1, row)));
-    to.count(
-        "pg_indexes_size(regclass)",
-        (context, a, row) -> {
-          Catalog catalog = SessionInfo.of(context).catalog();
-          return catalog.relation((int) longAt(a, 0, row)) == null ? null : 0L;
-        });
     to.count(
         "pg_tablespace_size(oid)",
         (context, a, row) -> tablespace(context, (int) longAt(a, 0, row)));
@@ -72,16 +62,26 @@ public final class Sizes {
         });
   }
 
-  private static @Nullable Long relation(EvaluationContext context, int oid) {
+  private static void addPart(Contributions to, String name, ToLongFunction<RelationSize> part) {
+    to.count(
+        name + "(regclass)",
+        (context, a, row) -> {
+          RelationSize size = relation(context, (int) longAt(a, 0, row));
+          return size == null ? null : (Long) part.applyAsLong(size);
+        });
+  }
+
+  /** An index counts as a table of its own; null for an OID of no relation. */
+  private static @Nullable RelationSize relation(EvaluationContext context, int oid) {
     Catalog catalog = SessionInfo.of(context).catalog();
-    Relation relation = catalog.relation(oid);
-    if (relation == null) {
-      return catalog.index(oid) == null ? null : 0L;
-    }
-    return switch (relation) {
-      case TableEntry table -> table(context, table);
-      case ChunkRelation chunk -> chunk(context, chunk.info());
-      default -> 0L;
+    return switch (catalog.relation(oid)) {
+      case null -> {
+        IndexEntry index = catalog.index(oid);
+        yield index == null ? null : new RelationSize(0, RelationSize.ofIndex(context, index), 0);
+      }
+      case TableEntry table -> RelationSize.of(context, table);
+      case ChunkRelation chunk -> RelationSize.of(context, chunk.table(), chunk.info());
+      default -> RelationSize.NONE;
     };
   }
 
@@ -90,24 +90,8 @@ public final class Sizes {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid fork name")
           .withHint("Valid fork names are \"main\", \"fsm\", \"vm\", and \"init\".");
     }
-    Long size = relation(context, oid);
-    return size == null || fork.equals("main") ? size : Long.valueOf(0);
-  }
-
-  private static long table(EvaluationContext context, TableEntry table) {
-    ExecutionContext execution = context.session(ExecutionContext.class);
-    TableAccess access = execution.access();
-    long bytes = 0;
-    for (ChunkInfo chunk : access.chunks(table.storageId(), execution.snapshot())) {
-      bytes += chunk(context, chunk);
-    }
-    return bytes;
-  }
-
-  private static long chunk(EvaluationContext context, ChunkInfo chunk) {
-    TableAccess access = context.session(ExecutionContext.class).access();
-    TableAccess.ChunkSize size = access.size(chunk.chunkId());
-    return size.hotBytes() + size.segmentBytes();
+    RelationSize size = relation(context, oid);
+    return size == null ? null : (Long) (fork.equals("main") ? size.tableBytes() : 0L);
   }
 
   /** All data is in the default tablespace. */
@@ -138,7 +122,7 @@ public final class Sizes {
     long bytes = 0;
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableEntry table) {
-        bytes += table(context, table);
+        bytes += RelationSize.of(context, catalog, table).totalBytes();
       }
     }
     return bytes;

@@ -16,9 +16,10 @@ import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.VisibleChunks;
+import org.orrery.sql.timeseries.hypertable.RelationSize;
 import org.orrery.storage.api.TableAccess;
 
-/** Sizes of chunks as TimescaleDB's internal views have them. Indexes are not counted here. */
+/** Sizes of chunks as TimescaleDB's internal views have them. */
 final class SizeViews {
 
   private static final String INTERNAL = "_timescaledb_internal.";
@@ -44,6 +45,7 @@ final class SizeViews {
       String schema,
       ChunkRelation chunk,
       TableAccess.ChunkSize size,
+      long indexBytes,
       @Nullable CompressedChunkEntry converted) {
 
     RowWriter named(RowWriter rows) {
@@ -72,6 +74,7 @@ final class SizeViews {
                 entry.schema(),
                 chunk,
                 access.size(chunk.info().chunkId()),
+                RelationSize.of(context, entry.table(), chunk.info()).indexBytes(),
                 catalog.compressedChunk(chunk.oid())),
             rows);
       }
@@ -82,17 +85,18 @@ final class SizeViews {
     boolean isConverted = chunk.converted() != null;
     long sealed = chunk.size().segmentBytes();
     long bytes = chunk.size().hotBytes() + (isConverted ? 0 : sealed);
+    long indexBytes = isConverted ? 0 : chunk.indexBytes();
     chunk
         .named(rows)
         .set("hypertable_id", chunk.chunk().hypertable().id())
         .set("chunk_id", chunk.chunk().info().number())
-        .set("total_bytes", bytes)
+        .set("total_bytes", bytes + indexBytes)
         .set("heap_bytes", bytes)
-        .set("index_bytes", 0)
+        .set("index_bytes", indexBytes)
         .set("toast_bytes", 0)
-        .set("compressed_total_size", isConverted ? sealed : 0)
+        .set("compressed_total_size", isConverted ? sealed + chunk.indexBytes() : 0)
         .set("compressed_heap_size", isConverted ? sealed : 0)
-        .set("compressed_index_size", 0)
+        .set("compressed_index_size", isConverted ? chunk.indexBytes() : 0)
         .set("compressed_toast_size", 0);
   }
 

@@ -13,7 +13,6 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.DistributionEntry;
 import org.orrery.sql.catalog.IndexEntry;
-import org.orrery.sql.catalog.IndexLookups;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
@@ -23,8 +22,6 @@ import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.storage.api.ChunkInfo;
-import org.orrery.storage.api.schema.TableSchema;
 
 /** Sizes of hypertables, their chunks and their indexes. */
 public final class HypertableSizes {
@@ -170,23 +167,13 @@ public final class HypertableSizes {
    * All chunks' files of an index; 0 when rows are sorted by it, null for no hypertable's index.
    */
   private static @Nullable Long index(EvaluationContext context, @Nullable Object oid) {
-    SessionAccess session = SessionAccess.of(context);
-    CatalogValue catalog = session.catalog();
+    CatalogValue catalog = SessionAccess.of(context).catalog();
     IndexEntry index = oid instanceof Long number ? catalog.index(number.intValue()) : null;
     if (index == null
         || !(catalog.relation(index.tableOid()) instanceof TableEntry table)
         || table.hypertable() == null) {
       return null;
     }
-    TableSchema schema = catalog.storageSchema(table).withKeysIndexed();
-    long bytes = 0;
-    for (List<Integer> lookup : IndexLookups.of(table, index)) {
-      if (schema.indexes().contains(lookup)) {
-        for (ChunkInfo chunk : session.tables().chunks(table.storageId(), session.snapshot())) {
-          bytes += session.tables().indexBytes(chunk.chunkId(), lookup);
-        }
-      }
-    }
-    return bytes;
+    return RelationSize.ofIndex(context, index);
   }
 }

@@ -1,9 +1,15 @@
 package org.orrery.sql.timeseries.hypertable;
 
+import java.util.ArrayList;
 import java.util.List;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.IndexLookups;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.TableAccess;
@@ -16,7 +22,8 @@ import org.orrery.storage.api.TableAccess;
  */
 public record RelationSize(long rowCount, long tableBytes, long indexBytes) {
 
-  private static final RelationSize NONE = new RelationSize(0, 0, 0);
+  /** The size of what holds no rows. */
+  public static final RelationSize NONE = new RelationSize(0, 0, 0);
 
   /** All of it. */
   public long totalBytes() {
@@ -38,51 +45,69 @@ public record RelationSize(long rowCount, long tableBytes, long indexBytes) {
 
   /** The size of all chunks of a table. */
   public static RelationSize of(EvaluationContext context, TableEntry table) {
-    SessionAccess session = SessionAccess.of(context);
-    return of(context, table, session.tables().chunks(table.storageId(), session.snapshot()));
+    return of(context, SessionInfo.of(context).catalog(), table);
+  }
+
+  /** The size of all chunks of a table in the catalog of any database. */
+  public static RelationSize of(EvaluationContext context, Catalog catalog, TableEntry table) {
+    return of(context, lookups(catalog, table), chunks(context, table));
   }
 
   /** The rows of a table, without a look at the files of its indexes. */
   static long rowCount(EvaluationContext context, TableEntry table) {
-    SessionAccess session = SessionAccess.of(context);
-    return session.tables().chunks(table.storageId(), session.snapshot()).stream()
-        .mapToLong(chunk -> session.tables().size(chunk.chunkId()).rowCount())
-        .sum();
+    return of(context, List.of(), chunks(context, table)).rowCount;
   }
 
   /** The size of some chunks of a table. */
   static RelationSize of(EvaluationContext context, TableEntry table, List<ChunkInfo> chunks) {
-    SessionAccess session = SessionAccess.of(context);
-    List<List<Integer>> indexes =
-        session.catalog().storageSchema(table).withKeysIndexed().indexes();
+    return of(context, lookups(SessionInfo.of(context).catalog(), table), chunks);
+  }
+
+  /** The size of a chunk. */
+  public static RelationSize of(EvaluationContext context, TableEntry table, ChunkInfo chunk) {
+    return of(context, table, List.of(chunk));
+  }
+
+  /** Bytes of the files of an index of a table or a chunk; 0 when rows are sorted by it. */
+  public static long ofIndex(EvaluationContext context, IndexEntry index) {
+    return switch (SessionInfo.of(context).catalog().relation(index.tableOid())) {
+      case TableEntry table -> ofIndex(context, table, index, chunks(context, table));
+      case ChunkRelation chunk -> ofIndex(context, chunk.table(), index, List.of(chunk.info()));
+      case null, default -> 0;
+    };
+  }
+
+  private static long ofIndex(
+      EvaluationContext context, TableEntry table, IndexEntry index, List<ChunkInfo> chunks) {
+    var own = new ArrayList<>(lookups(SessionInfo.of(context).catalog(), table));
+    own.retainAll(IndexLookups.of(table, index));
+    return of(context, own, chunks).indexBytes;
+  }
+
+  private static RelationSize of(
+      EvaluationContext context, List<List<Integer>> lookups, List<ChunkInfo> chunks) {
+    TableAccess tables = context.session(ExecutionContext.class).access();
     long rows = 0;
     long tableBytes = 0;
     long indexBytes = 0;
     for (ChunkInfo chunk : chunks) {
       context.checkCancelled();
-      RelationSize size = of(session.tables(), indexes, chunk);
-      rows += size.rowCount;
-      tableBytes += size.tableBytes;
-      indexBytes += size.indexBytes;
+      TableAccess.ChunkSize size = tables.size(chunk.chunkId());
+      rows += size.rowCount();
+      tableBytes += size.hotBytes() + size.segmentBytes();
+      for (List<Integer> columns : lookups) {
+        indexBytes += tables.indexBytes(chunk.chunkId(), columns);
+      }
     }
     return new RelationSize(rows, tableBytes, indexBytes);
   }
 
-  /** The size of a chunk. */
-  public static RelationSize of(EvaluationContext context, TableEntry table, ChunkInfo chunk) {
-    SessionAccess session = SessionAccess.of(context);
-    return of(
-        session.tables(),
-        session.catalog().storageSchema(table).withKeysIndexed().indexes(),
-        chunk);
+  private static List<List<Integer>> lookups(Catalog catalog, TableEntry table) {
+    return catalog.storageSchema(table).withKeysIndexed().indexes();
   }
 
-  private static RelationSize of(TableAccess tables, List<List<Integer>> indexes, ChunkInfo chunk) {
-    TableAccess.ChunkSize size = tables.size(chunk.chunkId());
-    long indexBytes = 0;
-    for (List<Integer> columns : indexes) {
-      indexBytes += tables.indexBytes(chunk.chunkId(), columns);
-    }
-    return new RelationSize(size.rowCount(), size.hotBytes() + size.segmentBytes(), indexBytes);
+  private static List<ChunkInfo> chunks(EvaluationContext context, TableEntry table) {
+    ExecutionContext execution = context.session(ExecutionContext.class);
+    return execution.access().chunks(table.storageId(), execution.snapshot());
   }
 }
