@@ -37,3 +37,12 @@ SELECT array_agg(split_part('aaaxaa', 'aa', n) ORDER BY n) FROM unnest(ARRAY[-21
 SELECT array_position('{1,3}'::int[], 3, -2147483648), array_position('[-2:-1]={1,3}'::int[], 3, 2147483647);
 --> (array_position int4, array_position int4)
 --> 2 | NULL
+-- No array is made that could not be read.
+SELECT array_agg(x) IS NULL FROM (VALUES ('{{{{{{1}}}}}}'::int[])) v(x);
+--> ERROR | 54000 | number of array dimensions (7) exceeds the maximum allowed (6)
+SELECT ARRAY[x] IS NULL FROM (VALUES ('{{{{{{1}}}}}}'::int[])) v(x);
+--> ERROR | 54000 | number of array dimensions (7) exceeds the maximum allowed (6)
+SELECT ARRAY(SELECT '{{{{{{1}}}}}}'::int[]) IS NULL;
+--> ERROR | 54000 | number of array dimensions (7) exceeds the maximum allowed (6)
+SELECT array_agg(x) FROM (VALUES ('[0:1]={1,2}'::int[]), ('{1,2}')) v(x);
+--> ERROR | 2202E | cannot accumulate arrays of different dimensionality

@@ -127,7 +127,8 @@ final class ArrayCodec implements TypeCodec {
   @Override
   public void parseBinary(
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
-    ArrayValue.readSent(elementType, bytes, offset, length).store((BytesVector) target, row);
+    ArrayValue.readSent(elementType, bytes, offset, length, typmod)
+        .store((BytesVector) target, row);
   }
 
   @Override

@@ -20,7 +20,8 @@ public final class ArrayElementReader {
   public static int place(SqlType elementType, BytesVector arrays, int row, long[] subscripts) {
     byte[] bytes = arrays.data();
     int start = arrays.offsets()[row];
-    int count = ArrayValue.checkHeader(elementType.stored(), bytes, start, arrays.lengths()[row]);
+    int count =
+        ArrayValue.checkHeader(elementType.stored(), bytes, start, arrays.lengths()[row], false);
     if (count == 0 || Ascii.readInt(bytes, start) != subscripts.length) {
       return -1;
     }
@@ -47,7 +48,7 @@ public final class ArrayElementReader {
     if (size < 0) {
       target.setNull(row);
     } else {
-      RecordValue.readStored(stored, bytes, at + 4, size, false, target, row);
+      RecordValue.readStored(stored, bytes, at + 4, size, target, row);
     }
   }
 

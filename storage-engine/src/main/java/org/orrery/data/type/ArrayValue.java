@@ -88,23 +88,31 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
   /** The same with all dimensions, but only so many of the first elements. */
   static ArrayValue readFirst(
       SqlType elementType, byte[] bytes, int offset, int length, int countMax) {
-    ArrayValue value = read(elementType.stored(), bytes, offset, length, false, countMax);
+    ArrayValue value =
+        read(elementType.stored(), bytes, offset, length, false, Typmods.NONE, countMax);
     return new ArrayValue(elementType, value.sizes, value.lowerBounds, value.elements);
   }
 
   /**
-   * Takes apart an array's binary form.
+   * Takes apart an array's binary form, and fits its elements to a modifier.
    *
    * @throws OrreryException {@code 22P03}, {@code 42804}, or an element's error
    */
-  static ArrayValue readSent(SqlType elementType, byte[] bytes, int offset, int length) {
-    return read(elementType, bytes, offset, length, true, ELEMENTS_MAX);
+  static ArrayValue readSent(
+      SqlType elementType, byte[] bytes, int offset, int length, int typmod) {
+    return read(elementType, bytes, offset, length, true, typmod, ELEMENTS_MAX);
   }
 
   private static ArrayValue read(
-      SqlType elementType, byte[] bytes, int offset, int length, boolean isSent, int countMax) {
+      SqlType elementType,
+      byte[] bytes,
+      int offset,
+      int length,
+      boolean isSent,
+      int typmod,
+      int countMax) {
     int end = offset + length;
-    int allCount = checkHeader(elementType, bytes, offset, length);
+    int allCount = checkHeader(elementType, bytes, offset, length, isSent);
     int count = Math.min(allCount, countMax);
     int dimensions = Ascii.readInt(bytes, offset);
     int[] sizes = new int[dimensions];
@@ -126,7 +134,11 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
       } else if (size < 0 || size > end - at) {
         throw TypeErrors.insufficientData();
       } else {
-        RecordValue.readStored(elementType, bytes, at, size, isSent, elements, i);
+        if (isSent) {
+          elementType.codec().parseBinary(bytes, at, size, typmod, elements, i);
+        } else {
+          RecordValue.readStored(elementType, bytes, at, size, elements, i);
+        }
         at += size;
       }
     }
@@ -137,7 +149,8 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
   }
 
   /** Checks everything before the elements and counts them. */
-  static int checkHeader(SqlType elementType, byte[] bytes, int offset, int length) {
+  static int checkHeader(
+      SqlType elementType, byte[] bytes, int offset, int length, boolean isSent) {
     if (length < HEADER_BYTES) {
       throw TypeErrors.insufficientData();
     }
@@ -154,7 +167,9 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
       throw OrreryException.of(SqlState.INVALID_BINARY_REPRESENTATION, "invalid array flags");
     }
     int elementOid = Ascii.readInt(bytes, offset + 8);
-    if (elementOid != elementType.oid()) {
+    if (isSent
+        ? Oids.areOtherTypes(elementOid, elementType.oid())
+        : elementOid != elementType.oid()) {
       throw OrreryException.of(
           SqlState.DATATYPE_MISMATCH,
           "binary data has array element type %d (%s) instead of expected %d (%s)",
@@ -237,6 +252,9 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
 
   private void writeHeader(SqlType writtenType, boolean hasNulls, ByteSink sink) {
     int dimensions = count() == 0 ? 0 : sizes.length;
+    if (dimensions > DIMENSIONS_MAX) {
+      throw tooManyDimensions(dimensions);
+    }
     sink.writeInt(dimensions);
     sink.writeInt(hasNulls ? 1 : 0);
     sink.writeInt(writtenType.oid());

@@ -96,6 +96,17 @@ final class CompositeCodec implements TypeCodec {
       if (size < -1 || size > end - at) {
         throw TypeErrors.insufficientData();
       }
+      int sent = Ascii.readInt(bytes, at - 8);
+      if (Oids.areOtherTypes(sent, attribute.declaredOid())) {
+        throw OrreryException.of(
+            SqlState.DATATYPE_MISMATCH,
+            "binary data has type %d (%s) instead of expected %d (%s) in record column %d",
+            sent,
+            TypeNames.formatOid(sent),
+            attribute.declaredOid(),
+            TypeNames.formatOid(attribute.declaredOid()),
+            values.size() + 1);
+      }
       Vector value = Vector.allocate(attribute.type().kind(), 1);
       if (size < 0) {
         value.setNull(0);

@@ -108,7 +108,11 @@ public record RecordValue(
       return missing(type);
     }
     Vector value = Vector.allocate(type.kind(), 1);
-    readStored(type, bytes, at + FIELD_HEADER_BYTES, size, isSent, value, 0);
+    if (isSent) {
+      type.codec().parseBinary(bytes, at + FIELD_HEADER_BYTES, size, Typmods.NONE, value, 0);
+    } else {
+      readStored(type, bytes, at + FIELD_HEADER_BYTES, size, value, 0);
+    }
     return value;
   }
 
@@ -188,9 +192,8 @@ public record RecordValue(
   /**
    * Reads a value that another one holds. A jsonb or record that was in memory needs no parsing.
    */
-  static void readStored(
-      SqlType type, byte[] bytes, int at, int size, boolean isSent, Vector target, int row) {
-    if (isSent || (type != BuiltinTypes.JSONB && type != BuiltinTypes.RECORD)) {
+  static void readStored(SqlType type, byte[] bytes, int at, int size, Vector target, int row) {
+    if (type != BuiltinTypes.JSONB && type != BuiltinTypes.RECORD) {
       type.codec().parseBinary(bytes, at, size, Typmods.NONE, target, row);
       return;
     }

@@ -3,6 +3,7 @@ package org.orrery.data.type;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -59,6 +60,47 @@ class BinaryFormTest {
     assertThat(toText(type, binary)).isEqualTo(text);
   }
 
+  @Test
+  void elementsAreFittedToTheModifier() {
+    SqlType numerics = Objects.requireNonNull(BuiltinTypes.NUMERIC.array());
+    SqlType texts = Objects.requireNonNull(BuiltinTypes.VARCHAR.array());
+
+    assertThat(toText(numerics, toBinary(numerics, "{1.235,NULL}"), Typmods.numeric(5, 2)))
+        .isEqualTo("{1.24,NULL}");
+    assertThatThrownBy(() -> toText(texts, toBinary(texts, "{abc}"), Typmods.length(2)))
+        .hasMessageContaining("too long");
+  }
+
+  @Test
+  void elementTypesCountOnlyWhereAllDatabasesNumberThemAlike() {
+    SqlType citexts = Objects.requireNonNull(BuiltinTypes.CITEXT.array());
+    byte[] sent = toBinary(BuiltinTypes.TEXT_ARRAY, "{A}");
+    assertThat(toText(citexts, sent)).isEqualTo("{A}");
+
+    ByteBuffer.wrap(sent).putInt(8, 29_492);
+    assertThat(toText(citexts, sent)).isEqualTo("{A}");
+    assertThat(toText(BuiltinTypes.TEXT_ARRAY, sent)).isEqualTo("{A}");
+
+    ByteBuffer.wrap(sent).putInt(8, BuiltinTypes.BYTEA.oid());
+    assertThatThrownBy(() -> toText(BuiltinTypes.TEXT_ARRAY, sent))
+        .hasMessageContaining("array element type 17");
+  }
+
+  @Test
+  void aFieldOfAnotherTypeIsRefused() {
+    byte[] sent = toBinary(rowOf(BuiltinTypes.INT4), "(1)");
+
+    assertThat(toText(rowOf(BuiltinTypes.INT4), sent)).isEqualTo("(1)");
+    assertThatThrownBy(() -> toText(rowOf(BuiltinTypes.FLOAT4), sent))
+        .hasMessage(
+            "binary data has type 23 (integer) instead of expected 700 (real) in record column 1");
+  }
+
+  private static SqlType rowOf(SqlType field) {
+    return DefinedTypes.composite(
+        20_000, "r", List.of(SqlType.Attribute.of(1, "a", field, Typmods.NONE)), 20_001, "_r");
+  }
+
   private static byte[] toBinary(SqlType type, String text) {
     Vector vector = Vector.allocate(type.kind(), 1);
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
@@ -69,8 +111,12 @@ class BinaryFormTest {
   }
 
   private static String toText(SqlType type, byte[] binary) {
+    return toText(type, binary, Typmods.NONE);
+  }
+
+  private static String toText(SqlType type, byte[] binary, int typmod) {
     Vector vector = Vector.allocate(type.kind(), 1);
-    type.codec().parseBinary(binary, 0, binary.length, Typmods.NONE, vector, 0);
+    type.codec().parseBinary(binary, 0, binary.length, typmod, vector, 0);
     var sink = new ByteSink(8);
     type.codec().formatText(vector, 0, SETTINGS, sink);
     return sink.toString();

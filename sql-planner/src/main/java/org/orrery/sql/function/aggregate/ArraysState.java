@@ -48,16 +48,22 @@ public final class ArraysState implements State {
     if (arrays.isEmpty() && array.dimensions() == 0) {
       throw Errors.badSubscript("cannot accumulate empty arrays");
     }
-    if (!arrays.isEmpty() && !Arrays.equals(arrays.getFirst().sizes(), array.sizes())) {
+    add(array);
+    retained += 64 + source.lengths()[row];
+  }
+
+  private void add(ArrayValue array) {
+    ArrayValue first = arrays.isEmpty() ? array : arrays.getFirst();
+    if (!Arrays.equals(first.sizes(), array.sizes())
+        || !Arrays.equals(first.lowerBounds(), array.lowerBounds())) {
       throw Errors.badSubscript("cannot accumulate arrays of different dimensionality");
     }
     arrays.add(array);
-    retained += 64 + source.lengths()[row];
   }
 
   @Override
   public void merge(State other) {
-    arrays.addAll(((ArraysState) other).arrays);
+    ((ArraysState) other).arrays.forEach(this::add);
     retained += other.retainedBytes();
   }
 
