@@ -191,3 +191,10 @@ SELECT jsonb_path_query('1e-400', '$.double()');
 SELECT jsonb_path_query('"2020-02-30"', '$.datetime()');
 --> ERROR | 22031 | datetime format is not recognized: "2020-02-30"
 --> hint: Use a datetime template argument to specify the input data format.
+-- A date is no string.
+SELECT jsonb_path_query('"2020-01-01"', '$.datetime() starts with "2"'), jsonb_path_query('"2020-01-01"', '$.datetime() like_regex "2"');
+--> (jsonb_path_query jsonb, jsonb_path_query jsonb)
+--> null | null
+-- An error below ** leaves the path strict.
+SELECT jsonb_path_query('{"a": "x"}', 'strict $ ? ((exists(@.**.abs())) is unknown).b');
+--> ERROR | 2203A | JSON object does not contain key "b"

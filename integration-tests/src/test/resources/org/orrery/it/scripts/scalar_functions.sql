@@ -80,3 +80,16 @@ SELECT decode('ag', 'hex');
 SELECT encode('\x00017f80ff5c41', 'escape'), encode('\xdeadbeef', 'hex');
 --> (encode text, encode text)
 --> \000\x01\x7f\200\377\\A | deadbeef
+SELECT n, length(encode(repeat('a', n)::bytea, 'base64')) FROM unnest('{0,56,57,58,114}'::int[]) n;
+--> (n int4, length int4)
+--> 0 | 0
+--> 56 | 76
+--> 57 | 77
+--> 58 | 81
+--> 114 | 154
+SELECT extract(useconds FROM '12:00:01+01'::timetz), date_part('epoch', '00:00:00.000001-01:30'::timetz);
+--> (extract numeric, date_part float8)
+--> 1000000 | 5400.000001
+SELECT '1.0000000596046447753906251'::jsonb::float4, to_char(1e308::float8, '9V99');
+--> (float4 float4, to_char text)
+--> 1.0000001 | « ###»

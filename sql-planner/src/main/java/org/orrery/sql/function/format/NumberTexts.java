@@ -97,7 +97,8 @@ final class NumberTexts {
           template, roman(Math.abs(rounded) <= ROMAN_MAX ? (long) rounded : 0));
     }
     int fraction = template.fractionDigits();
-    boolean isFinite = Double.isFinite(value);
+    double shifted = value * Math.pow(10, template.shiftDigits());
+    boolean isFinite = Double.isFinite(shifted);
     if (template.hasExponent()) {
       return isFinite
           ? exponential(new BigDecimal(value), fraction, RoundingMode.HALF_EVEN)
@@ -107,7 +108,6 @@ final class NumberTexts {
       String name = Double.isNaN(value) ? "NaN" : "Infinity";
       return placed(template, name, value < 0, fraction);
     }
-    double shifted = value * Math.pow(10, template.shiftDigits());
     var exact = new BigDecimal(shifted);
     int length = exact.abs().setScale(0, RoundingMode.HALF_EVEN).toPlainString().length();
     int shown = Math.max(0, Math.min(fraction, significantDigits - length));

@@ -28,8 +28,7 @@ final class JsonbCasts {
     integer(to, "int4", 32, "integer");
     integer(to, "int8", 64, "bigint");
     to.scalar(
-        Kernels.toDouble(
-            (_, a, row) -> Casts.single(Numerics.toDouble(number(Jsons.at(a, 0, row), "real")))),
+        Kernels.toDouble((_, a, row) -> Casts.single(number(Jsons.at(a, 0, row), "real"))),
         "float4(jsonb)");
     to.scalar(
         Kernels.toDouble(

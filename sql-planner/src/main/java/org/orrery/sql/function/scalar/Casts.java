@@ -96,7 +96,7 @@ public final class Casts {
   }
 
   /** Rounds to a float as the number's text is read: once, and with the errors of that text. */
-  private static double single(Numeric number) {
+  public static double single(Numeric number) {
     double near = number.isFinite() ? number.value().doubleValue() : Numerics.toDouble(number);
     float rounded = (float) near;
     boolean isTie = (float) Math.nextDown(near) != (float) Math.nextUp(near);
@@ -112,7 +112,7 @@ public final class Casts {
   }
 
   /** Rounds to a float. */
-  public static double single(double value) {
+  private static double single(double value) {
     float rounded = (float) value;
     if (Float.isInfinite(rounded) && !Double.isInfinite(value)) {
       throw Errors.floatOverflow();

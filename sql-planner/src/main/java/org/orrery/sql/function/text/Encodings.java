@@ -21,6 +21,9 @@ final class Encodings {
   private static final String SYMBOLS =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
+  /** What a line of base64 stands for. A last line of so many bytes is ended too. */
+  private static final int LINE_BYTES = 57;
+
   private Encodings() {}
 
   static String digest(String algorithm, byte[] bytes) {
@@ -38,7 +41,9 @@ final class Encodings {
   static String encode(byte[] bytes, String format) {
     return switch (format.toLowerCase(Locale.ROOT)) {
       case "hex" -> HexFormat.of().formatHex(bytes);
-      case "base64" -> BASE64.encodeToString(bytes);
+      case "base64" ->
+          BASE64.encodeToString(bytes)
+              + (bytes.length > 0 && bytes.length % LINE_BYTES == 0 ? "\n" : "");
       case "escape" -> escape(bytes);
       default -> throw unknown(format);
     };

@@ -26,6 +26,7 @@ public final class TimeExtraction {
   private static final String TIMESTAMPTZ = "timestamp with time zone";
   private static final String DATE = "date";
   private static final String TIME = "time without time zone";
+  private static final String TIMETZ = "time with time zone";
   private static final String INTERVAL = "interval";
 
   /**
@@ -101,6 +102,7 @@ public final class TimeExtraction {
     bind(to, "timestamp", (_, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), null));
     bind(to, "timestamptz", (zone, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), zone));
     bind(to, "time", (_, name, a, row) -> ofTime(name, longAt(a, 1, row)));
+    bind(to, "timetz", (_, name, a, row) -> ofTimetz(name, TimetzFunctions.at(a, 1, row)));
     bind(to, "interval", (_, name, a, row) -> ofInterval(name, intervalAt(a, 1, row)));
     to.scalar(
         toNumeric((_, name, a, row) -> ofDate(name, longAt(a, 1, row))), "extract(text,date)");
@@ -251,6 +253,20 @@ public final class TimeExtraction {
     Field field = unit == TimeUnit.EPOCH ? Field.epoch(time) : timeField(unit, time);
     if (field == null) {
       throw TimeUnit.notSupported(name.text, TIME);
+    }
+    return field;
+  }
+
+  private static Field ofTimetz(UnitName name, TimetzFunctions.Value time) {
+    TimeUnit unit = name.unit(TIMETZ);
+    Field field =
+        switch (unit) {
+          case EPOCH -> new Field(time.utc(), 6, null, time.micros() / 1e6 + time.west());
+          case TIMEZONE, TIMEZONE_HOUR, TIMEZONE_MINUTE -> zone(unit, -time.west());
+          default -> timeField(unit, time.micros());
+        };
+    if (field == null) {
+      throw TimeUnit.notSupported(name.text, TIMETZ);
     }
     return field;
   }

@@ -5,13 +5,9 @@ import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
-import java.math.BigDecimal;
-import java.util.Locale;
-import org.orrery.base.error.OrreryException;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
-import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.time.Dates;
 import org.orrery.data.time.TimePrecision;
@@ -20,9 +16,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.array.ArrayElements;
 import org.orrery.sql.function.kernel.Comparison;
-import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 
@@ -33,7 +27,7 @@ import org.orrery.sql.function.kernel.Zones;
 public final class TimetzFunctions {
 
   /** A time of day in a zone of {@code west} seconds west of UTC. */
-  private record Value(long micros, int west) {
+  record Value(long micros, int west) {
 
     /** µs since midnight in UTC, which may be before or behind the day. */
     long utc() {
@@ -61,7 +55,7 @@ public final class TimetzFunctions {
     bindZones(to);
   }
 
-  private static Value at(Vector[] arguments, int index, int row) {
+  static Value at(Vector[] arguments, int index, int row) {
     return read(arguments[index], row);
   }
 
@@ -146,59 +140,11 @@ public final class TimetzFunctions {
         toValue((_, a, row) -> shifted(at(a, 1, row), intervalAt(a, 0, row).micros())),
         "interval_pl_timetz(interval,timetz)");
     to.scalar(
-        Kernels.toNumeric((_, a, row) -> extract(textAt(a, 0, row), at(a, 1, row))),
-        "extract(text,timetz)");
-    to.scalar(
-        Kernels.toDouble(
-            (_, a, row) -> Numerics.toDouble(extract(textAt(a, 0, row), at(a, 1, row)))),
-        "date_part(text,timetz)");
-    to.scalar(
         toValue((_, a, row) -> shifted(at(a, 0, row), intervalAt(a, 1, row).micros())),
         "timetz_pl_interval(timetz,interval)");
     to.scalar(
         toValue((_, a, row) -> shifted(at(a, 0, row), -intervalAt(a, 1, row).micros())),
         "timetz_mi_interval(timetz,interval)");
-  }
-
-  private static Numeric extract(String written, Value value) {
-    long seconds = value.micros() / Timestamps.SECOND;
-    int east = -value.west();
-    String unit = written.toLowerCase(Locale.ROOT);
-    return switch (unit) {
-      case "hour", "hours", "h", "hr", "hrs" -> Numeric.of(seconds / 3600);
-      case "minute", "minutes", "m", "min", "mins" -> Numeric.of(seconds / 60 % 60);
-      case "second", "seconds", "s", "sec", "secs" -> decimal(value.micros() % 60_000_000, 6);
-      case "millisecond", "milliseconds", "ms", "msec", "msecs" ->
-          decimal(value.micros() % 60_000_000, 3);
-      case "microsecond", "microseconds", "us", "usec", "usecs" ->
-          Numeric.of(value.micros() % 60_000_000);
-      case "epoch" -> decimal(value.utc(), 6);
-      case "timezone" -> Numeric.of(east);
-      case "timezone_hour", "timezone_h" -> Numeric.of(east / 3600);
-      case "timezone_minute", "timezone_m" -> Numeric.of(east / 60 % 60);
-      case "day",
-          "month",
-          "year",
-          "week",
-          "quarter",
-          "dow",
-          "doy",
-          "isodow",
-          "isoyear",
-          "decade",
-          "century",
-          "millennium",
-          "julian" ->
-          throw OrreryException.notSupported(
-              "unit \"%s\" not supported for type time with time zone", unit);
-      default ->
-          throw Errors.invalidParameter(
-              "unit \"" + unit + "\" not recognized for type time with time zone");
-    };
-  }
-
-  private static Numeric decimal(long unscaled, int scale) {
-    return Numeric.of(BigDecimal.valueOf(unscaled, scale));
   }
 
   private static long instant(long date, Value time) {

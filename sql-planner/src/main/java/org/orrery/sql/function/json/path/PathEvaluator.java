@@ -371,10 +371,12 @@ final class PathEvaluator {
       List<PathItem> items, int index, JsonValue value, Descent descent, Sink sink) {
     boolean outer = ignoresStructure;
     ignoresStructure = true;
-    boolean hasStopped = descent.first() == 0 && next(items, index, value, sink);
-    hasStopped = hasStopped || below(items, index, value, 1, descent, sink);
-    ignoresStructure = outer;
-    return hasStopped;
+    try {
+      return (descent.first() == 0 && next(items, index, value, sink))
+          || below(items, index, value, 1, descent, sink);
+    } finally {
+      ignoresStructure = outer;
+    }
   }
 
   private boolean below(

@@ -61,7 +61,7 @@ final class PathPredicates {
           switch (operator) {
             case AND -> and(test(left.first(), value), right, value);
             case OR -> or(test(left.first(), value), right, value);
-            case STARTS_WITH -> any(left, right, value, PathPredicates::startsWith);
+            case STARTS_WITH -> any(left, right, value, this::startsWith);
             default -> any(left, right, value, (a, b) -> compare(operator, a, b));
           };
       default -> throw new IllegalArgumentException("not a predicate: " + predicate);
@@ -131,14 +131,16 @@ final class PathPredicates {
     return result;
   }
 
-  private static Truth startsWith(JsonValue whole, JsonValue initial) {
-    return whole instanceof JsonString(var text) && initial instanceof JsonString(var start)
+  private Truth startsWith(JsonValue whole, JsonValue initial) {
+    return whole instanceof JsonString(var text)
+            && !datetimes.isDatetime(whole)
+            && initial instanceof JsonString(var start)
         ? Truth.of(text.startsWith(start))
         : Truth.UNKNOWN;
   }
 
   private Truth matches(JsonValue item, Regex regex) {
-    return item instanceof JsonString(var text)
+    return item instanceof JsonString(var text) && !datetimes.isDatetime(item)
         ? Truth.of(regex.matcher(evaluator.context()::checkCancelled).reset(text).occurs())
         : Truth.UNKNOWN;
   }
