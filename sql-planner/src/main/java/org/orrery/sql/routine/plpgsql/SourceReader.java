@@ -1,10 +1,12 @@
 package org.orrery.sql.routine.plpgsql;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -23,6 +25,7 @@ final class SourceReader {
 
   private final String source;
   private final TokenCursor cursor;
+  private final int[] lineEnds;
 
   /** Whether the syntax of each piece of SQL is checked when it is cut out. */
   private final boolean isChecking;
@@ -31,6 +34,8 @@ final class SourceReader {
     this.isChecking = isChecking;
     this.source = source;
     this.cursor = TokenCursor.of(source);
+    this.lineEnds =
+        IntStream.range(0, source.length()).filter(i -> source.charAt(i) == '\n').toArray();
   }
 
   TokenCursor cursor() {
@@ -39,13 +44,8 @@ final class SourceReader {
 
   /** Line of an offset, from 1. */
   private int line(int offset) {
-    int line = 1;
-    for (int i = 0; i < offset; i++) {
-      if (source.charAt(i) == '\n') {
-        line++;
-      }
-    }
-    return line;
+    int found = Arrays.binarySearch(lineEnds, offset);
+    return found >= 0 ? found + 1 : -found;
   }
 
   int line() {
