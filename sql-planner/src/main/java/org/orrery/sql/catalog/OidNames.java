@@ -16,6 +16,11 @@ public final class OidNames {
 
   private OidNames() {}
 
+  /** Whether a type belongs to a user or an extension, so that the search path may miss it. */
+  public static boolean isNamedByOid(SqlType type) {
+    return type.isDefined() || AvailableExtension.ofType(type.oid()) != null;
+  }
+
   /** The name for a syntax tree. */
   public static String of(int oid) {
     return PREFIX + Integer.toUnsignedString(oid);

@@ -11,6 +11,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
+import org.orrery.sql.parser.ast.SortItem;
 import org.orrery.sql.parser.ast.TypeName;
 
 /**
@@ -152,8 +153,13 @@ final class TextTypes {
   /** A polymorphic result, by the first polymorphic argument whose type is known. */
   private @Nullable SqlType polymorphic(
       SqlType result, List<SqlType> declared, Expression.FunctionCall call) {
-    for (int i = 0; i < Math.min(declared.size(), call.arguments().size()); i++) {
-      SqlType given = isAny(declared.get(i)) ? of(call.arguments().get(i).value()) : null;
+    List<Expression> arguments =
+        Stream.concat(
+                call.arguments().stream().map(Expression.Argument::value),
+                call.orderBy().stream().filter(_ -> call.withinGroup()).map(SortItem::expression))
+            .toList();
+    for (int i = 0; i < Math.min(declared.size(), arguments.size()); i++) {
+      SqlType given = isAny(declared.get(i)) ? of(arguments.get(i)) : null;
       SqlType element = isAnyArray(declared.get(i)) ? elementOf(given) : given;
       if (element != null) {
         return isAnyArray(result) ? arrayOf(element) : element;

@@ -27,6 +27,7 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnCollations;
+import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
@@ -80,12 +81,16 @@ final class ExcludingRows {
     Set<Integer> columns = new LinkedHashSet<>();
     for (IndexEntry.Key key : index.keys()) {
       String sql = key.expressionSql();
-      columns.addAll(sql == null ? List.of(key.column()) : ExpressionText.columns(sql, table));
+      columns.addAll(
+          sql == null ? List.of(key.column()) : ExpressionText.columnsAndRow(sql, table));
     }
     if (index.predicateSql() != null) {
-      columns.addAll(ExpressionText.columns(index.predicateSql(), table));
+      columns.addAll(ExpressionText.columnsAndRow(index.predicateSql(), table));
     }
-    return List.copyOf(columns);
+    // Under keys that are constants any column will do to find a written row again.
+    return columns.isEmpty() || columns.contains(0)
+        ? table.columns().stream().map(ColumnEntry::number).toList()
+        : List.copyOf(columns);
   }
 
   /** The constraint of an index with all there is to know about it. */
@@ -346,7 +351,10 @@ final class ExcludingRows {
                     + " AS "
                     + Deparser.identifier(constraint.table.column(columns.get(i)).name()));
     return "SELECT b.id FROM "
-        + constraint.rows("0", "(SELECT " + values + ") AS proposed", columns)
+        + constraint.rows(
+            "0",
+            "(SELECT " + values + ") AS " + Deparser.identifier(constraint.table.name()),
+            columns)
         + " AS a, "
         + looked(constraint, constraint.rows(columns));
   }

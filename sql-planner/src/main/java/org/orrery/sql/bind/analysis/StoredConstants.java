@@ -7,7 +7,6 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.OidNames;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.parser.ast.Expression;
@@ -60,14 +59,9 @@ public final class StoredConstants {
         modified.position());
   }
 
-  /** Whether a type belongs to a user or an extension, so that the search path may miss it. */
-  static boolean isInAnySchema(SqlType type) {
-    return type.isDefined() || AvailableExtension.ofType(type.oid()) != null;
-  }
-
   /** A type's name, or {@code #} and its OID where the search path need not lead to it. */
   static String typeName(SqlType type) {
-    return isInAnySchema(type) ? OidNames.of(type.oid()) : type.name();
+    return OidNames.isNamedByOid(type) ? OidNames.of(type.oid()) : type.name();
   }
 
   /**

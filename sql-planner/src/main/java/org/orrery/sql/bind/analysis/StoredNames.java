@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.ClusterNames;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ExtensionEntry;
+import org.orrery.sql.catalog.OidNames;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.StoredFunction;
@@ -155,7 +156,7 @@ public final class StoredNames implements NamesInQuery {
   /** A relation's whole row with a cast, which keeps its star whole in a list; else as it is. */
   public Expression castIfWhole(Expression written) {
     SqlType type = wholeRows.containsKey(written) ? types.of(written) : null;
-    if (type == null || !StoredConstants.isInAnySchema(type) || !isOfRelation(written)) {
+    if (type == null || !OidNames.isNamedByOid(type) || !isOfRelation(written)) {
       return written;
     }
     if (rowOperands.contains(written) || !(written instanceof Expression.ColumnRef row)) {
@@ -540,7 +541,7 @@ public final class StoredNames implements NamesInQuery {
       return stored;
     }
     SqlType converted = conversions.get(written);
-    if (converted != null && StoredConstants.isInAnySchema(converted)) {
+    if (converted != null && OidNames.isNamedByOid(converted)) {
       return List.of(StoredConstants.typeName(converted));
     }
     return function == null || (function.schema().equals("pg_catalog") && !hasShortName(written))
@@ -559,7 +560,7 @@ public final class StoredNames implements NamesInQuery {
   @Override
   public TypeName type(TypeName written) {
     SqlType type = new TypeResolver(analysis).find(written.names());
-    return type == null || !StoredConstants.isInAnySchema(type)
+    return type == null || !OidNames.isNamedByOid(type)
         ? written
         : new TypeName(
             List.of("pg_catalog", StoredConstants.typeName(type)),

@@ -435,6 +435,7 @@ final class ExpressionDeparser {
         boolean isBare = plainConstant(text, type) != null && type.modifiers().isEmpty();
         out.append(isBare ? "::" + Deparser.typeName(type) : "");
       }
+      case Expression.BooleanLiteral constant -> out.append(constant.value()).append("::boolean");
       case Expression.ColumnRef _,
           Expression.IntegerLiteral _,
           Expression.TypeCast(Expression.NullLiteral _, TypeName _, int _) ->

@@ -3,8 +3,6 @@ package org.orrery.sql.pgcatalog.text;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.TableEntry;
@@ -16,32 +14,15 @@ import org.orrery.sql.parser.deparse.NamesInQuery;
 /** Stored expressions, which are SQL text. */
 public final class ExpressionText {
 
-  /** A literal, a quoted identifier, or a plain word with what may follow it. */
-  private static final Pattern TOKEN =
-      Pattern.compile("'(?:[^']|'')*'|\"((?:[^\"]|\"\")*)\"|([A-Za-z_][\\w$]*)(?!\\s*\\()");
-
   private ExpressionText() {}
 
   /** Numbers of the columns that an expression over a table names, in order of appearance. */
   public static List<Integer> columns(String sql, TableEntry table) {
-    Set<Integer> numbers = new LinkedHashSet<>();
-    Matcher token = TOKEN.matcher(sql);
-    while (token.find()) {
-      String quoted = token.group(1);
-      String name = quoted == null ? token.group(2) : quoted.replace("\"\"", "\"");
-      ColumnEntry column = name == null ? null : table.column(name);
-      if (column != null) {
-        numbers.add(column.number());
-      }
-    }
-    return List.copyOf(numbers);
+    return columnsAndRow(sql, table).stream().filter(number -> number != 0).toList();
   }
 
   /** As {@link #columns}, with 0 for the table's whole row. */
   public static List<Integer> columnsAndRow(String sql, TableEntry table) {
-    if (!sql.contains(Deparser.identifier(table.name()))) {
-      return columns(sql, table);
-    }
     Set<Integer> numbers = new LinkedHashSet<>();
     var names =
         new NamesInQuery() {
@@ -50,7 +31,7 @@ public final class ExpressionText {
             ColumnEntry column = written.star() ? null : table.column(written.names().getLast());
             if (column != null) {
               numbers.add(column.number());
-            } else if (written.names().equals(List.of(table.name()))) {
+            } else if (written.star() || written.names().equals(List.of(table.name()))) {
               numbers.add(0);
             }
             return written;

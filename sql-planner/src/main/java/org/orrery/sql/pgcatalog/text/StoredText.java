@@ -2,6 +2,8 @@ package org.orrery.sql.pgcatalog.text;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,31 +28,53 @@ import org.orrery.sql.pgcatalog.SessionInfo;
  */
 public final class StoredText {
 
-  private static final Pattern OBJECT = Pattern.compile("'(\\d{1,10}|\\{[\\d,]+})'::(reg[a-z]+)");
+  private static final String LITERAL = "(?:'[^']*+')++";
+  private static final String QUOTED = "(?:\"[^\"]*+\")++";
+  private static final String BY_OID = "\"" + OidNames.PREFIX + "([1-9]\\d{0,9})\"(?!\")";
+
+  private static final Pattern OBJECT = outsideQuotes("'(\\d{1,10}|\\{[\\d,]+})'::(reg[a-z]+)");
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,10}");
 
   /** What makes an array's element need quotes. */
   private static final Pattern SPECIAL = Pattern.compile("[\\s\",{}\\\\]|(?i)^null$");
 
-  private static final Pattern TYPE = Pattern.compile("\"" + OidNames.PREFIX + "(\\d+)\"");
+  private static final Pattern TYPE = outsideQuotes(BY_OID);
 
-  private static final Pattern FUNCTION =
-      Pattern.compile("\"" + OidNames.PREFIX + "(\\d+)\"\\.(\"(?:[^\"]|\"\")+\"|[\\w$]+)");
+  private static final Pattern FUNCTION = outsideQuotes(BY_OID + "\\.(?:" + QUOTED + "|[\\w$]+)");
 
-  /** A literal, a quoted identifier, or a function, with its schema where it has one. */
+  /** A function, with its schema where it has one. */
   private static final Pattern CALL =
-      Pattern.compile(
-          "'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|(?<![\\w$.])(?:([a-z_][\\w$]*)\\.)?([a-z_][\\w$]*)(?=\\()");
+      outsideQuotes("(?<![\\w$.])((?:([a-z_][\\w$]*)\\.)?([a-z_][\\w$]*))(?=\\()");
 
   private static final Pattern OPERATOR =
-      Pattern.compile("([ (]|^)OPERATOR\\((\\w+|\"#\\w+\")\\.([^()\\w\\s]+)\\) ");
+      outsideQuotes("(?<![^ (])OPERATOR\\((\\w+|\"#\\w+\")\\.([^()\\w\\s]+)\\)(?= )");
 
-  /** A literal, a quoted identifier, or the word that domains call their value. */
-  private static final Pattern VALUE =
-      Pattern.compile("'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|\\b(value)\\b");
+  /** The word that domains call their value. */
+  private static final Pattern VALUE = outsideQuotes("\\b(value)\\b");
 
   private StoredText() {}
+
+  /**
+   * A pattern for {@link #replaced}, which passes over literals and quoted identifiers as wholes.
+   *
+   * @param wanted each of its matches has a first group
+   */
+  private static Pattern outsideQuotes(String wanted) {
+    return Pattern.compile(wanted + "|" + LITERAL + "|" + QUOTED);
+  }
+
+  /** A text with replacements for what a pattern wants; null leaves a match as it is. */
+  private static String replaced(
+      String sql, Pattern pattern, Function<MatchResult, @Nullable String> replacement) {
+    return pattern
+        .matcher(sql)
+        .replaceAll(
+            match -> {
+              String text = match.group(1) == null ? null : replacement.apply(match);
+              return Matcher.quoteReplacement(text == null ? match.group() : text);
+            });
+  }
 
   /** A stored expression with names and constants as a session writes them. */
   public static String shown(EvaluationContext context, String sql) {
@@ -65,14 +89,12 @@ public final class StoredText {
     if (!typed.contains("::reg")) {
       return typed;
     }
-    Matcher matcher = OBJECT.matcher(typed);
-    return matcher.replaceAll(
+    return replaced(
+        typed,
+        OBJECT,
         match -> {
           String name = objectNames(catalog, path, match.group(2), match.group(1));
-          return Matcher.quoteReplacement(
-              name == null
-                  ? match.group()
-                  : "'" + name.replace("'", "''") + "'::" + match.group(2));
+          return name == null ? null : Deparser.literal(name) + "::" + match.group(2);
         });
   }
 
@@ -133,20 +155,16 @@ public final class StoredText {
 
   private static String withFunctions(Catalog catalog, SearchPath path, String sql) {
     return sql.contains("\"" + OidNames.PREFIX)
-        ? FUNCTION
-            .matcher(sql)
-            .replaceAll(
-                match -> {
-                  FunctionDef function =
-                      catalog.functions().function(Integer.parseUnsignedInt(match.group(1)));
-                  return Matcher.quoteReplacement(
-                      function == null
-                          ? Objects.requireNonNullElse(
-                              TextObjects.COLLATIONS.sqlName(
-                                  catalog, path, Integer.parseUnsignedInt(match.group(1))),
-                              match.group())
-                          : Deparser.qualifiedName(SqlNames.function(catalog, path, function)));
-                })
+        ? replaced(
+            sql,
+            FUNCTION,
+            match -> {
+              int oid = (int) Long.parseLong(match.group(1));
+              FunctionDef function = catalog.functions().function(oid);
+              return function == null
+                  ? TextObjects.COLLATIONS.sqlName(catalog, path, oid)
+                  : Deparser.qualifiedName(SqlNames.function(catalog, path, function));
+            })
         : sql;
   }
 
@@ -157,20 +175,17 @@ public final class StoredText {
     if (sql.indexOf('(') < 0) {
       return sql;
     }
-    return CALL.matcher(sql)
-        .replaceAll(
-            match -> {
-              String name = match.group(2);
-              String schema = match.group(1);
-              if (name == null) {
-                return Matcher.quoteReplacement(match.group());
-              }
-              List<String> shown =
-                  SqlNames.builtIn(
-                      catalog, path, schema == null ? List.of(name) : List.of(schema, name));
-              return Matcher.quoteReplacement(
-                  shown.size() == 1 ? name : SqlNames.qualifier(shown.getFirst()) + name);
-            });
+    return replaced(
+        sql,
+        CALL,
+        match -> {
+          String name = match.group(3);
+          String schema = match.group(2);
+          List<String> shown =
+              SqlNames.builtIn(
+                  catalog, path, schema == null ? List.of(name) : List.of(schema, name));
+          return shown.size() == 1 ? name : SqlNames.qualifier(shown.getFirst()) + name;
+        });
   }
 
   /** Whether a search path leads to a schema. */
@@ -181,16 +196,14 @@ public final class StoredText {
 
   private static String withOperators(Catalog catalog, SearchPath path, String sql) {
     return sql.contains("OPERATOR(")
-        ? OPERATOR
-            .matcher(sql)
-            .replaceAll(
-                match -> {
-                  String schema = match.group(2).replace("\"", "");
-                  OperatorName name = new OperatorName(List.of(schema), match.group(3));
-                  OperatorName shown = operator(catalog, path, name);
-                  return Matcher.quoteReplacement(
-                      match.group(1) + Deparser.operatorName(shown) + " ");
-                })
+        ? replaced(
+            sql,
+            OPERATOR,
+            match -> {
+              var name =
+                  new OperatorName(List.of(match.group(1).replace("\"", "")), match.group(2));
+              return Deparser.operatorName(operator(catalog, path, name));
+            })
         : sql;
   }
 
@@ -212,24 +225,21 @@ public final class StoredText {
   /** With defined types, which are stored by OID, under their names. */
   static String withTypes(Catalog catalog, SearchPath path, String sql) {
     return sql.contains("\"" + OidNames.PREFIX)
-        ? TYPE.matcher(sql)
-            .replaceAll(
-                match -> {
-                  SqlType type = catalog.type(Integer.parseUnsignedInt(match.group(1)));
-                  return Matcher.quoteReplacement(
-                      type == null ? match.group() : SqlNames.type(catalog, path, type));
-                })
+        ? replaced(
+            sql,
+            TYPE,
+            match -> {
+              SqlType type = catalog.type((int) Long.parseLong(match.group(1)));
+              // Built-in types have their names, so "#23" is a user's column or alias.
+              return type != null && OidNames.isNamedByOid(type)
+                  ? SqlNames.type(catalog, path, type)
+                  : null;
+            })
         : sql;
   }
 
   /** A domain's condition, in which the value is written {@code VALUE}. */
   public static String ofDomain(String sql) {
-    return VALUE
-        .matcher(sql)
-        .replaceAll(
-            match ->
-                match.group(1) == null
-                    ? Matcher.quoteReplacement(match.group())
-                    : sql.startsWith("[", match.end()) ? "(VALUE)" : "VALUE");
+    return replaced(sql, VALUE, match -> sql.startsWith("[", match.end()) ? "(VALUE)" : "VALUE");
   }
 }
