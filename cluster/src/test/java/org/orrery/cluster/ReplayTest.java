@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ import org.orrery.cluster.shard.HotMemory;
 import org.orrery.cluster.shard.ShardCheckpoint;
 import org.orrery.cluster.shard.ShardSealer;
 import org.orrery.cluster.tso.TimestampOracle;
+import org.orrery.data.Batch;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.ScanCursor;
@@ -41,6 +45,8 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.api.schema.ColumnSchema;
+import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.ChunkState;
@@ -102,6 +108,63 @@ class ReplayTest {
           }
           return true;
         });
+  }
+
+  /** Filling them in would take memory while an entry is applied, and again in each replay. */
+  @Test
+  void hotRowsDoNotGrowByColumnsThatAreAdded() {
+    TableSchema narrow = TestTables.SERIES;
+    var columns = new ArrayList<>(narrow.columns());
+    columns.add(new ColumnSchema(4, "note", PhysicalKind.BYTES, false, new byte[50_000]));
+    var wide =
+        new TableSchema(
+            narrow.tableOid(),
+            narrow.storageId(),
+            narrow.version() + 1,
+            narrow.schemaName(),
+            narrow.name(),
+            columns,
+            narrow.uniqueKeys(),
+            narrow.partitioning(),
+            narrow.sortColumnIds(),
+            narrow.indexes());
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          var disk = new SimFileStore();
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            TestTables.insert(node.tables(), narrow, TestTables.range(0, 900, "a"));
+            try (Transaction transaction = node.tables().begin(Isolation.READ_COMMITTED)) {
+              Vector[] row = new Vector[columns.size()];
+              Arrays.setAll(row, i -> Vector.of(columns.get(i).kind(), i == 0 ? 900L : null));
+              transaction.append(wide, new Batch(row, 1));
+              TestTables.delete(node.tables(), wide, transaction, 7);
+              transaction.commit();
+            }
+            disk = disk.crash(1);
+            assertSmall(node.tables(), wide);
+          }
+          // The first start replays the change of the schema, the second finds the rows sealed.
+          for (int start = 0; start < 2; start++) {
+            try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+              assertSmall(node.tables(), wide);
+              pause(clock);
+              disk = disk.crash(1);
+            }
+          }
+          return true;
+        });
+  }
+
+  private static void assertSmall(TableAccess tables, TableSchema schema) {
+    assertThat(TestTables.rows(tables, schema).stream().map(TestTables.Row::time))
+        .hasSize(900)
+        .doesNotHaveDuplicates()
+        .doesNotContain(7L);
+    try (Transaction transaction = tables.begin(Isolation.READ_COMMITTED)) {
+      long chunkId = tables.chunks(schema.storageId(), transaction.snapshot()).getFirst().chunkId();
+      assertThat(tables.size(chunkId).hotBytes()).isLessThan(1 << 20);
+    }
   }
 
   private static void drop(TableAccess tables, long chunkId) {

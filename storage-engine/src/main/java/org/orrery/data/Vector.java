@@ -44,6 +44,19 @@ public abstract sealed class Vector
     return vector;
   }
 
+  /** A vector whose rows all have one value. A string is held once. */
+  public static Vector repeated(PhysicalKind kind, @Nullable Object value, int rowCount) {
+    Vector vector = allocate(kind, rowCount);
+    for (int row = 0; row < rowCount; row++) {
+      if (row > 0 && value != null && vector instanceof BytesVector strings) {
+        strings.repeat(0, row);
+      } else {
+        vector.set(row, value);
+      }
+    }
+    return vector;
+  }
+
   private static Vector create(PhysicalKind kind, int capacity) {
     return switch (kind) {
       case LONG -> new LongVector(capacity);

@@ -37,6 +37,6 @@ public final class Proposals {
     if (cause instanceof OrreryException known) {
       return known;
     }
-    return Invariant.broken("a proposal failed").causedBy(cause);
+    return Invariant.broken("a proposal failed: " + cause).causedBy(cause);
   }
 }

@@ -230,12 +230,7 @@ public final class DataShard implements LogStateMachine {
     switch (kind) {
       case OWNER_CREATE -> create(index, entry);
       case OWNER_DROP -> drop(content.getLong());
-      case SCHEMA_BUMP -> {
-        ShardChunk chunk = touched(index, content.getLong());
-        if (chunk != null) {
-          chunk.chunk.applySchema(SchemaCodec.decode(content));
-        }
-      }
+      case SCHEMA_BUMP -> changeSchema(index, content.getLong(), SchemaCodec.decode(content));
       case APPEND -> append(index, touched(index, content.getLong()), entry);
       case STAGE -> stage(index, touched(index, content.getLong()), entry);
       case STAGE_DELETE -> stageDelete(index, touched(index, content.getLong()), content);
@@ -263,6 +258,19 @@ public final class DataShard implements LogStateMachine {
       }
       case RESOLVE -> resolve(index, content.getLong(), saw(content.getLong()));
       case TXN_ABORT -> abort(index, content.getLong());
+    }
+  }
+
+  @GuardedBy("lock")
+  private void changeSchema(long index, long chunkId, TableSchema schema) {
+    ShardChunk known = chunks.get(chunkId);
+    // A hot table ends between two entries, since a replay skips them whole.
+    if (known != null && known.lastTouched < index && known.isSwollenBy(schema)) {
+      known.rotate(index - 1);
+    }
+    ShardChunk chunk = touched(index, chunkId);
+    if (chunk != null) {
+      chunk.chunk.applySchema(schema);
     }
   }
 

@@ -5,10 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * All counts of a node. They begin at 0 with the server; counters of tables stay until the next
- * start, also after DROP. Thread-safe.
- */
+/** All counts of a node. They begin at 0 with the server. Thread-safe. */
 public final class ServerStatistics {
 
   private final long startMicros;

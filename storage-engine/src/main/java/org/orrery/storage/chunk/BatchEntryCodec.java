@@ -272,10 +272,8 @@ public final class BatchEntryCodec {
     private void addMissing(List<ColumnSchema> schema) {
       for (int i = 0; i < columns.length; i++) {
         if (columns[i] == null) {
-          columns[i] = Vector.allocate(schema.get(i).kind(), Batch.ROWS_MAX);
-          for (int row = 0; row < Batch.ROWS_MAX; row++) {
-            columns[i].set(row, schema.get(i).missingValue());
-          }
+          ColumnSchema added = schema.get(i);
+          columns[i] = Vector.repeated(added.kind(), added.missingValue(), Batch.ROWS_MAX);
         }
       }
     }

@@ -18,8 +18,13 @@ final class LargeValues {
   /** The first {@code count} are there, in the order of their rows. */
   private record Values(int[] rows, PackedBytes[] bytes, int count) {}
 
-  /** A value that came unpacked. */
-  private record Plain(byte[] bytes) implements PackedBytes {
+  /**
+   * A value that came unpacked.
+   *
+   * @param isShared whether rows after one another have it, as an added column's default. Vectors
+   *     get it as a packed value, which they hold once.
+   */
+  private record Plain(byte[] bytes, boolean isShared) implements PackedBytes {
     @Override
     public int length() {
       return bytes.length;
@@ -50,11 +55,18 @@ final class LargeValues {
     if (value == null) {
       var copy = new byte[source.lengths()[position]];
       source.copyValue(position, copy, 0);
-      value = new Plain(copy);
+      value = plain(copy, all.count == 0 ? null : arrays[all.count - 1]);
     }
     arrays[all.count] = value;
     bytes += value.length();
     values = new Values(rows, arrays, all.count + 1);
+  }
+
+  private static Plain plain(byte[] bytes, @Nullable PackedBytes before) {
+    if (before instanceof Plain same && Arrays.equals(same.bytes, bytes)) {
+      return same.isShared ? same : new Plain(same.bytes, true);
+    }
+    return new Plain(bytes, false);
   }
 
   /** The value of a row; null when it is not a large one. */
@@ -142,7 +154,7 @@ final class LargeValues {
 
   /** Sets a row of a vector to a value that {@link #get} gave. */
   static void set(PackedBytes value, BytesVector target, int row) {
-    if (value instanceof Plain(byte[] plain)) {
+    if (value instanceof Plain(byte[] plain, boolean isShared) && !isShared) {
       target.setBytes(row, plain, 0, plain.length);
     } else {
       target.setPacked(row, value);
@@ -150,7 +162,7 @@ final class LargeValues {
   }
 
   private static int copiedBytes(@Nullable PackedBytes value) {
-    return value instanceof Plain ? value.length() : 0;
+    return value instanceof Plain plain && !plain.isShared ? value.length() : 0;
   }
 
   /** Heap taken, in bytes. Packed values count in full, because sealing unpacks them. */

@@ -13,7 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
+import org.orrery.data.Vector;
 
 class BytesColumnTest {
 
@@ -49,6 +51,21 @@ class BytesColumnTest {
       assertThat(text(single, 0)).isEqualTo(expected.get(chosen[i]));
       assertThat(text(gathered, i)).isEqualTo(expected.get(chosen[i]));
     }
+  }
+
+  @Test
+  void aLargeValueThatRepeatsIsNotCopiedForEachRow() {
+    String value = "x".repeat(LargeValues.BYTES_MIN);
+    var column = new BytesColumn(1);
+    Vector rows =
+        Vector.repeated(PhysicalKind.BYTES, value.getBytes(StandardCharsets.UTF_8), Batch.ROWS_MAX);
+    column.append(0, rows, null, 0, Batch.ROWS_MAX);
+    var block = new BytesVector(Batch.ROWS_MAX);
+
+    column.read(0, Batch.ROWS_MAX, block);
+
+    assertThat(List.of(text(block, 0), text(block, 1), text(block, 1023))).containsOnly(value);
+    assertThat(block.data().length).isLessThan(8 * value.length());
   }
 
   @Test

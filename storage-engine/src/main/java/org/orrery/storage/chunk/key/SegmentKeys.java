@@ -93,12 +93,13 @@ final class SegmentKeys implements AutoCloseable {
     int lead = -1;
     for (int i = 0; i < columns.length; i++) {
       columns[i] = schema.columns().get(schema.indexOf(key.columnIds().get(i)));
-      vectors[i] = Vector.allocate(columns[i].kind(), Batch.ROWS_MAX);
+      boolean isMissing = !rows.hasColumn(columns[i].columnId());
+      vectors[i] =
+          isMissing
+              ? Vector.repeated(columns[i].kind(), columns[i].missingValue(), Batch.ROWS_MAX)
+              : Vector.allocate(columns[i].kind(), Batch.ROWS_MAX);
       own[i] = vectors[i];
-      if (!rows.hasColumn(columns[i].columnId())) {
-        for (int row = 0; row < Batch.ROWS_MAX; row++) {
-          vectors[i].set(row, columns[i].missingValue());
-        }
+      if (isMissing) {
         continue;
       }
       KeyBounds known = KeyBounds.of(rows, columns[i].columnId(), columns[i].kind(), blockCount);

@@ -217,10 +217,7 @@ final class ChunkCursor implements ScanCursor {
   private Vector missing(int index, ColumnSchema column) {
     Vector vector = missing[index];
     if (vector == null) {
-      vector = Vector.allocate(column.kind(), vectorRows);
-      for (int row = 0; row < vectorRows; row++) {
-        vector.set(row, column.missingValue());
-      }
+      vector = Vector.repeated(column.kind(), column.missingValue(), vectorRows);
       missing[index] = vector;
     }
     return vector;

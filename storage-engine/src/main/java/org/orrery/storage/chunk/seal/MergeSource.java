@@ -83,12 +83,11 @@ final class MergeSource implements AutoCloseable {
     order = SegmentFiles.sortColumns(input.schema());
     vectors = new Vector[columns.size()];
     for (int i = 0; i < vectors.length; i++) {
-      vectors[i] = Vector.allocate(columns.get(i).kind(), Batch.ROWS_MAX);
-      if (!rows.hasColumn(columns.get(i).columnId())) {
-        for (int row = 0; row < Batch.ROWS_MAX; row++) {
-          vectors[i].set(row, columns.get(i).missingValue());
-        }
-      }
+      ColumnSchema column = columns.get(i);
+      vectors[i] =
+          rows.hasColumn(column.columnId())
+              ? Vector.allocate(column.kind(), Batch.ROWS_MAX)
+              : Vector.repeated(column.kind(), column.missingValue(), Batch.ROWS_MAX);
     }
     keys = new Vector[order.size()];
     for (int i = 0; i < keys.length; i++) {
