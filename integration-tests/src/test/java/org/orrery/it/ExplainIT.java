@@ -161,6 +161,24 @@ class ExplainIT extends HypertableSession {
   }
 
   @Test
+  void longStringsAreReadForTheFirstRowsOnly() throws SQLException {
+    execute(
+        "CREATE TABLE notes AS SELECT g AS id, g % 3 AS k, repeat(md5(g::text), 20) AS body"
+            + " FROM generate_series(1, 2400) g");
+    String ranked =
+        "SELECT * FROM (SELECT *, row_number() OVER (PARTITION BY k ORDER BY id) n FROM notes) r";
+    String analyze = "(ANALYZE, COSTS off, TIMING off) ";
+
+    assertThat(explain(analyze + "SELECT * FROM notes ORDER BY k, id LIMIT 5"))
+        .contains("on notes (actual rows=5 ");
+    assertThat(explain(analyze + "SELECT DISTINCT ON (k) * FROM notes ORDER BY k, id"))
+        .contains("on notes (actual rows=3 ");
+    assertThat(explain(analyze + ranked + " WHERE n <= 2")).contains("on notes (actual rows=6 ");
+    assertThat(explain(analyze + ranked + " WHERE n = 1")).contains("on notes (actual rows=3 ");
+    execute("DROP TABLE notes");
+  }
+
+  @Test
   void anImpliedBoundIsAValueOfItsType() throws SQLException {
     execute(
         "CREATE TABLE faults (time date NOT NULL, code smallint) WITH (tsdb.hypertable,"

@@ -33,4 +33,9 @@ public final class StoredRowCounts implements TableStatistics {
   public double nullShare(TableSchema table, int column, SqlType type) {
     return values.nullShare(table, column, type);
   }
+
+  @Override
+  public double width(TableSchema table, int column) {
+    return values.width(table, column);
+  }
 }

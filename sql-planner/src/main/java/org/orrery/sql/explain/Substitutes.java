@@ -34,6 +34,7 @@ record Substitutes(@Nullable PlanMeasures measures) {
           measures.hasRun(join.left()) && measures.hasRun(join.right())
               ? null
               : measures.substituteOf(join);
+      case PhysicalPlan.Window window -> measures.substituteOf(window);
       default -> null;
     };
   }

@@ -20,6 +20,7 @@ import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.WrittenParts;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.TupleId;
+import org.orrery.sql.exec.scan.ColumnWidths;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.exec.write.TypeVersions;
 import org.orrery.sql.function.EvaluationContext;
@@ -92,6 +93,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(ServerStatistics.class, session.node().statistics()),
             Map.entry(ClusterAccess.class, session.node().cluster()),
             Map.entry(ScanSpread.class, new SessionSpread(session.node(), session.settings())),
+            Map.entry(ColumnWidths.class, session.node().planner().widths()),
             Map.entry(DatabaseCounters.class, session.counters()),
             Map.entry(TransactionCounters.class, access.counters()),
             Map.entry(TupleId.Names.class, session.tids()),

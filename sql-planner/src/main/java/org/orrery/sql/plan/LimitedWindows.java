@@ -77,6 +77,16 @@ final class LimitedWindows {
             new Expr.Case.When(new Expr.Call(less, List.of(none, last), BuiltinTypes.BOOL), last);
         var count = new Expr.Case(List.of(positive), none, BuiltinTypes.INT8);
         boolean isDense = function(window, sides.getFirst()) == WindowFunction.DENSE_RANK;
+        if (!window.partition().isEmpty() && window.calls().size() == 1) {
+          FunctionDef atMost = context.comparison("<=", BuiltinTypes.INT8, BuiltinTypes.INT8);
+          var test = new Expr.Call(atMost, List.of(sides.getFirst(), count), BuiltinTypes.BOOL);
+          return new PhysicalPlan.Window(
+              window.input(),
+              window.partition(),
+              window.order(),
+              window.calls(),
+              new PhysicalPlan.Window.First(count, test));
+        }
         return Objects.requireNonNullElse(
             new LimitedWindows(count, true, isDense).limited(window, List.of()), input);
       }

@@ -35,6 +35,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
+import org.orrery.sql.exec.scan.ColumnWidths;
 import org.orrery.sql.function.CalledFunction;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.Expression;
@@ -127,6 +128,11 @@ public final class SqlPlanner implements StatementPlanner {
   @Override
   public double rowsEstimate(PhysicalPlan node, Catalog catalog) {
     return planner.rowsEstimate(node, catalog);
+  }
+
+  @Override
+  public ColumnWidths widths() {
+    return statistics::width;
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
+import org.orrery.sql.exec.scan.ColumnWidths;
 import org.orrery.sql.function.CalledFunction;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -38,6 +39,11 @@ public interface StatementPlanner {
 
   /** Rows that a node of a plan may give, roughly. */
   double rowsEstimate(PhysicalPlan node, Catalog catalog);
+
+  /** The lengths of strings, by which executions choose their ways. */
+  default ColumnWidths widths() {
+    return (_, _) -> 0;
+  }
 
   /**
    * The query of a view as the catalog keeps it: it means the same whatever becomes of names.

@@ -14,6 +14,7 @@ import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.sql.exec.fragment.ScanSpread;
+import org.orrery.sql.exec.scan.ColumnWidths;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.sql.statistics.TransactionCounters;
@@ -70,6 +71,10 @@ public final class FakeSession implements EvaluationContext, Scheduler {
   public <T> T session(Class<T> type) {
     if (type == ScanSpread.class) {
       return type.cast(new NoSpread());
+    }
+    if (type == ColumnWidths.class) {
+      ColumnWidths unknown = (_, _) -> 0;
+      return type.cast(unknown);
     }
     if (type == TransactionCounters.class) {
       return type.cast(counters);

@@ -56,7 +56,16 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   public @Nullable Batch next() {
     if (sorted == null && ofFile == null) {
       maySpill = true;
-      FirstRowByKey first = readAll();
+      Operator few =
+          WideRows.candidates(
+              sort,
+              distinct.keys(),
+              1,
+              factory,
+              narrow ->
+                  new FirstOfKeyOperator(
+                      new PhysicalPlan.DistinctOn(narrow, distinct.keys()), narrow, factory));
+      FirstRowByKey first = few == null ? readAll() : read(few);
       if (file == null) {
         sorted = first.sorted(sort.keys());
       } else {

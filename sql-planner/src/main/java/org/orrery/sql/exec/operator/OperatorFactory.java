@@ -62,7 +62,6 @@ import org.orrery.sql.exec.top.TimeOrder;
 import org.orrery.sql.exec.top.TopByTime;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
-import org.orrery.sql.exec.window.WindowOperator;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
@@ -247,7 +246,7 @@ public final class OperatorFactory implements Operators {
       case PhysicalPlan.Limit limit -> limit(limit);
       case PhysicalPlan.DistinctOn distinct -> distinctOn(distinct);
       case PhysicalPlan.LockRows lock -> lockRows(lock, Long.MAX_VALUE);
-      case PhysicalPlan.Window window -> new WindowOperator(window, this);
+      case PhysicalPlan.Window window -> FirstRanks.of(window, this);
       case PhysicalPlan.HashJoin join -> SharedInput.alone(join, this, List.of());
       case PhysicalPlan.NestedLoop join -> new NestedLoopOperator(join, this, create(join.left()));
       case PhysicalPlan.Append append -> new AppendOperator(append, this, List.of());

@@ -41,7 +41,14 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
       return null;
     }
     if (all == null) {
-      all = readAll();
+      Operator few =
+          WideRows.candidates(
+              sort,
+              List.of(),
+              rowsWanted,
+              factory,
+              narrow -> new ParallelTopOperator(narrow, rowsWanted, factory));
+      all = few == null ? readAll() : read(few);
     }
     return all.next();
   }

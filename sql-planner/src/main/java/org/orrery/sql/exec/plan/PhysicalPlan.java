@@ -357,15 +357,35 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
    *
    * @param partition keys whose equal rows form a partition; none for one of all rows
    * @param order keys that order a partition's rows; rows equal in them are peers
+   * @param first which rows are enough; null when all are wanted
    */
   record Window(
-      PhysicalPlan input, List<SortKey> partition, List<SortKey> order, List<WindowCall> calls)
+      PhysicalPlan input,
+      List<SortKey> partition,
+      List<SortKey> order,
+      List<WindowCall> calls,
+      @Nullable First first)
       implements Node {
     public Window {
       partition = List.copyOf(partition);
       order = List.copyOf(order);
       calls = List.copyOf(calls);
     }
+
+    /** A window of which all rows are wanted. */
+    public Window(
+        PhysicalPlan input, List<SortKey> partition, List<SortKey> order, List<WindowCall> calls) {
+      this(input, partition, order, calls, null);
+    }
+
+    /**
+     * The only call numbers or ranks rows, and the reader drops those beyond a count. They may be
+     * missing, or have other numbers beyond it.
+     *
+     * @param count int8 without inputs, never NULL
+     * @param test over the window's output: whether a row is within the count
+     */
+    public record First(Expr count, Expr test) {}
 
     @Override
     public List<SqlType> types() {

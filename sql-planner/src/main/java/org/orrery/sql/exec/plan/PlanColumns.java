@@ -1,10 +1,11 @@
 package org.orrery.sql.exec.plan;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 
 /** Where columns of plans come from unchanged. */
-final class PlanColumns {
+public final class PlanColumns {
 
   private PlanColumns() {}
 
@@ -14,26 +15,40 @@ final class PlanColumns {
    * @param scan what reads it
    * @param position in the table's schema
    */
-  record Origin(TableScan scan, int position) {}
+  public record Origin(TableScan scan, int position) {}
 
   /** The column of a table that a column of a plan is; null when it is something else. */
   static @Nullable Origin origin(PhysicalPlan plan, int column) {
+    return origin(plan, column, false);
+  }
+
+  /** The same, also through unions of tables, of which the first stands for all. */
+  public static @Nullable Origin firstOrigin(PhysicalPlan plan, int column) {
+    return origin(plan, column, true);
+  }
+
+  private static @Nullable Origin origin(PhysicalPlan plan, int column, boolean inUnions) {
     return switch (plan) {
       case TableScan scan ->
           column < scan.columns().size() ? new Origin(scan, scan.columns().get(column)) : null;
-      case PhysicalPlan.Filter filter -> origin(filter.input(), column);
-      case PhysicalPlan.Sort sort -> origin(sort.input(), column);
+      case PhysicalPlan.Filter filter -> origin(filter.input(), column, inUnions);
+      case PhysicalPlan.Sort sort -> origin(sort.input(), column, inUnions);
       case PhysicalPlan.Project project ->
           project.expressions().get(column) instanceof Expr.Input(int below, var _)
-              ? origin(project.input(), below)
+              ? origin(project.input(), below, inUnions)
               : null;
       case PhysicalPlan.HashJoin join -> {
         int width = join.left().types().size();
         boolean isLeft = join.kind().givesPairs() ? column < width : join.kind().givesLeft();
         yield isLeft
-            ? origin(join.left(), column)
-            : origin(join.right(), join.kind().givesPairs() ? column - width : column);
+            ? origin(join.left(), column, inUnions)
+            : origin(join.right(), join.kind().givesPairs() ? column - width : column, inUnions);
       }
+      case PhysicalPlan.Append(List<PhysicalPlan> inputs, var _, var _)
+          when inUnions
+              && !inputs.isEmpty()
+              && inputs.stream().skip(1).allMatch(each -> origin(each, column, true) != null) ->
+          origin(inputs.getFirst(), column, true);
       default -> null;
     };
   }

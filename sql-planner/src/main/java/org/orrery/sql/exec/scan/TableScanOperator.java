@@ -36,7 +36,7 @@ public final class TableScanOperator implements Operator {
   private static final int SMALL_ROWS = 64;
 
   /** Fewer rows are read sooner than the first ones of each key are looked for. */
-  private static final long FIRST_ROWS_MIN = 16L * Batch.ROWS_MAX;
+  static final long FIRST_ROWS_MIN = 16L * Batch.ROWS_MAX;
 
   private static final Vector[] NO_COLUMNS = {};
 

@@ -5,11 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.ReadWaits;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
+import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.KeyTable;
@@ -23,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Estimates how many different values a column has, from a sample of its committed blocks. A count
- * is kept until the table has doubled or halved, so no ANALYZE is needed. Thread-safe.
+ * Estimates how many different values a column has, and how long they are, from a sample of its
+ * committed blocks. A count is kept until the table has doubled or halved, so no ANALYZE is needed.
+ * Thread-safe.
  *
  * <p>Rows in one block resemble each other, so a value counts once for each block that it is in
  * (Chaudhuri, Das and Srivastava, 2004). The estimator is the first-order jackknife of Haas and
@@ -49,12 +54,15 @@ public final class DistinctValues {
   /** Steps by the golden ratio keep the samples of chunks from meeting the same series. */
   private static final double PHASE_STEP = 0.618_033_988_75;
 
-  /** A sample that has failed for want of another node is tried again after this time. */
+  /**
+   * A sample that has failed for want of another node or of rows is tried again after this time.
+   */
   private static final long RETRY_NANOS = 60_000_000_000L;
 
   private final TableAccess tables;
   private final Clock clock;
-  private final Map<Column, Count> kept = new ConcurrentHashMap<>();
+  private final Map<Column, Count> counts = new ConcurrentHashMap<>();
+  private final Map<Column, Count> widths = new ConcurrentHashMap<>();
 
   private record Column(long storageId, int columnId) {}
 
@@ -86,7 +94,17 @@ public final class DistinctValues {
     return count(table, column, type).nullShare;
   }
 
+  /** The bytes that a row has in a column of strings, on average; 0 when that is not known. */
+  public double width(TableSchema table, int column) {
+    return measured(table, column, widths, Lengths::new).values;
+  }
+
   private Count count(TableSchema table, int column, SqlType type) {
+    return measured(table, column, counts, () -> new Values(type));
+  }
+
+  private Count measured(
+      TableSchema table, int column, Map<Column, Count> kept, Supplier<Sample> sample) {
     double rows = tables.rowsEstimate(table.storageId());
     if (rows < ROWS_MIN) {
       return new Count(0, 0, rows);
@@ -94,7 +112,7 @@ public final class DistinctValues {
     var key = new Column(table.storageId(), table.columns().get(column).columnId());
     Count known = kept.get(key);
     if (known == null || known.isOutdated(rows, clock)) {
-      known = sampled(table, column, type, rows);
+      known = sampled(table, column, sample.get(), rows);
       if (kept.size() >= KEPT_MAX) {
         kept.clear();
       }
@@ -103,35 +121,97 @@ public final class DistinctValues {
     return known;
   }
 
-  private Count sampled(TableSchema table, int column, SqlType type, double rows) {
+  private Count sampled(TableSchema table, int column, Sample sample, double rows) {
     try (Transaction transaction = tables.begin(Transaction.Isolation.READ_COMMITTED)) {
       var request =
           new ScanRequest(table, new int[] {column}, transaction.snapshot(), List.of(), null);
       List<Split> splits = tables.splits(request);
-      int chunkCount = Math.min(CHUNKS_MAX, splits.size());
-      var sample = new Sample(type);
+      int blocksMax = sample.blocksMax();
+      int chunkCount = Math.min(Math.min(CHUNKS_MAX, blocksMax), splits.size());
       for (int i = 0; i < chunkCount; i++) {
         Split split = splits.get((int) ((i + 0.5) * splits.size() / chunkCount));
         double stride =
-            Math.max(1, (double) split.rowsEstimate() / Batch.ROWS_MAX * chunkCount / BLOCKS_MAX);
+            Math.max(1, (double) split.rowsEstimate() / Batch.ROWS_MAX * chunkCount / blocksMax);
         try (ScanCursor cursor = tables.open(request, split)) {
-          sample.read(cursor, (i * PHASE_STEP % 1) * (stride - 1), stride);
+          double next = (i * PHASE_STEP % 1) * (stride - 1);
+          for (long block = 0; !sample.isFull() && cursor.next(); block++) {
+            if (block >= next) {
+              next += stride;
+              sample.add(cursor);
+            }
+          }
         }
       }
-      return new Count(sample.estimate(rows), sample.nullShare(), rows);
+      return sample.count(rows);
     } catch (OrreryException e) {
       // A damaged block must not fail a query that does not read it. A query that reads it reports
       // the damage.
       LOG.debug("sample.failed table={} sqlstate={}", table.tableOid(), e.code(), e);
       if (DiskErrors.isUnreachable(e)) {
         ReadWaits.checkCancelled();
-        return new Count(0, 0, rows, OptionalLong.of(clock.nanos() + RETRY_NANOS));
+        return unknownForNow(rows);
       }
       return new Count(0, 0, rows);
     }
   }
 
-  private static final class Sample {
+  private Count unknownForNow(double rows) {
+    return new Count(0, 0, rows, OptionalLong.of(clock.nanos() + RETRY_NANOS));
+  }
+
+  /** What is learnt from some blocks of a column. */
+  private interface Sample {
+    /** About how many blocks it wants. */
+    int blocksMax();
+
+    boolean isFull();
+
+    void add(ScanCursor block);
+
+    /** What it says of a table with so many rows. */
+    Count count(double rows);
+  }
+
+  /** The average length of strings. Only a few neighbours of each block are unpacked. */
+  private final class Lengths implements Sample {
+    private static final int BLOCKS = 4;
+    private static final int ROWS_A_BLOCK = 16;
+
+    private int blockCount;
+    private int rowCount;
+    private double bytes;
+
+    @Override
+    public int blocksMax() {
+      return BLOCKS;
+    }
+
+    @Override
+    public boolean isFull() {
+      return blockCount >= BLOCKS;
+    }
+
+    @Override
+    public void add(ScanCursor block) {
+      int count = Math.min(ROWS_A_BLOCK, block.visibleCount());
+      int[] visible = block.visible();
+      int[] rows = visible == null ? IntStream.range(0, count).toArray() : visible;
+      var values = (BytesVector) block.column(0, new RowSelection(rows, count));
+      for (int i = 0; i < count; i++) {
+        bytes += values.isNull(rows[i]) ? 0 : values.lengths()[rows[i]];
+      }
+      blockCount++;
+      rowCount += count;
+    }
+
+    @Override
+    public Count count(double rows) {
+      // All rows may be of a transaction that has not committed yet.
+      return rowCount == 0 ? unknownForNow(rows) : new Count(bytes / rowCount, 0, rows);
+    }
+  }
+
+  private static final class Values implements Sample {
     private final KeyTable values;
     private final int[] numbers = new int[Batch.ROWS_MAX];
 
@@ -143,21 +223,22 @@ public final class DistinctValues {
     private long rowCount;
     private long nullCount;
 
-    Sample(SqlType type) {
+    Values(SqlType type) {
       values = new KeyTable(List.of(type));
     }
 
-    void read(ScanCursor cursor, double first, double stride) {
-      double next = first;
-      for (long block = 0; values.retainedBytes() < SAMPLE_BYTES_MAX && cursor.next(); block++) {
-        if (block >= next) {
-          next += stride;
-          add(cursor);
-        }
-      }
+    @Override
+    public int blocksMax() {
+      return BLOCKS_MAX;
     }
 
-    private void add(ScanCursor block) {
+    @Override
+    public boolean isFull() {
+      return values.retainedBytes() >= SAMPLE_BYTES_MAX;
+    }
+
+    @Override
+    public void add(ScanCursor block) {
       Vector column = block.column(0);
       int[] visible = block.visible();
       values.assign(new Vector[] {column}, visible, block.visibleCount(), numbers);
@@ -174,11 +255,12 @@ public final class DistinctValues {
       }
     }
 
-    double nullShare() {
-      return (double) nullCount / Math.max(1, rowCount);
+    @Override
+    public Count count(double rows) {
+      return new Count(estimate(rows), (double) nullCount / Math.max(1, rowCount), rows);
     }
 
-    double estimate(double rows) {
+    private double estimate(double rows) {
       double sightings = Arrays.stream(blockCounts).sum();
       double seenOnce = Arrays.stream(blockCounts).filter(count -> count == 1).count();
       double unread = Math.max(0, 1 - rowCount / rows);

@@ -24,4 +24,9 @@ public interface TableStatistics {
   default double nullShare(TableSchema table, int column, SqlType type) {
     return 0;
   }
+
+  /** The bytes that a row has in a column of strings, roughly; 0 when that is not known. */
+  default double width(TableSchema table, int column) {
+    return 0;
+  }
 }

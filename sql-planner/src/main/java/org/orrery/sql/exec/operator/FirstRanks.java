@@ -1,0 +1,91 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.FirstOfKeys;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.Window;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.window.WindowOperator;
+import org.orrery.sql.function.FunctionDef.Implementation;
+import org.orrery.sql.function.WindowFunction;
+
+/**
+ * A window of which only the first rows of each partition are wanted; see {@link Window#first}.
+ * These rows have the same numbers among any rows that include them, and all others get higher
+ * ones. So the window may be given fewer rows.
+ */
+final class FirstRanks {
+
+  private FirstRanks() {}
+
+  /** The operator of any window. */
+  static Operator of(Window window, OperatorFactory factory) {
+    Window.First first = window.first();
+    // A subquery would make the shorter plans anew for each outer row.
+    if (first == null || !factory.context().isParallelSafe() || !Plans.isPure(window.input())) {
+      return new WindowOperator(window, factory);
+    }
+    var count =
+        (long)
+            Objects.requireNonNull(
+                ExpressionCompiler.evaluateOnce(factory.expressions().compile(first.count())));
+    List<Integer> groups = window.partition().stream().map(SortKey::column).toList();
+    var all =
+        new PhysicalPlan.Sort(
+            window.input(),
+            Stream.concat(window.partition().stream(), window.order().stream()).toList());
+    PhysicalPlan.Sort sort = count == 1 ? FirstOfKeys.of(all, groups) : all;
+    if (count == 1 && isRowNumber(window)) {
+      PhysicalPlan numbered = withOnes(new PhysicalPlan.DistinctOn(sort, groups));
+      noteSubstitute(window, numbered, factory);
+      return factory.create(numbered);
+    }
+    if (count == 1) {
+      var told = new Window(sort.input(), window.partition(), window.order(), window.calls());
+      noteSubstitute(window, told, factory);
+    }
+    return new WindowOperator(
+        window,
+        factory,
+        () -> {
+          Operator few =
+              WideRows.candidates(
+                  sort, groups, count, factory, narrow -> winners(window, first, narrow, factory));
+          return few == null ? factory.create(sort.input()) : few;
+        });
+  }
+
+  private static boolean isRowNumber(Window window) {
+    return window.calls().getFirst().function().implementation()
+            instanceof Implementation.Window(var function)
+        && function == WindowFunction.ROW_NUMBER;
+  }
+
+  private static PhysicalPlan withOnes(PhysicalPlan rows) {
+    var outputs = new ArrayList<Expr>();
+    rows.types().forEach(type -> outputs.add(new Expr.Input(outputs.size(), type)));
+    outputs.add(new Expr.Constant(1L, BuiltinTypes.INT8));
+    return new PhysicalPlan.Project(rows, outputs);
+  }
+
+  private static Operator winners(
+      Window window, Window.First first, PhysicalPlan.Sort narrow, OperatorFactory factory) {
+    var numbered = new Window(narrow.input(), window.partition(), window.order(), window.calls());
+    return new FilterOperator(factory.create(numbered), first.test(), factory.expressions());
+  }
+
+  private static void noteSubstitute(Window window, PhysicalPlan other, OperatorFactory factory) {
+    if (factory.context().measures() != null) {
+      factory.context().measures().substitute(window, other);
+    }
+  }
+}

@@ -1,0 +1,198 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
+import org.orrery.sql.exec.plan.Plans;
+
+/**
+ * A plan with the rows and types of another, which reads only the strings that some of its columns
+ * need. Its other columns may be NULL.
+ *
+ * <p>There is one only where both plans are sure to give the same rows in one execution: they are
+ * made of scans, filters, projections, hash joins and unions, and have no volatile call, no user's
+ * function and no subquery that would run twice.
+ *
+ * @param wideRows about how many rows the tables have whose strings are left out
+ */
+public record NarrowPlan(PhysicalPlan plan, double wideRows) {
+
+  /** Reading the strings that are left out must cost so many times as much as the narrow plan. */
+  private static final double GAIN_MIN = 3;
+
+  /** Whether a plan has the right shape and reads long strings. Cheap, unlike {@link #of}. */
+  public static boolean maySuit(PhysicalPlan plan, ExecutionContext context) {
+    return hasLongStrings(plan, context) && isPlain(plan, context) && Plans.isPure(plan);
+  }
+
+  private static boolean hasLongStrings(PhysicalPlan plan, ExecutionContext context) {
+    if (plan instanceof TableScan scan) {
+      return RowWidths.of(scan, context) >= GAIN_MIN;
+    }
+    for (PhysicalPlan input : Plans.inputs(plan)) {
+      if (hasLongStrings(input, context)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isPlain(PhysicalPlan plan, ExecutionContext context) {
+    if (plan instanceof PhysicalPlan.Spool || plan instanceof PhysicalPlan.Values) {
+      return true;
+    }
+    boolean suits =
+        switch (plan) {
+          // Storage unpacks no more than the first rows where it knows them.
+          case TableScan scan ->
+              !scan.withRowIds()
+                  && (scan.indexes().firstOf() == null
+                      || rows(scan, context) < TableScanOperator.FIRST_ROWS_MIN);
+          // The narrow join would lack the other way, which may be far shorter.
+          case HashJoin join -> join.ifFew() == null;
+          case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.Append _ -> true;
+          default -> false;
+        };
+    return suits
+        && Plans.expressions(plan).stream().allMatch(each -> Exprs.all(each, NarrowPlan::runsOnce))
+        && Plans.inputs(plan).stream().allMatch(input -> isPlain(input, context));
+  }
+
+  private static boolean runsOnce(Expr node) {
+    return !(node instanceof Expr.Subquery subquery)
+        || subquery.plan() instanceof PhysicalPlan.Spool;
+  }
+
+  private static double rows(TableScan scan, ExecutionContext context) {
+    return context.access().rowsEstimate(scan.table().storageId());
+  }
+
+  /** The narrow form of a plan that {@link #maySuit}; null when it would save little. */
+  public static @Nullable NarrowPlan of(
+      PhysicalPlan plan, BitSet needed, ExecutionContext context) {
+    var narrowing = new Narrowing(context);
+    PhysicalPlan narrow = narrowing.of(plan, needed);
+    return narrowing.saved > GAIN_MIN * narrowing.cost
+        ? new NarrowPlan(narrow, narrowing.wideRows)
+        : null;
+  }
+
+  /** Rewrites one plan. Costs are in narrow rows. */
+  private static final class Narrowing {
+    private final ExecutionContext context;
+    private double cost;
+    private double saved;
+    private double wideRows;
+
+    Narrowing(ExecutionContext context) {
+      this.context = context;
+    }
+
+    PhysicalPlan of(PhysicalPlan plan, BitSet needed) {
+      return switch (plan) {
+        case TableScan scan -> scan(scan, with(needed, scan.filter()));
+        case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) ->
+            new PhysicalPlan.Filter(of(input, with(needed, condition)), condition);
+        case PhysicalPlan.Project project -> project(project, needed);
+        case HashJoin join -> join(join, needed);
+        case PhysicalPlan.Append union ->
+            new PhysicalPlan.Append(
+                union.inputs().stream().map(input -> of(input, needed)).toList(),
+                union.types(),
+                union.choice());
+        default -> plan;
+      };
+    }
+
+    private static BitSet with(BitSet columns, @Nullable Expr reader) {
+      var all = (BitSet) columns.clone();
+      if (reader != null) {
+        Exprs.inputs(reader).forEach(all::set);
+      }
+      return all;
+    }
+
+    /** A needed column takes the place of each string, so that the filter finds its inputs. */
+    private PhysicalPlan scan(TableScan scan, BitSet needed) {
+      var columns = new ArrayList<>(scan.columns());
+      var types = new ArrayList<>(scan.columnTypes());
+      var outputs = new ArrayList<Expr>();
+      int filler = filler(scan, needed);
+      for (int i = 0; i < columns.size(); i++) {
+        SqlType type = types.get(i);
+        boolean isLeftOut = filler >= 0 && !needed.get(i) && type.kind() == PhysicalKind.BYTES;
+        outputs.add(isLeftOut ? new Expr.Constant(null, type) : new Expr.Input(i, type));
+        if (isLeftOut) {
+          columns.set(i, columns.get(filler));
+          types.set(i, types.get(filler));
+        }
+      }
+      var narrow =
+          new TableScan(
+              scan.table(),
+              columns,
+              types,
+              scan.bounds(),
+              scan.filter(),
+              scan.chunks(),
+              false,
+              scan.indexes());
+      double rows = rows(scan, context);
+      double width = RowWidths.of(narrow, context);
+      double gain = RowWidths.of(scan, context) - width;
+      cost += rows * (1 + width);
+      saved += rows * gain;
+      wideRows += gain > 1 ? rows : 0;
+      return columns.equals(scan.columns()) ? scan : new PhysicalPlan.Project(narrow, outputs);
+    }
+
+    /** A column that is cheap to read again: no string, or else one that is needed; -1 for none. */
+    private static int filler(TableScan scan, BitSet needed) {
+      for (int i = 0; i < scan.columns().size(); i++) {
+        if (scan.columnTypes().get(i).kind() != PhysicalKind.BYTES) {
+          return i;
+        }
+      }
+      return needed.nextSetBit(0);
+    }
+
+    private PhysicalPlan project(PhysicalPlan.Project project, BitSet needed) {
+      var outputs = new ArrayList<Expr>();
+      var read = new BitSet();
+      for (Expr output : project.expressions()) {
+        // What is computed without strings is computed for all rows still, and may fail for them.
+        boolean isKept =
+            needed.get(outputs.size())
+                || !(output instanceof Expr.Input || Exprs.has(output, Narrowing::isString));
+        outputs.add(isKept ? output : new Expr.Constant(null, output.type()));
+        read = isKept ? with(read, output) : read;
+      }
+      return new PhysicalPlan.Project(of(project.input(), read), outputs);
+    }
+
+    private static boolean isString(Expr node) {
+      return node instanceof Expr.Input input && input.type().kind() == PhysicalKind.BYTES;
+    }
+
+    private PhysicalPlan join(HashJoin join, BitSet needed) {
+      int width = join.left().types().size();
+      int first = join.kind().givesPairs() || join.kind().givesLeft() ? 0 : width;
+      BitSet ofPairs = with(new BitSet(), join.residual());
+      needed.stream().forEach(column -> ofPairs.set(first + column));
+      for (HashJoin.Keys keys : join.alternatives()) {
+        keys.left().forEach(ofPairs::set);
+        keys.right().forEach(column -> ofPairs.set(width + column));
+      }
+      BitSet ofRight = ofPairs.get(width, Math.max(width, ofPairs.length()));
+      return join.with(of(join.left(), ofPairs.get(0, width)), of(join.right(), ofRight));
+    }
+  }
+}
