@@ -69,6 +69,11 @@ public final class NotedSources {
     }
   }
 
+  /** Whether the query has no FROM at any level. */
+  public boolean isEmpty() {
+    return entries.isEmpty();
+  }
+
   private void hideInside(TableRef item) {
     if (item instanceof TableRef.Join join) {
       for (TableRef side : List.of(join.left(), join.right())) {

@@ -282,7 +282,7 @@ final class ExplicitComparisons {
 
     OperatorResolver.Match found = match(name, match.operand(), type);
     return new Expression.OperatorCall(
-        name,
+        found == null ? name : names.name(found.operator(), name),
         explicit.as(match.operand(), found == null ? null : found.left()),
         explicit.done(pattern),
         match.position());

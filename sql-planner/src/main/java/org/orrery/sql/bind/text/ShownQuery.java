@@ -396,7 +396,8 @@ public final class ShownQuery implements NamesInQuery {
     analysis.storedNames = noted;
     var _ = Binder.bind(statement, analysis);
     var shown = new ShownQuery(analysis, noted, present);
-    shown.routine = analysis.dependencies.isEmpty() ? null : routine.name();
+    shown.routine =
+        analysis.dependencies.isEmpty() && noted.sources.isEmpty() ? null : routine.name();
     return shown;
   }
 
