@@ -243,12 +243,17 @@ public final class ShownQuery implements NamesInQuery {
         }
       }
     }
+    QueryBody body = body(query.body(), results);
+    List<TargetItem> targets =
+        body instanceof QueryBody.Select select ? select.targets() : List.of();
     var shown =
         new SelectStatement(
             query.with(),
-            body(query.body(), results),
+            body,
             once(
-                query.orderBy().stream().map(item -> item.by(sorted(item, query.body()))).toList(),
+                query.orderBy().stream()
+                    .map(item -> item.by(unhidden(sorted(item, query.body()), targets)))
+                    .toList(),
                 SortItem::expression),
             query.limit(),
             query.withTies(),
@@ -358,7 +363,10 @@ public final class ShownQuery implements NamesInQuery {
     QueryBody.GroupBy groupBy = select.groupBy();
     return new QueryBody.Select(
         new QueryBody.Distinct(
-            select.distinct().isDistinct(), keys(select.distinct().on(), written)),
+            select.distinct().isDistinct(),
+            keys(select.distinct().on(), written).stream()
+                .map(key -> unhidden(key, targets))
+                .toList()),
         targets,
         null,
         from,
@@ -612,6 +620,28 @@ public final class ShownQuery implements NamesInQuery {
       return targets.stream().map(ColumnNames::of).toList().indexOf(column.names().getLast());
     }
     return -1;
+  }
+
+  /**
+   * A key of ORDER BY or DISTINCT ON that is not taken for another result. A column that USING
+   * computes has no qualifier, so a result of its name would hide it.
+   */
+  private Expression unhidden(Expression key, List<TargetItem> shown) {
+    List<String> name =
+        key instanceof Expression.ColumnRef own && !column(own).star()
+            ? column(own).names()
+            : List.of();
+    if (name.size() != 1
+        || shown.stream().noneMatch(each -> name.getFirst().equals(each.alias()))) {
+      return key;
+    }
+    for (int i = 0; i < shown.size(); i++) {
+      if (shown.get(i).expression() instanceof Expression.ColumnRef result
+          && column(result).names().equals(name)) {
+        return explicit.done(new Expression.IntegerLiteral(i + 1, key.position()));
+      }
+    }
+    return explicit.done(new Expression.Coalesce(List.of(key), key.position()));
   }
 
   /** A key of ORDER BY; the results of a set operation have only their numbers. */
