@@ -10,12 +10,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
+import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 
 /**
  * Blocks in which single rows were looked up, kept decoded: one value costs as much to decode as
- * its block's 1,024. Scans do not come here. The oldest blocks go first. Any thread; finding a
- * block takes no lock.
+ * its block's 1,024. Scans come here only for a few long strings of a block. The oldest blocks go
+ * first. Any thread; finding a block takes no lock.
+ *
+ * <p>Of a block of long strings only the values that were looked up are kept, each by itself: one
+ * of them costs as much to unpack as its frame's 128 KiB.
  */
 public final class DecodedBlocks {
 
@@ -30,6 +36,9 @@ public final class DecodedBlocks {
    * otherwise have the collector copy each block for nothing; a block in demand soon gets its turn.
    */
   private static final int TAKEN_EVERY = 16;
+
+  /** What a single string's vector and entry take beside its bytes, roughly. */
+  private static final int STRING_ENTRY_BYTES = 256;
 
   private final long bytesMax;
   private final ReentrantLock lock = new ReentrantLock();
@@ -66,11 +75,11 @@ public final class DecodedBlocks {
     final Vector values;
     final long bytes;
 
-    Entry(OfFile file, long number, Vector values) {
+    Entry(OfFile file, long number, Vector values, long bytes) {
       this.file = file;
       this.number = number;
       this.values = values;
-      this.bytes = values.retainedBytes();
+      this.bytes = bytes;
     }
   }
 
@@ -88,7 +97,33 @@ public final class DecodedBlocks {
     /** Keeps a block that nobody will change, if it is worth its room. */
     void offer(DecodedBlocks to, long number, Vector values) {
       all = to;
-      to.add(new Entry(this, number, values));
+      to.add(new Entry(this, number, values, values.retainedBytes()));
+    }
+
+    /** A vector whose only row is a row of a block; null when that is not kept by itself. */
+    @Nullable Vector get(long number, int row) {
+      return get(numberOf(number, row));
+    }
+
+    /** Keeps some rows of a block of strings, except those that are cheap to read again. */
+    void offer(DecodedBlocks to, long number, BytesVector values, RowSelection rows) {
+      all = to;
+      for (int i = 0; i < rows.count(); i++) {
+        int row = rows.positions()[i];
+        // A packed value has a frame of its own.
+        if (values.packed(row) == null) {
+          var one = new BytesVector(1);
+          one.copyFrom(values, row, 0);
+          to.add(
+              new Entry(
+                  this, numberOf(number, row), one, STRING_ENTRY_BYTES + one.retainedBytes()));
+        }
+      }
+    }
+
+    /** Negative, unlike the numbers of blocks. */
+    private static long numberOf(long block, int row) {
+      return ~(block * Batch.ROWS_MAX + row);
     }
 
     void forget() {

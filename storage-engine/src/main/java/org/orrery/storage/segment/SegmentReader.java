@@ -36,6 +36,12 @@ public final class SegmentReader implements AutoCloseable {
   /** {@link #verifyChecksums} reads so many bytes at a time. */
   private static final int VERIFIED_BYTES = 256 << 10;
 
+  /** A block of strings that takes more in the file is costly to unpack for a few of them. */
+  private static final int LONG_STRINGS_BYTES_MIN = 64 << 10;
+
+  /** So many rows of such a block are few. */
+  private static final int FEW_STRINGS_MAX = 32;
+
   private final SegmentBytes source;
   private final SegmentContents contents;
   private final int[] columnIds;
@@ -277,6 +283,13 @@ public final class SegmentReader implements AutoCloseable {
         : decodeAnew(column, block, null, decoders, decoders.decoded().takesNext());
   }
 
+  /** Whether rows are few strings of a long block, which {@link #copy} may have at hand. */
+  public boolean areFewOfLong(int column, int block, RowSelection rows) {
+    return rows.count() <= Math.min(FEW_STRINGS_MAX, blockRows(block) / 2)
+        && columns().get(column).kind() == PhysicalKind.BYTES
+        && pageOf(column, block).length(entryOf(block)) > LONG_STRINGS_BYTES_MIN;
+  }
+
   /**
    * Copies few rows of a block to the rows {@code places[from]}, {@code places[from + 1]}, and so
    * on of a vector.
@@ -291,11 +304,47 @@ public final class SegmentReader implements AutoCloseable {
       int[] places,
       int from,
       DecoderPool decoders) {
-    Vector values = decoded.get(numberOf(column, block));
-    if (values == null && decoders.decoded().takesNext()) {
-      values = decodeAnew(column, block, rows, decoders, true);
-    }
+    long number = numberOf(column, block);
+    Vector values = decoded.get(number);
     if (values != null) {
+      copy(values, rows, target, places, from);
+      return;
+    }
+    if (!(target instanceof BytesVector)) {
+      copyAnew(column, block, rows, target, places, from, decoders);
+      return;
+    }
+    var missing = new int[rows.count()];
+    var missingPlaces = new int[rows.count()];
+    int count = 0;
+    for (int i = 0; i < rows.count(); i++) {
+      Vector one = decoded.get(number, rows.positions()[i]);
+      if (one != null) {
+        target.copyFrom(one, 0, places[from + i]);
+      } else {
+        missing[count] = rows.positions()[i];
+        missingPlaces[count++] = places[from + i];
+      }
+    }
+    if (count > 0) {
+      copyAnew(column, block, new RowSelection(missing, count), target, missingPlaces, 0, decoders);
+    }
+  }
+
+  private void copyAnew(
+      int column,
+      int block,
+      RowSelection rows,
+      Vector target,
+      int[] places,
+      int from,
+      DecoderPool decoders) {
+    if (decoders.decoded().takesNext()) {
+      Vector values = decodeAnew(column, block, rows, decoders, true);
+      long number = numberOf(column, block);
+      if (values instanceof BytesVector strings && decoded.get(number) == null) {
+        decoded.offer(decoders.decoded(), number, strings, rows);
+      }
       copy(values, rows, target, places, from);
       return;
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -560,6 +561,41 @@ class SegmentTest {
     try (StoredFile file = files.open(PATH, FileStore.Mode.WRITE)) {
       file.write(
           offset, ByteBuffer.wrap(new byte[] {(byte) (files.content(PATH)[(int) offset] ^ 1)}));
+    }
+  }
+
+  @Test
+  void longStringsThatWereLookedUpAreNotReadAgain() throws IOException {
+    var texts = new BytesVector(1024);
+    for (int row = 0; row < 1024; row++) {
+      var text = new byte[1000];
+      new Random(row).nextBytes(text);
+      texts.set(row, row == 7 ? null : text);
+    }
+    var columns = List.of(new SegmentColumn(0, PhysicalKind.BYTES));
+    var unsorted = new SegmentMeta(ID, 16384, 3, 1, 0, 10, 20, 5, 5, List.of(), 0);
+    try (var writer = new SegmentWriter(files, PATH, unsorted, columns)) {
+      writer.append(new Vector[] {texts}, 0, 1024, 5);
+      var _ = writer.finish();
+    }
+    var decoders = new DecoderPool(new DecodedBlocks());
+    try (SegmentReader reader = SegmentReader.open(files, PATH, decoders)) {
+      Consumer<int[]> lookUp =
+          rows -> {
+            var found = new BytesVector(4);
+            var wanted = new RowSelection(rows, rows.length);
+            reader.copy(0, 0, wanted, found, new int[] {0, 1, 2, 3}, 1, decoders);
+            for (int i = 0; i < rows.length; i++) {
+              assertThat(found.get(i + 1)).isEqualTo(texts.get(rows[i]));
+            }
+          };
+      lookUp.accept(new int[] {7, 500});
+      lookUp.accept(new int[] {0, 500, 1023});
+      flipInPlace(reader.pageOf(0, 0).offset(0));
+
+      lookUp.accept(new int[] {0, 7, 1023});
+      reader.distrust();
+      assertThatThrownBy(() -> lookUp.accept(new int[] {0})).hasMessageContaining("checksum");
     }
   }
 

@@ -243,6 +243,12 @@ final class SegmentRows implements SealedRows {
 
     @Override
     public void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
+      if (wanted != null && segment.areFewOfLong(segment.columnIndex(columnId), block, wanted)) {
+        target.clear();
+        target.setAllNull(segment.blockRows(block));
+        copy(columnId, block, wanted, target, wanted.positions(), 0);
+        return;
+      }
       if (decoder == null) {
         decoder = files.decoders().take();
       }
