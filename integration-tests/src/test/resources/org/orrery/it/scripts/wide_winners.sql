@@ -188,3 +188,33 @@ SELECT * FROM (SELECT *, row_number() OVER (PARTITION BY device ORDER BY at DESC
 --> 1 | 3000 | 18001 | 1
 --> 2 | 3000 | 18002 | 1
 --> 0 | 3000 | 18003 | 1
+
+-- Rows that others of their group beat are not sorted: few groups, small groups, NULLs, and the ends of the type.
+CREATE FUNCTION agrees(counter text, keys text, bound int, OUT answer text, OUT is_same bool) LANGUAGE plpgsql AS $$
+DECLARE query text := 'SELECT count(*), sum(v::bigint * n) FROM (SELECT v, %s() OVER w n, %s AS more FROM events WINDOW w AS (%s)) r WHERE n <= %s AND more > 0';
+  short record; long record;
+BEGIN
+  EXECUTE format(query, counter, '1', keys, bound) INTO short;
+  EXECUTE format(query, counter, 'count(*) OVER w', keys, bound) INTO long;
+  answer := short::text;
+  is_same := short::text = long::text;
+END $$;
+CREATE VIEW events AS SELECT g AS v, nullif(g % 4, 3) AS k,
+  CASE WHEN g % 30011 = 0 THEN NULL WHEN g < 3 THEN 9223372036854775807 WHEN g < 6 THEN -9223372036854775808 ELSE g / 9 END AS at
+  FROM generate_series(1, 70000) g;
+SELECT counter, keys, r.* FROM unnest('{row_number, rank, dense_rank}'::text[]) counter,
+  unnest('{"k ORDER BY at DESC, v", "k ORDER BY at NULLS FIRST, v DESC"}'::text[]) keys, agrees(counter, 'PARTITION BY ' || keys, 4) r
+  ORDER BY counter COLLATE "C", keys COLLATE "C";
+--> (counter text, keys text, answer text, is_same bool)
+--> dense_rank | k ORDER BY at DESC, v | (16,2539764) | t
+--> dense_rank | k ORDER BY at NULLS FIRST, v DESC | (16,90444) | t
+--> rank | k ORDER BY at DESC, v | (16,2539764) | t
+--> rank | k ORDER BY at NULLS FIRST, v DESC | (16,90444) | t
+--> row_number | k ORDER BY at DESC, v | (16,2539764) | t
+--> row_number | k ORDER BY at NULLS FIRST, v DESC | (16,90444) | t
+SELECT * FROM agrees('dense_rank', 'PARTITION BY k ORDER BY at DESC NULLS LAST', 3);
+--> (answer text, is_same bool)
+--> (24,3429370) | t
+SELECT * FROM agrees('rank', 'PARTITION BY v / 3 ORDER BY at', 2);
+--> (answer text, is_same bool)
+--> (69998,2449944967) | t

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
@@ -14,6 +15,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.Window;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.top.LeadingRows;
 import org.orrery.sql.exec.window.WindowOperator;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.WindowFunction;
@@ -38,7 +40,7 @@ final class FirstRanks {
         (long)
             Objects.requireNonNull(
                 ExpressionCompiler.evaluateOnce(factory.expressions().compile(first.count())));
-    List<Integer> groups = window.partition().stream().map(SortKey::column).toList();
+    List<Integer> groups = groups(window);
     var all =
         new PhysicalPlan.Sort(
             window.input(),
@@ -60,8 +62,21 @@ final class FirstRanks {
           Operator few =
               WideRows.candidates(
                   sort, groups, count, factory, narrow -> winners(window, first, narrow, factory));
-          return few == null ? factory.create(sort.input()) : few;
+          return few == null ? leading(factory.create(sort.input()), window, count, factory) : few;
         });
+  }
+
+  private static List<Integer> groups(Window window) {
+    return window.partition().stream().map(SortKey::column).toList();
+  }
+
+  private static Operator leading(
+      Operator rows, Window window, long count, OperatorFactory factory) {
+    List<SqlType> types = window.input().types();
+    SortKey key = window.order().isEmpty() ? null : window.order().getFirst();
+    return key != null && LeadingRows.suits(types.get(key.column()), count)
+        ? new LeadingRows(rows, types, groups(window), key, (int) count, factory.context())
+        : rows;
   }
 
   private static boolean isRowNumber(Window window) {
@@ -79,7 +94,8 @@ final class FirstRanks {
 
   private static Operator winners(
       Window window, Window.First first, PhysicalPlan.Sort narrow, OperatorFactory factory) {
-    var numbered = new Window(narrow.input(), window.partition(), window.order(), window.calls());
+    var numbered =
+        new Window(narrow.input(), window.partition(), window.order(), window.calls(), first);
     return new FilterOperator(factory.create(numbered), first.test(), factory.expressions());
   }
 
