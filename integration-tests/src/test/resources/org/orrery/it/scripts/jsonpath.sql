@@ -198,3 +198,7 @@ SELECT jsonb_path_query('"2020-01-01"', '$.datetime() starts with "2"'), jsonb_p
 -- An error below ** leaves the path strict.
 SELECT jsonb_path_query('{"a": "x"}', 'strict $ ? ((exists(@.**.abs())) is unknown).b');
 --> ERROR | 2203A | JSON object does not contain key "b"
+-- A long chain is no deep nesting.
+SELECT jsonb_path_exists('7', ('$ ? (' || string_agg('@ == ' || i, ' || ') || ')')::jsonpath) FROM generate_series(1, 1500) i;
+--> (jsonb_path_exists bool)
+--> t

@@ -179,3 +179,7 @@ DO $$ BEGIN PERFORM query_to_xml('SELECT v FROM only_read FOR SHARE', true, true
 SELECT count(*) FROM only_read;
 --> (count int8)
 --> 1
+-- A long chain is no deep nesting.
+SELECT 'w7'::tsvector @@ string_agg('w' || i, ' | ')::tsquery, numnode(plainto_tsquery('simple', string_agg('w' || i, ' '))) FROM generate_series(1, 1500) i;
+--> (?column? bool, numnode int4)
+--> t | 2999

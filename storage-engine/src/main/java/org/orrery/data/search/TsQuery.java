@@ -22,7 +22,9 @@ public record TsQuery(@Nullable Node root) {
   /** Finds nothing. */
   public static final TsQuery EMPTY = new TsQuery(null);
 
-  private static final int DEPTH_MAX = 1_000;
+  /** Each operator of a chain is a level, so this bounds the words of a plain text too. */
+  private static final int DEPTH_MAX = 20_000;
+
   private static final int VALUE = 1;
 
   /** A bit for each of A to D. */
@@ -132,16 +134,19 @@ public record TsQuery(@Nullable Node root) {
     }
   }
 
-  /** Number of nodes. */
+  /** Number of nodes. Refuses a query that is too deep to be read again. */
   public int size() {
-    return root == null ? 0 : size(root);
+    return root == null ? 0 : size(root, 0);
   }
 
-  private static int size(Node node) {
+  private static int size(Node node, int depth) {
+    if (depth > DEPTH_MAX) {
+      throw OrreryException.tooDeep();
+    }
     return switch (node) {
       case Word _ -> 1;
-      case Not(var operand) -> 1 + size(operand);
-      case Binary(_, var left, var right, _) -> 1 + size(left) + size(right);
+      case Not(var operand) -> 1 + size(operand, depth + 1);
+      case Binary(_, var left, var right, _) -> 1 + size(left, depth + 1) + size(right, depth + 1);
     };
   }
 

@@ -55,14 +55,22 @@ public final class QueryRewriting {
 
     Tree normalized() {
       var flat = new ArrayList<Tree>();
-      for (Tree each : operands) {
-        Tree operand = each.normalized();
-        flat.addAll(isChain() && operand.rank() == rank() ? operand.operands : List.of(operand));
-      }
+      addOperands(flat);
       if (isChain()) {
         flat.sort(QueryRewriting::compare);
       }
       return new Tree(head, flat, false);
+    }
+
+    /** Adds those of the whole chain, so that it is sorted only once. */
+    private void addOperands(List<Tree> flat) {
+      for (Tree operand : operands) {
+        if (isChain() && operand.rank() == rank()) {
+          operand.addOperands(flat);
+        } else {
+          flat.add(operand.normalized());
+        }
+      }
     }
 
     /** With the operands of all chains in order, though not flat. */

@@ -32,6 +32,9 @@ import org.orrery.sql.function.kernel.Kernels;
  */
 public final class SearchFunctions {
 
+  /** With a longer query, a batch of rows takes too long for a cancel to wait. */
+  private static final int LONG_QUERY_BYTES = 1_000;
+
   private SearchFunctions() {}
 
   /** Makes something of a text; the configuration is an argument or the session's. */
@@ -171,10 +174,17 @@ public final class SearchFunctions {
   }
 
   private static ScalarKernel match(int documentAt, int queryAt) {
-    return Kernels.test(
-        queryAt,
-        (a, row) -> queryAt(a, queryAt, row),
-        (query, a, row) -> Matcher.matches(vectorAt(a, documentAt, row), query));
+    return Kernels.forBatch(
+        context ->
+            Kernels.test(
+                queryAt,
+                (a, row) -> queryAt(a, queryAt, row),
+                (query, a, row) -> {
+                  if (((BytesVector) a[queryAt]).lengths()[row] > LONG_QUERY_BYTES) {
+                    context.checkCancelled();
+                  }
+                  return Matcher.matches(vectorAt(a, documentAt, row), query);
+                }));
   }
 
   private static void bindRanks(Bindings to) {

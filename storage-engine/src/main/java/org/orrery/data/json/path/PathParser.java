@@ -17,8 +17,8 @@ import org.orrery.data.regex.Regex;
 /** Parses paths by recursive descent over {@link PathLexer}. One object parses one text. */
 final class PathParser {
 
-  /** The deepest nesting. */
-  private static final int DEPTH_MAX = 1_000;
+  /** The deepest nesting. A path is kept as printed, with parentheses for each step of a chain. */
+  private static final int DEPTH_MAX = 10_000;
 
   private static final String FLAGS = "ismxq";
 
