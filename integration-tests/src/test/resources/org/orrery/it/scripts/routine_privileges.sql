@@ -142,3 +142,21 @@ DROP OWNED BY rout_ann;
 DROP ROLE rout_ann;
 DROP OWNED BY rout_bob CASCADE;
 DROP ROLE rout_bob;
+SELECT (aclexplode(ARRAY[makeaclitem(0, 10, p, false)])).privilege_type FROM unnest('{execute,usage,temp}'::text[]) p;
+--> (privilege_type text)
+--> EXECUTE
+--> USAGE
+--> TEMPORARY
+CREATE DOMAIN shown_result AS int;
+CREATE FUNCTION shows_result() RETURNS shown_result RETURN 1;
+SELECT data_type::text, type_udt_name::text FROM information_schema.routines WHERE routine_name = 'shows_result';
+--> (data_type text, type_udt_name text)
+--> USER-DEFINED | shown_result
+CREATE TEMP VIEW shown_view AS SELECT 1;
+SELECT table_type::text FROM information_schema.tables WHERE table_name = 'shown_view';
+--> (table_type text)
+--> LOCAL TEMPORARY
+CREATE FUNCTION ends_like_a_quote() RETURNS int LANGUAGE sql AS 'SELECT 1 --$function';
+SELECT pg_get_functiondef('ends_like_a_quote'::regproc) LIKE '%$functionx$%';
+--> (?column? bool)
+--> t

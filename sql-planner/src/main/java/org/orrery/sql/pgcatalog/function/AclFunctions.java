@@ -46,7 +46,9 @@ final class AclFunctions {
         "makeaclitem(oid,oid,text,bool)",
         Kernels.rows(
             (_, a, row, result) -> {
-              int set = Privileges.wanted(textAt(a, 2, row), Grantable.TABLE, Set.of()).held();
+              int set =
+                  Privileges.wanted(textAt(a, 2, row), Privilege.set(Privilege.values()), Set.of())
+                      .held();
               var item =
                   new AclItem(
                       (int) longAt(a, 0, row),

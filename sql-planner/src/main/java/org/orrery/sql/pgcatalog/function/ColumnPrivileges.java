@@ -58,7 +58,7 @@ final class ColumnPrivileges {
     Catalog catalog = SessionInfo.of(context).catalog();
     SecuredObject table = PrivilegeTarget.relation(catalog, oid);
     Privileges.Wanted wanted =
-        Privileges.wanted(textAt(arguments, first + 2, row), Grantable.COLUMN, Set.of());
+        Privileges.wanted(textAt(arguments, first + 2, row), Grantable.COLUMN.all(), Set.of());
     if (table == null) {
       return null;
     }

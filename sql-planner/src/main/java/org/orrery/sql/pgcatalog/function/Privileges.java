@@ -70,7 +70,8 @@ final class Privileges {
         isName(arguments[first])
             ? target.find(context, textAt(arguments, first, row))
             : target.find(context, (int) longAt(arguments, first, row));
-    Wanted wanted = wanted(textAt(arguments, first + 1, row), target.kind(), target.oldNames());
+    Wanted wanted =
+        wanted(textAt(arguments, first + 1, row), target.kind().all(), target.oldNames());
     if (object == null) {
       return null;
     }
@@ -87,7 +88,7 @@ final class Privileges {
     return may(
         permissions,
         SecuredObject.ofParameter(name, entry),
-        wanted(textAt(arguments, last, row), Grantable.PARAMETER, Set.of()));
+        wanted(textAt(arguments, last, row), Grantable.PARAMETER.all(), Set.of()));
   }
 
   static boolean may(Permissions permissions, SecuredObject object, Wanted wanted) {
@@ -138,7 +139,7 @@ final class Privileges {
   }
 
   /** The privileges in a list such as {@code select, insert with grant option}. */
-  static Wanted wanted(String text, Grantable kind, Set<String> oldNames) {
+  static Wanted wanted(String text, int possible, Set<String> oldNames) {
     int held = 0;
     int grantable = 0;
     for (String part : text.split(",", -1)) {
@@ -146,8 +147,7 @@ final class Privileges {
       boolean isOption = word.endsWith(GRANT);
       String name = isOption ? word.substring(0, word.length() - GRANT.length()) : word;
       Privilege privilege = Privilege.named(name);
-      boolean isKnown =
-          oldNames.contains(name) || (privilege != null && privilege.isIn(kind.all()));
+      boolean isKnown = oldNames.contains(name) || (privilege != null && privilege.isIn(possible));
       if (!isKnown) {
         throw unrecognized(part);
       }

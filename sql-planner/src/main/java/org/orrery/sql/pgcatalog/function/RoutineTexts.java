@@ -116,7 +116,7 @@ final class RoutineTexts {
       return text.append(ViewText.body(context, routine)).append('\n').toString();
     }
     String tag = routine.isProcedure() ? "$procedure" : "$function";
-    while (routine.source().contains(tag + "$")) {
+    while (routine.source().contains(tag)) {
       tag += "x";
     }
     String library = BuiltInBodies.library(catalog.functions(), routine);

@@ -144,7 +144,7 @@ public final class InformationSchema {
               ? "LOCAL TEMPORARY"
               : ForeignTableEntry.isOne(catalog, relation) ? "FOREIGN" : "BASE TABLE";
       table(rows.row(), session.databaseName(), catalog, relation)
-          .set("table_type", isView(relation) ? "VIEW" : tableType)
+          .set("table_type", isView(relation) && !isTemporary ? "VIEW" : tableType)
           .set(
               "is_insertable_into",
               yesOrNo(UpdatableViews.writes(catalog, relation, false).contains(Event.INSERT)))

@@ -59,7 +59,7 @@ final class RoutineViews {
     Catalog catalog = session.catalog();
     for (FunctionDef function : seen(session, rows)) {
       RoutineEntry routine = catalog.routine(function.oid());
-      SqlType type = function.returnType();
+      SqlType type = routine == null ? function.returnType() : routine.returnType();
       specific(rows.row(), session, function)
           .set("routine_catalog", database)
           .set("routine_schema", AvailableExtension.schemaOf(catalog, function))
