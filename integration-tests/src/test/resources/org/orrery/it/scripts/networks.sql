@@ -91,3 +91,6 @@ SELECT n::inet, a::cidr, a::text, n::text, a || '!' FROM hosts ORDER BY a;
 SELECT array_agg(a ORDER BY a), to_json(array_agg(m ORDER BY m)) FROM hosts;
 --> (array_agg _inet, to_json json)
 --> {9.255.0.0/16,10.0.0.10/24,10.0.0.1,10.0.0.2,::1} | ["08:00:2b:01:02:03","08:00:2b:01:02:04","08:00:2b:01:02:05","08:00:2b:01:02:06","08:00:2b:01:02:07"]
+SELECT '1.2.3.4::1'::inet;
+--> ERROR | 22P02 | invalid input syntax for type inet: "1.2.3.4::1"
+--> position: 8

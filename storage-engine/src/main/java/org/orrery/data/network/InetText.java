@@ -91,7 +91,7 @@ public final class InetText {
     int head = gap == 0 ? 0 : groups(text.substring(0, gap), address, 0);
     String rest = text.substring(gap + 2);
     int end = rest.isEmpty() ? 0 : groups(rest, tail, 0);
-    if (head < 0 || end < 0 || head + end > 14) {
+    if (head < 0 || end < 0 || head + end > 14 || text.lastIndexOf('.', gap) >= 0) {
       return false;
     }
     System.arraycopy(tail, 0, address, 16 - end, end);

@@ -13,6 +13,7 @@ import org.orrery.data.form.TypeErrors;
 public final class Macaddr8Codec implements TypeCodec {
 
   private static final int BYTES = 8;
+  private static final int SHORT_BYTES = 6;
   private static final Pattern SEPARATOR = Pattern.compile("[:.-]");
 
   /** Octets with one sort of separator between some of them. */
@@ -50,9 +51,16 @@ public final class Macaddr8Codec implements TypeCodec {
   @Override
   public void parseBinary(
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
-    TypeErrors.checkLength(length, BYTES);
+    long value;
+    if (length == SHORT_BYTES) {
+      int high = Ascii.readInt(bytes, offset) >>> 8;
+      value = (long) high << 40 | 0xfffeL << 24 | (Ascii.readInt(bytes, offset + 2) & 0xffffff);
+    } else {
+      TypeErrors.checkLength(length, BYTES);
+      value = Ascii.readLong(bytes, offset);
+    }
     target.setNotNull(row);
-    ((LongVector) target).setLong(row, Ascii.readLong(bytes, offset));
+    ((LongVector) target).setLong(row, value);
   }
 
   @Override

@@ -97,7 +97,7 @@ final class CompositeCodec implements TypeCodec {
         throw TypeErrors.insufficientData();
       }
       int sent = Ascii.readInt(bytes, at - 8);
-      if (Oids.areOtherTypes(sent, attribute.declaredOid())) {
+      if (size >= 0 && wouldBeMisread(sent, attribute)) {
         throw OrreryException.of(
             SqlState.DATATYPE_MISMATCH,
             "binary data has type %d (%s) instead of expected %d (%s) in record column %d",
@@ -120,6 +120,20 @@ final class CompositeCodec implements TypeCodec {
       throw TypeErrors.badBinary();
     }
     store(values, target, row);
+  }
+
+  /** Whether a field was sent as another type. One that names none is not, nor any string. */
+  private static boolean wouldBeMisread(int sentOid, SqlType.Attribute attribute) {
+    if (sentOid == 0 || !Oids.areOtherTypes(sentOid, attribute.declaredOid())) {
+      return false;
+    }
+    SqlType sent = BuiltinTypes.find(sentOid);
+    return sent == null || !isString(sent) || !isString(attribute.type());
+  }
+
+  /** Whether a type's binary form is its text. */
+  private static boolean isString(SqlType type) {
+    return type.category() == 'S' || type == BuiltinTypes.UNKNOWN || type == BuiltinTypes.JSON;
   }
 
   @Override

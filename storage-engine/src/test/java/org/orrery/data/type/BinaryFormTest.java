@@ -96,6 +96,23 @@ class BinaryFormTest {
             "binary data has type 23 (integer) instead of expected 700 (real) in record column 1");
   }
 
+  @Test
+  void aFieldOfAnotherTypeIsTakenIfItMeansTheSame() {
+    SqlType row = rowOf(BuiltinTypes.VARCHAR);
+    assertThat(toText(row, toBinary(rowOf(BuiltinTypes.TEXT), "(a)"))).isEqualTo("(a)");
+    assertThat(toText(row, toBinary(rowOf(BuiltinTypes.INT4), "()"))).isEqualTo("()");
+
+    byte[] untyped = toBinary(rowOf(BuiltinTypes.INT4), "(1)");
+    ByteBuffer.wrap(untyped).putInt(4, 0);
+    assertThat(toText(rowOf(BuiltinTypes.INT4), untyped)).isEqualTo("(1)");
+  }
+
+  @Test
+  void sixBytesAreWidenedToAMacaddr8() {
+    assertThat(toText(BuiltinTypes.MACADDR8, HexFormat.of().parseHex("f1f2f3f4f5f6")))
+        .isEqualTo("f1:f2:f3:ff:fe:f4:f5:f6");
+  }
+
   private static SqlType rowOf(SqlType field) {
     return DefinedTypes.composite(
         20_000, "r", List.of(SqlType.Attribute.of(1, "a", field, Typmods.NONE)), 20_001, "_r");
