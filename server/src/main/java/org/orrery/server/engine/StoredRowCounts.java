@@ -1,5 +1,6 @@
 package org.orrery.server.engine;
 
+import java.util.List;
 import org.orrery.base.seam.Clock;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.TableEntry;
@@ -35,7 +36,7 @@ public final class StoredRowCounts implements TableStatistics {
   }
 
   @Override
-  public double width(TableSchema table, int column) {
-    return values.width(table, column);
+  public double width(TableSchema table, List<Integer> columns) {
+    return values.width(table, columns);
   }
 }

@@ -40,6 +40,9 @@ final class WideRows {
   /** The same where they are more than this part of the wide rows. */
   private static final int ROWS_A_WINNER_MIN = 4;
 
+  /** So many rows of an index, or twice the winners, are read sooner than they are found twice. */
+  private static final int FEW_ROWS = 8;
+
   private WideRows() {}
 
   /** How well a column tells the winners from other rows; the best comes first. */
@@ -71,7 +74,8 @@ final class WideRows {
       return null;
     }
     PhysicalPlan input = sort.input();
-    if (!NarrowPlan.maySuit(input, context)) {
+    if (!NarrowPlan.maySuit(input, context)
+        || factory.findsAtMost(input, Math.max(FEW_ROWS, 2 * Math.min(winnersMin, WINNERS_MAX)))) {
       return null;
     }
     List<Integer> marks = marks(sort, groups);

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.scan;
 
-import org.orrery.data.PhysicalKind;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -55,12 +54,6 @@ public final class RowWidths {
 
   /** As how many narrow rows the strings count that a scan reads of a row. */
   static double of(TableScan scan, ExecutionContext context) {
-    double bytes = 0;
-    for (int column : scan.columns()) {
-      if (scan.table().columns().get(column).kind() == PhysicalKind.BYTES) {
-        bytes += context.session(ColumnWidths.class).of(scan.table(), column);
-      }
-    }
-    return bytes / BYTES_A_ROW;
+    return context.session(ColumnWidths.class).of(scan.table(), scan.columns()) / BYTES_A_ROW;
   }
 }

@@ -13,6 +13,7 @@ import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.ReadWaits;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -94,18 +95,32 @@ public final class DistinctValues {
     return count(table, column, type).nullShare;
   }
 
-  /** The bytes that a row has in a column of strings, on average; 0 when that is not known. */
-  public double width(TableSchema table, int column) {
-    return measured(table, column, widths, Lengths::new).values;
+  /**
+   * The bytes that a row has in the strings of some columns, on average; 0 when that is not known.
+   */
+  public double width(TableSchema table, List<Integer> columns) {
+    double rows = -1;
+    double bytes = 0;
+    for (int column : columns) {
+      if (table.columns().get(column).kind() == PhysicalKind.BYTES) {
+        rows = rows < 0 ? tables.rowsEstimate(table.storageId()) : rows;
+        bytes += measured(table, column, rows, widths, Lengths::new).values;
+      }
+    }
+    return bytes;
   }
 
   private Count count(TableSchema table, int column, SqlType type) {
-    return measured(table, column, counts, () -> new Values(type));
+    double rows = tables.rowsEstimate(table.storageId());
+    return measured(table, column, rows, counts, () -> new Values(type));
   }
 
   private Count measured(
-      TableSchema table, int column, Map<Column, Count> kept, Supplier<Sample> sample) {
-    double rows = tables.rowsEstimate(table.storageId());
+      TableSchema table,
+      int column,
+      double rows,
+      Map<Column, Count> kept,
+      Supplier<Sample> sample) {
     if (rows < ROWS_MIN) {
       return new Count(0, 0, rows);
     }

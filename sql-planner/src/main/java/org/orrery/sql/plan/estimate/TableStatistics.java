@@ -1,5 +1,6 @@
 package org.orrery.sql.plan.estimate;
 
+import java.util.List;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.storage.api.schema.TableSchema;
@@ -25,8 +26,8 @@ public interface TableStatistics {
     return 0;
   }
 
-  /** The bytes that a row has in a column of strings, roughly; 0 when that is not known. */
-  default double width(TableSchema table, int column) {
+  /** The bytes that a row has in the strings of some columns, roughly; 0 when that is not known. */
+  default double width(TableSchema table, List<Integer> columns) {
     return 0;
   }
 }
