@@ -46,6 +46,7 @@ final class LargeFrames extends ChannelInboundHandlerAdapter {
     context.fireChannelReadComplete();
     ChannelHandlerContext place = context.pipeline().context(Http2ConnectionHandler.class);
     if (place != null && place.handler() instanceof Http2ConnectionHandler http) {
+      http.decoder().frameListener(new CopiedFrames(http.decoder().frameListener()));
       var settings = new Http2Settings().maxFrameSize(FRAME_BYTES);
       var _ = http.encoder().writeSettings(place, settings, place.newPromise());
       place.flush();

@@ -24,8 +24,13 @@ import org.orrery.cluster.replica.NodeCalls;
 /** This node's connections to other nodes, one for each node, made when first used. Any thread. */
 final class NodeChannels implements AutoCloseable {
 
-  /** Bytes of one call that may be under way. */
-  static final int WINDOW_BYTES = 2 << 20;
+  /** Bytes of one call that may be under way; see {@link #windowBytes}. */
+  private static final int WINDOW_BYTES_MAX = 2 << 20;
+
+  private static final int WINDOW_BYTES_MIN = 64 << 10;
+
+  /** The windows of all sessions together take at most this part of the memory for buffers. */
+  private static final int WINDOWS_DIVISOR = 8;
 
   /** gRPC's least. A connection that answers no ping is made anew. */
   static final int PING_SECONDS = 10;
@@ -39,12 +44,28 @@ final class NodeChannels implements AutoCloseable {
 
   private final EventLoopGroup loops;
   private final @Nullable NodeTls tls;
+  private final int windowBytes;
   private final Map<Peer, ManagedChannel> channels = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
 
-  NodeChannels(EventLoopGroup loops, @Nullable NodeTls tls) {
+  NodeChannels(EventLoopGroup loops, @Nullable NodeTls tls, long sessionsMax) {
     this.loops = loops;
     this.tls = tls;
+    this.windowBytes = windowBytes(Runtime.getRuntime().maxMemory(), sessionsMax);
+  }
+
+  /**
+   * A session that does not read fills its tunnel's window, and so does a client. The JVM gives
+   * buffers as much memory as the heap; beyond it the connection breaks, with all of its calls.
+   */
+  static int windowBytes(long heapBytes, long sessionsMax) {
+    return Math.clamp(
+        heapBytes / WINDOWS_DIVISOR / sessionsMax, WINDOW_BYTES_MIN, WINDOW_BYTES_MAX);
+  }
+
+  /** Bytes of one call that may be under way to this node. */
+  int windowBytes() {
+    return windowBytes;
   }
 
   /** A call that has not started. After a failed connection the next is tried without a pause. */
@@ -69,7 +90,7 @@ final class NodeChannels implements AutoCloseable {
         .disableRetry()
         .disableServiceConfigLookUp()
         .proxyDetector(_ -> null)
-        .flowControlWindow(WINDOW_BYTES)
+        .flowControlWindow(windowBytes)
         .maxInboundMessageSize(MESSAGE_BYTES_MAX)
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS)

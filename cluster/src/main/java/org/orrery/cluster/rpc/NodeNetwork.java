@@ -80,8 +80,10 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
    * A node that can call others; {@link #listen} lets them call it.
    *
    * @param tls null for connections without proof or encryption
+   * @param sessionsMax how many tunnels may be full at once
    */
-  public NodeNetwork(@Nullable NodeTls tls, Version version, Scheduler scheduler, Clock clock) {
+  public NodeNetwork(
+      @Nullable NodeTls tls, Version version, long sessionsMax, Scheduler scheduler, Clock clock) {
     GRPC.setLevel(Level.OFF);
     this.tls = tls;
     this.version = version;
@@ -89,7 +91,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     this.loops =
         new MultiThreadIoEventLoopGroup(
             Math.min(EVENT_LOOPS_MAX, scheduler.computeThreads()), NioIoHandler.newFactory());
-    this.channels = new NodeChannels(loops, tls);
+    this.channels = new NodeChannels(loops, tls, sessionsMax);
     this.links = new RaftLinks(channels, this::headers, clock);
   }
 
@@ -113,7 +115,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
               .withOption(ChannelOption.SO_REUSEADDR, true)
               .directExecutor()
               .maxInboundMessageSize(NodeChannels.MESSAGE_BYTES_MAX)
-              .flowControlWindow(NodeChannels.WINDOW_BYTES)
+              .flowControlWindow(channels.windowBytes())
               .keepAliveTime(NodeChannels.PING_SECONDS, TimeUnit.SECONDS)
               .keepAliveTimeout(NodeChannels.PING_ANSWER_SECONDS, TimeUnit.SECONDS)
               .permitKeepAliveTime(1, TimeUnit.SECONDS)

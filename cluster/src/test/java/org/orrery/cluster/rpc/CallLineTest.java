@@ -22,7 +22,7 @@ import org.orrery.cluster.replica.NodeCalls;
 import org.orrery.cluster.replica.NodeCalls.Service;
 import org.orrery.cluster.replica.NodeDescription.Version;
 
-/** A node asks itself, through its port. */
+/** A node asks itself, through its port, with the smallest window. */
 class CallLineTest implements NodeNetwork.Host {
 
   private static final byte REFUSED = -1;
@@ -31,7 +31,7 @@ class CallLineTest implements NodeNetwork.Host {
 
   private final SystemScheduler scheduler = new SystemScheduler();
   private final NodeNetwork network =
-      new NodeNetwork(null, Version.current("1"), scheduler, new SystemClock());
+      new NodeNetwork(null, Version.current("1"), Integer.MAX_VALUE, scheduler, new SystemClock());
   private final CompletableFuture<Boolean> over = new CompletableFuture<>();
   private final Peer self;
 
@@ -68,6 +68,13 @@ class CallLineTest implements NodeNetwork.Host {
   @Override
   public @Nullable SocketChannel admit(byte[] client) {
     return null;
+  }
+
+  @Test
+  void theWindowsOfAllSessionsFitTheHeap() {
+    assertThat(100L * NodeChannels.windowBytes(256L << 20, 100)).isLessThanOrEqualTo(32L << 20);
+    assertThat(1000L * NodeChannels.windowBytes(4L << 30, 1000)).isLessThanOrEqualTo(512L << 20);
+    assertThat(NodeChannels.windowBytes(2L << 30, 100)).isEqualTo(2 << 20);
   }
 
   @Test

@@ -84,7 +84,13 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     this.engines = engines;
     this.unavailable = new UnavailableNodes(setup.settings());
     this.tls = setup.certificates().get();
-    this.network = new NodeNetwork(tls, setup.version(), setup.scheduler(), setup.clock());
+    this.network =
+        new NodeNetwork(
+            tls,
+            setup.version(),
+            setup.settings().number("max_connections"),
+            setup.scheduler(),
+            setup.clock());
     this.relay = new Relay(network, this::view, this::serving, signal, setup, Relay.CLIENTS_MAX);
     this.passwords = new PasswordWatch(this, setup);
     this.workshop =

@@ -71,7 +71,7 @@ class BulkLineTest implements NodeNetwork.Host {
     try (var free = new ServerSocket(0, 1, loopback)) {
       port = free.getLocalPort();
     }
-    var network = new NodeNetwork(tls, version, scheduler, clock);
+    var network = new NodeNetwork(tls, version, 100, scheduler, clock);
     networks.add(network);
     network.listen(name, new InetSocketAddress(loopback, port), this);
     return new Node(network, new Peer(name, "127.0.0.1:" + port));

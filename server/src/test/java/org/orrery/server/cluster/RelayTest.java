@@ -68,7 +68,7 @@ class RelayTest {
         var port = ServerSocketChannel.open().bind(new InetSocketAddress(loopback, 0));
         var client = new Socket(loopback, port.socket().getLocalPort())) {
       NodeSetup setup = setup(scheduler);
-      try (var network = new NodeNetwork(null, setup.version(), scheduler, setup.clock())) {
+      try (var network = new NodeNetwork(null, setup.version(), 100, scheduler, setup.clock())) {
         var relay = new Relay(network, () -> RaftView.NONE, () -> null, new Signal(), setup, 0);
         client.getOutputStream().write(request.getBytes(ISO_8859_1));
         arrival.accept(relay, port.accept());
