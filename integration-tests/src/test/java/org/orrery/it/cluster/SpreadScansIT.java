@@ -162,6 +162,12 @@ class SpreadScansIT {
       }
       assertThat(nodeLines(session, "SELECT state, count(*) FROM readings GROUP BY 1"))
           .containsExactly("Read by Leader: type mood is not built in");
+      assertThat(
+              nodeLines(
+                  session,
+                  "SELECT count(*) FROM readings WHERE time::text < '%s'"
+                      .formatted("x".repeat(9 << 20))))
+          .containsExactly("Read by Leader: the query's values are too large");
     }
   }
 

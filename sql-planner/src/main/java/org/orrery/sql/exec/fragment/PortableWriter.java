@@ -29,11 +29,19 @@ public final class PortableWriter {
   private final ByteSink sink;
   private final FunctionRegistry builtins;
   private final UnaryOperator<Expr> known;
+  private final long bytesMax;
   private final Map<Class<?>, Integer> classes = new HashMap<>();
 
   /** A writer that writes each expression as {@code known} gives it. */
   public PortableWriter(ByteSink sink, FunctionRegistry builtins, UnaryOperator<Expr> known) {
+    this(sink, builtins, known, Long.MAX_VALUE);
+  }
+
+  /** A writer for which no string is portable that would make the sink longer than a limit. */
+  public PortableWriter(
+      ByteSink sink, FunctionRegistry builtins, UnaryOperator<Expr> known, long bytesMax) {
     this.sink = sink;
+    this.bytesMax = bytesMax;
     this.builtins = builtins;
     this.known = known;
   }
@@ -132,6 +140,9 @@ public final class PortableWriter {
   }
 
   private void bytes(Tag tag, byte[] bytes) {
+    if (bytes.length > bytesMax - sink.length()) {
+      throw new NotPortable("the query's values are too large");
+    }
     tag(tag).writeInt(bytes.length);
     sink.writeBytes(bytes, 0, bytes.length);
   }

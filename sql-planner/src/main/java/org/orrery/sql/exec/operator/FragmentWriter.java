@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
@@ -33,6 +34,9 @@ final class FragmentWriter {
   /** The right inputs of joins travel if they hold no more than this together. */
   private static final long TABLE_BYTES_MAX = 8L << 20;
 
+  /** A plan travels if it is no longer than this with its constants and parameters. */
+  private static final long PLAN_BYTES_MAX = 8L << 20;
+
   /** No answer is longer, whatever the memory allows. */
   private static final long ANSWER_BYTES_MAX = 128L << 20;
 
@@ -48,6 +52,7 @@ final class FragmentWriter {
    *
    * @param nodeCount how many nodes share the memory for answers
    * @throws NotPortable when no other node can do the work
+   * @throws OrreryException {@code 53200} when the heap has no room for the requests
    */
   FragmentWriter(
       SharedInput input,
@@ -63,14 +68,14 @@ final class FragmentWriter {
       throw new NotPortable("a joined table is too large");
     }
     var fragment = new ByteSink(4096);
-    new PortableWriter(fragment, builtins, this::known)
+    new PortableWriter(fragment, builtins, this::known, PLAN_BYTES_MAX)
         .write(
             new Fragment(
                 reader.over(withWorkTables(input.links().getFirst(), 0)),
                 tables.stream().map(RowStore::types).toList(),
                 context.format()));
-    var sink = new ByteSink(2 * fragment.length());
-    PortableWriter writer = writer(sink);
+    var sink = new ByteSink(4096);
+    var writer = new PortableWriter(sink, builtins, UnaryOperator.identity(), PLAN_BYTES_MAX);
     byte[] plan = fragment.toByteArray();
     this.planHash = Arrays.hashCode(plan);
     writer.write(plan);
@@ -84,6 +89,10 @@ final class FragmentWriter {
             context.measures() != null));
     reader.requirePortable();
     tables.forEach(rows -> BatchBytes.writeAll(rows, sink));
+    if (sink.length() >= HeapGuard.REQUEST_BYTES_MIN) {
+      // The head, and for each node a request and its copy.
+      HeapGuard.require((1 + 2L * nodeCount) * sink.length());
+    }
     this.head = sink.toByteArray();
   }
 
@@ -122,14 +131,11 @@ final class FragmentWriter {
 
   /** The request for one node. */
   byte[] with(List<SealedPiece> pieces) {
-    var sink = new ByteSink(2 * head.length);
-    sink.writeBytes(head, 0, head.length);
-    writer(sink).write(pieces);
-    return sink.toByteArray();
-  }
-
-  private PortableWriter writer(ByteSink sink) {
-    return new PortableWriter(sink, builtins, UnaryOperator.identity());
+    var sink = new ByteSink(4096);
+    new PortableWriter(sink, builtins, UnaryOperator.identity()).write(pieces);
+    byte[] request = Arrays.copyOf(head, head.length + sink.length());
+    System.arraycopy(sink.array(), 0, request, head.length, sink.length());
+    return request;
   }
 
   /**

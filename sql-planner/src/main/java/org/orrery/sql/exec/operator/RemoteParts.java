@@ -192,7 +192,10 @@ final class RemoteParts<T> implements AutoCloseable {
     FragmentWriter fragment;
     try {
       fragment = new FragmentWriter(input, reader, request, spread.builtins(), others.size());
-    } catch (NotPortable e) {
+    } catch (NotPortable | OrreryException e) {
+      if (e instanceof OrreryException error && error.state() != SqlState.OUT_OF_MEMORY) {
+        throw error;
+      }
       note(new NodeWork(null, 0, 0, 0, 0, e.getMessage()));
       return;
     }
