@@ -114,20 +114,7 @@ class ReplayTest {
   @Test
   void hotRowsDoNotGrowByColumnsThatAreAdded() {
     TableSchema narrow = TestTables.SERIES;
-    var columns = new ArrayList<>(narrow.columns());
-    columns.add(new ColumnSchema(4, "note", PhysicalKind.BYTES, false, new byte[50_000]));
-    var wide =
-        new TableSchema(
-            narrow.tableOid(),
-            narrow.storageId(),
-            narrow.version() + 1,
-            narrow.schemaName(),
-            narrow.name(),
-            columns,
-            narrow.uniqueKeys(),
-            narrow.partitioning(),
-            narrow.sortColumnIds(),
-            narrow.indexes());
+    TableSchema wide = widened(narrow);
     Simulation.run(
         1,
         (scheduler, clock) -> {
@@ -135,9 +122,7 @@ class ReplayTest {
           try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             TestTables.insert(node.tables(), narrow, TestTables.range(0, 900, "a"));
             try (Transaction transaction = node.tables().begin(Isolation.READ_COMMITTED)) {
-              Vector[] row = new Vector[columns.size()];
-              Arrays.setAll(row, i -> Vector.of(columns.get(i).kind(), i == 0 ? 900L : null));
-              transaction.append(wide, new Batch(row, 1));
+              transaction.append(wide, lastRow(wide));
               TestTables.delete(node.tables(), wide, transaction, 7);
               transaction.commit();
             }
@@ -154,6 +139,54 @@ class ReplayTest {
           }
           return true;
         });
+  }
+
+  /** As in a transaction that makes a table, fills it, and then adds a column. */
+  @Test
+  void stagedRowsDoNotGrowByColumnsThatAreAdded() {
+    TableSchema narrow = TestTables.SERIES;
+    TableSchema wide = widened(narrow);
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          var disk = new SimFileStore();
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            try (Transaction transaction = node.tables().begin(Isolation.READ_COMMITTED)) {
+              transaction.append(narrow, TestTables.range(0, 900, "a"));
+              TestTables.delete(node.tables(), narrow, transaction, 7);
+              transaction.append(wide, lastRow(wide));
+              transaction.commit();
+            }
+            disk = disk.crash(1);
+            assertSmall(node.tables(), wide);
+          }
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            assertSmall(node.tables(), wide);
+          }
+          return true;
+        });
+  }
+
+  private static TableSchema widened(TableSchema narrow) {
+    var columns = new ArrayList<>(narrow.columns());
+    columns.add(new ColumnSchema(4, "note", PhysicalKind.BYTES, false, new byte[50_000]));
+    return new TableSchema(
+        narrow.tableOid(),
+        narrow.storageId(),
+        narrow.version() + 1,
+        narrow.schemaName(),
+        narrow.name(),
+        columns,
+        narrow.uniqueKeys(),
+        narrow.partitioning(),
+        narrow.sortColumnIds(),
+        narrow.indexes());
+  }
+
+  private static Batch lastRow(TableSchema schema) {
+    Vector[] row = new Vector[schema.columns().size()];
+    Arrays.setAll(row, i -> Vector.of(schema.columns().get(i).kind(), i == 0 ? 900L : null));
+    return new Batch(row, 1);
   }
 
   private static void assertSmall(TableAccess tables, TableSchema schema) {

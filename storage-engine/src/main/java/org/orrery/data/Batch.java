@@ -1,5 +1,6 @@
 package org.orrery.data;
 
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -17,6 +18,7 @@ public final class Batch {
   private int rowCount;
   private int @Nullable [] selection;
   private int selectedCount;
+  private @Nullable BitSet lacking;
 
   /** A batch over {@code columns}, which it keeps, with all {@code rowCount} rows selected. */
   public Batch(Vector[] columns, int rowCount) {
@@ -70,6 +72,20 @@ public final class Batch {
   /** The position of the {@code index}th selected row. */
   public int position(int index) {
     return selection == null ? index : selection[index];
+  }
+
+  /**
+   * The indexes of the columns that were added to a table after these rows, and whose vectors only
+   * repeat the missing value; null for none.
+   */
+  public @Nullable BitSet lacking() {
+    return lacking;
+  }
+
+  /** Sets {@link #lacking()}; returns this batch. */
+  public Batch lacking(@Nullable BitSet indexes) {
+    lacking = indexes;
+    return this;
   }
 
   /** Starts over with {@code newRowCount} rows, all selected. */

@@ -73,7 +73,7 @@ public final class DataShard implements LogStateMachine {
   @GuardedBy("lock")
   private final List<Retired> retired = new ArrayList<>();
 
-  /** The schema of the newest chunk. The next chunks of its table share it. */
+  /** The schema that a chunk got last. The next chunks of its table share it. */
   @GuardedBy("lock")
   private @Nullable TableSchema lastSchema;
 
@@ -230,7 +230,7 @@ public final class DataShard implements LogStateMachine {
     switch (kind) {
       case OWNER_CREATE -> create(index, entry);
       case OWNER_DROP -> drop(content.getLong());
-      case SCHEMA_BUMP -> changeSchema(index, content.getLong(), SchemaCodec.decode(content));
+      case SCHEMA_BUMP -> changeSchema(index, content.getLong(), sharedSchema(entry));
       case APPEND -> append(index, touched(index, content.getLong()), entry);
       case STAGE -> stage(index, touched(index, content.getLong()), entry);
       case STAGE_DELETE -> stageDelete(index, touched(index, content.getLong()), content);

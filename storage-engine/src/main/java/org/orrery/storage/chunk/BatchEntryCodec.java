@@ -2,6 +2,7 @@ package org.orrery.storage.chunk;
 
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -211,6 +212,8 @@ public final class BatchEntryCodec {
 
     private Vector[] columns = {};
 
+    private @Nullable BitSet lacking;
+
     /** Vectors for reuse, by the code of their kind: bodies of many tables come by turns. */
     private final Vector[][] vectors = new Vector[KIND_CODE_MAX + 1][0];
 
@@ -270,8 +273,11 @@ public final class BatchEntryCodec {
     }
 
     private void addMissing(List<ColumnSchema> schema) {
+      lacking = null;
       for (int i = 0; i < columns.length; i++) {
         if (columns[i] == null) {
+          lacking = lacking == null ? new BitSet() : lacking;
+          lacking.set(i);
           ColumnSchema added = schema.get(i);
           columns[i] = Vector.repeated(added.kind(), added.missingValue(), Batch.ROWS_MAX);
         }
@@ -292,7 +298,7 @@ public final class BatchEntryCodec {
           throw OrreryException.of(SqlState.DATA_CORRUPTED, "ragged columns in the log");
         }
       }
-      return new Batch(columns, rows);
+      return new Batch(columns, rows).lacking(lacking);
     }
   }
 }

@@ -127,8 +127,14 @@ public final class Chunk implements AutoCloseable {
       return;
     }
     HotView active = version.active();
+    ChunkVersion base = version;
+    if (rows.lacking() != null && active.rowCount() == 0) {
+      // A table that readers know may have made its columns already.
+      active = HotView.empty(base.schema(), active.firstArrival());
+      base = base.withActive(active);
+    }
     active.rows().append(rows);
-    publishAppended(version, csn);
+    publishAppended(base, csn);
   }
 
   /** Written by the apply thread alone. */

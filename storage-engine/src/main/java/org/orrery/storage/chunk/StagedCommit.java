@@ -1,6 +1,9 @@
 package org.orrery.storage.chunk;
 
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor;
@@ -82,10 +85,14 @@ final class StagedCommit {
       active.rows().append(parts[0].rows(), parts[0].count());
     } else if (parts.length > 0) {
       int before = active.rows().rowCount();
-      copy(staged, schema, active.rows());
-      if (active.rows().rowCount() - before == staged.rowsInMemory() && areOf(parts, schema)) {
-        LogBodies.copy(parts, active.rows(), before);
+      // A table that readers know may have made its columns already.
+      boolean isRenewed = before == 0 && parts[0].rows().lacking(schema, 1) != null;
+      HotView target = isRenewed ? HotView.empty(schema, active.firstArrival()) : active;
+      copy(staged, schema, target.rows());
+      if (target.rows().rowCount() - before == staged.rowsInMemory() && areOf(parts, schema)) {
+        LogBodies.copy(parts, target.rows(), before);
       }
+      return target;
     }
     return active;
   }
@@ -120,7 +127,33 @@ final class StagedCommit {
       }
       batch.reset(cursor.rowCount());
       batch.select(cursor.visible(), cursor.visibleCount());
-      target.append(batch);
+      if (batch.size() > 0) {
+        append(staged, schema, batch, cursor.rowIds(), target);
+      }
     }
+  }
+
+  /** Appends a block of staged rows, and tells which columns are younger than they are. */
+  private static void append(
+      StagedRows staged, TableSchema schema, Batch batch, long[] rowIds, HotRows target) {
+    if (lacking(staged, schema, rowIds[batch.position(0)]) == null) {
+      target.append(batch.lacking(null));
+      return;
+    }
+    // Later rows only lack less, so the last one tells whether the rest are alike.
+    BitSet last = lacking(staged, schema, rowIds[batch.position(batch.size() - 1)]);
+    int from = 0;
+    while (from < batch.size()) {
+      BitSet lacking = lacking(staged, schema, rowIds[batch.position(from)]);
+      int count = Objects.equals(lacking, last) ? batch.size() - from : 1;
+      target.append(batch.lacking(lacking), from, count);
+      from += count;
+    }
+  }
+
+  private static @Nullable BitSet lacking(StagedRows staged, TableSchema schema, long rowId) {
+    int row = RowIds.ordinal(rowId);
+    StagedRows.Part part = Objects.requireNonNull(staged.partOf(row));
+    return part.rows().lacking(schema, row + 1 - part.first());
   }
 }

@@ -11,7 +11,7 @@ import org.orrery.data.Vector;
  * it.
  */
 public abstract sealed class HotColumn
-    permits LongColumn, DoubleColumn, BytesColumn, NumericColumn, IntervalColumn {
+    permits LongColumn, DoubleColumn, BytesColumn, NumericColumn, IntervalColumn, AddedColumn {
 
   private final int columnId;
   final NullSlabs nulls = new NullSlabs();
@@ -36,7 +36,7 @@ public abstract sealed class HotColumn
   }
 
   /** Whether a row is NULL. */
-  public final boolean isNull(int row) {
+  public boolean isNull(int row) {
     return nulls.isNull(row);
   }
 
@@ -52,18 +52,14 @@ public abstract sealed class HotColumn
 
   /** Stores a row of a column of the same kind as row {@code at}. */
   void copy(HotColumn source, int row, int at) {
+    copyByVector(source, row, at);
+  }
+
+  /** The same for a column that may lie in memory in another way. */
+  final void copyByVector(HotColumn source, int row, int at) {
     Vector one = Vector.allocate(kind(), 1);
     source.readRow(row, one, 0);
     append(at, one, null, 0, 1);
-  }
-
-  /** Stores one value (as given by {@link Vector#get}) {@code count} times. */
-  final void fill(int at, @Nullable Object value, int count) {
-    Vector one = Vector.of(kind(), value);
-    int[] zero = {0};
-    for (int i = 0; i < count; i++) {
-      append(at + i, one, zero, 0, 1);
-    }
   }
 
   /**

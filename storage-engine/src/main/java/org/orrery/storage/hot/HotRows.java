@@ -3,6 +3,7 @@ package org.orrery.storage.hot;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,27 +64,43 @@ public final class HotRows {
     bodies = List.of();
     bodyBytes = 0;
     if (columns != null) {
-      columns = columnsOf(newSchema);
+      columns = columnsOf(newSchema, null);
     }
   }
 
-  private HotColumn[] columnsOf(TableSchema wanted) {
+  private HotColumn[] columnsOf(TableSchema wanted, @Nullable BitSet lacking) {
     var next = new HotColumn[wanted.columns().size()];
     for (int i = 0; i < next.length; i++) {
-      next[i] = knownOrMissing(wanted.columns().get(i));
+      ColumnSchema column = wanted.columns().get(i);
+      boolean isLacking = lacking != null && lacking.get(i);
+      next[i] = isLacking ? new AddedColumn(column, 0) : knownOrMissing(column);
     }
     return next;
   }
 
   private HotColumn knownOrMissing(ColumnSchema column) {
     HotColumn known = known(column.columnId());
-    if (known == null || known.kind() != column.kind()) {
-      known = HotColumn.create(column.columnId(), column.kind());
-      if (rowCount > 0) {
-        known.fill(0, column.missingValue(), rowCount);
+    if (known != null && known.kind() == column.kind()) {
+      return known;
+    }
+    return rowCount > 0
+        ? new AddedColumn(column, rowCount)
+        : HotColumn.create(column.columnId(), column.kind());
+  }
+
+  /**
+   * The columns of a schema in which the rows before {@code end} have no values of their own, as
+   * {@link Batch#lacking} has them.
+   */
+  public @Nullable BitSet lacking(TableSchema wanted, int end) {
+    var lacking = new BitSet();
+    for (int i = 0; i < wanted.columns().size(); i++) {
+      HotColumn own = column(wanted.columns().get(i).columnId());
+      if (own == null || (own instanceof AddedColumn added && added.olderRows() >= end)) {
+        lacking.set(i);
       }
     }
-    return known;
+    return lacking.isEmpty() ? null : lacking;
   }
 
   /** A column; rows that were frozen before it was added have its missing value. Any thread. */
@@ -107,14 +124,18 @@ public final class HotRows {
 
   /** The columns: most chunks of a node never get hot rows again, and do without. */
   private HotColumn[] columns() {
-    HotColumn[] known = columns;
-    return known != null ? known : makeColumns();
+    return columns(null);
   }
 
-  private synchronized HotColumn[] makeColumns() {
+  private HotColumn[] columns(@Nullable BitSet lacking) {
+    HotColumn[] known = columns;
+    return known != null ? known : makeColumns(lacking);
+  }
+
+  private synchronized HotColumn[] makeColumns(@Nullable BitSet lacking) {
     HotColumn[] known = columns;
     if (known == null) {
-      known = columnsOf(schema);
+      known = columnsOf(schema, lacking);
       columns = known;
     }
     return known;
@@ -160,11 +181,23 @@ public final class HotRows {
     append(batch, 0, batch.size());
   }
 
-  /** Appends selected rows {@code [from, from + count)} of a batch of the current schema. */
+  /**
+   * Appends selected rows {@code [from, from + count)} of a batch of the current schema. Columns
+   * that the first batches {@link Batch#lacking lack} take no memory, if nobody has looked at the
+   * table before.
+   */
   public void append(Batch batch, int from, int count) {
-    HotColumn[] targets = columns();
+    BitSet lacking = batch.lacking();
+    HotColumn[] targets = columns(lacking);
     for (int i = 0; i < targets.length; i++) {
-      targets[i].append(rowCount, batch.column(i), batch.selection(), from, count);
+      boolean isDone =
+          lacking != null
+              && lacking.get(i)
+              && targets[i] instanceof AddedColumn added
+              && added.appendOlder(rowCount, count);
+      if (!isDone) {
+        targets[i].append(rowCount, batch.column(i), batch.selection(), from, count);
+      }
     }
     rowCount += count;
   }
@@ -176,7 +209,11 @@ public final class HotRows {
     for (int i = 0; i < targets.length; i++) {
       Invariant.check(sources[i].columnId() == targets[i].columnId(), "columns of staged rows");
       for (int row = 0; row < count; row++) {
-        targets[i].copy(sources[i], row, rowCount + row);
+        if (sources[i] instanceof AddedColumn) {
+          targets[i].copyByVector(sources[i], row, rowCount + row);
+        } else {
+          targets[i].copy(sources[i], row, rowCount + row);
+        }
       }
     }
     rowCount += count;

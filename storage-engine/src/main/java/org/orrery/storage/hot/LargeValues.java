@@ -62,6 +62,11 @@ final class LargeValues {
     values = new Values(rows, arrays, all.count + 1);
   }
 
+  /** A value that many rows have; nobody may change the bytes. */
+  static PackedBytes shared(byte[] bytes) {
+    return new Plain(bytes, true);
+  }
+
   private static Plain plain(byte[] bytes, @Nullable PackedBytes before) {
     if (before instanceof Plain same && Arrays.equals(same.bytes, bytes)) {
       return same.isShared ? same : new Plain(same.bytes, true);
