@@ -16,12 +16,20 @@ public final class StatementStatistics {
   /** Shapes that are kept; the least used ones make room for others. */
   static final int SHAPES_MAX = 5000;
 
-  private static final int FREED = SHAPES_MAX / 20;
+  /** Characters of their texts together. */
+  static final int CHARACTERS_MAX = 5_000_000;
+
+  /** One in so many is forgotten at a time. */
+  private static final int FREED_SHARE = 20;
 
   /** The role, the database and the shape of a statement. */
   public record Key(int userOid, int databaseOid, long queryId) {}
 
   private final Map<Key, StatementCounters> byKey = new ConcurrentHashMap<>();
+
+  /** No less than the texts have. */
+  private long characters;
+
   private long evictions;
   private long resetMicros;
 
@@ -34,22 +42,29 @@ public final class StatementStatistics {
     var key = new Key(userOid, databaseOid, shape.id());
     StatementCounters counters = byKey.get(key);
     if (counters == null) {
-      makeRoom();
+      makeRoom(shape.text().length());
       counters = byKey.computeIfAbsent(key, _ -> new StatementCounters(shape.text()));
     }
     counters.add(millis, rows);
   }
 
-  private synchronized void makeRoom() {
-    if (byKey.size() < SHAPES_MAX) {
-      return;
+  private synchronized void makeRoom(int length) {
+    while (byKey.size() >= SHAPES_MAX || characters + length > CHARACTERS_MAX) {
+      characters = byKey.values().stream().mapToLong(each -> each.text().length()).sum();
+      if (byKey.size() >= SHAPES_MAX || characters + length > CHARACTERS_MAX) {
+        forgetLeastUsed();
+      }
     }
+    characters += length;
+  }
+
+  private void forgetLeastUsed() {
     var calls = new HashMap<Key, Long>();
     byKey.forEach((key, counters) -> calls.put(key, counters.counts().calls()));
     List<Key> leastUsed =
         calls.entrySet().stream()
             .sorted(Comparator.comparingLong(Map.Entry::getValue))
-            .limit(FREED)
+            .limit(Math.max(1, calls.size() / FREED_SHARE))
             .map(Map.Entry::getKey)
             .toList();
     leastUsed.forEach(byKey::remove);
