@@ -154,3 +154,8 @@ SELECT mode() WITHIN GROUP (ORDER BY n) FROM unnest('{1.0,1.00,2}'::numeric[]) n
 SELECT convert_to('я', 'windows-1251'), convert_to('я', 'koi8'), convert_to('あ', 'win932'), convert_from('\xd6d0', 'Windows936');
 --> (convert_to bytea, convert_to bytea, convert_to bytea, convert_from text)
 --> \xff | \xd1 | \x82a0 | 中
+
+-- Numbers are written as a double precision is.
+SELECT xpath('sum(//b)', '<a><b>12345678.25</b><b>0.25</b></a>'), xpath('1 div 100000', '<a/>'), xpath('1000000000 * 1000000000', '<a/>'), xpath('-1 div 0', '<a/>'), xpath('0 * -1', '<a/>');
+--> (xpath _xml, xpath _xml, xpath _xml, xpath _xml, xpath _xml)
+--> {12345678.5} | {1e-05} | {1e+18} | {-Infinity} | {-0}

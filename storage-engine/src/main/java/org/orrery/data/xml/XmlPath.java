@@ -1,6 +1,5 @@
 package org.orrery.data.xml;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -18,6 +17,8 @@ import javax.xml.xpath.XPathNodes;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
+import org.orrery.data.number.FloatText;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -25,9 +26,6 @@ import org.w3c.dom.Text;
 
 /** Expressions of XPath 1.0 over a document. */
 public final class XmlPath {
-
-  /** Numbers from here on are written with an exponent. */
-  private static final double PLAIN_MAX = 1e15;
 
   private final XPathExpression compiled;
   private final @Nullable ChildPath direct;
@@ -167,10 +165,9 @@ public final class XmlPath {
   }
 
   private static String shown(double number) {
-    boolean isPlain = number == Math.rint(number) && Math.abs(number) < PLAIN_MAX;
-    return isPlain
-        ? BigDecimal.valueOf(number).setScale(0).toPlainString()
-        : Double.isFinite(number) ? String.valueOf(number) : Double.toString(number);
+    var text = new ByteSink(32);
+    FloatText.writeDouble(number, 1, text);
+    return text.toString();
   }
 
   private static String shown(Node node) {
