@@ -173,6 +173,36 @@ class BigTransactionIT {
   }
 
   @Test
+  void upsertsKnowTheirOwnRowsAfterTheyHaveForgottenTheKeys() throws SQLException {
+    String insert =
+        "INSERT INTO named SELECT g %% %d || repeat('x', 100), g FROM generate_series(%d, %d) g ON"
+            + " CONFLICT (name) DO ";
+    String update = "UPDATE SET n = -excluded.n";
+    try (Connection connection = connect()) {
+      execute(connection, "CREATE TABLE named (name text PRIMARY KEY, n int)");
+      connection.setAutoCommit(false);
+      assertThat(execute(connection, insert.formatted(70_000, 1, 71_000) + "NOTHING"))
+          .isEqualTo(70_000);
+      // The rows of an earlier statement are the transaction's own too.
+      assertThat(execute(connection, insert.formatted(80_000, 1, 71_000) + update))
+          .isEqualTo(71_000);
+      assertThat(one(connection, "SELECT count(*) FROM named WHERE n < 0")).isEqualTo(69_999);
+      assertThatThrownBy(() -> execute(connection, insert.formatted(70_000, 1, 70_001) + update))
+          .isInstanceOfSatisfying(
+              PSQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("21000"));
+    }
+  }
+
+  @Test
+  void anUpsertKeepsNoLocksOfTheRowsThatItHasReplaced() throws SQLException {
+    int rows = ROWS / 4;
+    String insert = "INSERT INTO counted SELECT g, 1 FROM generate_series(1, %d) g".formatted(rows);
+    execute("CREATE TABLE counted (id int PRIMARY KEY, n int); " + insert);
+    execute(insert + " ON CONFLICT (id) DO UPDATE SET n = counted.n + 1");
+    assertThat(one("SELECT sum(n) FROM counted")).isEqualTo(2L * rows);
+  }
+
+  @Test
   void triggersSeeMoreRowsThanTheHeapHolds() throws SQLException {
     try (Connection connection = connect()) {
       execute(

@@ -62,10 +62,9 @@ final class RowGuard {
    *     org.orrery.storage.api.ConcurrentChange}
    */
   long[] checkDelete(Snapshot snapshot, int sub, long[] rowIds, boolean isReplaced) {
-    // Locks of rows without an identity cannot follow them.
-    boolean keepsKeys = isReplaced && chunk.schema().identity() != null;
-    RowLock strength = keepsKeys ? RowLock.NO_KEY_UPDATE : RowLock.UPDATE;
-    deleters.merge(snapshot.transactionId(), keepsKeys ? KEYS_KEPT : sub, Math::min);
+    RowLock strength = strength(isReplaced);
+    deleters.merge(
+        snapshot.transactionId(), strength == RowLock.UPDATE ? sub : KEYS_KEPT, Math::min);
     Map<Long, Long> proposed = proposed();
     long[] allowed = new long[rowIds.length];
     int count = 0;
@@ -85,6 +84,18 @@ final class RowGuard {
       checkKeys(allowed, count, snapshot, sub);
     }
     return distinct(Arrays.copyOf(allowed, count));
+  }
+
+  /** The lock that a deletion amounts to. Locks of rows without an identity cannot follow them. */
+  private RowLock strength(boolean isReplaced) {
+    return isReplaced && chunk.schema().identity() != null ? RowLock.NO_KEY_UPDATE : RowLock.UPDATE;
+  }
+
+  /** Lets proposed deletions stand in for their transaction's locks of the same rows. */
+  void dropCoveredLocks(long[] deleted, long transactionId, int sub, boolean isReplaced) {
+    if (!locks.isEmpty()) {
+      locks.dropCovered(deleted, transactionId, sub, strength(isReplaced));
+    }
   }
 
   private static long[] distinct(long[] ids) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
@@ -37,6 +39,9 @@ final class RowLocks {
   private Object naming;
   private int count;
 
+  /** How many locks {@link #taken} still lists though they were dropped. */
+  private int droppedCount;
+
   RowLocks(Chunk chunk) {
     this.chunk = chunk;
     this.naming = chunk.naming();
@@ -51,11 +56,17 @@ final class RowLocks {
       return;
     }
     naming = now;
+    relist(chunk.version()::translate);
+  }
+
+  /** Lists all locks anew, under the ids that their rows are given. */
+  private void relist(LongUnaryOperator ids) {
     Map<Long, List<Grant>> renamed = new HashMap<>();
     taken.clear();
+    droppedCount = 0;
     byRow.forEach(
         (row, grants) -> {
-          long id = chunk.version().translate(row);
+          long id = ids.applyAsLong(row);
           if (id < 0) {
             // Deleted, and nobody can see it any more.
             count -= grants.size();
@@ -123,6 +134,27 @@ final class RowLocks {
     count++;
   }
 
+  /**
+   * Drops the locks that a deletion makes needless: those that are no stronger, and that the same
+   * rollback would release. Else a statement that locks each row first would need memory for all.
+   */
+  void dropCovered(long[] deleted, long transactionId, int sub, RowLock strength) {
+    follow();
+    Predicate<Grant> isCovered =
+        each ->
+            each.transactionId == transactionId
+                && each.sub == sub
+                && each.lock.compareTo(strength) <= 0;
+    int before = count;
+    for (long rowId : deleted) {
+      remove(rowId, isCovered);
+    }
+    droppedCount += before - count;
+    if (droppedCount > count) {
+      relist(LongUnaryOperator.identity());
+    }
+  }
+
   /** The rows that a transaction has locked. */
   List<HeldRows.Row> of(long transactionId) {
     follow();
@@ -139,23 +171,34 @@ final class RowLocks {
 
   /** Releases what a transaction has locked under sub-transactions from {@code firstSub} on. */
   void release(long transactionId, int firstSub) {
-    if (firstSub == 0 && taken.areAllOf(transactionId)) {
-      // Most often no other transaction holds row locks, so all can go.
-      taken.clear();
-      byRow = new HashMap<>();
-      count = 0;
+    if (firstSub == 0
+        && taken.areAllOf(
+            transactionId)) { // Most often no other transaction holds row locks, so all can go.
+      clear();
       return;
     }
     follow();
-    taken.remove(transactionId, firstSub, row -> release(row, transactionId, firstSub));
+    Predicate<Grant> isReleased =
+        each -> each.transactionId == transactionId && each.sub >= firstSub;
+    taken.remove(transactionId, firstSub, row -> remove(row, isReleased));
+    if (count == 0) {
+      clear();
+    }
   }
 
-  private void release(Long row, long transactionId, int firstSub) {
+  private void clear() {
+    taken.clear();
+    byRow = new HashMap<>();
+    count = 0;
+    droppedCount = 0;
+  }
+
+  private void remove(Long row, Predicate<Grant> isRemoved) {
     List<Grant> grants = byRow.get(row);
-    // A lock that was strengthened comes twice.
+    // A lock that was strengthened comes twice, and a dropped one is still listed.
     if (grants != null) {
       int before = grants.size();
-      grants.removeIf(each -> each.transactionId == transactionId && each.sub >= firstSub);
+      grants.removeIf(isRemoved);
       count -= before - grants.size();
       if (grants.isEmpty()) {
         byRow.remove(row);

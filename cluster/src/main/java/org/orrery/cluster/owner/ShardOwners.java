@@ -321,6 +321,7 @@ public final class ShardOwners implements AutoCloseable {
               answer = answer.thenCombine(applied, (count, _) -> count);
             }
           }
+          owner.rows().dropCoveredLocks(ids, transactionId, sub, isReplaced);
           return answer;
         });
   }

@@ -304,6 +304,11 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
+  public boolean isAppendedSince(int savepoint, long chunkId, long rowId) {
+    return StagedRowIds.isSince(requests.chunk(chunkId), transactionId, rowId, savepoint);
+  }
+
+  @Override
   public int delete(TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, int count) {
     return delete(writable(schema), snapshot, chunkId, Arrays.copyOf(rowIds, count), false);
   }

@@ -84,6 +84,11 @@ public abstract class TransactionDouble implements Transaction {
   }
 
   @Override
+  public boolean isAppendedSince(int savepoint, long chunkId, long rowId) {
+    throw unexpected();
+  }
+
+  @Override
   public boolean[] lock(
       TableSchema schema,
       Snapshot snapshot,

@@ -125,6 +125,12 @@ public interface Transaction extends AutoCloseable {
   long[] lastStaged(long chunkId, int count);
 
   /**
+   * Whether a row that {@link #insert} has found is this transaction's own, from after an open
+   * savepoint.
+   */
+  boolean isAppendedSince(int savepoint, long chunkId, long rowId);
+
+  /**
    * Deletes rows of a chunk that this statement's snapshot sees.
    *
    * @param rowIds ids from {@link ScanCursor#rowIds()}; the first {@code count} are used

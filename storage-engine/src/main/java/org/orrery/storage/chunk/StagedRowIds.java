@@ -28,6 +28,12 @@ public final class StagedRowIds {
     return lasting(chunk, request.snapshot().transactionId());
   }
 
+  /** Whether a transaction has staged a row in a sub-transaction or a later one. */
+  public static boolean isSince(Chunk chunk, long transactionId, long rowId, int sub) {
+    StagedRows staged = RowIds.isStaged(rowId) ? chunk.version().stagedOf(transactionId) : null;
+    return staged != null && staged.subOf(RowIds.ordinal(rowId)) >= sub;
+  }
+
   /** The ids of the rows that a transaction has staged last in a chunk, at most a batch. */
   public static long[] last(Chunk chunk, long transactionId, int count) {
     ChunkVersion version = lasting(chunk, transactionId);

@@ -359,7 +359,8 @@ public final class StagedRows {
     return subOf(row) == LATE;
   }
 
-  private int subOf(int row) {
+  /** The sub-transaction that has staged a row; negative for a hidden or late one. */
+  public int subOf(int row) {
     return runs.through(row).last().sub;
   }
 

@@ -19,8 +19,9 @@ final class CommandKeys {
 
   private final int[] columns;
   private final boolean hasEqualNulls;
-  private final KeyTable keys;
-  private final BitSet written = new BitSet();
+  private final List<SqlType> keyTypes;
+  private KeyTable keys;
+  private BitSet written = new BitSet();
   private int[] parts = new int[16];
 
   /**
@@ -33,7 +34,15 @@ final class CommandKeys {
   CommandKeys(int[] columns, List<SqlType> types, boolean hasEqualNulls) {
     this.hasEqualNulls = hasEqualNulls;
     this.columns = columns;
-    this.keys = new KeyTable(Arrays.stream(columns).mapToObj(types::get).toList());
+    this.keyTypes = Arrays.stream(columns).mapToObj(types::get).toList();
+    this.keys = new KeyTable(keyTypes);
+  }
+
+  /** Forgets all keys and their numbers. */
+  void clear() {
+    keys = new KeyTable(keyTypes);
+    written = new BitSet();
+    parts = new int[16];
   }
 
   /** A number for the key of each selected row, {@link #NONE} for one that equals no other. */

@@ -26,7 +26,7 @@ final class KeyWatch implements AutoCloseable {
    * @param watched the keys to watch, in the order of the foreign keys
    */
   KeyWatch(List<WatchedKey> watched, ExecutionContext context) {
-    this.memory = context.memory().share("A foreign key");
+    this.memory = context.memory().share("A constraint");
     for (int i = 0; i < watched.size(); i++) {
       watchers.add(new Watcher(watched.get(i)));
     }

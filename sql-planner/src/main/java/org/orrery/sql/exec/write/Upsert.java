@@ -45,6 +45,12 @@ final class Upsert implements AutoCloseable {
   /** Rows that are put into storage's order before they are inserted. */
   private static final int WAITING_ROWS_MAX = 65_536;
 
+  /** Keys are forgotten once they take more. */
+  private static final int KEY_BYTES_MAX = 4 << 20;
+
+  /** The same when memory is short, as it may be with many partitions. */
+  private static final int TIGHT_KEY_BYTES_MAX = 64 << 10;
+
   /** The outcome for a row of the input. */
   private enum Fate {
     /** Sent to its owner with this part. */
@@ -85,6 +91,9 @@ final class Upsert implements AutoCloseable {
   private RowStore waiting;
   private RowStore successors;
   private int parts;
+
+  /** Whether the command has written rows whose keys are no longer among {@link #keys}. */
+  private boolean hasForgotten;
 
   Upsert(Write write, TableWriter table, TableTarget target, Modify.OnConflict conflict) {
     this.write = write;
@@ -257,15 +266,40 @@ final class Upsert implements AutoCloseable {
   }
 
   private void account() {
-    long bytes = waiting.retainedBytes() + successors.retainedBytes();
+    memory.set(waiting.retainedBytes() + successors.retainedBytes() + keyBytes());
+  }
+
+  private long keyBytes() {
+    long bytes = 0;
     for (CommandKeys each : keys) {
       bytes += each.retainedBytes();
     }
-    memory.set(bytes);
+    return bytes;
+  }
+
+  /**
+   * Keeps the keys few. They are not needed once all of their rows are written: an owner finds
+   * these rows in the way, and the statement's savepoint tells them from older ones. It does not
+   * tell them from the rows of functions that run in between, so then keys stay as long as there is
+   * room.
+   */
+  private void forgetKeys() {
+    long bytes = keyBytes();
+    if (memory.isTight()
+        ? bytes > TIGHT_KEY_BYTES_MAX
+        : bytes > KEY_BYTES_MAX && !write.isRowByRow()) {
+      writePending();
+      keys.forEach(CommandKeys::clear);
+      hasForgotten = true;
+    }
   }
 
   private void insertNow(Batch rows) {
     context.checkCancelled();
+    if (isUpdate() && !isAlone) {
+      int _ = write.savepoint();
+    }
+    forgetKeys();
     List<int[]> numbers = new ArrayList<>(keys.size());
     for (CommandKeys each : keys) {
       numbers.add(each.number(rows));
@@ -329,6 +363,9 @@ final class Upsert implements AutoCloseable {
     RowLock lock = !isUpdate() ? null : target.keepsKeys() ? RowLock.NO_KEY_UPDATE : RowLock.UPDATE;
     KeyConflicts found =
         context.transaction().insert(target.schema(), rows, conflict.arbiters(), lock);
+    if (hasForgotten && isUpdate()) {
+      refuseOwn(found, rows.size());
+    }
     // Behind the table's columns come the ids of the blocking rows, as in the input of UPDATE.
     var chunks = new LongVector(rows.rowCount());
     var ids = new LongVector(rows.rowCount());
@@ -354,6 +391,17 @@ final class Upsert implements AutoCloseable {
             update(some);
           }
         });
+  }
+
+  private void refuseOwn(KeyConflicts found, int count) {
+    for (int i = 0; i < count; i++) {
+      if (found.isConflict(i)
+          && context
+              .transaction()
+              .isAppendedSince(write.savepoint(), found.chunkId(i), found.rowId(i))) {
+        throw secondTime();
+      }
+    }
   }
 
   /** Updates the rows that block proposed rows, where the condition holds. */

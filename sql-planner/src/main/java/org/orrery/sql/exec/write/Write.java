@@ -185,7 +185,8 @@ public final class Write implements AutoCloseable {
         && Plans.has(plan.input(), PhysicalPlan.TableScan.class::isInstance);
   }
 
-  private int savepoint() {
+  /** The savepoint behind which the statement writes. The first call comes before any write. */
+  int savepoint() {
     if (savepoint == NONE) {
       savepoint = context.transaction().savepoint();
     }
