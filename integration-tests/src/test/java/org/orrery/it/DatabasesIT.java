@@ -72,6 +72,26 @@ class DatabasesIT extends SideBySide {
     same("DROP DATABASE it_first", "DROP DATABASE it_second", "DROP DATABASE it_second");
   }
 
+  /** PostgreSQL's copy keeps them until its autovacuum finds them. */
+  @Test
+  void aCopyHasNothingThatNeedsTemporaryObjects() throws SQLException {
+    same("CREATE DATABASE it_own");
+    sameIn(
+        "it_own",
+        "CREATE TYPE pg_temp.mood AS ENUM ('a')",
+        "CREATE TABLE t (a int, m pg_temp.mood, b text)",
+        "INSERT INTO t VALUES (1, 'a', 'x')",
+        "CREATE TEMP TABLE child () INHERITS (t)",
+        "CREATE DATABASE it_copy TEMPLATE it_own");
+    try (Connection copy = connect("it_copy");
+        Statement statement = copy.createStatement();
+        var rows = statement.executeQuery("SELECT t::text FROM t")) {
+      assertThat(rows.next()).isTrue();
+      assertThat(rows.getString(1)).isEqualTo("(1,x)");
+    }
+    same("DROP DATABASE it_copy WITH (FORCE)", "DROP DATABASE it_own WITH (FORCE)");
+  }
+
   @Test
   void whatIsInUseStaysUnlessForced() throws SQLException {
     same("CREATE DATABASE it_used");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -14,10 +15,12 @@ import org.orrery.storage.api.CatalogObject;
  * The objects of a new database: a template's objects under the same OIDs, with rows of their own.
  *
  * @param edit what makes them and the database
+ * @param kept the template as it will be once its sessions have ended, without temporary objects
  * @param tables tables whose rows are to be copied
  * @param sequences storages of sequences, each with its copy's
  */
-public record DatabaseCopy(CatalogEdit edit, List<Table> tables, Map<Long, Long> sequences) {
+public record DatabaseCopy(
+    CatalogEdit edit, CatalogValue kept, List<Table> tables, Map<Long, Long> sequences) {
 
   public DatabaseCopy {
     tables = List.copyOf(tables);
@@ -34,26 +37,29 @@ public record DatabaseCopy(CatalogEdit edit, List<Table> tables, Map<Long, Long>
    */
   public static DatabaseCopy of(
       CatalogValue template, DatabaseEntry database, LongSupplier storages) {
+    CatalogValue kept =
+        template.schemas().stream().anyMatch(TemporaryObjects::isTemporary)
+            ? TemporaryObjects.dropping(template, TemporaryObjects::isTemporary).appliedTo(template)
+            : template;
     var entries = new ArrayList<CatalogEntry>();
     var created = new ArrayList<Long>();
     var tables = new ArrayList<Table>();
     var sequences = new HashMap<Long, Long>();
     Set<CatalogObject.Key> ofChunks =
-        template.all(TableEntry.class).stream()
+        kept.all(TableEntry.class).stream()
             .filter(table -> table.hypertable() != null)
-            .flatMap(table -> ChunkObjects.ofTable(template, table.oid()).stream())
+            .flatMap(table -> ChunkObjects.ofTable(kept, table.oid()).stream())
             .map(CatalogKeys::of)
             .collect(Collectors.toSet());
-    for (CatalogEntry entry : template.ownEntries()) {
+    for (CatalogEntry entry : kept.ownEntries()) {
       switch (entry) {
-        case CatalogEntry temporary when isTemporary(template, temporary) -> {
-          // It belongs to a session.
-        }
         case TableEntry table -> {
           long storage = storages.getAsLong();
           created.add(storage);
           TableEntry copy = table.withStorage(storage);
-          tables.add(new Table(table, copy));
+          tables.add(
+              new Table(
+                  Objects.requireNonNull(template.find(TableEntry.class, table.oid())), copy));
           entries.add(copy);
         }
         case SequenceEntry sequence -> {
@@ -80,7 +86,7 @@ public record DatabaseCopy(CatalogEdit edit, List<Table> tables, Map<Long, Long>
             List.of(),
             List.of());
     return new DatabaseCopy(
-        with(DatabaseKeys.stored(database.number(), edit), database), tables, sequences);
+        with(DatabaseKeys.stored(database.number(), edit), database), kept, tables, sequences);
   }
 
   /** What writes further entries into the new database. */
@@ -94,16 +100,6 @@ public record DatabaseCopy(CatalogEdit edit, List<Table> tables, Map<Long, Long>
             List.of(),
             List.of(),
             List.of()));
-  }
-
-  private static boolean isTemporary(CatalogValue template, CatalogEntry entry) {
-    if (entry instanceof SchemaEntry schema) {
-      return TemporaryObjects.isTemporary(schema);
-    }
-    int namespace = CatalogKeys.namespace(entry);
-    Relation relation = template.relation(namespace);
-    return TemporaryObjects.isTemporary(
-        template, relation == null ? namespace : relation.schemaOid());
   }
 
   /** Somebody else must not have taken the number meanwhile. */

@@ -2,7 +2,6 @@ package org.orrery.sql.command.database;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
@@ -44,7 +43,7 @@ final class RowCopy {
     for (DatabaseCopy.Table table : copy.tables()) {
       copy(
           source.storageSchema(table.from()),
-          source.storageSchema(table.to()).numberedBy(copy.sequences()));
+          copy.kept().storageSchema(table.to()).numberedBy(copy.sequences()));
     }
     SequenceStore sequences = session.tables().sequences();
     copy.sequences()
@@ -58,8 +57,8 @@ final class RowCopy {
   }
 
   private void copy(TableSchema from, TableSchema to) {
-    int width = from.columns().size();
-    int[] columns = IntStream.range(0, width).toArray();
+    int width = to.columns().size();
+    int[] columns = to.columns().stream().mapToInt(each -> from.indexOf(each.columnId())).toArray();
     var request = new ScanRequest(from, columns, transaction.snapshot(), List.of(), null);
     for (Split split : session.tables().splits(request)) {
       try (ScanCursor cursor = session.tables().open(request, split)) {
