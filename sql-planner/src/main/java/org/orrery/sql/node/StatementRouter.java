@@ -261,8 +261,8 @@ final class StatementRouter {
     boolean needsBlock =
         statement instanceof UtilityStatement.Lock
             || statement instanceof UtilityStatement.SetConstraints;
-    if (!needsBlock) {
-      // These two read no rows, so SET TRANSACTION may follow them.
+    if (!needsBlock && !(statement instanceof UtilityStatement.Checkpoint)) {
+      // These three read no rows, so SET TRANSACTION may follow them.
       transaction.modes().markRun();
     }
     boolean isBlock =

@@ -65,6 +65,8 @@ class TransactionsTest {
             + " read-only transaction | FAILED",
         "BEGIN; SELECT 1 | SET TRANSACTION ISOLATION LEVEL REPEATABLE READ | ERROR 25001 SET"
             + " TRANSACTION ISOLATION LEVEL must be called before any query | FAILED",
+        "BEGIN; CHECKPOINT | SET TRANSACTION ISOLATION LEVEL REPEATABLE READ | SET |"
+            + " IN_TRANSACTION",
         "BEGIN ISOLATION LEVEL REPEATABLE READ | SHOW transaction_isolation | repeatable read /"
             + " SHOW | IN_TRANSACTION",
         "SET orrery.serializable_as = 'error' | BEGIN ISOLATION LEVEL SERIALIZABLE | ERROR 0A000"
