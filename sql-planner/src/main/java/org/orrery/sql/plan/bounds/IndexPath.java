@@ -63,13 +63,14 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
     IndexPath best = null;
     for (IndexEntry index : catalog.indexes(table.oid())) {
       String condition = index.predicateSql();
-      if (condition == null
-          || !tested(scan).containsAll(ExpressionText.columns(condition, table))) {
+      if (condition == null) {
         continue;
       }
       for (List<Integer> lookup : IndexLookups.of(table, index)) {
         List<Bound> bounds = TermKind.of(lookup) == null ? boundsOf(scan, lookup) : List.of();
-        if (bounds.size() > (best == null ? 0 : best.bounds.size())) {
+        // The condition is parsed, so it is asked last.
+        if (bounds.size() > (best == null ? 0 : best.bounds.size())
+            && tested(scan).containsAll(ExpressionText.columns(condition, table))) {
           best = new IndexPath(index, bounds, List.of());
         }
       }
