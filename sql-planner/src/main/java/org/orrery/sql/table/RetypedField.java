@@ -2,6 +2,7 @@ package org.orrery.sql.table;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.SqlType;
@@ -13,7 +14,9 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
+import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -105,20 +108,37 @@ public final class RetypedField {
         || base.attributes().stream().anyMatch(each -> holds(each.type(), oid));
   }
 
-  /** Tests the rows of other tables whose checks read the field, once it has its new type. */
+  /** Tests the checks of domains and other tables that read the field, once it has its new type. */
   public void recheckOthers() {
     Dependencies graph = session.catalog().dependencies();
     var checks = new ArrayList<Integer>();
     var tables = new ArrayList<TableEntry>();
     for (Dependency edge : graph.dependents(field)) {
-      if (edge.dependent().classOid() == SystemClasses.PG_CONSTRAINT
-          && graph.holder(edge.dependent()) instanceof TableEntry table
-          && table.oid() != field.oid()) {
+      if (edge.dependent().classOid() != SystemClasses.PG_CONSTRAINT) {
+        continue;
+      }
+      CatalogEntry holder = graph.holder(edge.dependent());
+      if (holder instanceof TypeEntry domain) {
+        bindChecks(domain);
+      } else if (holder instanceof TableEntry table && table.oid() != field.oid()) {
         checks.add(edge.dependent().oid());
         tables.add(table);
       }
     }
     tables.stream().distinct().forEach(table -> recheck(table, checks));
+  }
+
+  /** Converts no value to a domain, which fails if its checks no longer fit their operands. */
+  private void bindChecks(TypeEntry domain) {
+    SqlType type = Objects.requireNonNull(session.catalog().type(domain.oid()));
+    String condition =
+        "EXISTS (SELECT FROM pg_catalog.generate_series(1, 0) AS g WHERE g::pg_catalog.text::%s IS NULL)"
+            .formatted(SqlNames.type(session.catalog(), session.searchPath(), type));
+    try {
+      boolean _ = new RowChecks(session).holds(condition);
+    } catch (OrreryException e) {
+      throw e.at(OrreryException.NO_POSITION);
+    }
   }
 
   private void recheck(TableEntry named, List<Integer> checks) {

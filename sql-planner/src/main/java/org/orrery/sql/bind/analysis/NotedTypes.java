@@ -5,11 +5,13 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.OperatorName;
 
 /** The types that the binder has found in a text that is to be stored or shown. */
 public final class NotedTypes {
@@ -27,6 +29,9 @@ public final class NotedTypes {
   private final Map<Integer, Modified> modified = new HashMap<>();
 
   record Modified(SqlType type, int typmod) {}
+
+  /** The type that the string before BETWEEN or IN is taken for in each of its comparisons. */
+  private final IdentityHashMap<Expression, Map<Integer, SqlType>> beside = new IdentityHashMap<>();
 
   private final IdentityHashMap<Bound, SqlType> usersCasts = new IdentityHashMap<>();
 
@@ -76,6 +81,62 @@ public final class NotedTypes {
                 each.typmod() >= 0
                     || DomainRules.declared(analysis, each).isConstrained()
                     || hasModifiers(each.type()));
+  }
+
+  /**
+   * Notes that the operand of BETWEEN or IN has just been compared.
+   *
+   * @param index of the limit or of the list's value, from 0
+   */
+  public void noteCompared(Expression test, Expression operand, int index) {
+    SqlType type = operand instanceof Expression.StringLiteral ? taken(operand) : null;
+    if (type != null) {
+      beside.computeIfAbsent(test, _ -> new HashMap<>()).put(index, type);
+    }
+  }
+
+  /** BETWEEN or IN as single comparisons, if the string before it has several types; else null. */
+  @Nullable Expression apart(Expression written) {
+    Map<Integer, SqlType> taken = beside.get(written);
+    if (taken == null || Set.copyOf(taken.values()).size() < 2) {
+      return null;
+    }
+    int at = written.position();
+    if (written instanceof Expression.Between test) {
+      Expression inOrder = range(test, taken, 0);
+      return test.symmetric()
+          ? joined(List.of(inOrder, range(test, taken, 1)), test.negated(), at)
+          : inOrder;
+    }
+    var in = (Expression.InList) written;
+    var tests = new ArrayList<Expression>();
+    for (Expression value : in.values()) {
+      tests.add(compared(in.operand(), taken.get(tests.size()), in.negated() ? "<>" : "=", value));
+    }
+    return joined(tests, in.negated(), at);
+  }
+
+  private Expression range(Expression.Between test, Map<Integer, SqlType> taken, int low) {
+    List<Expression> limits = List.of(test.low(), test.high());
+    int high = 1 - low;
+    return joined(
+        List.of(
+            compared(test.operand(), taken.get(low), test.negated() ? "<" : ">=", limits.get(low)),
+            compared(
+                test.operand(), taken.get(high), test.negated() ? ">" : "<=", limits.get(high))),
+        !test.negated(),
+        test.position());
+  }
+
+  private Expression compared(
+      Expression string, @Nullable SqlType type, String symbol, Expression other) {
+    forget(string);
+    Expression typed = type == null ? string : new StoredConstants(analysis).cast(string, type);
+    return new Expression.OperatorCall(OperatorName.of(symbol), typed, other, other.position());
+  }
+
+  private static Expression joined(List<Expression> tests, boolean isAll, int position) {
+    return isAll ? new Expression.And(tests, position) : new Expression.Or(tests, position);
   }
 
   /** Notes that a user's cast converts a value. */

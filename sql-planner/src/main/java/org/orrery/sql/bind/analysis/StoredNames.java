@@ -492,6 +492,10 @@ public final class StoredNames implements NamesInQuery {
       castRows.add(copy);
       return new StoredConstants(analysis).cast(copy, composite);
     }
+    Expression tests = types.apart(written);
+    if (tests != null) {
+      return tests;
+    }
     List<Expression> untyped =
         switch (written) {
           case Expression.InList in -> in.values();

@@ -169,8 +169,8 @@ final class ComparisonBinder {
 
   Bound between(Expression.Between between) {
     Bound operand = binder.bind(between.operand());
-    Function<String, RexNode> low = limit(operand, between.low(), between.position());
-    Function<String, RexNode> high = limit(operand, between.high(), between.position());
+    Function<String, RexNode> low = limit(between, operand, 0);
+    Function<String, RexNode> high = limit(between, operand, 1);
     RexNode rex = range(low, high, between.negated());
     if (between.symmetric()) {
       RexNode swapped = range(high, low, between.negated());
@@ -180,13 +180,24 @@ final class ComparisonBinder {
   }
 
   /** Compares the operand of BETWEEN with one of its limits, by an operator's symbol. */
-  private Function<String, RexNode> limit(Bound operand, Expression limit, int position) {
+  private Function<String, RexNode> limit(Expression.Between between, Bound operand, int index) {
+    Expression limit = index == 0 ? between.low() : between.high();
+    int position = between.position();
     if (operand instanceof Bound.Row row && limit instanceof Expression.ScalarSubquery subquery) {
       return symbol ->
           binder.subqueries().comparedWithLimit(OperatorName.of(symbol), row, subquery, position);
     }
     Bound value = binder.bind(limit);
-    return symbol -> compare(symbol, operand, value, position);
+    return symbol ->
+        noted(compare(symbol, operand, value, position), between, between.operand(), index);
+  }
+
+  /** One comparison of BETWEEN or IN. A string before them may have another type in each. */
+  private RexNode noted(RexNode test, Expression written, Expression operand, int index) {
+    if (analysis.storedNames != null) {
+      analysis.storedNames.types.noteCompared(written, operand, index);
+    }
+    return test;
   }
 
   private RexNode range(
@@ -248,7 +259,8 @@ final class ComparisonBinder {
             : operand;
     var tests = new ArrayList<RexNode>();
     for (Bound value : hasRows ? values : alike(operand, values)) {
-      tests.add(compare(in.negated() ? "<>" : "=", compared, value, in.position()));
+      RexNode test = compare(in.negated() ? "<>" : "=", compared, value, in.position());
+      tests.add(noted(test, in, in.operand(), tests.size()));
     }
     return ExpressionBinder.bool(held.around(in.negated() ? all(tests) : any(tests)), position);
   }
