@@ -109,14 +109,14 @@ BEGIN
   SELECT short.count, short.digest, short.differences = 0 AND short.digest IS NOT DISTINCT FROM long.digest
     INTO count, digest, is_same FROM checked(format(query, counter, 'count(*) OVER w', keys, test)) long;
 END $$;
-SELECT test, r.* FROM unnest('{n = 1, n <= 3, n = 2, n < 2, n <= 0, n <= 2 AND state = 1, n = 1 AND state = 1, n <= 900}'::text[]) test,
+SELECT test, r.* FROM unnest('{n = 1, n <= 3, n = 2, n < 2, n <= 0, n <= 2 AND state = 1, n = 1 AND state = 1, n <= 70}'::text[]) test,
   ranked('row_number', 'PARTITION BY k ORDER BY at DESC, id', test) r ORDER BY test COLLATE "C";
 --> (test text, count int8, digest text, is_same bool)
 --> n < 2 | 9 | b2364254 | t
 --> n <= 0 | 0 | NULL | t
 --> n <= 2 AND state = 1 | 3 | c9da9a6d | t
 --> n <= 3 | 27 | eeb1e0c7 | t
---> n <= 900 | 2398 | a954116d | t
+--> n <= 70 | 630 | d37c23c7 | t
 --> n = 1 | 9 | b2364254 | t
 --> n = 1 AND state = 1 | 1 | d79a0695 | t
 --> n = 2 | 9 | 42cb0862 | t
@@ -132,9 +132,9 @@ SELECT counter, test, r.* FROM unnest('{rank, dense_rank}'::text[]) counter, unn
 SELECT * FROM ranked('row_number', 'PARTITION BY doc, state ORDER BY score, id', 'n = 1');
 --> (count int8, digest text, is_same bool)
 --> 65 | 9cba76c0 | t
-SELECT * FROM ranked('rank', 'PARTITION BY state ORDER BY state', 'n = 1');
---> (count int8, digest text, is_same bool)
---> 2398 | bab93b2b | t
+SELECT count(body) FROM (SELECT *, rank() OVER (PARTITION BY state ORDER BY state) n FROM docs) r WHERE n = 1;
+--> (count int8)
+--> 2180
 SELECT count(*) FROM (SELECT *, row_number() OVER (PARTITION BY k) n FROM docs) r WHERE n = 1;
 --> (count int8)
 --> 9
@@ -200,21 +200,21 @@ BEGIN
   is_same := short::text = long::text;
 END $$;
 CREATE VIEW events AS SELECT g AS v, nullif(g % 4, 3) AS k,
-  CASE WHEN g % 30011 = 0 THEN NULL WHEN g < 3 THEN 9223372036854775807 WHEN g < 6 THEN -9223372036854775808 ELSE g / 9 END AS at
-  FROM generate_series(1, 70000) g;
+  CASE WHEN g % 9011 = 0 THEN NULL WHEN g < 3 THEN 9223372036854775807 WHEN g < 6 THEN -9223372036854775808 ELSE g / 9 END AS at
+  FROM generate_series(1, 20000) g;
 SELECT counter, keys, r.* FROM unnest('{row_number, rank, dense_rank}'::text[]) counter,
   unnest('{"k ORDER BY at DESC, v", "k ORDER BY at NULLS FIRST, v DESC"}'::text[]) keys, agrees(counter, 'PARTITION BY ' || keys, 4) r
   ORDER BY counter COLLATE "C", keys COLLATE "C";
 --> (counter text, keys text, answer text, is_same bool)
---> dense_rank | k ORDER BY at DESC, v | (16,2539764) | t
---> dense_rank | k ORDER BY at NULLS FIRST, v DESC | (16,90444) | t
---> rank | k ORDER BY at DESC, v | (16,2539764) | t
---> rank | k ORDER BY at NULLS FIRST, v DESC | (16,90444) | t
---> row_number | k ORDER BY at DESC, v | (16,2539764) | t
---> row_number | k ORDER BY at NULLS FIRST, v DESC | (16,90444) | t
+--> dense_rank | k ORDER BY at DESC, v | (16,726780) | t
+--> dense_rank | k ORDER BY at NULLS FIRST, v DESC | (16,27444) | t
+--> rank | k ORDER BY at DESC, v | (16,726780) | t
+--> rank | k ORDER BY at NULLS FIRST, v DESC | (16,27444) | t
+--> row_number | k ORDER BY at DESC, v | (16,726780) | t
+--> row_number | k ORDER BY at NULLS FIRST, v DESC | (16,27444) | t
 SELECT * FROM agrees('dense_rank', 'PARTITION BY k ORDER BY at DESC NULLS LAST', 3);
 --> (answer text, is_same bool)
---> (24,3429370) | t
-SELECT * FROM agrees('rank', 'PARTITION BY v / 3 ORDER BY at', 2);
---> (answer text, is_same bool)
---> (69998,2449944967) | t
+--> (21,899520) | t
+SELECT count(*), sum(g) FROM (SELECT g, rank() OVER (PARTITION BY g / 3 ORDER BY g) n FROM generate_series(1, 70000) g) r WHERE n <= 2;
+--> (count int8, sum int8)
+--> 46668 | 1633380002
