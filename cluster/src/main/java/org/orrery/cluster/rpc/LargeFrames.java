@@ -46,7 +46,8 @@ final class LargeFrames extends ChannelInboundHandlerAdapter {
     context.fireChannelReadComplete();
     ChannelHandlerContext place = context.pipeline().context(Http2ConnectionHandler.class);
     if (place != null && place.handler() instanceof Http2ConnectionHandler http) {
-      http.decoder().frameListener(new CopiedFrames(http.decoder().frameListener()));
+      var copied = new CopiedFrames(http.decoder().frameListener());
+      http.decoder().frameListener(new WideWindows(copied, http.connection()));
       var settings = new Http2Settings().maxFrameSize(FRAME_BYTES);
       var _ = http.encoder().writeSettings(place, settings, place.newPromise());
       place.flush();

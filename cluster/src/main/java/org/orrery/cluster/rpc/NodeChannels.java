@@ -24,8 +24,8 @@ import org.orrery.cluster.replica.NodeCalls;
 /** This node's connections to other nodes, one for each node, made when first used. Any thread. */
 final class NodeChannels implements AutoCloseable {
 
-  /** Bytes of one call that may be under way; see {@link #windowBytes}. */
-  private static final int WINDOW_BYTES_MAX = 2 << 20;
+  /** Bytes of a connection or a call that may be under way; a tunnel has {@link #windowBytes}. */
+  static final int WINDOW_BYTES_MAX = 2 << 20;
 
   private static final int WINDOW_BYTES_MIN = 64 << 10;
 
@@ -63,7 +63,7 @@ final class NodeChannels implements AutoCloseable {
         heapBytes / WINDOWS_DIVISOR / sessionsMax, WINDOW_BYTES_MIN, WINDOW_BYTES_MAX);
   }
 
-  /** Bytes of one call that may be under way to this node. */
+  /** Bytes of one tunnel that may be under way to this node; see {@link WideWindows}. */
   int windowBytes() {
     return windowBytes;
   }

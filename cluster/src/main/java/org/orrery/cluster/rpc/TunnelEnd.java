@@ -42,7 +42,10 @@ final class TunnelEnd extends ServerCall.Listener<ByteBuffer> implements Runnabl
           var running = new Splice(socket, this);
           splice = running;
           if (!isCancelled) {
-            call.sendHeaders(new Metadata());
+            var headers = new Metadata();
+            // Keeps the window small at the other end too; see WideWindows.
+            headers.put(NodeMethods.CLIENT, new byte[1]);
+            call.sendHeaders(headers);
             running.run(Pump.PLAIN);
           }
         }
