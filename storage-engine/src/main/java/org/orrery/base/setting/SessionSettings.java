@@ -57,6 +57,9 @@ public final class SessionSettings implements SettingView {
   /** Names that the application has made up. They stay known, and empty, when their values go. */
   private final Set<String> madeUp = new HashSet<>();
 
+  /** For {@link #chosen}; null when it has to be made anew. */
+  private @Nullable Map<String, SettingValue> carried;
+
   private State state = new State(Map.of(), Map.of());
 
   /** One entry for each open transaction or savepoint: the state to go back to. */
@@ -120,6 +123,7 @@ public final class SessionSettings implements SettingView {
   /** Goes on with a copy of a state after {@link #initial} has changed. */
   private void beginAnew(State next) {
     state = new State(next.session, next.local);
+    carried = null;
     asked.clear();
     reportedServerVersion = null;
   }
@@ -252,14 +256,22 @@ public final class SessionSettings implements SettingView {
   /**
    * The session's own values, by key.
    *
-   * @param initial what the session began with
+   * @param initial what the session began with, and an empty value for each name made up since
    * @param set what SET has changed since
    */
   public record Chosen(Map<String, SettingValue> initial, Map<String, SettingValue> set) {}
 
   /** The values that a rollback would leave. Costs no copy, and neither does comparing them. */
   public Chosen chosen() {
-    return new Chosen(initial, (undo.isEmpty() ? state : undo.getLast()).session);
+    if (carried == null) {
+      carried = new HashMap<>(initial);
+      for (String key : madeUp) {
+        if (server.find(key) == null) {
+          carried.putIfAbsent(key, EMPTY);
+        }
+      }
+    }
+    return new Chosen(carried, (undo.isEmpty() ? state : undo.getLast()).session);
   }
 
   /**
@@ -271,7 +283,15 @@ public final class SessionSettings implements SettingView {
     chosen.initial.keySet().forEach(server.registry()::resolve);
     chosen.set.keySet().forEach(server.registry()::resolve);
     initial.clear();
-    initial.putAll(chosen.initial);
+    chosen.initial.forEach(
+        (key, value) -> {
+          if (value.equals(EMPTY)) {
+            noteName(key);
+          } else {
+            initial.put(key, value);
+          }
+        });
+    chosen.set.keySet().forEach(this::noteName);
     beginAnew(new State(Map.copyOf(chosen.set), Map.of()));
   }
 
@@ -320,11 +340,15 @@ public final class SessionSettings implements SettingView {
     return changed;
   }
 
+  private void noteName(String key) {
+    if (server.registry().find(key) == null && madeUp.add(key)) {
+      carried = null;
+    }
+  }
+
   private void put(Setting setting, SettingValue value, boolean isLocal) {
     String key = SettingsRegistry.key(setting.name());
-    if (server.registry().find(key) == null) {
-      madeUp.add(key);
-    }
+    noteName(key);
     become(
         isLocal
             ? new State(state.session, with(state.local, key, value))

@@ -19,6 +19,27 @@ class SessionSettingsTest {
   private final SessionSettings session = new SessionSettings(server, true);
 
   @Test
+  void namesThatWereMadeUpStayKnownOnOtherNodes() {
+    SessionSettings.Chosen before = session.chosen();
+    session.push();
+    session.set("App.Tenant", "7", true);
+    session.commit();
+    assertThat(session.chosen()).isNotEqualTo(before);
+    session.set("app.kept", "8", false);
+
+    var second = new SessionSettings(server, true);
+    second.restore(session.chosen());
+    var third = new SessionSettings(server, true);
+    third.restore(second.chosen());
+
+    assertThat(third.show("app.tenant")).isEmpty();
+    assertThat(third.show("app.kept")).isEqualTo("8");
+    third.resetAll();
+    assertThat(third.show("app.kept")).isEmpty();
+    assertThat(third.find("app.other")).isNull();
+  }
+
+  @Test
   void aChangeReachesEverySpellingThatWasAskedFor() {
     List<String> spellings = List.of("work_mem", "WORK_MEM", "sort_mem");
     String first = session.show("work_mem");
