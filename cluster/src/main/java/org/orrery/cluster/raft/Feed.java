@@ -47,6 +47,9 @@ final class Feed {
   /** When {@link #durableIndex} last grew. */
   private long reachedNanos;
 
+  /** When the node last said that it had acted on more entries, or on all. */
+  private long actedNanos;
+
   private boolean hasHungUp;
 
   /** Whether the node has said that it lacks only room, and has no leave to give up its files. */
@@ -91,6 +94,11 @@ final class Feed {
   /** Whether the node gets entries as they are made. */
   private boolean keepsUp() {
     return !isProbing && seat.journal().bytesAfter(durableIndex) <= 2 * WINDOW_BYTES;
+  }
+
+  /** Whether the node answers, but leaves committed entries undone, as when its disk hangs. */
+  private boolean hangs() {
+    return heardNanos - actedNanos > Timing.HANGING_NANOS;
   }
 
   /** Whether all entries are on their way. */
@@ -166,6 +174,10 @@ final class Feed {
     heardNanos = seat.now();
     hasHungUp = false;
     confirmedNanos = Math.max(confirmedNanos, answer.stamp().sentNanos());
+    long applied = answer.fitness().appliedIndex();
+    if (applied < 0 || applied != fitness.appliedIndex() || applied >= seat.commitIndex()) {
+      actedNanos = heardNanos;
+    }
     fitness = answer.fitness();
     isFullWithFiles &= fitness.isStalled() && answer.outcome() != Outcome.COPYING;
     if (answer.outcome() == Outcome.TAKEN) {
@@ -220,6 +232,7 @@ final class Feed {
         && (outcome == Outcome.TAKEN || outcome == Outcome.BEHIND)
         && !fitness.isStalled()
         && fitness.appliedIndex() >= 0
+        && !hangs()
         && keepsUp();
   }
 
@@ -233,7 +246,7 @@ final class Feed {
       case TAKEN, BEHIND ->
           fitness.isStalled()
               ? NodeStatus.State.FULL
-              : !keepsUp()
+              : !keepsUp() || hangs()
                   ? NodeStatus.State.CATCHUP
                   : fitness.isLacking() ? NodeStatus.State.COPYING : NodeStatus.State.STREAMING;
     };

@@ -50,6 +50,9 @@ final class Timing {
   /** A leader gives up when it can commit nothing for this long. */
   static final long STUCK_NANOS = 20_000 * MILLI;
 
+  /** A node that answers, but has acted on no committed entry for this long, does not keep up. */
+  static final long HANGING_NANOS = 5_000 * MILLI;
+
   /** For a successor to get all entries, and for a removed node to learn of its removal. */
   static final long FAREWELL_NANOS = 2_000 * MILLI;
 

@@ -16,6 +16,7 @@ import org.orrery.base.seam.sim.SimRng;
 import org.orrery.cluster.raft.RaftMessage.Append;
 import org.orrery.cluster.raft.RaftMessage.Appended;
 import org.orrery.cluster.raft.RaftMessage.Outcome;
+import org.orrery.storage.api.cluster.NodeStatus;
 
 /** Which followers a leader sends an entry at once, and when it gives up. */
 class LeadershipTest {
@@ -218,6 +219,25 @@ class LeadershipTest {
     answerAs(LACKING, leader, "c", Outcome.TAKEN, 1);
 
     assertThat(leader.fittest()).isNull();
+  }
+
+  @Test
+  void aFollowerThatAnswersButActsOnNothingIsNoSuccessor() throws IOException {
+    Leadership leader = lead(FULL, "b", "c");
+    var hanging = new Fitness(0, false, 100, 100, "", false);
+    answerAs(hanging, leader, "b", Outcome.TAKEN, 1);
+    Feed feed = Objects.requireNonNull(leader.feed("b"));
+    assertThat(feed.state()).isEqualTo(NodeStatus.State.STREAMING);
+
+    clock.advance(Timing.HANGING_NANOS + 1);
+    answerAs(hanging, leader, "b", Outcome.TAKEN, 1);
+    assertThat(feed.state()).isEqualTo(NodeStatus.State.CATCHUP);
+    assertThat(leader.fittest()).isNull();
+
+    answerAs(hanging.applied(1), leader, "b", Outcome.TAKEN, 1);
+    clock.advance(Timing.HANGING_NANOS + 1);
+    answerAs(hanging.applied(1), leader, "b", Outcome.TAKEN, 1);
+    assertThat(feed.state()).isEqualTo(NodeStatus.State.STREAMING);
   }
 
   @Test
