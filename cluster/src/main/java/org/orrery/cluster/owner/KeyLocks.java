@@ -1,12 +1,9 @@
 package org.orrery.cluster.owner;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.cluster.shard.HeldRows;
 
 /**
@@ -16,37 +13,31 @@ import org.orrery.cluster.shard.HeldRows;
  */
 final class KeyLocks {
 
-  private record Key(int indexOid, long hash) {}
+  private record Holder(long transactionId, int indexOid) {}
 
-  private final Map<Key, List<Long>> holders = new HashMap<>();
-  private final TakenLocks<Key> taken = new TakenLocks<>();
-  private int count;
+  private final Map<Holder, KeyStack> held = new LinkedHashMap<>();
 
   boolean isEmpty() {
-    return count == 0;
+    return held.isEmpty();
   }
 
-  /** Locks a key. */
+  /**
+   * Locks a key.
+   *
+   * @throws org.orrery.base.error.OrreryException {@code 53200}
+   */
   void take(int indexOid, long hash, long transactionId, int sub) {
-    var key = new Key(indexOid, hash);
-    List<Long> transactions = holders.computeIfAbsent(key, _ -> new ArrayList<>(1));
-    if (transactions.contains(transactionId)) {
-      return;
-    }
-    if (count >= RowLocks.ROW_LOCKS_MAX) {
-      throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of shared memory")
-          .withHint("A chunk has at most " + RowLocks.ROW_LOCKS_MAX + " locks on rows.");
-    }
-    transactions.add(transactionId);
-    taken.add(transactionId, sub, key);
-    count++;
+    held.computeIfAbsent(new Holder(transactionId, indexOid), _ -> new KeyStack()).add(hash, sub);
   }
 
   /** Another transaction that has locked a key; 0 when there is none. */
   long holder(int indexOid, long hash, long transactionId) {
-    for (long each : holders.getOrDefault(new Key(indexOid, hash), List.of())) {
-      if (each != transactionId) {
-        return each;
+    for (Map.Entry<Holder, KeyStack> each : held.entrySet()) {
+      Holder holder = each.getKey();
+      if (holder.transactionId != transactionId
+          && holder.indexOid == indexOid
+          && each.getValue().contains(hash)) {
+        return holder.transactionId;
       }
     }
     return 0;
@@ -54,23 +45,29 @@ final class KeyLocks {
 
   /** The keys that a transaction has locked. */
   List<HeldRows.Key> of(long transactionId) {
-    return taken.of(transactionId).stream()
-        .map(key -> new HeldRows.Key(key.indexOid, key.hash))
-        .toList();
+    List<HeldRows.Key> keys = new ArrayList<>();
+    held.forEach(
+        (holder, stack) -> {
+          if (holder.transactionId == transactionId) {
+            stack.hashes().forEach(hash -> keys.add(new HeldRows.Key(holder.indexOid, hash)));
+          }
+        });
+    return keys;
   }
 
   /** Releases what a transaction has locked under sub-transactions from {@code firstSub} on. */
   void release(long transactionId, int firstSub) {
-    taken.remove(
-        transactionId,
-        firstSub,
-        key -> {
-          List<Long> transactions = Objects.requireNonNull(holders.get(key));
-          transactions.remove(Long.valueOf(transactionId));
-          count--;
-          if (transactions.isEmpty()) {
-            holders.remove(key);
-          }
-        });
+    for (var all = held.entrySet().iterator(); all.hasNext(); ) {
+      Map.Entry<Holder, KeyStack> each = all.next();
+      if (each.getKey().transactionId != transactionId) {
+        continue;
+      }
+      if (firstSub > 0) {
+        each.getValue().removeFrom(firstSub);
+      }
+      if (firstSub == 0 || each.getValue().isEmpty()) {
+        all.remove();
+      }
+    }
   }
 }

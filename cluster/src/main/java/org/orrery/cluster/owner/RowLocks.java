@@ -22,7 +22,7 @@ import org.orrery.storage.chunk.row.RowIds;
 final class RowLocks {
 
   /** Locks on rows of a chunk. */
-  static final int ROW_LOCKS_MAX = 4_000_000;
+  private static final int ROW_LOCKS_MAX = 4_000_000;
 
   /** How often the heap is looked at. */
   private static final int LOCKS_A_LOOK = 1024;
@@ -35,7 +35,7 @@ final class RowLocks {
 
   private final Chunk chunk;
   private Map<Long, List<Grant>> byRow = new HashMap<>();
-  private final TakenLocks<Long> taken = new TakenLocks<>();
+  private final TakenLocks taken = new TakenLocks();
   private Object naming;
   private int count;
 

@@ -9,16 +9,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * What each transaction has locked, by sub-transaction, so that a rollback to a savepoint costs
- * only by the locks that it releases. One thread.
- *
- * @param <T> what is locked
+ * The rows that each transaction has locked, by sub-transaction, so that a rollback to a savepoint
+ * costs only by the locks that it releases. One thread.
  */
-final class TakenLocks<T> {
+final class TakenLocks {
 
-  private final Map<Long, SortedMap<Integer, List<T>>> byTransaction = new HashMap<>();
+  private final Map<Long, SortedMap<Integer, List<Long>>> byTransaction = new HashMap<>();
 
-  void add(long transactionId, int sub, T locked) {
+  void add(long transactionId, int sub, Long locked) {
     byTransaction
         .computeIfAbsent(transactionId, _ -> new TreeMap<>())
         .computeIfAbsent(sub, _ -> new ArrayList<>(1))
@@ -31,20 +29,20 @@ final class TakenLocks<T> {
   }
 
   /** What a transaction has locked, each once. */
-  List<T> of(long transactionId) {
-    SortedMap<Integer, List<T>> bySub = byTransaction.get(transactionId);
+  List<Long> of(long transactionId) {
+    SortedMap<Integer, List<Long>> bySub = byTransaction.get(transactionId);
     return bySub == null
         ? List.of()
         : bySub.values().stream().flatMap(List::stream).distinct().toList();
   }
 
   /** Shows and forgets what sub-transactions from {@code firstSub} on have locked. */
-  void remove(long transactionId, int firstSub, Consumer<T> removed) {
-    SortedMap<Integer, List<T>> bySub = byTransaction.get(transactionId);
+  void remove(long transactionId, int firstSub, Consumer<Long> removed) {
+    SortedMap<Integer, List<Long>> bySub = byTransaction.get(transactionId);
     if (bySub == null) {
       return;
     }
-    SortedMap<Integer, List<T>> later = bySub.tailMap(firstSub);
+    SortedMap<Integer, List<Long>> later = bySub.tailMap(firstSub);
     later.values().forEach(locked -> locked.forEach(removed));
     later.clear();
     if (bySub.isEmpty()) {

@@ -2,6 +2,9 @@ package org.orrery.cluster.owner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,5 +42,35 @@ class KeyLocksTest {
     }
 
     assertThat(locks.of(7)).hasSize(100_000);
+  }
+
+  /** A load may refer to more rows than a chunk has locks for. */
+  @Test
+  void keysAreLimitedByTheHeapAlone() {
+    var hashes = new SplittableRandom(1);
+    for (int i = 0; i <= 4_000_000; i++) {
+      locks.take(INDEX, hashes.nextLong(), 7, 0);
+    }
+    assertThat(locks.holder(INDEX, new SplittableRandom(1).nextLong(), 9)).isEqualTo(7);
+    assertThat(locks.holder(INDEX, hashes.nextLong(), 9)).isZero();
+  }
+
+  @Test
+  void hashesThatShareSlotsStayUntilTheirSavepointIsRolledBack() {
+    var random = new SplittableRandom(2);
+    Map<Long, Integer> subs = new HashMap<>();
+    for (int sub = 1; sub <= 3_000; sub++) {
+      long hash = (long) random.nextInt(40) << 20 | random.nextInt(10);
+      locks.take(INDEX, hash, 7, sub);
+      subs.putIfAbsent(hash, sub);
+      if (random.nextInt(20) == 0) {
+        int first = sub - random.nextInt(Math.min(sub, 25));
+        locks.release(7, first);
+        subs.values().removeIf(each -> each >= first);
+      }
+      long asked = (long) random.nextInt(40) << 20 | random.nextInt(10);
+      assertThat(locks.holder(INDEX, asked, 9)).isEqualTo(subs.containsKey(asked) ? 7 : 0);
+      assertThat(locks.holder(INDEX + 1, asked, 9)).isZero();
+    }
   }
 }
