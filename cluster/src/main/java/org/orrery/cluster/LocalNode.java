@@ -271,7 +271,8 @@ public final class LocalNode implements AutoCloseable {
               failed);
       compaction.start(options.restNanos());
       var scrubbing =
-          new Scrubbing(List.copyOf(manifests.values()), openSegments, maintenance, scheduler);
+          new Scrubbing(
+              meta, List.copyOf(manifests.values()), openSegments, maintenance, scheduler);
       scrubbing.start();
       LOG.info("node.recovered micros={}", (clock.nanos() - start) / 1000);
       return new LocalNode(

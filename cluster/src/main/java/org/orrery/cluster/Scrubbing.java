@@ -9,6 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.shard.ShardManifest;
 import org.orrery.storage.chunk.container.OpenSegments;
 import org.orrery.storage.manifest.ChunkState;
@@ -18,7 +19,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks for damage that nobody has met yet: reads all segment files, a little in each round, and
- * has blocks verified again that were sound when they were read first.
+ * has blocks verified again that were sound when they were read first. It also reads the catalog's
+ * snapshot, which else only a start would: too late to write it anew from memory, and after other
+ * nodes may have copied it.
  */
 final class Scrubbing implements AutoCloseable {
 
@@ -29,6 +32,7 @@ final class Scrubbing implements AutoCloseable {
   /** About a megabyte a second: a terabyte takes eleven days. */
   private static final long ROUND_BYTES = 64L << 20;
 
+  private final MetaShard meta;
   private final List<ShardManifest> manifests;
   private final OpenSegments openSegments;
   private final Maintenance maintenance;
@@ -45,10 +49,12 @@ final class Scrubbing implements AutoCloseable {
 
   /** A scrubbing that begins with {@link #start}. */
   Scrubbing(
+      MetaShard meta,
       List<ShardManifest> manifests,
       OpenSegments openSegments,
       Maintenance maintenance,
       Scheduler scheduler) {
+    this.meta = meta;
     this.manifests = List.copyOf(manifests);
     this.openSegments = openSegments;
     this.maintenance = maintenance;
@@ -63,6 +69,7 @@ final class Scrubbing implements AutoCloseable {
     round.lock();
     try {
       openSegments.refresh();
+      mend(meta::verifySnapshot, meta::writeSnapshotAnew);
       if (candidates.isEmpty()) {
         candidates.addAll(maintenance.exclusively(this::all));
       }
@@ -81,6 +88,33 @@ final class Scrubbing implements AutoCloseable {
       round.unlock();
     }
     start();
+  }
+
+  private void mend(Runnable verify, Runnable writeAnew) {
+    boolean _ =
+        maintenance.exclusively(
+            () -> {
+              boolean isDamaged = isDamaged(verify);
+              if (isDamaged) {
+                writeAnew.run();
+              }
+              return isDamaged;
+            });
+  }
+
+  /** A file that cannot be read just now is no reason to end the node. */
+  private static boolean isDamaged(Runnable verify) {
+    try {
+      verify.run();
+      return false;
+    } catch (OrreryException e) {
+      if (e.state() != SqlState.DATA_CORRUPTED) {
+        LOG.warn("scrubbing.failed state={}", e.state(), e);
+        return false;
+      }
+      LOG.warn("scrubbing.writing_anew: {}", e.message());
+      return true;
+    }
   }
 
   private List<Candidate> all() {

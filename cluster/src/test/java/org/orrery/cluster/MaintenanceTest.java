@@ -22,6 +22,7 @@ import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.owner.KeyFormatter;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.DamagedSegment;
@@ -247,6 +248,31 @@ class MaintenanceTest {
                 .isInstanceOfSatisfying(
                     OrreryException.class,
                     e -> assertThat(e.state()).isEqualTo(SqlState.DATA_CORRUPTED));
+            return true;
+          }
+        });
+  }
+
+  @Test
+  void damagedFilesThatOnlyAStartReadsAreWrittenAnew() {
+    var disk = new SimFileStore();
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            insert(node.tables(), SERIES, range(0, 300, "a"));
+            node.sealAll();
+            disk.flipBit(LocalNode.MANIFESTS.resolve(MetaShard.SNAPSHOT), 200);
+            assertThat(new NodeVerifier(disk, _ -> {}, _ -> {}).verify()).isPositive();
+
+            pass(clock, 61_000_000_000L);
+
+            assertThat(new NodeVerifier(disk, _ -> {}, _ -> {}).verify()).isZero();
+            insert(node.tables(), SERIES, range(1000, 1300, "b"));
+            node.sealAll();
+          }
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            assertThat(rows(node.tables(), SERIES)).hasSize(600);
             return true;
           }
         });

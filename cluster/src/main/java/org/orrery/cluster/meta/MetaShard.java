@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.FileStore;
 import org.orrery.cluster.log.Durability;
 import org.orrery.cluster.log.GroupId;
@@ -446,13 +447,17 @@ public final class MetaShard implements CatalogStore, LogStateMachine {
 
   /** Writes a snapshot and lets the log go up to it. One thread at a time. */
   public void checkpoint() {
+    checkpoint(false);
+  }
+
+  private void checkpoint(boolean isForced) {
     ReplicatedLog open = log;
     byte[] content;
     long index;
     lock.lock();
     try {
       index = appliedIndex;
-      if (open == null || index == snapshotIndex) {
+      if (open == null || (index == snapshotIndex && !isForced)) {
         return;
       }
       content = MetaSnapshot.encode(state, index);
@@ -464,5 +469,21 @@ public final class MetaShard implements CatalogStore, LogStateMachine {
     MetaSnapshot.write(files, directory.resolve(SNAPSHOT), content);
     snapshotIndex = index;
     open.purge(GROUP, index);
+  }
+
+  /**
+   * Reads the snapshot again. Not during a {@link #checkpoint}.
+   *
+   * @throws OrreryException {@code XX001} when it is damaged
+   */
+  public void verifySnapshot() {
+    if (snapshotIndex > 0) {
+      var _ = MetaSnapshot.read(files, directory.resolve(SNAPSHOT));
+    }
+  }
+
+  /** A {@link #checkpoint} even if nothing has changed, which replaces a damaged snapshot. */
+  public void writeSnapshotAnew() {
+    checkpoint(true);
   }
 }

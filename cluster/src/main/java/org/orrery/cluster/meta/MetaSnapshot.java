@@ -86,22 +86,28 @@ final class MetaSnapshot {
     } catch (IOException e) {
       throw AtomicFiles.error("list", e);
     }
-    byte[] bytes = AtomicFiles.read(files, directory.resolve(name));
+    ByteBuffer source = read(files, directory.resolve(name));
     try {
-      ByteBuffer source = ByteBuffer.wrap(bytes);
-      if (bytes.length < BODY_AT || source.getInt() != MAGIC) {
-        throw AtomicFiles.corrupted(directory.resolve(name));
-      }
-      int format = source.getInt();
-      if (format < FORMAT_WITHOUT_SEQUENCES
-          || format > FORMAT
-          || source.getInt() != checksum(bytes, bytes.length)) {
-        throw AtomicFiles.corrupted(directory.resolve(name));
-      }
-      return decode(source, format, state);
+      return decode(source, source.getInt(Integer.BYTES), state);
     } catch (BufferUnderflowException e) {
       throw AtomicFiles.corrupted(directory.resolve(name)).causedBy(e);
     }
+  }
+
+  /** The checked file, positioned at its body. */
+  static ByteBuffer read(FileStore files, Path file) {
+    byte[] bytes = AtomicFiles.read(files, file);
+    ByteBuffer source = ByteBuffer.wrap(bytes);
+    if (bytes.length < BODY_AT || source.getInt() != MAGIC) {
+      throw AtomicFiles.corrupted(file);
+    }
+    int format = source.getInt();
+    if (format < FORMAT_WITHOUT_SEQUENCES
+        || format > FORMAT
+        || source.getInt() != checksum(bytes, bytes.length)) {
+      throw AtomicFiles.corrupted(file);
+    }
+    return source;
   }
 
   private static long decode(ByteBuffer source, int format, MetaState state) {
