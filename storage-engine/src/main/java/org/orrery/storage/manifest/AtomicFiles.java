@@ -33,11 +33,21 @@ public final class AtomicFiles {
 
   /** Writes a file and gives it its name; durable once the directory is synced. */
   public static void replace(FileStore files, Path file, ByteBuffer content) {
+    replaceBy(files, file, stored -> stored.write(0, content));
+  }
+
+  /** Writes what a new file holds. */
+  interface Content {
+    void writeTo(StoredFile file) throws IOException;
+  }
+
+  /** {@link #replace} for a file that is written in pieces. */
+  static void replaceBy(FileStore files, Path file, Content content) {
     Path temporary = temporary(file);
     try {
       files.delete(temporary);
       try (StoredFile stored = files.open(temporary, FileStore.Mode.CREATE)) {
-        stored.write(0, content);
+        content.writeTo(stored);
         stored.sync();
       }
       files.rename(temporary, file);

@@ -5,6 +5,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ import org.orrery.data.ByteSink;
 /**
  * A shard's manifest: what its chunks have in sealed files. A file of edits, each durable when
  * {@link #append} returns, that is rewritten as one edit per chunk when it has grown. Used by one
- * thread at a time.
+ * thread at a time. Each edit repeats its table's schema, so the file may be much larger than what
+ * it says: it is read and written in pieces.
  *
  * <p>File: records of {@code u32 magic, u32 length, u32 CRC-32C of the length and payload, u32
  * place among the records of its append, payload}, zero-filled to 8 bytes, big-endian. The first
@@ -98,7 +100,7 @@ public final class Manifest implements AutoCloseable {
   public static Manifest open(FileStore files, Path path, long editCountMin) {
     var manifest = new Manifest(files, path);
     try {
-      byte[] content = manifest.load(editCountMin);
+      CRC32C content = manifest.load(editCountMin);
       if (content == null) {
         manifest.rewrite();
       }
@@ -106,7 +108,7 @@ public final class Manifest implements AutoCloseable {
       manifest.file = open;
       if (content != null) {
         // What is read may be what a failed sync has left in memory and never will be on disk.
-        open.write(0, ByteBuffer.wrap(content));
+        manifest.writeAgain(open, content);
         open.sync();
         manifest.markEnd(open);
         if (!manifest.wasCounted) {
@@ -116,6 +118,22 @@ public final class Manifest implements AutoCloseable {
       return manifest;
     } catch (IOException e) {
       throw AtomicFiles.error("open", e);
+    }
+  }
+
+  /** Writes the file over itself; it must be what was loaded. */
+  private void writeAgain(StoredFile open, CRC32C loaded) throws IOException {
+    var written = new CRC32C();
+    try (StoredFile stored = files.open(path, FileStore.Mode.READ)) {
+      var content = new FileWindow(stored);
+      for (long at = 0; at < length; at += FileWindow.BYTES) {
+        byte[] piece = content.read(at, (int) Math.min(FileWindow.BYTES, length - at));
+        written.update(piece);
+        open.write(at, ByteBuffer.wrap(piece));
+      }
+    }
+    if (written.getValue() != loaded.getValue()) {
+      throw new IOException("the manifest has changed while it was read");
     }
   }
 
@@ -139,86 +157,89 @@ public final class Manifest implements AutoCloseable {
     return manifest.chunks();
   }
 
-  /** Reads the file; null when it has to be written anew. */
-  private byte @Nullable [] load(long editCountMin) throws IOException {
-    byte[] content = replay(editCountMin);
+  /** Reads the file; its checksum, or null when it has to be written anew. */
+  private @Nullable CRC32C load(long editCountMin) throws IOException {
+    CRC32C content;
+    try (StoredFile stored = files.open(path, FileStore.Mode.READ)) {
+      content = replay(new FileWindow(stored), editCountMin);
+    } catch (NoSuchFileException e) {
+      content = null;
+    }
     if (editCount < editCountMin) {
       throw AtomicFiles.behind(path);
     }
     return content;
   }
 
-  private byte @Nullable [] replay(long editCountMin) throws IOException {
-    byte[] content;
-    try (StoredFile stored = files.open(path, FileStore.Mode.READ)) {
-      ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(stored.length()));
-      while (all.hasRemaining() && stored.read(all.position(), all) > 0) {}
-      content = all.array();
-    } catch (NoSuchFileException e) {
-      return null;
-    }
+  private @Nullable CRC32C replay(FileWindow content, long editCountMin) throws IOException {
     var schemas = new SharedSchemas();
-    int at = endOfRecord(content, 0);
-    if (at < 0) {
+    byte[] first = recordAt(content, 0);
+    if (first == null) {
       // The first record came with the file's name: no crash tears it.
       throw AtomicFiles.corrupted(path);
     }
-    int version = versionOf(content);
+    int version = versionOf(first);
     if (version != VERSION && version != VERSION_WITHOUT_NAMES) {
       throw OrreryException.notSupported(
           "manifest has format version %d, this build reads version %d", version, VERSION);
     }
     int lastPlace = 0;
-    int second = at;
-    while (at < content.length) {
-      int next = endOfRecord(content, at);
-      if (next < 0) {
+    var checksum = new CRC32C();
+    checksum.update(first);
+    long at = first.length;
+    while (at < content.length()) {
+      byte[] record = recordAt(content, at);
+      if (record == null) {
         requireTornTail(content, at);
         return null;
       }
-      int place = ByteBuffer.wrap(content).getInt(at + 12);
+      checksum.update(record);
+      int place = ByteBuffer.wrap(record).getInt(12);
       if (place != 0 && place != lastPlace + 1) {
         // No checksum covers it.
         throw AtomicFiles.corrupted(path);
       }
       lastPlace = place;
-      int payload = ByteBuffer.wrap(content).getInt(at + 4);
-      ByteBuffer record = ByteBuffer.wrap(content, at + HEADER_BYTES, payload);
-      ManifestEdit edit = decode(record, schemas, version);
-      if (at == second) {
+      int payload = ByteBuffer.wrap(record).getInt(4);
+      ManifestEdit edit = decode(ByteBuffer.wrap(record, HEADER_BYTES, payload), schemas, version);
+      if (at == first.length) {
         wasCounted = edit.chunkId() < 0;
         editCount = wasCounted ? -edit.chunkId() : editCountMin;
       }
       apply(edit);
-      at = next;
+      at += record.length;
     }
     length = at;
-    return version == VERSION ? content : null;
+    return version == VERSION ? checksum : null;
   }
 
   private static int versionOf(byte[] content) {
     boolean hasVersion =
-        content[HEADER_BYTES] == FORMAT && ByteBuffer.wrap(content).getInt(4) == 1 + Integer.BYTES;
+        ByteBuffer.wrap(content).getInt(4) == 1 + Integer.BYTES && content[HEADER_BYTES] == FORMAT;
     return hasVersion ? ByteBuffer.wrap(content).getInt(HEADER_BYTES + 1) : VERSION_UNSAID;
   }
 
-  /** Where the record at {@code at} ends; -1 when there is no good one. */
-  private static int endOfRecord(byte[] content, int at) {
-    if (content.length - at < HEADER_BYTES) {
-      return -1;
+  /** The record at {@code at}; null when there is no good one. */
+  private static byte @Nullable [] recordAt(FileWindow content, long at) throws IOException {
+    long left = Math.min(content.length() - at, Integer.MAX_VALUE - 2 * HEADER_BYTES);
+    if (left < HEADER_BYTES) {
+      return null;
     }
-    ByteBuffer header = ByteBuffer.wrap(content);
-    int payload = header.getInt(at + 4);
-    if (header.getInt(at) != MAGIC
-        || payload < 0
-        || payload > content.length - at - HEADER_BYTES
-        || header.getInt(at + 8) != checksum(content, at + HEADER_BYTES, payload)) {
-      return -1;
-    }
+    ByteBuffer header = ByteBuffer.wrap(content.read(at, HEADER_BYTES));
+    int payload = header.getInt(4);
     // Without its last zeros a record is torn too: what follows would not be where it is looked
     // for.
-    int end = at + padded(HEADER_BYTES + payload);
-    return end <= content.length && isZero(content, at + HEADER_BYTES + payload, end) ? end : -1;
+    if (header.getInt(0) != MAGIC
+        || payload < 0
+        || payload > left
+        || padded(HEADER_BYTES + payload) > left) {
+      return null;
+    }
+    byte[] record = content.read(at, padded(HEADER_BYTES + payload));
+    boolean isGood =
+        header.getInt(8) == checksum(record, HEADER_BYTES, payload)
+            && isZero(record, HEADER_BYTES + payload, record.length);
+    return isGood ? record : null;
   }
 
   private static boolean isZero(byte[] content, int from, int to) {
@@ -230,9 +251,10 @@ public final class Manifest implements AutoCloseable {
     return true;
   }
 
-  private void requireTornTail(byte[] content, int from) {
-    for (int at = from + 8; at < content.length; at += 8) {
-      if (endOfRecord(content, at) >= 0 && ByteBuffer.wrap(content).getInt(at + 12) == 0) {
+  private void requireTornTail(FileWindow content, long from) throws IOException {
+    for (long at = from + 8; at < content.length(); at += 8) {
+      byte[] record = recordAt(content, at);
+      if (record != null && ByteBuffer.wrap(record).getInt(12) == 0) {
         throw AtomicFiles.corrupted(path);
       }
     }
@@ -331,23 +353,15 @@ public final class Manifest implements AutoCloseable {
    * @throws OrreryException {@code 53100} or {@code 58030}
    */
   public void append(List<ManifestEdit> edits) {
-    var sink = new ByteSink(1 << 12);
-    var schemas = new SharedSchemas();
-    for (int place = 0; place < edits.size(); place++) {
-      int start = sink.length() + HEADER_BYTES;
-      encode(edits.get(place), place, sink);
-      // A record that cannot be read would keep the server from starting.
-      ManifestEdit _ =
-          decode(ByteBuffer.wrap(sink.array(), start, sink.length() - start), schemas, VERSION);
-    }
+    ByteSink sink = checked(edits);
     StoredFile open = takeFile();
-    write(open, sink);
+    long end = write(open, edits, sink);
     try {
       open.sync();
     } catch (IOException e) {
       throw uncertain(e);
     }
-    length += sink.length();
+    length = end;
     edits.forEach(this::apply);
     if (length > rewriteAt) {
       file = rewritten(open);
@@ -359,6 +373,25 @@ public final class Manifest implements AutoCloseable {
       throw uncertain(e);
     }
     file = open;
+  }
+
+  /** Checks that edits can be read again; their records if they make one piece, else null. */
+  private static @Nullable ByteSink checked(List<ManifestEdit> edits) {
+    var sink = new ByteSink(1 << 12);
+    var schemas = new SharedSchemas();
+    boolean isWhole = true;
+    for (int place = 0; place < edits.size(); place++) {
+      if (sink.length() >= FileWindow.BYTES) {
+        sink = new ByteSink(1 << 12);
+        isWhole = false;
+      }
+      int start = sink.length() + HEADER_BYTES;
+      encode(edits.get(place), place, sink);
+      // A record that cannot be read would keep the server from starting.
+      ManifestEdit _ =
+          decode(ByteBuffer.wrap(sink.array(), start, sink.length() - start), schemas, VERSION);
+    }
+    return isWhole ? sink : null;
   }
 
   /** Tells readers that everything before was durable; not needed where there is no room for it. */
@@ -397,9 +430,14 @@ public final class Manifest implements AutoCloseable {
     return open;
   }
 
-  private void write(StoredFile open, ByteSink sink) {
+  /** Writes edits, or the records that were made of them, and returns where they end. */
+  private long write(StoredFile open, List<ManifestEdit> edits, @Nullable ByteSink records) {
     try {
-      open.write(length, ByteBuffer.wrap(sink.array(), 0, sink.length()));
+      return records != null
+          ? writePiece(open, length, records)
+          : writeInPieces(open, length, new ByteSink(1 << 12), edits, true);
+    } catch (OrreryException e) {
+      throw uncertain(e);
     } catch (IOException e) {
       if (!DiskErrors.isDiskFull(e)) {
         throw uncertain(e);
@@ -409,6 +447,30 @@ public final class Manifest implements AutoCloseable {
       close(open);
       throw AtomicFiles.error("write", e);
     }
+  }
+
+  /**
+   * Writes what a sink has and edits, from {@code from} on; returns where they end.
+   *
+   * @param isOneAppend whether the records have places, or each stands alone
+   */
+  private static long writeInPieces(
+      StoredFile open, long from, ByteSink sink, List<ManifestEdit> edits, boolean isOneAppend)
+      throws IOException {
+    long at = from;
+    for (int place = 0; place < edits.size(); place++) {
+      if (sink.length() >= FileWindow.BYTES) {
+        at = writePiece(open, at, sink);
+        sink.truncate(0);
+      }
+      encode(edits.get(place), isOneAppend ? place : 0, sink);
+    }
+    return writePiece(open, at, sink);
+  }
+
+  private static long writePiece(StoredFile open, long at, ByteSink sink) throws IOException {
+    open.write(at, ByteBuffer.wrap(sink.array(), 0, sink.length()));
+    return at + sink.length();
   }
 
   /** Writes the file anew where that can wait when the disk is full. */
@@ -444,16 +506,16 @@ public final class Manifest implements AutoCloseable {
     sink.writeInt(VERSION);
     end(start, sink);
     long countBefore = Math.max(1, editCount);
-    encode(new ManifestEdit.DropChunk(-countBefore), 0, sink);
-    for (ChunkState state : chunks.values()) {
-      encode(new ManifestEdit.PutChunk(state), 0, sink);
-    }
-    encode(END, 0, sink);
-    AtomicFiles.replace(files, path, ByteBuffer.wrap(sink.array(), 0, sink.length()));
+    var edits = new ArrayList<ManifestEdit>();
+    edits.add(new ManifestEdit.DropChunk(-countBefore));
+    chunks.values().forEach(state -> edits.add(new ManifestEdit.PutChunk(state)));
+    edits.add(END);
+    long[] end = {0};
+    AtomicFiles.replaceBy(files, path, open -> end[0] = writeInPieces(open, 0, sink, edits, false));
     Path parent = path.getParent();
     AtomicFiles.syncDirectory(files, parent == null ? Path.of("") : parent);
     editCount = countBefore + chunks.size();
-    length = sink.length();
+    length = end[0];
     rewriteAt = Math.max(REWRITE_BYTES_MIN, 4 * length);
   }
 

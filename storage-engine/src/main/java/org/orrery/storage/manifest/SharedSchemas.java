@@ -9,7 +9,7 @@ import org.orrery.storage.api.schema.TableSchema;
 /** Reads schemas of chunks, of which there is one object for each, however many chunks have it. */
 final class SharedSchemas {
 
-  private final Map<TableSchema, TableSchema> known = new HashMap<>();
+  private final Map<ByteBuffer, TableSchema> known = new HashMap<>();
 
   /** What was read last, which most often comes next. */
   private ByteBuffer lastBytes = ByteBuffer.allocate(0);
@@ -26,8 +26,10 @@ final class SharedSchemas {
       source.position(from + length);
       return same;
     }
-    TableSchema read = known.computeIfAbsent(StateCodec.decodeSchema(source), schema -> schema);
+    TableSchema decoded = StateCodec.decodeSchema(source);
     lastBytes = source.slice(from, source.position() - from);
+    // By their bytes: schemas with a string as a missing value are never equal.
+    TableSchema read = known.computeIfAbsent(lastBytes, _ -> decoded);
     last = read;
     return read;
   }

@@ -110,11 +110,37 @@ class ManifestCrashTest {
     }
   }
 
+  /** Each edit has its table's schema, so the file may be larger than the heap. */
+  @Test
+  void aFileOfManyPiecesIsWrittenAndReadAndItsSchemasAreHeldOnce() {
+    var disk = new SimFileStore();
+    List<ManifestEdit> edits = new ArrayList<>();
+    for (int chunkId = 1; chunkId <= 20; chunkId++) {
+      byte[] missing = new byte[300_001 + chunkId % 2];
+      edits.add(put(chunkId, new ColumnSchema(1, "note", PhysicalKind.BYTES, false, missing)));
+    }
+    // The first append is followed by a new file, the second stays as it is written.
+    for (int start = 0; start < 2; start++) {
+      try (Manifest manifest = Manifest.open(disk, PATH)) {
+        manifest.append(edits.subList(0, 10));
+        manifest.append(edits.subList(10, 20));
+      }
+      disk = disk.crash(start);
+      List<ChunkState> states = List.copyOf(Manifest.read(disk, PATH));
+      assertThat(states).hasSize(20);
+      assertThat(states.get(19).schema()).isSameAs(states.get(1).schema());
+      assertThat(states.get(18).schema()).isNotSameAs(states.get(1).schema());
+    }
+  }
+
   private static ManifestEdit put(long chunkId) {
-    var time = new ColumnSchema(1, "time", PhysicalKind.LONG, true, null);
+    return put(chunkId, new ColumnSchema(1, "time", PhysicalKind.LONG, true, null));
+  }
+
+  private static ManifestEdit put(long chunkId, ColumnSchema column) {
     var schema =
         new TableSchema(
-            1, 1, 1, "public", "t", List.of(time), List.of(), null, List.of(1), List.of());
+            1, 1, 1, "public", "t", List.of(column), List.of(), null, List.of(1), List.of());
     var info = new ChunkInfo(chunkId, 1, 0, 10, 0);
     return new ManifestEdit.PutChunk(
         new ChunkState(info, schema, List.of(), List.of(), 0, 0, 0, 0, 1, Long.MAX_VALUE));
