@@ -202,6 +202,19 @@ class BigTransactionIT {
     assertThat(one("SELECT sum(n) FROM counted")).isEqualTo(2L * rows);
   }
 
+  /** The keys are too many for one statement. */
+  @Test
+  void foreignKeysAreCheckedAndCascadeInPieces() throws SQLException {
+    String keys = "SELECT repeat('x', 300) || g AS name FROM generate_series(1, 50000) g";
+    String add = "ALTER TABLE child ADD FOREIGN KEY (name) REFERENCES parent ON DELETE CASCADE";
+    execute("CREATE TABLE child AS %s; CREATE TABLE parent AS TABLE child".formatted(keys));
+    execute("ALTER TABLE parent ADD PRIMARY KEY (name); INSERT INTO child VALUES ('orphan')");
+    assertThatThrownBy(() -> execute(add)).hasMessageContaining("Key (name)=(orphan)");
+    execute("INSERT INTO parent VALUES ('orphan'); " + add);
+    execute("DELETE FROM parent WHERE name <> 'orphan'");
+    assertThat(one("SELECT count(*) FROM child")).isEqualTo(1);
+  }
+
   @Test
   void triggersSeeMoreRowsThanTheHeapHolds() throws SQLException {
     try (Connection connection = connect()) {

@@ -24,7 +24,10 @@ import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
 
-/** Finds and changes the rows that reference keys, by one statement for all keys. */
+/**
+ * Finds and changes the rows that reference keys, by one statement for as many keys as memory
+ * holds.
+ */
 final class ReferencingRows {
 
   private final SessionAccess session;
@@ -72,6 +75,20 @@ final class ReferencingRows {
       Function<KeySet, ReferenceSql> sql,
       KeySet keys,
       Supplier<Snapshot> snapshot) {
+    boolean[] found = new boolean[keys.size()];
+    int first = 0;
+    for (KeySet piece : keys.pieces()) {
+      System.arraycopy(foundAtOnce(key, sql, piece, snapshot), 0, found, first, piece.size());
+      first += piece.size();
+    }
+    return found;
+  }
+
+  private boolean[] foundAtOnce(
+      ForeignKey key,
+      Function<KeySet, ReferenceSql> sql,
+      KeySet keys,
+      Supplier<Snapshot> snapshot) {
     var compared = new ComparedKeys(key, keys.types());
     var referenced = new KeyTable(compared.types());
     int[] numbers = new int[Batch.ROWS_MAX];
@@ -92,18 +109,27 @@ final class ReferencingRows {
     return found;
   }
 
-  /** All distinct keys that rows reference or would, were they not NULL in part. */
-  RowStore allKeys(ForeignKey key, Snapshot snapshot) {
+  /**
+   * Shows all distinct keys that rows reference or would, were they not NULL in part, piece by
+   * piece.
+   */
+  void forAllKeys(ForeignKey key, Snapshot snapshot, Consumer<RowStore> visitor) {
     List<SqlType> types = ComparedKeys.ofReferencing(key.entry(), key.table(), key.referenced());
-    var keys = new KeyTable(types);
-    int[] numbers = new int[Batch.ROWS_MAX];
+    RowStore[] piece = {new RowStore(types)};
     run(
         ReferenceSql.allKeys(key, types),
         List.of(),
         List.of(),
         () -> snapshot,
-        batch -> keys.assign(batch.columns(), batch.selection(), batch.size(), numbers));
-    return keys.keys();
+        batch -> {
+          if (piece[0].rowCount() + batch.size()
+              > Math.max(2 * Batch.ROWS_MAX, KeySet.countMax(piece[0]))) {
+            visitor.accept(piece[0]);
+            piece[0] = new RowStore(types);
+          }
+          piece[0].append(batch);
+        });
+    visitor.accept(piece[0]);
   }
 
   /** The chunk of a hypertable that a row with one of the keys is in; null for a plain table. */
@@ -215,7 +241,10 @@ final class ReferencingRows {
       @Nullable RowStore after,
       Supplier<Snapshot> snapshot,
       Consumer<Batch> output) {
-    keys.parts().forEach(part -> runOnce(sql.apply(part), part, after, snapshot, output));
+    // In pieces, a row that has followed its key might follow another key that had the same value.
+    for (KeySet piece : after == null ? keys.pieces() : List.of(keys)) {
+      piece.parts().forEach(part -> runOnce(sql.apply(part), part, after, snapshot, output));
+    }
   }
 
   private void runOnce(

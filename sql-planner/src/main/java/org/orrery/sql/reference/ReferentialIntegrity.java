@@ -513,13 +513,15 @@ public final class ReferentialIntegrity implements KeyListener {
   public void validate(ForeignKeyEntry entry) {
     ForeignKey key = referenced.locked(entry);
     Snapshot now = session.transaction().newest();
-    RowStore wanted = referencing.allKeys(key, now);
-    KeySet keys = KeySet.complete(wanted);
-    refuse(
+    referencing.forAllKeys(
         key,
-        wanted,
-        keys.isEmpty() ? keys : keys.where(not(referenced.seenBy(now, key, keys))),
-        false);
+        now,
+        wanted -> {
+          KeySet keys = KeySet.complete(wanted);
+          KeySet missing =
+              keys.isEmpty() ? keys : keys.where(not(referenced.seenBy(now, key, keys)));
+          refuse(key, wanted, missing, false);
+        });
   }
 
   /**
@@ -530,13 +532,17 @@ public final class ReferentialIntegrity implements KeyListener {
   public void requireUnreferenced(ForeignKeyEntry part) {
     ForeignKey key = referenced.locked(part);
     Snapshot now = session.transaction().newest();
-    RowStore wanted = referencing.allKeys(key, now);
-    KeySet keys = KeySet.complete(wanted);
-    KeySet found = keys.isEmpty() ? keys : keys.where(referenced.seenBy(now, key, keys));
-    if (!found.isEmpty()) {
-      var context = session.execution();
-      throw key.stillNeeded(KeySet.text(wanted, found.row(0), context), context);
-    }
+    referencing.forAllKeys(
+        key,
+        now,
+        wanted -> {
+          KeySet keys = KeySet.complete(wanted);
+          KeySet found = keys.isEmpty() ? keys : keys.where(referenced.seenBy(now, key, keys));
+          if (!found.isEmpty()) {
+            var context = session.execution();
+            throw key.stillNeeded(KeySet.text(wanted, found.row(0), context), context);
+          }
+        });
   }
 
   /** Checks all rows of a table against a new constraint that rows exclude each other by. */
