@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Looks for damage that nobody has met yet: reads all segment files, a little in each round, and
  * has blocks verified again that were sound when they were read first. It also reads the catalog's
- * snapshot, which else only a start would: too late to write it anew from memory, and after other
- * nodes may have copied it.
+ * snapshot and the manifests, which else only a start would: too late to write them anew from
+ * memory, and after other nodes may have copied them.
  */
 final class Scrubbing implements AutoCloseable {
 
@@ -31,6 +31,9 @@ final class Scrubbing implements AutoCloseable {
 
   /** About a megabyte a second: a terabyte takes eleven days. */
   private static final long ROUND_BYTES = 64L << 20;
+
+  /** Of each manifest in a round; nothing is sealed meanwhile. */
+  private static final long MANIFEST_BYTES = 4L << 20;
 
   private final MetaShard meta;
   private final List<ShardManifest> manifests;
@@ -70,6 +73,7 @@ final class Scrubbing implements AutoCloseable {
     try {
       openSegments.refresh();
       mend(meta::verifySnapshot, meta::writeSnapshotAnew);
+      manifests.forEach(each -> mend(() -> each.verify(MANIFEST_BYTES), each::writeAnew));
       if (candidates.isEmpty()) {
         candidates.addAll(maintenance.exclusively(this::all));
       }

@@ -263,6 +263,9 @@ class MaintenanceTest {
             insert(node.tables(), SERIES, range(0, 300, "a"));
             node.sealAll();
             disk.flipBit(LocalNode.MANIFESTS.resolve(MetaShard.SNAPSHOT), 200);
+            for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
+              disk.flipBit(LocalNode.manifestOf(shard), 200);
+            }
             assertThat(new NodeVerifier(disk, _ -> {}, _ -> {}).verify()).isPositive();
 
             pass(clock, 61_000_000_000L);

@@ -49,6 +49,17 @@ public final class ShardManifest implements AutoCloseable {
     return segments;
   }
 
+  /** As {@link Manifest#verify}. */
+  public void verify(long bytes) {
+    manifest.verify(bytes);
+  }
+
+  /** As {@link Manifest#writeAnew}. */
+  public void writeAnew() {
+    log.sync();
+    manifest.writeAnew();
+  }
+
   /** Makes a chunk's state durable and removes the maps that it needs no more. */
   void put(ChunkState state) {
     put(List.of(state));

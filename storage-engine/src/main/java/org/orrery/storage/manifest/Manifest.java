@@ -77,6 +77,11 @@ public final class Manifest implements AutoCloseable {
 
   private boolean hasFailed;
 
+  /** Where {@link #verify} goes on, and the place of the record before. */
+  private long verifiedEnd;
+
+  private int verifiedPlace;
+
   private Manifest(FileStore files, Path path) {
     this.files = files;
     this.path = path;
@@ -194,12 +199,7 @@ public final class Manifest implements AutoCloseable {
         return null;
       }
       checksum.update(record);
-      int place = ByteBuffer.wrap(record).getInt(12);
-      if (place != 0 && place != lastPlace + 1) {
-        // No checksum covers it.
-        throw AtomicFiles.corrupted(path);
-      }
-      lastPlace = place;
+      lastPlace = placeOf(record, lastPlace);
       int payload = ByteBuffer.wrap(record).getInt(4);
       ManifestEdit edit = decode(ByteBuffer.wrap(record, HEADER_BYTES, payload), schemas, version);
       if (at == first.length) {
@@ -211,6 +211,15 @@ public final class Manifest implements AutoCloseable {
     }
     length = at;
     return version == VERSION ? checksum : null;
+  }
+
+  /** A record's place in its append, which no checksum covers. */
+  private int placeOf(byte[] record, int lastPlace) {
+    int place = ByteBuffer.wrap(record).getInt(12);
+    if (place != 0 && place != lastPlace + 1) {
+      throw AtomicFiles.corrupted(path);
+    }
+    return place;
   }
 
   private static int versionOf(byte[] content) {
@@ -394,6 +403,40 @@ public final class Manifest implements AutoCloseable {
     return isWhole ? sink : null;
   }
 
+  /**
+   * Checks the next durable records of the file; after the last come the first again.
+   *
+   * @param bytes how much to read, about
+   * @throws OrreryException {@code XX001} when one is damaged
+   */
+  public void verify(long bytes) {
+    long at = verifiedEnd < length ? verifiedEnd : 0;
+    long end = Math.min(length, at + bytes);
+    try (StoredFile stored = files.open(path, FileStore.Mode.READ)) {
+      var content = new FileWindow(stored);
+      int lastPlace = verifiedPlace;
+      while (at < end) {
+        byte[] record = recordAt(content, at);
+        if (record == null) {
+          throw AtomicFiles.corrupted(path);
+        }
+        lastPlace = placeOf(record, lastPlace);
+        at += record.length;
+      }
+      verifiedEnd = at;
+      verifiedPlace = lastPlace;
+    } catch (NoSuchFileException e) {
+      throw AtomicFiles.behind(path).causedBy(e);
+    } catch (IOException e) {
+      throw AtomicFiles.error("read", e);
+    }
+  }
+
+  /** Replaces a damaged file with what is in memory. Fails as {@link #append} does. */
+  public void writeAnew() {
+    file = rewritten(takeFile());
+  }
+
   /** Tells readers that everything before was durable; not needed where there is no room for it. */
   private void markEnd(StoredFile open) throws IOException {
     var sink = new ByteSink(64);
@@ -516,6 +559,7 @@ public final class Manifest implements AutoCloseable {
     AtomicFiles.syncDirectory(files, parent == null ? Path.of("") : parent);
     editCount = countBefore + chunks.size();
     length = end[0];
+    verifiedEnd = 0;
     rewriteAt = Math.max(REWRITE_BYTES_MIN, 4 * length);
   }
 
