@@ -105,7 +105,7 @@ public final class Manifest implements AutoCloseable {
   public static Manifest open(FileStore files, Path path, long editCountMin) {
     var manifest = new Manifest(files, path);
     try {
-      CRC32C content = manifest.load(editCountMin);
+      List<Piece> content = manifest.load(editCountMin);
       if (content == null) {
         manifest.rewrite();
       }
@@ -126,19 +126,22 @@ public final class Manifest implements AutoCloseable {
     }
   }
 
-  /** Writes the file over itself; it must be what was loaded. */
-  private void writeAgain(StoredFile open, CRC32C loaded) throws IOException {
-    var written = new CRC32C();
+  /** Records that follow each other, and the checksum that they had when they were loaded. */
+  private record Piece(long at, long end, long checksum) {}
+
+  /** Writes the file over itself, but nothing that is not what was loaded. */
+  private void writeAgain(StoredFile open, List<Piece> loaded) throws IOException {
     try (StoredFile stored = files.open(path, FileStore.Mode.READ)) {
       var content = new FileWindow(stored);
-      for (long at = 0; at < length; at += FileWindow.BYTES) {
-        byte[] piece = content.read(at, (int) Math.min(FileWindow.BYTES, length - at));
-        written.update(piece);
-        open.write(at, ByteBuffer.wrap(piece));
+      for (Piece piece : loaded) {
+        byte[] bytes = content.read(piece.at(), Math.toIntExact(piece.end() - piece.at()));
+        var checksum = new CRC32C();
+        checksum.update(bytes);
+        if (checksum.getValue() != piece.checksum()) {
+          throw new IOException("the manifest has changed while it was read");
+        }
+        open.write(piece.at(), ByteBuffer.wrap(bytes));
       }
-    }
-    if (written.getValue() != loaded.getValue()) {
-      throw new IOException("the manifest has changed while it was read");
     }
   }
 
@@ -162,9 +165,9 @@ public final class Manifest implements AutoCloseable {
     return manifest.chunks();
   }
 
-  /** Reads the file; its checksum, or null when it has to be written anew. */
-  private @Nullable CRC32C load(long editCountMin) throws IOException {
-    CRC32C content;
+  /** Reads the file; its pieces, or null when it has to be written anew. */
+  private @Nullable List<Piece> load(long editCountMin) throws IOException {
+    List<Piece> content;
     try (StoredFile stored = files.open(path, FileStore.Mode.READ)) {
       content = replay(new FileWindow(stored), editCountMin);
     } catch (NoSuchFileException e) {
@@ -176,7 +179,7 @@ public final class Manifest implements AutoCloseable {
     return content;
   }
 
-  private @Nullable CRC32C replay(FileWindow content, long editCountMin) throws IOException {
+  private @Nullable List<Piece> replay(FileWindow content, long editCountMin) throws IOException {
     var schemas = new SharedSchemas();
     byte[] first = recordAt(content, 0);
     if (first == null) {
@@ -191,12 +194,19 @@ public final class Manifest implements AutoCloseable {
     int lastPlace = 0;
     var checksum = new CRC32C();
     checksum.update(first);
+    var pieces = new ArrayList<Piece>();
+    long pieceAt = 0;
     long at = first.length;
     while (at < content.length()) {
       byte[] record = recordAt(content, at);
       if (record == null) {
         requireTornTail(content, at);
         return null;
+      }
+      if (at - pieceAt >= FileWindow.BYTES) {
+        pieces.add(new Piece(pieceAt, at, checksum.getValue()));
+        pieceAt = at;
+        checksum.reset();
       }
       checksum.update(record);
       lastPlace = placeOf(record, lastPlace);
@@ -210,7 +220,8 @@ public final class Manifest implements AutoCloseable {
       at += record.length;
     }
     length = at;
-    return version == VERSION ? checksum : null;
+    pieces.add(new Piece(pieceAt, at, checksum.getValue()));
+    return version == VERSION ? pieces : null;
   }
 
   /** A record's place in its append, which no checksum covers. */
@@ -244,6 +255,11 @@ public final class Manifest implements AutoCloseable {
         || padded(HEADER_BYTES + payload) > left) {
       return null;
     }
+    // A damaged length may be more than the heap.
+    if (payload > FileWindow.BYTES
+        && header.getInt(8) != checksum(content, at + HEADER_BYTES, payload)) {
+      return null;
+    }
     byte[] record = content.read(at, padded(HEADER_BYTES + payload));
     boolean isGood =
         header.getInt(8) == checksum(record, HEADER_BYTES, payload)
@@ -274,13 +290,26 @@ public final class Manifest implements AutoCloseable {
   }
 
   private static int checksum(byte[] bytes, int from, int count) {
+    CRC32C crc = checksumOfLength(count);
+    crc.update(bytes, from, count);
+    return (int) crc.getValue();
+  }
+
+  private static int checksum(FileWindow content, long from, int count) throws IOException {
+    CRC32C crc = checksumOfLength(count);
+    for (long done = 0; done < count; done += FileWindow.BYTES) {
+      crc.update(content.read(from + done, (int) Math.min(FileWindow.BYTES, count - done)));
+    }
+    return (int) crc.getValue();
+  }
+
+  private static CRC32C checksumOfLength(int count) {
     var crc = new CRC32C();
     crc.update(count >>> 24);
     crc.update(count >>> 16);
     crc.update(count >>> 8);
     crc.update(count);
-    crc.update(bytes, from, count);
-    return (int) crc.getValue();
+    return crc;
   }
 
   /** Reads an edit whose checksum was right. */

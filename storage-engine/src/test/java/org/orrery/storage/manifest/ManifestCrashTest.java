@@ -133,6 +133,74 @@ class ManifestCrashTest {
     }
   }
 
+  /** Opening reads the file twice, and writes it over itself. */
+  @Test
+  void aBadReadWhileTheFileIsOpenedDoesNotDamageIt() {
+    boolean isDone = false;
+    for (int call = 1; !isDone; call++) {
+      var disk = new SimFileStore();
+      try (Manifest manifest = Manifest.open(disk, PATH)) {
+        manifest.append(large(1, 9));
+      }
+      var files = new FaultyFileStore(disk, FaultPlan.of(call, Kind.BIT_FLIP, Operation.READ));
+      try {
+        Manifest.open(files, PATH).close();
+        isDone = files.calls() < call;
+      } catch (OrreryException e) {
+        assertThat(e.state()).isIn(SqlState.IO_ERROR, SqlState.DATA_CORRUPTED);
+      }
+      assertThat(Manifest.read(disk, PATH)).as("call %d", call).hasSize(9);
+    }
+  }
+
+  @Test
+  void aFaultBetweenThePiecesOfAnAppendLosesNothingBeforeOrAfterIt() {
+    for (Kind kind : List.of(Kind.STOP, Kind.DISK_FULL)) {
+      var disk = new SimFileStore();
+      var files = new FaultyFileStore(disk, FaultPlan.NONE);
+      Manifest manifest = Manifest.open(files, PATH);
+      manifest.append(List.of(put(1)));
+      files.setPlan(FaultPlan.of(files.calls() + 2, kind, Operation.WRITE));
+      assertThatThrownBy(() -> manifest.append(large(2, 10))).isInstanceOf(OrreryException.class);
+
+      for (int seed = 0; seed < 3; seed++) {
+        try (Manifest again = Manifest.open(disk.crash(seed), PATH)) {
+          assertThat(again.chunk(1)).isNotNull();
+        }
+      }
+      if (kind == Kind.DISK_FULL) {
+        manifest.append(List.of(put(11)));
+        assertThat(Manifest.read(disk.crash(0), PATH).stream().map(state -> state.info().chunkId()))
+            .containsExactly(1L, 11L);
+      }
+    }
+  }
+
+  @Test
+  void aRecordOfManyPiecesIsReadAndItsDamageReported() {
+    var disk = new SimFileStore();
+    byte[] missing = new byte[2 * FileWindow.BYTES + 1];
+    try (Manifest manifest = Manifest.open(disk, PATH)) {
+      manifest.append(
+          List.of(put(1, new ColumnSchema(1, "note", PhysicalKind.BYTES, false, missing))));
+    }
+    try (Manifest manifest = Manifest.open(disk, PATH)) {
+      assertThat(manifest.chunk(1)).isNotNull();
+    }
+    disk.flipBit(PATH, 8L * missing.length);
+    assertThatThrownBy(() -> Manifest.read(disk, PATH))
+        .isInstanceOfSatisfying(
+            OrreryException.class, e -> assertThat(e.state()).isEqualTo(SqlState.DATA_CORRUPTED));
+  }
+
+  /** Edits of which seven make a piece. */
+  private static List<ManifestEdit> large(long firstChunkId, long lastChunkId) {
+    var column = new ColumnSchema(1, "note", PhysicalKind.BYTES, false, new byte[300_000]);
+    return LongStream.rangeClosed(firstChunkId, lastChunkId)
+        .mapToObj(chunkId -> put(chunkId, column))
+        .toList();
+  }
+
   private static ManifestEdit put(long chunkId) {
     return put(chunkId, new ColumnSchema(1, "time", PhysicalKind.LONG, true, null));
   }
