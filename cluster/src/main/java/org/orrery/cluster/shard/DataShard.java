@@ -263,11 +263,6 @@ public final class DataShard implements LogStateMachine {
 
   @GuardedBy("lock")
   private void changeSchema(long index, long chunkId, TableSchema schema) {
-    ShardChunk known = chunks.get(chunkId);
-    // A hot table ends between two entries, since a replay skips them whole.
-    if (known != null && known.lastTouched < index && known.isSwollenBy(schema)) {
-      known.rotate(index - 1);
-    }
     ShardChunk chunk = touched(index, chunkId);
     if (chunk != null) {
       chunk.chunk.applySchema(schema);

@@ -4,8 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
-import org.orrery.storage.api.schema.ColumnSchema;
-import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.seal.FrozenHot;
 
@@ -21,9 +19,6 @@ final class ShardChunk {
   private static final long LONG_ROWS_BYTES_MAX = 128L << 20;
 
   private static final long LONG_ROW_BYTES = 64L << 10;
-
-  /** What new columns may add to the hot rows that are there. Nobody has asked for that memory. */
-  private static final long FILLED_BYTES_MAX = 1L << 20;
 
   private final HotMemory memory;
   private final Clock clock;
@@ -104,17 +99,6 @@ final class ShardChunk {
       isCrowded = isCrowdedNow;
       memory.addCrowded(isCrowdedNow ? 1 : -1);
     }
-  }
-
-  /** Whether the hot rows should do without a schema's new columns, as sealed rows do. */
-  boolean isSwollenBy(TableSchema schema) {
-    long rowBytes = 0;
-    for (ColumnSchema column : schema.columns()) {
-      if (chunk.schema().indexOf(column.columnId()) < 0) {
-        rowBytes += Long.BYTES + (column.missingValue() instanceof byte[] text ? text.length : 0);
-      }
-    }
-    return rowBytes * chunk.hotRows() > FILLED_BYTES_MAX && schema.isNewTo(chunk.schema());
   }
 
   /** Takes the active hot table out, if it has rows. */
