@@ -194,6 +194,20 @@ class BigTransactionIT {
   }
 
   @Test
+  void aLargeUpsertUpdatesARowThatItsTriggerHasWritten() throws SQLException {
+    execute(
+        """
+        CREATE TABLE seeded (name text PRIMARY KEY, n int);
+        CREATE FUNCTION seed() RETURNS trigger LANGUAGE plpgsql
+          AS $$ BEGIN INSERT INTO seeded VALUES ('z', 0); RETURN NULL; END $$;
+        CREATE TRIGGER seed BEFORE UPDATE ON seeded EXECUTE FUNCTION seed();
+        INSERT INTO seeded SELECT g || repeat('x', 500), 1 FROM generate_series(1, 10000) g
+          UNION ALL SELECT 'z', 1 ON CONFLICT (name) DO UPDATE SET n = 2
+        """);
+    assertThat(one("SELECT n FROM seeded WHERE name = 'z'")).isEqualTo(2);
+  }
+
+  @Test
   void anUpsertKeepsNoLocksOfTheRowsThatItHasReplaced() throws SQLException {
     int rows = ROWS / 4;
     String insert = "INSERT INTO counted SELECT g, 1 FROM generate_series(1, %d) g".formatted(rows);

@@ -171,9 +171,8 @@ final class RowLocks {
 
   /** Releases what a transaction has locked under sub-transactions from {@code firstSub} on. */
   void release(long transactionId, int firstSub) {
-    if (firstSub == 0
-        && taken.areAllOf(
-            transactionId)) { // Most often no other transaction holds row locks, so all can go.
+    // Most often no other transaction holds row locks, so all can go.
+    if (firstSub == 0 && taken.areAllOf(transactionId)) {
       clear();
       return;
     }

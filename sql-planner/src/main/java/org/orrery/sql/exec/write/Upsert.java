@@ -280,14 +280,14 @@ final class Upsert implements AutoCloseable {
   /**
    * Keeps the keys few. They are not needed once all of their rows are written: an owner finds
    * these rows in the way, and the statement's savepoint tells them from older ones. It does not
-   * tell them from the rows of functions that run in between, so then keys stay as long as there is
-   * room.
+   * tell them from the rows of its triggers, functions and WITH, so with those keys stay as long as
+   * there is room.
    */
   private void forgetKeys() {
     long bytes = keyBytes();
     if (memory.isTight()
         ? bytes > TIGHT_KEY_BYTES_MAX
-        : bytes > KEY_BYTES_MAX && !write.isRowByRow()) {
+        : bytes > KEY_BYTES_MAX && write.isOnlyWriter()) {
       writePending();
       keys.forEach(CommandKeys::clear);
       hasForgotten = true;

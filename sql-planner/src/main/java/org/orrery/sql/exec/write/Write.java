@@ -193,6 +193,11 @@ public final class Write implements AutoCloseable {
     return savepoint;
   }
 
+  /** Whether nothing else may write to its tables behind its savepoint. */
+  boolean isOnlyWriter() {
+    return !isRowByRow() && !hasTriggers() && !hasLateTriggers && !context.hasSeveralWrites();
+  }
+
   /** What the statement may do, in the order in which its BEFORE triggers fire. */
   private List<Kind> events() {
     TableTarget.Triggered triggered = target.triggered();
