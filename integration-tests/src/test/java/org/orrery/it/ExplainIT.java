@@ -175,6 +175,9 @@ class ExplainIT extends HypertableSession {
         .contains("on notes (actual rows=3 ");
     assertThat(explain(analyze + ranked + " WHERE n <= 2")).contains("on notes (actual rows=6 ");
     assertThat(explain(analyze + ranked + " WHERE n = 1")).contains("on notes (actual rows=3 ");
+    assertThat(explain(analyze + ranked.replace("BY k", "BY k, id") + " WHERE n = 1"))
+        .as("a search for duplicates just sorts")
+        .contains("WindowAgg (actual rows=2400 ");
     execute("DROP TABLE notes");
   }
 

@@ -19,6 +19,7 @@ import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.WindowFunction;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.plan.estimate.RowEstimates;
 import org.orrery.sql.rule.PlanContext;
 
 /**
@@ -30,6 +31,9 @@ final class LimitedWindows {
 
   /** Stands for any number of rows. */
   private static final long ALL = Long.MAX_VALUE;
+
+  /** So many rows are sorted sooner than the first ones of their partitions are picked. */
+  private static final double FEW_ROWS = 32;
 
   private final Expr count;
 
@@ -77,7 +81,9 @@ final class LimitedWindows {
             new Expr.Case.When(new Expr.Call(less, List.of(none, last), BuiltinTypes.BOOL), last);
         var count = new Expr.Case(List.of(positive), none, BuiltinTypes.INT8);
         boolean isDense = function(window, sides.getFirst()) == WindowFunction.DENSE_RANK;
-        if (!window.partition().isEmpty() && window.calls().size() == 1) {
+        if (!window.partition().isEmpty()
+            && window.calls().size() == 1
+            && hasManyLosers(window, context.estimates())) {
           FunctionDef atMost = context.comparison("<=", BuiltinTypes.INT8, BuiltinTypes.INT8);
           var test = new Expr.Call(atMost, List.of(sides.getFirst(), count), BuiltinTypes.BOOL);
           return new PhysicalPlan.Window(
@@ -92,6 +98,13 @@ final class LimitedWindows {
       }
     }
     return input;
+  }
+
+  /** Whether a search for the first rows of each partition may leave out enough rows to pay. */
+  private static boolean hasManyLosers(PhysicalPlan.Window window, RowEstimates estimates) {
+    List<Integer> keys = window.partition().stream().map(SortKey::column).toList();
+    return estimates.rows(window.input()) > FEW_ROWS
+        && !estimates.areNearlyUnique(window.input(), keys);
   }
 
   private static boolean isUpperBound(@Nullable Comparison comparison) {

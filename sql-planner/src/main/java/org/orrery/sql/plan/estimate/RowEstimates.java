@@ -46,6 +46,9 @@ public final class RowEstimates {
   /** So many rows are joined and sorted in the time of a run that joins only the first ones. */
   private static final double MANY_ROWS_A_VALUE = 256;
 
+  /** With fewer rows for a value, a hash table of the values costs more than it saves a sort. */
+  private static final double NEARLY_UNIQUE_ROWS_A_VALUE = 2;
+
   private static final double SYSTEM_ROWS = 1_000;
 
   /** The rows of a recursion's round, and of a whole recursion for each of its first rows. */
@@ -229,6 +232,33 @@ public final class RowEstimates {
             run, node -> SearchCosts.isLookedUpInOrder(node) && rows(node) > MANY_ROWS_A_VALUE);
   }
 
+  /**
+   * Whether some columns of tables have a value for nearly each row, both of these tables and of a
+   * plan, as where duplicates are looked for. Computed columns count as repeating.
+   */
+  public boolean areNearlyUnique(PhysicalPlan plan, List<Integer> columns) {
+    List<ColumnSource> sources = sources(plan, columns);
+    double rows = rows(plan);
+    for (ColumnSource source : sources) {
+      if (!(source.plan() instanceof PhysicalPlan.TableScan scan)) {
+        return false;
+      }
+      // A time and a series name a row. A sample would miss the times of most chunks.
+      if (sources.size() > 1 && isTime(scan, source.column())) {
+        return true;
+      }
+      rows = Math.max(rows, rowsOf(scan.table().tableOid()));
+    }
+    return rows < NEARLY_UNIQUE_ROWS_A_VALUE * values(sources);
+  }
+
+  private static boolean isTime(PhysicalPlan.TableScan scan, int column) {
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    return partitioning != null
+        && column < scan.columns().size()
+        && scan.columns().get(column) == scan.table().indexOf(partitioning.timeColumnId());
+  }
+
   /** The share of all pairs of rows in which some columns are equal to some others. */
   double equalShare(List<ColumnSource> left, List<ColumnSource> right) {
     if (left.isEmpty()) {
@@ -263,19 +293,17 @@ public final class RowEstimates {
     ColumnSource source = ColumnSource.of(plan, value);
     if (source == null
         || !(source.plan() instanceof PhysicalPlan.TableScan scan)
-        || source.column() >= scan.columns().size()
+        || !isTime(scan, source.column())
         || !(catalog.relation(scan.table().tableOid()) instanceof TableEntry entry)) {
       return 0;
     }
     TableSchema table = scan.table();
-    TableSchema.Partitioning partitioning = table.partitioning();
-    if (partitioning == null || table.sortColumnIds().isEmpty()) {
+    if (table.sortColumnIds().isEmpty()) {
       return 0;
     }
-    int time = table.indexOf(partitioning.timeColumnId());
+    int time = scan.columns().get(source.column());
     int series = table.indexOf(table.sortColumnIds().getFirst());
-    if (scan.columns().get(source.column()) != time
-        || series == time
+    if (series == time
         || series >= entry.columns().size()
         || scan.bounds().stream().anyMatch(bound -> bound.column() == series)) {
       return 0;
