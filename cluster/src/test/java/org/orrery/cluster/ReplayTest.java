@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -110,58 +111,51 @@ class ReplayTest {
         });
   }
 
-  /** Filling them in would take memory while an entry is applied, and again in each replay. */
   @Test
   void hotRowsDoNotGrowByColumnsThatAreAdded() {
-    TableSchema narrow = TestTables.SERIES;
-    TableSchema wide = widened(narrow);
-    Simulation.run(
-        1,
-        (scheduler, clock) -> {
-          var disk = new SimFileStore();
-          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
-            TestTables.insert(node.tables(), narrow, TestTables.range(0, 900, "a"));
-            try (Transaction transaction = node.tables().begin(Isolation.READ_COMMITTED)) {
-              transaction.append(wide, lastRow(wide));
-              TestTables.delete(node.tables(), wide, transaction, 7);
-              transaction.commit();
-            }
-            disk = disk.crash(1);
-            assertSmall(node.tables(), wide);
+    assertSmallAfterWidening(
+        (tables, wide) -> {
+          TestTables.insert(tables, TestTables.SERIES, TestTables.range(0, 900, "a"));
+          try (Transaction transaction = tables.begin(Isolation.READ_COMMITTED)) {
+            transaction.append(wide, lastRow(wide));
+            TestTables.delete(tables, wide, transaction, 7);
+            transaction.commit();
           }
-          // The first start replays the change of the schema, the second finds the rows sealed.
-          for (int start = 0; start < 2; start++) {
-            try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
-              assertSmall(node.tables(), wide);
-              pause(clock);
-              disk = disk.crash(1);
-            }
-          }
-          return true;
         });
   }
 
   /** As in a transaction that makes a table, fills it, and then adds a column. */
   @Test
   void stagedRowsDoNotGrowByColumnsThatAreAdded() {
-    TableSchema narrow = TestTables.SERIES;
-    TableSchema wide = widened(narrow);
+    assertSmallAfterWidening(
+        (tables, wide) -> {
+          try (Transaction transaction = tables.begin(Isolation.READ_COMMITTED)) {
+            transaction.append(TestTables.SERIES, TestTables.range(0, 900, "a"));
+            TestTables.delete(tables, TestTables.SERIES, transaction, 7);
+            transaction.append(wide, lastRow(wide));
+            transaction.commit();
+          }
+        });
+  }
+
+  /** Filling a column in would take memory while an entry is applied, and again in each replay. */
+  private static void assertSmallAfterWidening(BiConsumer<TableAccess, TableSchema> writes) {
+    TableSchema wide = widened(TestTables.SERIES);
     Simulation.run(
         1,
         (scheduler, clock) -> {
           var disk = new SimFileStore();
           try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
-            try (Transaction transaction = node.tables().begin(Isolation.READ_COMMITTED)) {
-              transaction.append(narrow, TestTables.range(0, 900, "a"));
-              TestTables.delete(node.tables(), narrow, transaction, 7);
-              transaction.append(wide, lastRow(wide));
-              transaction.commit();
-            }
+            writes.accept(node.tables(), wide);
             disk = disk.crash(1);
             assertSmall(node.tables(), wide);
           }
-          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
-            assertSmall(node.tables(), wide);
+          for (int start = 0; start < 2; start++) {
+            try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+              assertSmall(node.tables(), wide);
+              pause(clock);
+              disk = disk.crash(1);
+            }
           }
           return true;
         });
