@@ -50,8 +50,11 @@
     <it.flights.step>6</it.flights.step>
     <!-- Whether PostgreSQL checks again the recorded scripts that it has confirmed. -->
     <it.confirm>false</it.confirm>
-    <!-- The third of the integration tests that runs a second time, through a follower. -->
-    <it.follower>ApplicationsIT,CatalogIT,CopyTargetsIT,DumpIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,TransactionsIT,BadInputIT,ChunkRelationsIT,ColumnstoreIT,CommandRightsIT,DimensionsIT,ErrorsIT,ExplainIT,GrafanaIT,HypertableIT,JobsIT,JoinPlansIT,LogInSettingsIT,NumbersIT,SerializableIT</it.follower>
+    <!-- The tag of the integration tests that are left out. -->
+    <it.omitted>lengthy</it.omitted>
+    <!-- The integration tests that run a second time, through a follower. -->
+    <it.follower>${it.follower.short}</it.follower>
+    <it.follower.short>CatalogIT,CopyTargetsIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,BadInputIT,ChunkRelationsIT,ColumnstoreIT,CommandRightsIT,DimensionsIT,ErrorsIT,ExplainIT,GrafanaIT,HypertableIT,JobsIT,JoinPlansIT,LogInSettingsIT,NumbersIT,SerializableIT</it.follower.short>
     <!-- How often model checks run; each has a default of its own. -->
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->
@@ -653,9 +656,23 @@
         </plugins>
       </build>
     </profile>
-    <!-- `./mvnw -Psoak verify`: far more crash points, I/O faults, kills, random queries and
-         interleavings, Jazzer five minutes for each fuzz test, all flights, busier clients of
-         clusters, and all tests through a follower. -->
+    <!-- `./mvnw -Pfull verify`: the lengthy tests too, and more tests through a follower. A test
+         that -Dit.test names always runs. -->
+    <profile>
+      <id>full</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.omitted/>
+        <it.follower>${it.follower.short},ApplicationsIT,DumpIT,TransactionsIT</it.follower>
+      </properties>
+    </profile>
+    <!-- `./mvnw -Psoak verify`: every test, with far more crash points, I/O faults, kills,
+         random queries and interleavings, Jazzer five minutes for each fuzz test, all flights,
+         busier clients of clusters, and all tests through a follower. -->
     <profile>
       <id>soak</id>
       <properties>
@@ -670,6 +687,7 @@
         <it.queries>20000</it.queries>
         <it.flights.step>1</it.flights.step>
         <it.confirm>true</it.confirm>
+        <it.omitted/>
         <it.follower>*IT</it.follower>
         <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000 -Dorrery.keeping.seeds=200 -Dorrery.replica.points=2000 -Dorrery.chunk.seeds=50 -Dorrery.it.histories=20 -Dorrery.it.rest.millis=20 -Dorrery.it.psql.step=1 -Dorrery.it.endless.seconds=20</model.flags>
       </properties>

@@ -26,6 +26,7 @@ import org.orrery.bench.tpch.TpchWorkload;
 import org.orrery.bench.tsbs.CpuData;
 import org.orrery.bench.tsbs.CpuWorkload;
 import org.orrery.bench.tsbs.MixedLoad;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.Oracle;
 
 /** The workload driver on a few rows: every kind of query, answers compared with PostgreSQL's. */
@@ -54,6 +55,7 @@ class BenchmarkSmokeIT {
   }
 
   @Test
+  @Lengthy
   void orreryAnswersTheTwentyTwoJoiningQueriesAsPostgresDoes() throws SQLException, IOException {
     Oracle oracle = Oracle.require();
     try (OrreryServer server = OrreryServer.start("1g")) {
@@ -74,6 +76,7 @@ class BenchmarkSmokeIT {
   }
 
   @Test
+  @Lengthy
   void theMixedLoadKeepsASteadyAmountOfData() throws SQLException, IOException {
     try (OrreryServer server = OrreryServer.start("512m");
         var load = new MixedLoad(server.url(), new CpuData(3, Duration.ofMinutes(30), 1));

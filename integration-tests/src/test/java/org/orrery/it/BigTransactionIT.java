@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.Lengthy;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.util.PSQLException;
@@ -141,6 +142,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void statementsJoinAndLockMoreRowsThanAQueryMayHold() throws SQLException {
     try (Connection connection = connect()) {
       execute(connection, "CREATE TABLE wide (id int PRIMARY KEY, note text)");
@@ -208,6 +210,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void anUpsertKeepsNoLocksOfTheRowsThatItHasReplaced() throws SQLException {
     int rows = ROWS / 4;
     String insert = "INSERT INTO counted SELECT g, 1 FROM generate_series(1, %d) g".formatted(rows);
@@ -230,6 +233,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void triggersSeeMoreRowsThanTheHeapHolds() throws SQLException {
     try (Connection connection = connect()) {
       execute(
@@ -249,6 +253,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void aMergeSortsAndIndexesMoreTextThanTheHeapHolds() throws SQLException {
     execute("CREATE INDEX ON series USING hash (note)");
     execute(
@@ -276,6 +281,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void aMergeWritesMoreRandomBytesThanTheHeapHolds() throws SQLException {
     execute("CREATE EXTENSION pgcrypto; ALTER TABLE series ADD bytes bytea");
     execute(
@@ -287,6 +293,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void rowsWithManyTermsAreIndexedInRunsThatFit() throws SQLException {
     execute("CREATE TABLE lists (a int[]); CREATE INDEX ON lists USING gin (a)");
     execute(
@@ -299,6 +306,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void tooManyRowsForADeferredTriggerFailTheStatement() throws SQLException {
     execute(
         "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'; CREATE"
@@ -358,6 +366,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void othersFindNoneOfItsRowsForTheirForeignKeys() throws SQLException {
     execute("CREATE TABLE child (parent int REFERENCES plain)");
     try (Connection connection = connect()) {
@@ -375,6 +384,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void savepointsKeysAndChangesReachRowsInFiles() throws SQLException {
     try (Connection connection = connect()) {
       connection.setAutoCommit(false);
@@ -433,6 +443,7 @@ class BigTransactionIT {
   }
 
   @Test
+  @Lengthy
   void statementsChangeAndCopyMoreRowsThanMemoryHolds() throws SQLException {
     try (Connection connection = connect()) {
       copy(connection, "series", 0, ROWS);
@@ -449,6 +460,7 @@ class BigTransactionIT {
 
   /** In the log they take next to nothing, in memory 168 bytes each until they are sealed. */
   @Test
+  @Lengthy
   void rowsThatCompressWellTakeNoMoreMemoryThanOthers() throws SQLException {
     var definitions = new StringBuilder("time timestamptz NOT NULL");
     for (int column = 0; column < 20; column++) {

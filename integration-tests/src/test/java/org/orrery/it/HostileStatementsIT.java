@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.RawConnection;
 
 /**
@@ -160,6 +161,7 @@ class HostileStatementsIT {
   }
 
   @Test
+  @Lengthy
   void manyRowsOfHalfAMegabyte() throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
@@ -197,6 +199,7 @@ class HostileStatementsIT {
   }
 
   @Test
+  @Lengthy
   void clientsThatLeaveLargeSortedAnswersUnread() throws Exception {
     List<RawConnection> clients = new ArrayList<>();
     try {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.Lengthy;
 
 /**
  * Honest statements at many times their usual size, on a server with a small heap: they are
@@ -226,6 +227,7 @@ class LargeInputIT {
 
   /** The smallest heap that a server takes, so that it is full soon. */
   @Test
+  @Lengthy
   void aPlanThatTheHeapHasNoRoomForIsRefused() throws SQLException {
     String columns = joined(1_600, ", ", i -> "c" + i + " int");
     String many = joined(9_000, " UNION ALL ", _ -> "SELECT * FROM wide");

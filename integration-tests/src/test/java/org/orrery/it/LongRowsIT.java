@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.Lengthy;
 import org.postgresql.PGConnection;
 import org.postgresql.util.PSQLException;
 
@@ -107,6 +108,7 @@ class LongRowsIT {
   }
 
   @Test
+  @Lengthy
   void aRowBeyondTheLimitIsRefusedAndChangesNothing() throws SQLException {
     insert(1, "kept");
 

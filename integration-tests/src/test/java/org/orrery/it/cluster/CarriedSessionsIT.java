@@ -25,11 +25,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.postgresql.PGConnection;
 
 /** Clients go on with the next leader, or get an error that says what has happened. */
 @Timeout(600)
+@Lengthy
 class CarriedSessionsIT {
   private static final String TLS = "sslmode=require&channelBinding=require";
   private static final String PLAIN = "sslmode=disable";

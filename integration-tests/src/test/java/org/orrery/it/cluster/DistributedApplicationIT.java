@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.it.harness.DumpPrograms;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.RowSet;
 
@@ -20,6 +21,7 @@ import org.orrery.it.harness.RowSet;
  * dump keeps where its chunks may be.
  */
 @Timeout(1800)
+@Lengthy
 class DistributedApplicationIT {
   private static final String SCHEMA =
       """

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.NativeLibrary;
 import org.orrery.it.harness.OrreryCluster;
 
@@ -22,6 +23,7 @@ import org.orrery.it.harness.OrreryCluster;
  * Linux.
  */
 @Timeout(1800)
+@Lengthy
 class FaultyMachinesIT {
   private static final int HOUR_SECONDS = 3600;
 

@@ -13,10 +13,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.cluster.LocalNode;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 
 /** The life of a cluster as an operator sees it: one server becomes three, and nodes change. */
 @Timeout(1800)
+@Lengthy
 class GrowthIT {
 
   private static void assertRefused(OrreryCluster cluster, String sql, String state, String text) {

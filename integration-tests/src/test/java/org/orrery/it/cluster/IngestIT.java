@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.base.seam.system.SystemRng;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.RowSet;
 import org.orrery.pgwire.tls.PemPair;
@@ -35,6 +36,7 @@ import org.postgresql.util.PSQLException;
 
 /** Followers parse COPY, seal and merge, and clients see no difference. */
 @Timeout(1800)
+@Lengthy
 class IngestIT {
   private static final String COPY = "COPY readings FROM STDIN";
   private static final String COUNT = "SELECT count(*) FROM readings";

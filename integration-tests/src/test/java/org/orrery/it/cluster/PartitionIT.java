@@ -17,10 +17,12 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 
 /** Nodes with host names and certificates, whose connections are delayed and cut. */
 @Timeout(1800)
+@Lengthy
 class PartitionIT {
 
   private static void start(OrreryCluster cluster, String name) {

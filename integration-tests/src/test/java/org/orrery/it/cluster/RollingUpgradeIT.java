@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.cluster.replica.NodeDescription.Version;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 
 /**
@@ -29,6 +30,7 @@ import org.orrery.it.harness.OrreryCluster;
  * jar in which only {@link Version#current} is replaced.
  */
 @Timeout(1800)
+@Lengthy
 class RollingUpgradeIT {
   private static final int PROTOCOL = Version.current("").protocol();
 

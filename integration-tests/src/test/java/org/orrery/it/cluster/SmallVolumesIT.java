@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.SmallVolume;
 
 /** Each node on a volume of its own, which others fill. Needs to mount small file systems. */
 @Timeout(1800)
+@Lengthy
 class SmallVolumesIT {
 
   private static final int MEGABYTES = 768;

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 
 /** Three nodes lose nothing, whichever of them is killed, frozen, emptied or damaged. */
@@ -88,6 +89,7 @@ class SurvivalIT {
   }
 
   @Test
+  @Lengthy
   void damageIsRepairedAndOneNodeAloneServesNobody() throws SQLException, IOException {
     try (OrreryCluster cluster = OrreryCluster.start("512m")) {
       String sum = "SELECT sum(n) || ' ' || sum(length(text)) FROM kept";
