@@ -272,7 +272,13 @@ public final class LocalNode implements AutoCloseable {
       compaction.start(options.restNanos());
       var scrubbing =
           new Scrubbing(
-              meta, List.copyOf(manifests.values()), openSegments, maintenance, scheduler);
+              log,
+              meta,
+              sealers.values(),
+              manifests.values(),
+              openSegments,
+              maintenance,
+              scheduler);
       scrubbing.start();
       LOG.info("node.recovered micros={}", (clock.nanos() - start) / 1000);
       return new LocalNode(
@@ -451,6 +457,11 @@ public final class LocalNode implements AutoCloseable {
   /** Seals all hot rows; for tests, measurements and backups. */
   public void sealAll() {
     maintenance.sealAll();
+  }
+
+  /** Checks the files that only a start reads, and mends them, in the background. */
+  public void scrubSoon() {
+    scrubbing.mendStartFilesSoon();
   }
 
   /** The transactions that have staged something in a shard and have not ended there. */

@@ -3,14 +3,18 @@ package org.orrery.cluster;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.log.LocalLog;
 import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.shard.ShardManifest;
+import org.orrery.cluster.shard.ShardSealer;
 import org.orrery.storage.chunk.container.OpenSegments;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.manifest.SegmentFile;
@@ -20,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Looks for damage that nobody has met yet: reads all segment files, a little in each round, and
  * has blocks verified again that were sound when they were read first. It also reads the catalog's
- * snapshot and the manifests, which else only a start would: too late to write them anew from
- * memory, and after other nodes may have copied them.
+ * snapshot, the manifests, the checkpoints and the log, which else only a start would: too late to
+ * write them anew from memory, and after other nodes may have copied them.
  */
 final class Scrubbing implements AutoCloseable {
 
@@ -32,14 +36,18 @@ final class Scrubbing implements AutoCloseable {
   /** About a megabyte a second: a terabyte takes eleven days. */
   private static final long ROUND_BYTES = 64L << 20;
 
-  /** Of each manifest in a round; nothing is sealed meanwhile. */
-  private static final long MANIFEST_BYTES = 4L << 20;
+  /** Of each manifest and of the log in a round; nothing is sealed meanwhile. */
+  private static final long START_FILE_BYTES = 4L << 20;
 
+  private final LocalLog log;
   private final MetaShard meta;
+  private final List<ShardSealer> sealers;
   private final List<ShardManifest> manifests;
   private final OpenSegments openSegments;
   private final Maintenance maintenance;
+  private final Scheduler scheduler;
   private final Rounds rounds;
+  private final AtomicBoolean isHurried = new AtomicBoolean();
 
   /** Held during a round. */
   private final ReentrantLock round = new ReentrantLock();
@@ -52,12 +60,17 @@ final class Scrubbing implements AutoCloseable {
 
   /** A scrubbing that begins with {@link #start}. */
   Scrubbing(
+      LocalLog log,
       MetaShard meta,
-      List<ShardManifest> manifests,
+      Collection<ShardSealer> sealers,
+      Collection<ShardManifest> manifests,
       OpenSegments openSegments,
       Maintenance maintenance,
       Scheduler scheduler) {
+    this.log = log;
     this.meta = meta;
+    this.sealers = List.copyOf(sealers);
+    this.scheduler = scheduler;
     this.manifests = List.copyOf(manifests);
     this.openSegments = openSegments;
     this.maintenance = maintenance;
@@ -72,8 +85,7 @@ final class Scrubbing implements AutoCloseable {
     round.lock();
     try {
       openSegments.refresh();
-      mend(meta::verifySnapshot, meta::writeSnapshotAnew);
-      manifests.forEach(each -> mend(() -> each.verify(MANIFEST_BYTES), each::writeAnew));
+      mendStartFiles(START_FILE_BYTES);
       if (candidates.isEmpty()) {
         candidates.addAll(maintenance.exclusively(this::all));
       }
@@ -94,7 +106,42 @@ final class Scrubbing implements AutoCloseable {
     start();
   }
 
+  /** Reads all that a start would, on another thread. Any thread. */
+  void mendStartFilesSoon() {
+    if (!rounds.isClosed() && isHurried.compareAndSet(false, true)) {
+      var _ = scheduler.spawn("scrubbing", this::hurry);
+    }
+  }
+
+  private void hurry() {
+    round.lock();
+    try {
+      isHurried.set(false);
+      mendStartFiles(Long.MAX_VALUE);
+    } catch (OrreryException e) {
+      LOG.warn("scrubbing.failed state={}", e.state(), e);
+    } finally {
+      round.unlock();
+    }
+  }
+
+  private void mendStartFiles(long bytes) {
+    mend(meta::verifySnapshot, meta::writeSnapshotAnew);
+    manifests.forEach(each -> mend(() -> each.verify(bytes), each::writeAnew));
+    sealers.forEach(each -> mend(each::verifyCheckpoint, () -> each.writeCheckpointAnew(log)));
+    mend(() -> log.verify(bytes), this::doWithoutLog);
+  }
+
+  /** What the log's records say is in memory too. Once that is sealed, their files can go. */
+  private void doWithoutLog() {
+    log.leaveDamaged();
+    maintenance.sealAll();
+  }
+
   private void mend(Runnable verify, Runnable writeAnew) {
+    if (rounds.isClosed()) {
+      return;
+    }
     boolean _ =
         maintenance.exclusively(
             () -> {

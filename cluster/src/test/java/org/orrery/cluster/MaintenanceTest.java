@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
@@ -266,6 +268,9 @@ class MaintenanceTest {
             for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
               disk.flipBit(LocalNode.manifestOf(shard), 200);
             }
+            for (Path file : files(disk, LocalNode.MANIFESTS, ".checkpoint")) {
+              disk.flipBit(file, 100);
+            }
             assertThat(new NodeVerifier(disk, _ -> {}, _ -> {}).verify()).isPositive();
 
             pass(clock, 61_000_000_000L);
@@ -279,6 +284,41 @@ class MaintenanceTest {
             return true;
           }
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, false", "600, false", "600, true"})
+  void aDamagedLogIsGivenUpForWhatIsInMemory(int offset, boolean isHurried) {
+    var disk = new SimFileStore();
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            insert(node.tables(), SERIES, range(0, 3000, "a"));
+            insert(node.tables(), SERIES, range(3000, 3010, "a"));
+            disk.flipBit(files(disk, LocalNode.LOG_DIRECTORY, ".log").getFirst(), 8L * offset);
+            assertThat(new NodeVerifier(disk, _ -> {}, _ -> {}).verify()).isPositive();
+
+            if (isHurried) {
+              node.scrubSoon();
+            }
+            pass(clock, isHurried ? 1_000_000_000L : 61_000_000_000L);
+
+            insert(node.tables(), SERIES, range(4000, 4010, "b"));
+            node.abandon();
+          }
+          try (LocalNode next = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            assertThat(rows(next.tables(), SERIES)).hasSize(3020);
+            return true;
+          }
+        });
+  }
+
+  private static List<Path> files(SimFileStore disk, Path directory, String suffix) {
+    return disk.list(directory).stream()
+        .filter(name -> name.toString().endsWith(suffix))
+        .map(directory::resolve)
+        .toList();
   }
 
   /** A segment that the manifest may name must not be written again, with other rows in it. */

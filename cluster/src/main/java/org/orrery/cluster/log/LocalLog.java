@@ -62,6 +62,7 @@ public final class LocalLog implements ReplicatedLog {
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final boolean isNew;
   private final LogWriter writer;
+  private final LogScrub scrub;
   private final Scheduler.Task writing;
   private final Scheduler.Task syncing;
 
@@ -83,6 +84,7 @@ public final class LocalLog implements ReplicatedLog {
     this.isNew = end.isNew();
     this.credits = new Credits("log", options.pendingBytesMax(), clock, scheduler);
     this.writer = new LogWriter(end, intake, pool, credits, this::fail);
+    this.scrub = new LogScrub(store);
     this.writing = scheduler.spawn("log-writer", writer);
     this.syncing = scheduler.spawn("log-syncer", Scheduler.Urgency.ALL_CLIENTS, writer.sync());
   }
@@ -268,6 +270,37 @@ public final class LocalLog implements ReplicatedLog {
   @Override
   public void purge(GroupId id, long index) {
     purged.merge(id, index, Math::max);
+    purgeCovered();
+  }
+
+  /**
+   * Checks the next durable records; after the last come the first again. One thread at a time, and
+   * not during a purge.
+   *
+   * @param bytes how much to read, about; all is read if that is enough for it
+   * @throws OrreryException {@code XX001} when a file is damaged
+   */
+  public void verify(long bytes) {
+    long durableLsn = writer.sync().syncedLsn();
+    try {
+      scrub.verify(pool.used(), durableLsn, bytes);
+    } catch (IOException e) {
+      throw ioError("could not read the log", e);
+    }
+  }
+
+  /**
+   * Writes no more to a file that {@link #verify} has found damaged. The file is removed as soon as
+   * its groups are purged, which may be now.
+   *
+   * @throws OrreryException as {@link #keepRoom}
+   */
+  public void leaveDamaged() {
+    writer.leaveDamaged();
+    purgeCovered();
+  }
+
+  private void purgeCovered() {
     try {
       pool.purge(this::isCovered);
     } catch (IOException e) {

@@ -46,6 +46,8 @@ final class LogFile {
   /** End of what recovery found here; 0 in a file begun since. */
   private int recoveredEnd;
 
+  private volatile boolean isDamaged;
+
   LogFile(Path name, long epoch, long firstLsn, int fileBytes) {
     this.name = name;
     this.epoch = epoch;
@@ -71,6 +73,19 @@ final class LogFile {
 
   long lsnAt(int offset) {
     return firstLsn + offset - HEADER_BYTES;
+  }
+
+  int offsetOf(long lsn) {
+    return HEADER_BYTES + (int) (lsn - firstLsn);
+  }
+
+  /** Whether the file is to get no more records, and no further life. */
+  boolean isDamaged() {
+    return isDamaged;
+  }
+
+  void markDamaged() {
+    isDamaged = true;
   }
 
   Map<GroupId, Long> lastIndexes() {
@@ -126,6 +141,13 @@ final class LogFile {
       throw corrupted(name, 0, "it is shorter than its header says");
     }
     return read;
+  }
+
+  /** Does nothing when a start would find this header; {@code XX001} otherwise. */
+  void requireHeader(StoredFile file) throws IOException {
+    if (!readHeader(name, file).header().equals(header())) {
+      throw corrupted(name, 0, "it has another file's header");
+    }
   }
 
   /** The error that stops the node: what was durable cannot be read. */

@@ -312,7 +312,9 @@ final class LogFilePool {
 
   @GuardedBy("lock")
   private void recycle(LogFile file) throws IOException {
-    if (free.size() < options.spareFilesMax() && file.fileBytes() == options.fileBytes()) {
+    if (free.size() < options.spareFilesMax()
+        && file.fileBytes() == options.fileBytes()
+        && !file.isDamaged()) {
       Path to = path(file.epoch(), FREE);
       store.rename(file.name(), to);
       free.addLast(to);

@@ -163,6 +163,26 @@ final class LogWriter implements Runnable {
     }
   }
 
+  /**
+   * Goes on in another file if the present one is damaged. Any thread.
+   *
+   * @throws OrreryException as {@link ReplicatedLog#keepRoom}
+   */
+  void leaveDamaged() {
+    Locks.lockSoon(writing);
+    try {
+      if (file.isDamaged()) {
+        intake.requireOpen();
+        goOn(keptBytes.get());
+      }
+    } catch (IOException e) {
+      failed = fail(e);
+      throw failed;
+    } finally {
+      writing.unlock();
+    }
+  }
+
   /** Ends what {@link #keep} has begun. Any thread. */
   void giveBack(int bytes) {
     keptBytes.addAndGet(-bytes);

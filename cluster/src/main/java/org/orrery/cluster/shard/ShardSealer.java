@@ -564,11 +564,25 @@ public final class ShardSealer {
   public void purge(ReplicatedLog log) {
     ShardCheckpoint checkpoint = shard.checkpoint();
     if (checkpoint.index() > purgedIndex) {
-      // A decision is let go once its participants know it; they must not forget it again.
-      log.sync();
-      checkpoint.write(files, checkpoints, checkpointName);
-      purgedIndex = checkpoint.index();
-      log.purge(shard.group(), purgedIndex);
+      purge(log, checkpoint);
     }
+  }
+
+  private void purge(ReplicatedLog log, ShardCheckpoint checkpoint) {
+    // A decision is let go once its participants know it; they must not forget it again.
+    log.sync();
+    checkpoint.write(files, checkpoints, checkpointName);
+    purgedIndex = checkpoint.index();
+    log.purge(shard.group(), purgedIndex);
+  }
+
+  /** Reads the checkpoint's file again; {@code XX001} when it is damaged. */
+  public void verifyCheckpoint() {
+    var _ = ShardCheckpoint.read(files, checkpoints, checkpointName);
+  }
+
+  /** A {@link #purge} even if nothing has changed, which replaces a damaged checkpoint. */
+  public void writeCheckpointAnew(ReplicatedLog log) {
+    purge(log, shard.checkpoint());
   }
 }

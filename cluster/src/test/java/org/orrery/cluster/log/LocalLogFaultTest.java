@@ -3,6 +3,7 @@ package org.orrery.cluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +72,31 @@ class LocalLogFaultTest {
       log.open(group, 0, (index, _) -> indexes.add(index));
     }
     return indexes;
+  }
+
+  @Test
+  void aRunningLogFindsDamageInAnyFileAndOnlyThere() throws IOException {
+    var options = new LocalLogOptions(4096, 16 << 10, 1 << 20, 1 << 20, 10_000_000_000L, 2);
+    try (LocalLog log =
+        LocalLog.open(store, LogWorkload.DIRECTORY, options, clock, scheduler, _ -> {})) {
+      log.open(META, 0, (_, _) -> {});
+      log.verify(1);
+      appendEntries(log, META, 40);
+      log.append(META, ByteBuffer.allocate(700_000), Durability.SYNC).join();
+      appendEntries(log, META, 1);
+      Runnable inPieces = () -> IntStream.range(0, 50).forEach(_ -> log.verify(ENTRY_BYTES));
+      List<LogFile> files = LogFilePool.look(disk, LogWorkload.DIRECTORY);
+      assertThat(files).hasSizeGreaterThan(2);
+
+      for (LogFile file : files) {
+        inPieces.run();
+        log.verify(Long.MAX_VALUE);
+        long bit = 8L * (file.fileBytes() > 700_000 ? 600_000 : LogFile.HEADER_BYTES + 1);
+        disk.flipBit(file.name(), bit);
+        assertThatThrownBy(inPieces::run).hasMessageContaining(file.name().toString());
+        disk.flipBit(file.name(), bit);
+      }
+    }
   }
 
   @Test

@@ -491,7 +491,13 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     if (known == null) {
       throw new IOException("this node has joined no cluster");
     }
-    return known.answer(service, request);
+    byte[] answer = known.answer(service, request);
+    Engine engine = serving();
+    if (service == NodeCalls.Service.LIST_FILES && engine != null) {
+      // The copy takes damage along, but also gets the changes that mend it.
+      engine.scrubSoon();
+    }
+    return answer;
   }
 
   private NodeDescription describe() throws IOException {

@@ -36,6 +36,9 @@ public interface Engine extends ClientPort.Receiver, AutoCloseable {
   /** The former leader's sessions are about to be resumed here. */
   void expectArrivals();
 
+  /** Checks the files that only a start reads, and mends them, in the background. */
+  void scrubSoon();
+
   /** Ends as a crash would. */
   void abandon();
 

@@ -323,6 +323,11 @@ public final class SqlEngine implements Engine {
     return new EngineTables(storage.tables(), sql.catalog());
   }
 
+  @Override
+  public void scrubSoon() {
+    storage.scrubSoon();
+  }
+
   public EngineFigures figures() {
     return EngineFigures.of(storage, sql);
   }

@@ -435,11 +435,11 @@ public final class Manifest implements AutoCloseable {
   /**
    * Checks the next durable records of the file; after the last come the first again.
    *
-   * @param bytes how much to read, about
+   * @param bytes how much to read, about; all is read if that is enough for it
    * @throws OrreryException {@code XX001} when one is damaged
    */
   public void verify(long bytes) {
-    long at = verifiedEnd < length ? verifiedEnd : 0;
+    long at = verifiedEnd < length && bytes < length ? verifiedEnd : 0;
     long end = Math.min(length, at + bytes);
     try (StoredFile stored = files.open(path, FileStore.Mode.READ)) {
       var content = new FileWindow(stored);
