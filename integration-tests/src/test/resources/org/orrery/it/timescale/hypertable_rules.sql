@@ -286,3 +286,13 @@ CLUSTER told USING told_pkey;
 SELECT reorder_chunk(show_chunks) FROM show_chunks('told') LIMIT 1;
 --> (reorder_chunk void)
 -->
+-- A dimension does not go with the session's temporary objects.
+CREATE DOMAIN pg_temp.passing AS int;
+CREATE TABLE lasting (time int NOT NULL, d pg_temp.passing);
+SELECT created FROM create_hypertable('lasting', 'time', 'd', 2, chunk_time_interval => 10);
+--> (created bool)
+--> t
+DISCARD TEMP;
+--> ERROR | 42P16 | cannot drop column named in partition key
+--> detail: Cannot drop column that is a hypertable partitioning (space or time) dimension.
+DROP TABLE lasting;

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.orrery.base.error.OrreryException;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 
@@ -37,10 +38,7 @@ public record DatabaseCopy(
    */
   public static DatabaseCopy of(
       CatalogValue template, DatabaseEntry database, LongSupplier storages) {
-    CatalogValue kept =
-        template.schemas().stream().anyMatch(TemporaryObjects::isTemporary)
-            ? TemporaryObjects.dropping(template, TemporaryObjects::isTemporary).appliedTo(template)
-            : template;
+    CatalogValue kept = withoutTemporary(template);
     var entries = new ArrayList<CatalogEntry>();
     var created = new ArrayList<Long>();
     var tables = new ArrayList<Table>();
@@ -87,6 +85,21 @@ public record DatabaseCopy(
             List.of());
     return new DatabaseCopy(
         with(DatabaseKeys.stored(database.number(), edit), database), kept, tables, sequences);
+  }
+
+  private static CatalogValue withoutTemporary(CatalogValue template) {
+    List<SchemaEntry> schemas =
+        template.schemas().stream().filter(TemporaryObjects::isTemporary).toList();
+    for (SchemaEntry schema : schemas) {
+      if (TemporaryObjects.isNeededByRows(template, schema)) {
+        throw OrreryException.notSupported(
+            "cannot copy a database whose stored rows need objects in schema \"%s\"",
+            schema.name());
+      }
+    }
+    return schemas.isEmpty()
+        ? template
+        : TemporaryObjects.dropping(template, schemas).appliedTo(template);
   }
 
   /** What writes further entries into the new database. */

@@ -197,11 +197,19 @@ public final class Dependencies {
         found.add(new StoredColumn(table, table.column(user.part())));
       }
       if (user.isColumn() && holder != null) {
-        found.addAll(columnsOfType(holder instanceof Relation r ? RowTypes.oid(r) : holder.oid()));
+        found.addAll(columnsOfType(typeWith(user)));
       } else if (user.classOid() == SystemClasses.PG_TYPE) {
         found.addAll(columnsOfType(user.oid()));
       }
     }
     return List.copyOf(found);
+  }
+
+  /** The type whose values have a relation's column, or a type's attribute, as a field. */
+  public int typeWith(ObjectAddress field) {
+    CatalogEntry holder = holder(field);
+    return holder instanceof Relation relation
+        ? RowTypes.oid(relation)
+        : holder == null ? 0 : holder.oid();
   }
 }

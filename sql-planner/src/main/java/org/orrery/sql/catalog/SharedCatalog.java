@@ -207,14 +207,17 @@ public final class SharedCatalog {
     }
   }
 
-  /** Drops what sessions left behind that did not end in order. */
+  /** Drops what sessions left behind that did not end in order, unless stored rows need it. */
   private void dropTemporary(TableAccess access) {
     for (Database database : databases.values()) {
       CatalogValue value = database.value();
-      if (value.schemas().stream().anyMatch(TemporaryObjects::isTemporary)) {
-        commit(
-            access,
-            List.of(TemporaryObjects.dropping(value, TemporaryObjects::isTemporary).edit()));
+      List<SchemaEntry> left =
+          value.schemas().stream()
+              .filter(TemporaryObjects::isTemporary)
+              .filter(each -> !TemporaryObjects.isNeededByRows(value, each))
+              .toList();
+      if (!left.isEmpty()) {
+        commit(access, List.of(TemporaryObjects.dropping(value, left).edit()));
       }
     }
   }

@@ -1,7 +1,6 @@
 package org.orrery.sql.catalog;
 
 import java.util.List;
-import java.util.function.Predicate;
 import org.orrery.data.type.Oids;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -35,10 +34,43 @@ public final class TemporaryObjects {
     return schema != null && isTemporary(schema);
   }
 
-  /** The change that drops schemas with all that is in them or needs it. */
-  public static CatalogChange dropping(CatalogValue catalog, Predicate<SchemaEntry> schemas) {
-    List<ObjectAddress> named =
-        catalog.schemas().stream().filter(schemas).map(ObjectAddress::of).toList();
+  /**
+   * Whether stored rows of a lasting table need something in a schema: for a dimension, or for a
+   * field of their composite values. A change of the catalog alone would leave them unreadable.
+   */
+  public static boolean isNeededByRows(CatalogValue catalog, SchemaEntry schema) {
+    List<ObjectAddress> objects = new Cascade(catalog, List.of(ObjectAddress.of(schema))).objects();
+    var removal = new Removal(catalog, objects);
+    Dependencies graph = catalog.dependencies();
+    for (ObjectAddress object : objects) {
+      if (!removal.leavesHolder(object)) {
+        continue;
+      }
+      if (object.classOid() == SystemClasses.PG_PARTITIONED_TABLE) {
+        return true;
+      }
+      if (object.isColumn()
+          && (isDimension(graph, object)
+              || graph.columnsOfType(graph.typeWith(object)).stream()
+                  .anyMatch(use -> use.table().schemaOid() != schema.oid()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isDimension(Dependencies graph, ObjectAddress column) {
+    return graph.holder(column) instanceof TableEntry table
+        && table.hypertable() != null
+        && table.hypertable().isPartitionedBy(column.part());
+  }
+
+  /**
+   * The change that drops schemas with all that is in them or needs it. None of them may be
+   * {@linkplain #isNeededByRows needed by rows}.
+   */
+  public static CatalogChange dropping(CatalogValue catalog, List<SchemaEntry> schemas) {
+    List<ObjectAddress> named = schemas.stream().map(ObjectAddress::of).toList();
     return new Removal(catalog, new Cascade(catalog, named).objects()).change();
   }
 }

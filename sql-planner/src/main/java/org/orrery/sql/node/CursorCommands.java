@@ -13,6 +13,7 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.bind.expression.Positions;
 import org.orrery.sql.catalog.OidNames;
+import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -322,7 +323,7 @@ final class CursorCommands {
       RoleSwitch.reset(session.access(), RoleSwitch.SESSION, false);
       session.settings().resetAll();
       session.locks().releaseSession();
-      session.access().temporaryTables().dropAll();
+      new Drops(session.access()).dropTemporary();
       session.sequenceValues().clear();
       session.channels().unlisten(null);
       if (session.access().isAlone()) {
@@ -332,7 +333,7 @@ final class CursorCommands {
     } else if (discard.target() == DiscardTarget.PLANS) {
       statements.forgetPlans();
     } else if (discard.target() == DiscardTarget.TEMP) {
-      session.access().temporaryTables().dropAll();
+      new Drops(session.access()).dropTemporary();
     } else if (discard.target() == DiscardTarget.SEQUENCES) {
       session.sequenceValues().clear();
     }

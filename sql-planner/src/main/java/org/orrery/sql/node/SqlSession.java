@@ -22,6 +22,7 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.RoleEntry;
+import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.largeobject.LargeObjects;
@@ -543,10 +544,10 @@ public final class SqlSession implements BackendSession {
     try {
       transaction.ensure(node.clock().wallMicros());
       access.newStatement(node.clock().wallMicros());
-      access.temporaryTables().dropAll();
+      new Drops(access).dropTemporary();
       transaction.commit(() -> {});
     } catch (OrreryException e) {
-      LOG.warn("session.temporary.kept: the next start drops the tables", e);
+      LOG.warn("session.temporary.kept: the next start drops what no rows need", e);
       transaction.rollback();
     }
   }

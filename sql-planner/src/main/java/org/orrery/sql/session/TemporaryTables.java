@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -186,15 +185,6 @@ public final class TemporaryTables {
                 "Table \"%s\" references \"%s\", but they do not have the same ON COMMIT setting."
                     .formatted(other.name(), table.name()));
       }
-    }
-  }
-
-  /** Drops all of them. */
-  public void dropAll() {
-    SchemaEntry own = schema();
-    if (own != null) {
-      CatalogValue catalog = session.catalog();
-      session.apply(TemporaryObjects.dropping(catalog, each -> each.oid() == own.oid()));
     }
   }
 }

@@ -55,7 +55,7 @@ public final class RetypedField {
         throw refusal(use, user);
       }
     }
-    int rowType = TypeChange.typeOf(graph.holder(field));
+    int rowType = graph.typeWith(field);
     for (IndexEntry index : session.catalog().all(IndexEntry.class)) {
       if (!index.isPlain()
           && index.tableOid() != field.oid()

@@ -70,15 +70,6 @@ public final class TypeChange {
   }
 
   /**
-   * The type whose values have the columns of a relation, or the attributes of a type, as fields.
-   */
-  public static int typeOf(@Nullable CatalogEntry holder) {
-    return holder instanceof Relation relation
-        ? RowTypes.oid(relation)
-        : holder == null ? 0 : holder.oid();
-  }
-
-  /**
    * Locks the tables that a change will have written anew, and makes them ready for it.
    *
    * @return whether there are any; the catalog may be another one then, so the change must be made
@@ -199,7 +190,7 @@ public final class TypeChange {
         ObjectAddress user = use.dependent();
         int type =
             user.isColumn()
-                ? typeOf(graph.holder(user))
+                ? graph.typeWith(user)
                 : user.classOid() == SystemClasses.PG_TYPE ? user.oid() : 0;
         if (type != 0 && seen.add(type)) {
           open.add(type);

@@ -28,6 +28,7 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
@@ -107,6 +108,19 @@ public final class Drops {
     Cascade cascade = locked(() -> List.of(object));
     EventTriggers.of(session).dropping(cascade, List.of());
     remove(cascade, false);
+  }
+
+  /** Drops the session's temporary objects with all that needs them. */
+  public void dropTemporary() {
+    SchemaEntry own = session.temporaryTables().schema();
+    if (own == null) {
+      return;
+    }
+    if (TemporaryObjects.isNeededByRows(session.catalog(), own)) {
+      dropSilently(ObjectAddress.of(own));
+    } else {
+      session.apply(TemporaryObjects.dropping(session.catalog(), List.of(own)));
+    }
   }
 
   /**
@@ -208,7 +222,7 @@ public final class Drops {
     List<Integer> types =
         cascade.objects().stream()
             .filter(ObjectAddress::isColumn)
-            .map(each -> TypeChange.typeOf(catalog.dependencies().holder(each)))
+            .map(catalog.dependencies()::typeWith)
             .toList();
     var fields = new TypeChange(session, types);
     if (fields.prepare(removal::change)) {
