@@ -296,3 +296,15 @@ DISCARD TEMP;
 --> ERROR | 42P16 | cannot drop column named in partition key
 --> detail: Cannot drop column that is a hypertable partitioning (space or time) dimension.
 DROP TABLE lasting;
+-- A chunk's own constraint keeps its definition beside more inherited ones than it has OIDs for.
+CREATE TABLE wide (time int NOT NULL, v int);
+DO $$ BEGIN FOR i IN 1..70 LOOP EXECUTE format('ALTER TABLE wide ADD CHECK (v <> %s)', i); END LOOP; END $$;
+SELECT created FROM create_hypertable('wide', 'time', chunk_time_interval => 10);
+--> (created bool)
+--> t
+INSERT INTO wide VALUES (1, 0), (11, 0);
+--> 2 rows
+SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid IN (SELECT show_chunks('wide')) AND conislocal ORDER BY 1;
+--> (pg_get_constraintdef text)
+--> CHECK ((("time" >= 0) AND ("time" < 10)))
+--> CHECK ((("time" >= 10) AND ("time" < 20)))

@@ -38,28 +38,37 @@ public final class ChunkCatalog implements Catalog {
     this.catalog = catalog;
     this.tables = tables;
     for (ChunkRelation chunk : listed) {
-      chunks.put(chunk.oid(), chunk.described());
       indexes.addAll(catalog.indexes(chunk.oid()));
-      addParts(chunk);
+      // A dump needs the chunk's own checks. The inherited ones get the OIDs that are left.
+      TableEntry whole = chunk.described();
+      int inherited = chunk.table().checks().size();
+      int left = addParts(chunk, ChunkNames.CHECKS_MAX - (whole.checks().size() - inherited));
+      chunks.put(chunk.oid(), inherited <= left ? whole : chunk.described(Math.max(0, left)));
     }
   }
 
-  /** A chunk has its hypertable's foreign keys and row triggers, under their names. */
-  private void addParts(ChunkRelation chunk) {
+  /**
+   * A chunk has its hypertable's foreign keys and row triggers, under their names.
+   *
+   * @param room how many OIDs there are for them
+   * @return how many are left
+   */
+  private int addParts(ChunkRelation chunk, int room) {
     long chunkId = chunk.info().chunkId();
     int place = 0;
     for (ForeignKeyEntry key : catalog.foreignKeys(chunk.table().oid())) {
       // The part for one referenced partition would be dumped as a key that all rows must meet.
-      if (catalog.inheritance(key.oid()) == null) {
+      if (place < room && catalog.inheritance(key.oid()) == null) {
         foreignKeys.add(key.on(ChunkNames.partOid(chunkId, place++), chunk.oid(), same -> same));
       }
     }
     for (TriggerEntry trigger : catalog.triggers(chunk.table().oid())) {
-      if (trigger.isForEachRow()) {
+      if (place < room && trigger.isForEachRow()) {
         triggers.add(
             trigger.on(ChunkNames.partOid(chunkId, place++), chunk.oid(), trigger.columns()));
       }
     }
+    return room - place;
   }
 
   @Override

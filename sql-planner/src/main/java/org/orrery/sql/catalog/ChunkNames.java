@@ -15,8 +15,8 @@ public final class ChunkNames {
   private static final int ID_BITS = 30;
   private static final int DIGITS_MAX = 10;
 
-  /** CHECK constraints of a chunk that have OIDs for themselves. */
-  private static final int CHECKS_MAX = 64;
+  /** The OIDs that a chunk has for its CHECK constraints, foreign keys and triggers together. */
+  static final int CHECKS_MAX = 64;
 
   private static final String SUFFIX = "_chunk";
 

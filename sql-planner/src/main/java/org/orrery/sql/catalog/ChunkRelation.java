@@ -60,6 +60,11 @@ public record ChunkRelation(
 
   /** The chunk as catalogs describe a table: under its own name, with its own constraints. */
   public TableEntry described() {
+    return described(table.checks().size());
+  }
+
+  /** The same with only the first so many of the hypertable's CHECK constraints. */
+  TableEntry described(int inherited) {
     return new TableEntry(
         oid(),
         schemaOid,
@@ -69,14 +74,18 @@ public record ChunkRelation(
         table.version(),
         table.columns(),
         table.lastColumnNumber(),
-        guarded().checks(),
+        checks(inherited),
         null);
   }
 
   /** What rows have to meet to be its rows: the hypertable's constraints and the chunk's own. */
   public TableEntry guarded() {
+    return table.with(table.columns(), table.lastColumnNumber(), checks(table.checks().size()));
+  }
+
+  private List<TableEntry.CheckEntry> checks(int inherited) {
     var checks = new ArrayList<TableEntry.CheckEntry>();
-    for (TableEntry.CheckEntry check : table.checks()) {
+    for (TableEntry.CheckEntry check : table.checks().subList(0, inherited)) {
       checks.add(
           new TableEntry.CheckEntry(
               ChunkNames.checkOid(info.chunkId(), checks.size()),
@@ -85,7 +94,7 @@ public record ChunkRelation(
               check.isValidated()));
     }
     checks.addAll(ChunkSlices.checks(this, checks.size()));
-    return table.with(table.columns(), table.lastColumnNumber(), checks);
+    return checks;
   }
 
   /** The table that errors about its rows name. */
