@@ -16,6 +16,12 @@ final class BytesDecoder {
   /** Blocks of more bytes are asked for when the decoder is a guarded one. */
   private static final int GUARDED_BYTES_MIN = 16 << 20;
 
+  /** Values are picked from a frame that has so many rows for each wanted one. */
+  private static final int ROWS_A_PICKED_MIN = 4;
+
+  /** The buffer for picking stays with the decoder, so longer frames are unpacked in place. */
+  private static final int PICKED_FRAME_BYTES_MAX = 256 << 10;
+
   private final IntegerDecoder integers;
   private final int[] lengths = new int[BlockLimits.BLOCK_ROWS_MAX];
 
@@ -27,6 +33,15 @@ final class BytesDecoder {
 
   /** For each frame that stays packed, the length of its value; else 0. */
   private final int[] packedLengths = new int[BlockLimits.BLOCK_ROWS_MAX];
+
+  /** For each frame of which single values are picked, its unpacked length; else 0. */
+  private final int[] pickedBytes = new int[BlockLimits.BLOCK_ROWS_MAX];
+
+  /** For each picked value, where it begins in its frame. */
+  private final int[] pickedStarts = new int[BlockLimits.BLOCK_ROWS_MAX];
+
+  /** The frame that values are being picked from. */
+  private byte[] unpacked = new byte[0];
 
   private byte[] compressed = new byte[0];
   private @Nullable Dictionary dictionary;
@@ -44,6 +59,7 @@ final class BytesDecoder {
   /** Lets go of all that was decoded. */
   void forget() {
     compressed = new byte[0];
+    unpacked = new byte[0];
     dictionary = null;
   }
 
@@ -103,7 +119,8 @@ final class BytesDecoder {
 
   /**
    * Reads the frames that have a wanted row; the values of the others are empty. A long value that
-   * has a frame to itself stays packed.
+   * has a frame to itself stays packed. Where few rows of a frame are wanted, only these get
+   * values.
    */
   private void decodeFrames(
       DecodeCursor cursor, int rows, @Nullable RowSelection wanted, BytesVector target) {
@@ -129,6 +146,14 @@ final class BytesDecoder {
         frameBytes[frame] = -frameBytes[frame];
         isPartial = true;
       }
+      pickedBytes[frame] = 0;
+      if (wanted != null
+          && isWanted
+          && bytes <= PICKED_FRAME_BYTES_MAX
+          && areFew(wanted, next, first, end)) {
+        pickedBytes[frame] = (int) bytes;
+        pick(wanted, next, first, end);
+      }
       boolean staysPacked = isWanted && end - first == 1 && bytes >= StringFrame.BYTES_MIN;
       packedLengths[frame] = staysPacked ? lengths[first] : 0;
       if (staysPacked) {
@@ -140,6 +165,50 @@ final class BytesDecoder {
     Corruption.check(first == rows && total <= BlockLimits.BLOCK_BYTES_MAX, "string frames");
     place(allocate((int) totalLength(rows)), rows, target);
     readFrames(cursor, count, target);
+  }
+
+  /** Whether few of a frame's rows are wanted, the first of which has the index {@code next}. */
+  private static boolean areFew(RowSelection wanted, int next, int first, int end) {
+    int beyond = next + (end - first) / ROWS_A_PICKED_MIN;
+    return beyond >= wanted.count() || wanted.positions()[beyond] >= end;
+  }
+
+  /** Empties the other values of a frame, so that the block's array need not have room for them. */
+  private void pick(RowSelection wanted, int next, int first, int end) {
+    isPartial = true;
+    for (int row = first, i = next, at = 0; row < end; row++) {
+      pickedStarts[row] = at;
+      at += lengths[row];
+      while (i < wanted.count() && wanted.positions()[i] < row) {
+        i++;
+      }
+      if (i == wanted.count() || wanted.positions()[i] != row) {
+        lengths[row] = 0;
+      }
+    }
+  }
+
+  private void readPicked(DecodeCursor cursor, int frame, byte[] target, int start) {
+    int bytes = pickedBytes[frame];
+    if (unpacked.length < bytes) {
+      unpacked = new byte[Math.min(PICKED_FRAME_BYTES_MAX, bytes + bytes / 4)];
+    }
+    readFrame(cursor, frameBytes[frame], unpacked, 0, bytes);
+    int at = start;
+    for (int row = frame == 0 ? 0 : frameEnds[frame - 1]; row < frameEnds[frame]; row++) {
+      if (lengths[row] > 0) {
+        System.arraycopy(unpacked, pickedStarts[row], target, at, lengths[row]);
+        at += lengths[row];
+      }
+    }
+  }
+
+  private void readFrame(DecodeCursor cursor, int size, byte[] target, int at, int bytes) {
+    if (size == bytes) {
+      cursor.getBytes(target, at, bytes);
+    } else {
+      decompress(cursor, size, target, at, bytes);
+    }
   }
 
   private void readFrames(DecodeCursor cursor, int count, BytesVector target) {
@@ -159,10 +228,10 @@ final class BytesDecoder {
         byte[] packed = allocate(size);
         cursor.getBytes(packed, 0, size);
         target.setPacked(row - 1, new StringFrame(packed, packedLengths[frame]));
-      } else if (size == bytes) {
-        cursor.getBytes(data, at, bytes);
+      } else if (pickedBytes[frame] > 0) {
+        readPicked(cursor, frame, data, at);
       } else {
-        decompress(cursor, size, data, at, bytes);
+        readFrame(cursor, size, data, at, bytes);
       }
       at += bytes;
     }

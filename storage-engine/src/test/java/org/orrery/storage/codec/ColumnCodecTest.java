@@ -344,7 +344,36 @@ class ColumnCodecTest {
     for (int row : new int[] {0, 1, 333, 700, 701, 1023}) {
       assertSame(vector, row, some, row);
     }
-    assertThat(some.data()).hasSizeLessThan(5 * 140_000);
+    assertThat(some.data()).hasSizeLessThan(6 * 4000);
+  }
+
+  @Test
+  void anyChoiceOfLongStringsComesBack() {
+    Vector vector =
+        strings(
+            1024,
+            i ->
+                i < 300
+                    ? randomBytes(i % 7 * 500)
+                    : utf8((i + " ").repeat(i % 97 == 0 ? 9000 : i % 400)));
+    vector.setNull(500);
+    roundTrip(vector, 0, 1024);
+    var some = new BytesVector(1024);
+    for (int count = 1; count < 3000; count += 1 + count / 4) {
+      // A row may be asked for twice.
+      int[] wanted = random.ints(count, 0, 1024).sorted().toArray();
+
+      decoder.decode(
+          MemorySegment.ofArray(buffer.array()),
+          8,
+          buffer.size() - 8,
+          new RowSelection(wanted, count),
+          some);
+
+      for (int row : wanted) {
+        assertSame(vector, row, some, row);
+      }
+    }
   }
 
   @Test
