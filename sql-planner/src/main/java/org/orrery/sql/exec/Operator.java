@@ -1,7 +1,9 @@
 package org.orrery.sql.exec;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.plan.SortKey;
 
 /** A running operator. Used by one thread. */
 public interface Operator extends AutoCloseable {
@@ -14,6 +16,12 @@ public interface Operator extends AutoCloseable {
    * Columns may then be decoded only when they are needed.
    */
   default void readLate() {}
+
+  /**
+   * Promises that the reader keeps only so many rows, the first ones of an order. Rows that as many
+   * others beat may then be left out.
+   */
+  default void readFirst(List<SortKey> order, int rows) {}
 
   /**
    * Starts over with the outer rows that are bound now, also after {@link #close}. False when the

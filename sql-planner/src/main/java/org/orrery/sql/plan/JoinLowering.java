@@ -458,8 +458,9 @@ final class JoinLowering {
   /** LATERAL: the right side runs for each left row, whose columns keep their places. */
   Lowered correlate(LogicalCorrelate correlate, ImmutableBitSet needed) {
     int correlation = correlate.getCorrelationId().getId();
-    PhysicalPlan right = plans.keyed(correlate.getRight());
     List<SqlType> types = PlanLowering.types(correlate.getLeft().getRowType());
+    Lowered lateral = plans.lateral(correlate.getRight(), ofRight(needed, types.size()));
+    PhysicalPlan right = lateral.plan();
     ImmutableBitSet.Builder read = needed.get(0, types.size()).rebuild();
     Plans.visitExpressions(
         right,
@@ -477,13 +478,11 @@ final class JoinLowering {
     if (plain != null) {
       return joined(left, plain, needed);
     }
-    return Lowered.same(
-        new PhysicalPlan.NestedLoop(
-            kind(correlate.getJoinType()),
-            left.completeWithNulls(types),
-            right,
-            correlation,
-            null));
+    JoinKind kind = kind(correlate.getJoinType());
+    int[] places = IntStream.range(0, types.size()).toArray();
+    return new Lowered(
+        new PhysicalPlan.NestedLoop(kind, left.completeWithNulls(types), right, correlation, null),
+        kind.givesPairs() ? columns(places, 0, lateral.columns(), places.length) : places);
   }
 
   private Lowered joined(Lowered left, PlainLateral lateral, ImmutableBitSet needed) {

@@ -172,7 +172,26 @@ final class PlanLowering {
         : each;
   }
 
-  /** The same for some of a plan's columns. */
+  /** The right side of a LATERAL, without the columns that nothing reads. */
+  Lowered lateral(RelNode plan, ImmutableBitSet needed) {
+    if (needed.equals(all(plan))) {
+      return Lowered.same(keyed(plan));
+    }
+    if (!(plan instanceof LogicalProject project)) {
+      return keyed(plan, needed);
+    }
+    List<RexNode> outputs = project.getProjects();
+    var kept =
+        all(plan).asList().stream().filter(i -> needed.get(i) || Effects.has(outputs.get(i)));
+    ImmutableBitSet places = ImmutableBitSet.of(kept.toList());
+    List<RexNode> columns = places.asList().stream().map(outputs::get).toList();
+    RelNode rows =
+        LogicalProject.create(
+            project.getInput(), List.of(), columns, (List<String>) null, project.getVariablesSet());
+    return new Lowered(keyed(rows), Lowered.places(places, outputs.size()));
+  }
+
+  /** {@link #keyed(RelNode)} for some of a plan's columns. */
   private Lowered keyed(RelNode plan, ImmutableBitSet read) {
     List<RexInputRef> columns =
         read.asList().stream().map(i -> context.rexBuilder().makeInputRef(plan, i)).toList();
@@ -256,7 +275,7 @@ final class PlanLowering {
       }
       case Union union -> union(union, union.all ? needed : all(union));
       case LockRowsRel lock -> lockRows(lock, needed);
-      case ProjectSetRel projectSet -> projectSet(projectSet);
+      case ProjectSetRel projectSet -> projectSet(projectSet, needed);
       case WindowRel window -> windows.window(window, needed);
       default -> Lowered.same(complete(node));
     };
@@ -459,12 +478,16 @@ final class PlanLowering {
         new PhysicalPlan.Project(keyed.all(), ofAll));
   }
 
-  private Lowered projectSet(ProjectSetRel projectSet) {
-    Lowered input = lower(projectSet.getInput(), all(projectSet.getInput()));
-    PhysicalPlan complete = input.complete();
-    return Lowered.same(
-        new PhysicalPlan.ProjectSet(
-            complete, calls(projectSet.calls(), IntUnaryOperator.identity())));
+  private Lowered projectSet(ProjectSetRel sets, ImmutableBitSet needed) {
+    int width = sets.getInput().getRowType().getFieldCount();
+    ImmutableBitSet used = needed.get(0, width).union(CorrelatedRows.read(sets.calls()));
+    used = sets.getVariablesSet().isEmpty() ? used : all(sets.getInput());
+    Lowered input = lower(sets.getInput(), used).narrowed(used::get);
+    int first = input.plan().types().size();
+    var columns = new int[width + sets.calls().size()];
+    Arrays.setAll(columns, i -> i < width ? input.columns()[i] : first + i - width);
+    return new Lowered(
+        new PhysicalPlan.ProjectSet(input.plan(), calls(sets.calls(), input::column)), columns);
   }
 
   private List<Expr.Call> calls(List<RexNode> nodes, IntUnaryOperator columns) {

@@ -41,13 +41,16 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
       return null;
     }
     if (all == null) {
+      Operator page = CountedPage.of(sort, rowsWanted, factory);
       Operator few =
-          WideRows.candidates(
-              sort,
-              List.of(),
-              rowsWanted,
-              factory,
-              narrow -> new ParallelTopOperator(narrow, rowsWanted, factory));
+          page != null
+              ? page
+              : WideRows.candidates(
+                  sort,
+                  List.of(),
+                  rowsWanted,
+                  factory,
+                  narrow -> new ParallelTopOperator(narrow, rowsWanted, factory));
       all = few == null ? readAll() : read(few);
     }
     return all.next();

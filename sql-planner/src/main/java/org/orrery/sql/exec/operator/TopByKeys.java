@@ -392,10 +392,13 @@ final class TopByKeys implements Operator {
           isSpent[0] = true;
           return factory.create(new PhysicalPlan.Values(List.of(), ofScan.types()));
         };
-    try (Operator rows =
+    Supplier<Operator> sorted = () -> factory.topOfAll(ofScan, count);
+    boolean paysSort = paysSort(ofScan.input());
+    Operator ordered =
         isSortedAtOnce(ofScan.input())
-            ? factory.topOfAll(ofScan, count)
-            : OrderedScanOperator.first(ofScan, count, factory, giveUp)) {
+            ? sorted.get()
+            : OrderedScanOperator.first(ofScan, count, factory, paysSort ? sorted : giveUp);
+    try (Operator rows = ordered == null && paysSort ? sorted.get() : ordered) {
       if (rows == null) {
         return null;
       }
@@ -407,6 +410,19 @@ final class TopByKeys implements Operator {
       }
       return isSpent[0] ? null : first;
     }
+  }
+
+  /** Whether a LATERAL runs for each row of a source, which costs far more than sorting these. */
+  @SuppressWarnings("ReferenceEquality") // A table that is joined with itself has equal scans.
+  private boolean paysSort(PhysicalPlan source) {
+    return factory.context().isParallelSafe()
+        && Plans.has(
+            sort.input(),
+            node ->
+                node instanceof PhysicalPlan.NestedLoop loop
+                    && loop.correlation() >= 0
+                    && Plans.scansStorage(loop.right())
+                    && Plans.has(loop.left(), each -> each == source));
   }
 
   /**

@@ -53,7 +53,7 @@ public final class RowWidths {
   }
 
   /** As how many narrow rows the strings count that a scan reads of a row. */
-  static double of(TableScan scan, ExecutionContext context) {
+  public static double of(TableScan scan, ExecutionContext context) {
     return context.session(ColumnWidths.class).of(scan.table(), scan.columns()) / BYTES_A_ROW;
   }
 }

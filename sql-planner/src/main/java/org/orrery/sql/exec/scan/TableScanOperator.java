@@ -21,6 +21,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -50,6 +51,7 @@ public final class TableScanOperator implements Operator {
   private ScanSplits.@Nullable Reading reading;
   private @Nullable Predicate<ScanCursor> summary;
   private final VisibleRows visibleRows = new VisibleRows();
+  private @Nullable Contenders contenders;
   private boolean hasBegun;
   private boolean isLate;
 
@@ -240,6 +242,11 @@ public final class TableScanOperator implements Operator {
   }
 
   @Override
+  public void readFirst(List<SortKey> order, int rows) {
+    contenders = hasText && rows > 0 ? new Contenders(scan, order, rows, context) : null;
+  }
+
+  @Override
   public @Nullable Batch next() {
     if (!hasBegun) {
       hasBegun = true;
@@ -317,10 +324,14 @@ public final class TableScanOperator implements Operator {
         return null;
       }
     }
+    int passed = batch.size();
+    if (contenders != null) {
+      contenders.select(batch, column -> load(block, columns, column, wanted(batch)));
+    }
     RowSelection wanted = hasText || !isMoved ? wanted(batch) : null;
     loadAll(block, columns, columnCount, wanted);
-    count(block, batch.size());
-    measure(columns, batch.size(), block.visibleCount() - batch.size());
+    count(block, passed);
+    measure(columns, passed, block.visibleCount() - passed);
     return batch;
   }
 

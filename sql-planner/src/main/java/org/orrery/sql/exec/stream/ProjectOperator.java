@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.stream;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -8,6 +9,8 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.ColumnEvaluators;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.SortKey;
 
 /** Computes columns. */
 public final class ProjectOperator implements Operator {
@@ -15,9 +18,11 @@ public final class ProjectOperator implements Operator {
   private final Operator input;
   private final ColumnEvaluators columns;
   private final LateError late;
+  private final List<Expr> expressions;
 
   public ProjectOperator(Operator input, List<Expr> expressions, ExpressionCompiler compiler) {
     this.input = input;
+    this.expressions = expressions;
     this.columns = new ColumnEvaluators(expressions, compiler);
     this.late = new LateError(expressions);
   }
@@ -45,6 +50,34 @@ public final class ProjectOperator implements Operator {
   @Override
   public void readLate() {
     input.readLate();
+  }
+
+  @Override
+  public void readFirst(List<SortKey> order, int rows) {
+    List<SortKey> below = orderOfInput(order, expressions);
+    if (below != null) {
+      input.readFirst(below, rows);
+    }
+  }
+
+  /**
+   * The order of a projection's input by which its first rows may be chosen before they are
+   * computed; null when a key is computed, or an expression must run for all rows.
+   */
+  public static @Nullable List<SortKey> orderOfInput(List<SortKey> order, List<Expr> outputs) {
+    var below = new ArrayList<SortKey>(order.size());
+    for (SortKey key : order) {
+      if (!(outputs.get(key.column()) instanceof Expr.Input(int column, var _))) {
+        return null;
+      }
+      below.add(new SortKey(column, key.lessThan(), key.isDescending(), key.nullsFirst()));
+    }
+    for (Expr each : outputs) {
+      if (!(each instanceof Expr.Input) && (Exprs.isVolatile(each) || Exprs.hasEffects(each))) {
+        return null;
+      }
+    }
+    return below;
   }
 
   @Override

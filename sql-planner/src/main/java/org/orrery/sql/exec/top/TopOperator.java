@@ -73,6 +73,7 @@ public final class TopOperator implements Operator {
     if (!isRead) {
       isRead = true;
       try (input) {
+        input.readFirst(sort.keys(), rowsWanted);
         for (Batch batch = input.next(); batch != null; batch = input.next()) {
           add(batch);
         }
