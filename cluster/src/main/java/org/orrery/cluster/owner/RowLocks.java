@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import org.orrery.base.error.OrreryException;
@@ -18,33 +19,71 @@ import org.orrery.storage.chunk.row.RowIds;
  * Locks on rows of one chunk that are no intents: locks of SELECT … FOR, and of a write that waits
  * for some of its rows. Kept in memory only. A start takes the locks of prepared transactions anew.
  * Only the chunk's owner uses this class.
+ *
+ * <p>Rows whose ids differ only in the last six bits are a group. Equal locks of a group are one
+ * grant with a bit for each row, so a statement that locks a whole table takes a few bytes a row.
  */
 final class RowLocks {
 
-  /** Locks on rows of a chunk. */
+  /** Grants of a chunk. */
   private static final int ROW_LOCKS_MAX = 4_000_000;
 
   /** How often the heap is looked at. */
   private static final int LOCKS_A_LOOK = 1024;
 
-  /** What a lock costs, roughly. */
+  /** What a grant costs, roughly. */
   private static final long LOCK_BYTES = 256;
 
-  /** A transaction's lock of a row. */
-  private record Grant(long transactionId, int sub, RowLock lock) {}
+  /** A transaction's equal locks of some rows of a group. */
+  private static final class Grant {
+    final long transactionId;
+    final int sub;
+    final RowLock lock;
+    long rows;
+
+    Grant(long transactionId, int sub, RowLock lock, long rows) {
+      this.transactionId = transactionId;
+      this.sub = sub;
+      this.lock = lock;
+      this.rows = rows;
+    }
+
+    boolean has(long rowId) {
+      return (rows & bit(rowId)) != 0;
+    }
+
+    void forEachRow(long group, LongConsumer action) {
+      for (long left = rows; left != 0; left &= left - 1) {
+        action.accept(group | Long.numberOfTrailingZeros(left));
+      }
+    }
+  }
 
   private final Chunk chunk;
-  private Map<Long, List<Grant>> byRow = new HashMap<>();
+  private Map<Long, List<Grant>> byGroup = new HashMap<>();
   private final TakenLocks taken = new TakenLocks();
   private Object naming;
   private int count;
 
-  /** How many locks {@link #taken} still lists though they were dropped. */
+  /** How many grants {@link #taken} still lists though they were dropped. */
   private int droppedCount;
 
   RowLocks(Chunk chunk) {
     this.chunk = chunk;
     this.naming = chunk.naming();
+  }
+
+  /** The first id of a row's group. */
+  private static long group(long rowId) {
+    return rowId & -Long.SIZE;
+  }
+
+  private static long bit(long rowId) {
+    return 1L << (rowId - group(rowId));
+  }
+
+  private List<Grant> grants(long rowId) {
+    return byGroup.getOrDefault(group(rowId), List.of());
   }
 
   /** Follows rows that have other ids now. */
@@ -61,21 +100,22 @@ final class RowLocks {
 
   /** Lists all locks anew, under the ids that their rows are given. */
   private void relist(LongUnaryOperator ids) {
-    Map<Long, List<Grant>> renamed = new HashMap<>();
-    taken.clear();
-    droppedCount = 0;
-    byRow.forEach(
-        (row, grants) -> {
-          long id = ids.applyAsLong(row);
-          if (id < 0) {
-            // Deleted, and nobody can see it any more.
-            count -= grants.size();
-            return;
-          }
-          renamed.put(id, grants);
-          grants.forEach(each -> taken.add(each.transactionId, each.sub, id));
-        });
-    byRow = renamed;
+    Map<Long, List<Grant>> former = byGroup;
+    clear();
+    for (var groups = former.entrySet().iterator(); groups.hasNext(); groups.remove()) {
+      Map.Entry<Long, List<Grant>> group = groups.next();
+      for (Grant each : group.getValue()) {
+        each.forEachRow(
+            group.getKey(),
+            row -> {
+              long id = ids.applyAsLong(row);
+              // Else it is deleted, and nobody can see it any more.
+              if (id >= 0 && !join(id, each.transactionId, each.sub, each.lock)) {
+                add(id, each.transactionId, each.sub, each.lock);
+              }
+            });
+      }
+    }
   }
 
   boolean isEmpty() {
@@ -88,8 +128,10 @@ final class RowLocks {
       return 0;
     }
     follow();
-    for (Grant each : byRow.getOrDefault(rowId, List.of())) {
-      if (each.transactionId != transactionId && each.lock.conflictsWith(wanted)) {
+    for (Grant each : grants(rowId)) {
+      if (each.has(rowId)
+          && each.transactionId != transactionId
+          && each.lock.conflictsWith(wanted)) {
         return each.transactionId;
       }
     }
@@ -99,8 +141,8 @@ final class RowLocks {
   /** Whether a transaction has any lock of a row. */
   boolean has(long rowId, long transactionId) {
     follow();
-    for (Grant each : byRow.getOrDefault(rowId, List.of())) {
-      if (each.transactionId == transactionId) {
+    for (Grant each : grants(rowId)) {
+      if (each.has(rowId) && each.transactionId == transactionId) {
         return true;
       }
     }
@@ -116,11 +158,15 @@ final class RowLocks {
       return;
     }
     follow();
-    List<Grant> grants = byRow.computeIfAbsent(rowId, _ -> new ArrayList<>(1));
-    for (Grant each : grants) {
-      if (each.transactionId == transactionId && each.lock.compareTo(lock) >= 0) {
+    for (Grant each : grants(rowId)) {
+      if (each.has(rowId)
+          && each.transactionId == transactionId
+          && each.lock.compareTo(lock) >= 0) {
         return;
       }
+    }
+    if (join(rowId, transactionId, sub, lock)) {
+      return;
     }
     if (count >= ROW_LOCKS_MAX) {
       throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of shared memory")
@@ -129,8 +175,26 @@ final class RowLocks {
     if (count % LOCKS_A_LOOK == 0) {
       HeapGuard.require(LOCKS_A_LOOK * LOCK_BYTES);
     }
-    grants.add(new Grant(transactionId, sub, lock));
-    taken.add(transactionId, sub, rowId);
+    add(rowId, transactionId, sub, lock);
+  }
+
+  /** Adds a row to a grant of its group; false when there is none for such a lock. */
+  private boolean join(long rowId, long transactionId, int sub, RowLock lock) {
+    for (Grant each : grants(rowId)) {
+      if (each.transactionId == transactionId && each.sub == sub && each.lock == lock) {
+        each.rows |= bit(rowId);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void add(long rowId, long transactionId, int sub, RowLock lock) {
+    Long group = group(rowId);
+    byGroup
+        .computeIfAbsent(group, _ -> new ArrayList<>(1))
+        .add(new Grant(transactionId, sub, lock, bit(rowId)));
+    taken.add(transactionId, sub, group);
     count++;
   }
 
@@ -140,18 +204,24 @@ final class RowLocks {
    */
   void dropCovered(long[] deleted, long transactionId, int sub, RowLock strength) {
     follow();
-    Predicate<Grant> isCovered =
-        each ->
-            each.transactionId == transactionId
-                && each.sub == sub
-                && each.lock.compareTo(strength) <= 0;
     int before = count;
     for (long rowId : deleted) {
-      remove(rowId, isCovered);
+      for (Grant each : grants(rowId)) {
+        if (each.transactionId == transactionId
+            && each.sub == sub
+            && each.lock.compareTo(strength) <= 0) {
+          each.rows &= ~bit(rowId);
+        }
+      }
+      remove(group(rowId), each -> each.rows == 0);
     }
     droppedCount += before - count;
     if (droppedCount > count) {
-      relist(LongUnaryOperator.identity());
+      taken.clear();
+      droppedCount = 0;
+      byGroup.forEach(
+          (group, grants) ->
+              grants.forEach(each -> taken.add(each.transactionId, each.sub, group)));
     }
   }
 
@@ -159,10 +229,11 @@ final class RowLocks {
   List<HeldRows.Row> of(long transactionId) {
     follow();
     List<HeldRows.Row> rows = new ArrayList<>();
-    for (long id : taken.of(transactionId)) {
-      for (Grant each : byRow.getOrDefault(id, List.of())) {
+    for (long group : taken.of(transactionId)) {
+      HeapGuard.require(Long.SIZE * LOCK_BYTES);
+      for (Grant each : grants(group)) {
         if (each.transactionId == transactionId) {
-          rows.add(new HeldRows.Row(id, each.lock));
+          each.forEachRow(group, id -> rows.add(new HeldRows.Row(id, each.lock)));
         }
       }
     }
@@ -179,7 +250,7 @@ final class RowLocks {
     follow();
     Predicate<Grant> isReleased =
         each -> each.transactionId == transactionId && each.sub >= firstSub;
-    taken.remove(transactionId, firstSub, row -> remove(row, isReleased));
+    taken.remove(transactionId, firstSub, group -> remove(group, isReleased));
     if (count == 0) {
       clear();
     }
@@ -187,20 +258,20 @@ final class RowLocks {
 
   private void clear() {
     taken.clear();
-    byRow = new HashMap<>();
+    byGroup = new HashMap<>();
     count = 0;
     droppedCount = 0;
   }
 
-  private void remove(Long row, Predicate<Grant> isRemoved) {
-    List<Grant> grants = byRow.get(row);
+  private void remove(Long group, Predicate<Grant> isRemoved) {
+    List<Grant> grants = byGroup.get(group);
     // A lock that was strengthened comes twice, and a dropped one is still listed.
     if (grants != null) {
       int before = grants.size();
       grants.removeIf(isRemoved);
       count -= before - grants.size();
       if (grants.isEmpty()) {
-        byRow.remove(row);
+        byGroup.remove(group);
       }
     }
   }

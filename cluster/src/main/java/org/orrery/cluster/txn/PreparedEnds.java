@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.cluster.log.Durability;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.meta.MetaEntry;
@@ -37,6 +38,11 @@ import org.orrery.storage.api.lock.SessionLocks.Scope;
  * no start undoes them. Its end is one entry of the meta group's log. Thread-safe.
  */
 public final class PreparedEnds implements PreparedTransactions {
+
+  /**
+   * Heap for each lock of a row while its entry is encoded and applied, which cannot be refused.
+   */
+  private static final long HELD_ROW_BYTES = 128;
 
   private final ClusterContext context;
 
@@ -95,6 +101,7 @@ public final class PreparedEnds implements PreparedTransactions {
     for (ShardOwners each : context.shards()) {
       rows.addAll(Proposals.await(each.held(transactionId)));
     }
+    HeapGuard.require(HELD_ROW_BYTES * rows.stream().mapToLong(each -> each.rows().size()).sum());
     return rows;
   }
 
