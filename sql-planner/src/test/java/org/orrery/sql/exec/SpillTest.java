@@ -118,6 +118,33 @@ class SpillTest {
   }
 
   @Test
+  void theRowsOfInThatDoNotFitAreSearchedInAFile() {
+    PhysicalPlan outer =
+        new PhysicalPlan.Limit(table(1, 60_000), null, Lab.lit(BIGINT, "2000"), List.of());
+    PhysicalPlan inner = table(2, 60_000);
+    for (List<Integer> columns : List.of(List.of(0), List.of(2), List.of(1, 4))) {
+      List<Expr> key = columns.stream().<Expr>map(each -> in(each, TYPES.get(each))).toList();
+      var test =
+          new Expr.Subquery(
+              Expr.Subquery.Kind.ANY,
+              new PhysicalPlan.Project(inner, key),
+              -1,
+              List.of(),
+              key,
+              key.stream().map(each -> Lab.operator("=", each.type(), each.type())).toList(),
+              true,
+              null,
+              BuiltinTypes.BOOL);
+      var plan = new PhysicalPlan.Project(outer, List.of(test));
+
+      assertSameWithLittleMemory(plan, 100_000, true);
+      if (columns.contains(0)) {
+        assertFailuresLeaveNothing(plan, 100_000);
+      }
+    }
+  }
+
+  @Test
   void aSortOfManyRunsIsStable() {
     PhysicalPlan scan = table(1, 500);
     var keys =

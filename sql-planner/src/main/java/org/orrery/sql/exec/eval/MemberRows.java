@@ -6,12 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.exec.rows.KeyTable;
-import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.ExecutionContext;
 
 /**
  * Says whether a row is IN the rows of a subquery, by three-valued logic: unknown when only NULLs
@@ -21,36 +22,43 @@ import org.orrery.sql.exec.rows.RowStore;
 final class MemberRows {
 
   private final List<SqlType> types;
-  private final KeyTable keys;
+  private final @Nullable ExecutionContext context;
+  private final MemberKeys keys;
 
   /** Which columns of a key are NULL, as bits, for all keys. */
   private final Set<Long> nullsOfKeys = new HashSet<>();
 
   /** Parts of the keys with certain NULLs, by these and by the columns that are left. */
-  private final Map<List<Long>, KeyTable> parts = new HashMap<>();
+  private final Map<List<Long>, MemberKeys> parts = new HashMap<>();
 
   private final int[] found = new int[1];
 
-  MemberRows(RowStore rows) {
-    this.types = rows.types();
-    this.keys = new KeyTable(types);
-    var numbers = new int[Batch.ROWS_MAX];
-    RowStore.Reader reader = rows.reader();
-    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
-      int known = keys.count();
-      keys.assign(batch.columns(), batch.selection(), batch.size(), numbers);
-      for (int key = known; key < keys.count(); key++) {
-        nullsOfKeys.add(nullsOf(key));
+  /**
+   * Reads the rows of a subquery.
+   *
+   * @param context has the files for rows that do not fit; null to keep all in memory
+   */
+  MemberRows(
+      List<SqlType> types, Supplier<@Nullable Batch> rows, @Nullable ExecutionContext context) {
+    this.types = types;
+    this.context = context;
+    this.keys = MemberKeys.of(types, () -> noted(rows.get()), context);
+  }
+
+  private @Nullable Batch noted(@Nullable Batch rows) {
+    long last = 0;
+    for (int i = 0; rows != null && i < rows.size(); i++) {
+      long nulls = nulls(rows.columns(), rows.position(i));
+      if (i == 0 || nulls != last) {
+        nullsOfKeys.add(nulls);
+        last = nulls;
       }
     }
+    return rows;
   }
 
   long retainedBytes() {
     return keys.retainedBytes();
-  }
-
-  private long nullsOf(int key) {
-    return nulls(keys.keys().pageOf(key), RowStore.positionOf(key));
   }
 
   static long nulls(Vector[] row, int position) {
@@ -98,21 +106,29 @@ final class MemberRows {
     if (columns.isEmpty()) {
       return true;
     }
-    KeyTable table =
+    MemberKeys table =
         parts.computeIfAbsent(List.of(nullsOfKey, ignored), _ -> parts(nullsOfKey, columns));
     table.find(part(operands, columns), new int[] {row}, 1, found);
     return found[0] >= 0;
   }
 
-  private KeyTable parts(long nullsOfKey, List<Integer> columns) {
-    var table = new KeyTable(columns.stream().map(types::get).toList());
-    for (int key = 0; key < keys.count(); key++) {
-      if (nullsOf(key) == nullsOfKey) {
-        Vector[] page = keys.keys().pageOf(key);
-        table.assign(part(page, columns), new int[] {RowStore.positionOf(key)}, 1, found);
-      }
+  private MemberKeys parts(long nullsOfKey, List<Integer> columns) {
+    Supplier<@Nullable Batch> all = keys.reader();
+    return MemberKeys.of(
+        columns.stream().map(types::get).toList(),
+        () -> parts(all.get(), nullsOfKey, columns),
+        context);
+  }
+
+  private static @Nullable Batch parts(
+      @Nullable Batch keys, long nullsOfKey, List<Integer> columns) {
+    if (keys == null) {
+      return null;
     }
-    return table;
+    Vector[] whole = keys.columns();
+    int[] rows =
+        IntStream.range(0, keys.size()).filter(row -> nulls(whole, row) == nullsOfKey).toArray();
+    return new Batch(part(whole, columns), keys.size()).at(rows, rows.length);
   }
 
   private static Vector[] part(Vector[] row, List<Integer> columns) {

@@ -32,7 +32,7 @@ import org.orrery.sql.function.aggregate.ArraysState;
 final class SubqueryEvaluator implements Evaluator {
 
   /** In errors. */
-  private static final String WHAT = "A subquery";
+  static final String WHAT = "A subquery";
 
   /** Fewer runs take about as long as counting the rows for all keys does. */
   private static final int COUNTED_RUNS_MIN = 8;
@@ -136,12 +136,12 @@ final class SubqueryEvaluator implements Evaluator {
     Vector[] compared = compared(input, selection, count);
     Vector result = scratch.cleared(Selections.extent(selection, count));
     if (subquery.isByKey() && subquery.correlation() < 0) {
-      members(this::run).test(compared, selection, count, result);
+      members(this::uncorrelated).test(compared, selection, count, result);
       return result;
     }
     Expr.Subquery.Membership membership = together;
     if (membership != null && isWorthAll(membership, count) && readAll(membership)) {
-      members(() -> allRows(membership)).test(compared, selection, count, result);
+      members(() -> allRows(membership.plan())).test(compared, selection, count, result);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         result.set(row, Long.valueOf(1).equals(result.get(row)) ? 1L : 0L);
@@ -201,7 +201,8 @@ final class SubqueryEvaluator implements Evaluator {
       case EXISTS -> result.set(row, rows.rowCount() > 0 ? 1L : 0L);
       case ANY, ALL, ARRAY -> {
         if (subquery.isByKey()) {
-          new MemberRows(rows).test(compared, new int[] {row}, 1, result);
+          new MemberRows(rows.types(), rows.reader()::next, null)
+              .test(compared, new int[] {row}, 1, result);
         } else {
           list(column(rows), rows.rowCount(), compared, row, result);
         }
@@ -302,13 +303,22 @@ final class SubqueryEvaluator implements Evaluator {
         "more than one row returned by a subquery used as an expression");
   }
 
-  private RowStore allRows(Expr.Subquery.Membership membership) {
-    return read(operators.create(membership.plan()), membership.plan(), _ -> false);
+  private MemberRows allRows(PhysicalPlan plan) {
+    try (Operator rows = operators.create(plan)) {
+      return new MemberRows(plan.types(), rows::next, context);
+    }
   }
 
-  private MemberRows members(Supplier<RowStore> rows) {
+  private MemberRows uncorrelated() {
+    PhysicalPlan plan = subquery.plan();
+    return mayRunAgain(plan)
+        ? allRows(plan)
+        : new MemberRows(plan.types(), run().reader()::next, context);
+  }
+
+  private MemberRows members(Supplier<MemberRows> rows) {
     if (members == null) {
-      members = new MemberRows(rows.get());
+      members = rows.get();
       remember(members.retainedBytes());
     }
     return members;
@@ -317,7 +327,7 @@ final class SubqueryEvaluator implements Evaluator {
   /** Reads the rows of EXISTS for all keys; false when one of them fails. */
   private boolean readAll(Expr.Subquery.Membership membership) {
     try {
-      members = members(() -> allRows(membership));
+      members = members(() -> allRows(membership.plan()));
       return true;
     } catch (OrreryException e) {
       if (!ValueErrors.mayWaitForRow(e)) {
@@ -489,10 +499,14 @@ final class SubqueryEvaluator implements Evaluator {
   /** The rows of a subquery that binds nothing. Volatile calls are made once in an execution. */
   private RowStore run() {
     PhysicalPlan plan = subquery.plan();
-    if (plan instanceof PhysicalPlan.Spool || Plans.isRepeatable(plan) || !Plans.isClosed(plan)) {
+    if (mayRunAgain(plan)) {
       return read(start(), plan, this::isDecided);
     }
     return context.once(plan, () -> read(start(), plan, this::isDecided));
+  }
+
+  private static boolean mayRunAgain(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Spool || Plans.isRepeatable(plan) || !Plans.isClosed(plan);
   }
 
   private Operator start() {

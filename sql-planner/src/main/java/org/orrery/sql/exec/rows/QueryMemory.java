@@ -17,6 +17,9 @@ public final class QueryMemory {
 
   private static final int LARGE_DIVISOR = 4;
 
+  /** The part of a query's limit that even an operator which shuns files leaves to others. */
+  private static final int LEFT_DIVISOR = 8;
+
   /** How far a query may grow until it looks again whether the heap has room. */
   private static final long LOOK_BYTES = 4L << 20;
 
@@ -126,6 +129,15 @@ public final class QueryMemory {
       }
       return held > pool.queryBytesMax() / SPILL_DIVISOR_MAX
           && (bytes.get() > pool.queryBytesMax() / 2 || pool.bytes() > pool.bytesMax() / 2);
+    }
+
+    /**
+     * Whether holding so many bytes would leave little to others. This is later than {@link
+     * #isTight}, for operators that are far slower with files.
+     */
+    public boolean isNearlyFull(long newBytes) {
+      return newBytes > pool.queryBytesMax() / SPILL_DIVISOR_MAX
+          && freeBytes() - (newBytes - held) < pool.queryBytesMax() / LEFT_DIVISOR;
     }
 
     /** Says that the operator holds these rows now. They go to a file once memory is short. */

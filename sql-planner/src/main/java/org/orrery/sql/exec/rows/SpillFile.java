@@ -28,6 +28,9 @@ public final class SpillFile implements AutoCloseable {
 
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
+  /** Batches of at most so many bytes are read together with their headers. */
+  private static final int SMALL_BATCH_BYTES = 8 << 10;
+
   private final SpillFiles owner;
   private final FileStore files;
   private final Path path;
@@ -104,7 +107,7 @@ public final class SpillFile implements AutoCloseable {
   }
 
   /** Where the next batch goes; names it for {@link #read}. */
-  long position() {
+  public long position() {
     return length + buffer.position();
   }
 
@@ -114,7 +117,7 @@ public final class SpillFile implements AutoCloseable {
    * @throws OrreryException {@code 58030} when the disk fails, {@code XX001} when the file is
    *     damaged
    */
-  Batch read(long position) {
+  public Batch read(long position) {
     if (position >= length) {
       flush();
     }
@@ -195,13 +198,23 @@ public final class SpillFile implements AutoCloseable {
       }
       try {
         long position = at;
-        ByteBuffer header = fill(HEADER_BYTES);
+        int ahead = batchBytesMax > SMALL_BATCH_BYTES ? HEADER_BYTES : batchBytesMax;
+        ByteBuffer header = fill(Math.clamp(length - at, HEADER_BYTES, ahead));
         int size = header.getInt();
         int checksum = header.getInt();
-        if (size < 0 || size > batchBytesMax || checksum != checksum(fill(size), position)) {
+        if (size < 0 || size > batchBytesMax) {
           throw damaged();
         }
-        return BatchBytes.read(types, bytes);
+        at = position + HEADER_BYTES;
+        ByteBuffer content =
+            size > header.remaining()
+                ? fill(size)
+                : header.slice(HEADER_BYTES, size).order(header.order());
+        at = position + HEADER_BYTES + size;
+        if (checksum != checksum(content, position)) {
+          throw damaged();
+        }
+        return BatchBytes.read(types, content);
       } catch (IOException e) {
         throw SpillFiles.failed("read", e);
       }

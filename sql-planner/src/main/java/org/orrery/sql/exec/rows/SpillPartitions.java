@@ -40,6 +40,11 @@ public final class SpillPartitions implements AutoCloseable {
     }
   }
 
+  /** The partition of a key, by its {@link KeyHash} with the level as the seed. */
+  public static int partitionOf(long hash) {
+    return (int) (hash >>> HASH_SHIFT);
+  }
+
   /** Adds the selected rows of a batch. */
   public void add(Batch batch) {
     var key = new Vector[keys.size()];
@@ -48,7 +53,7 @@ public final class SpillPartitions implements AutoCloseable {
     }
     for (int i = 0; i < batch.size(); i++) {
       int row = batch.position(i);
-      int partition = (int) (hash.of(key, row) >>> HASH_SHIFT);
+      int partition = partitionOf(hash.of(key, row));
       selections[partition][counts[partition]++] = row;
     }
     for (int partition = 0; partition < COUNT; partition++) {
