@@ -148,4 +148,14 @@ public final class DatabaseCounters {
   public Map<Integer, CallCounters> routines() {
     return Collections.unmodifiableMap(routines);
   }
+
+  /** Counts the transactions and written rows of another database too. */
+  void add(DatabaseCounters other) {
+    committed.add(other.committed.sum());
+    rolledBack.add(other.rolledBack.sum());
+    deadlocks.add(other.deadlocks.sum());
+    rows.addInserted(other.rows.inserted());
+    rows.addUpdated(other.rows.updated());
+    rows.addDeleted(other.rows.deleted());
+  }
 }

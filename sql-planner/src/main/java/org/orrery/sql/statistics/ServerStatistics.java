@@ -4,12 +4,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /** All counts of a node. They begin at 0 with the server. Thread-safe. */
 public final class ServerStatistics {
 
   private final long startMicros;
   private final Map<Integer, DatabaseCounters> databases = new ConcurrentHashMap<>();
+
+  /** The sums of the databases that were dropped, so that the server's totals never fall. */
+  private final DatabaseCounters dropped;
+
   private final StatementStatistics statements;
   private final StatementLatencies latencies = new StatementLatencies();
   private final LongAdder checkpoints = new LongAdder();
@@ -19,6 +24,7 @@ public final class ServerStatistics {
   /** Counts from now on, as wall µs since 1970. */
   public ServerStatistics(long startMicros) {
     this.startMicros = startMicros;
+    this.dropped = new DatabaseCounters(startMicros);
     this.statements = new StatementStatistics(startMicros);
   }
 
@@ -50,9 +56,17 @@ public final class ServerStatistics {
     return latencies;
   }
 
-  /** The counts of all databases that had a session. */
+  /** The counts of all databases that had a session; the dropped ones are one of them. */
   public List<DatabaseCounters> databases() {
-    return List.copyOf(databases.values());
+    return Stream.concat(Stream.of(dropped), databases.values().stream()).toList();
+  }
+
+  /** Keeps only the sums of a database that was dropped. */
+  public void forget(int databaseOid) {
+    DatabaseCounters counters = databases.remove(databaseOid);
+    if (counters != null) {
+      dropped.add(counters);
+    }
   }
 
   /** Counts a checkpoint that a client asked for. */

@@ -26,6 +26,7 @@ import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.lock.LockMode;
@@ -250,6 +251,7 @@ public final class DatabaseCommands {
       transaction.change(removal);
       transaction.commit();
     }
+    session.planning().evaluation().session(ServerStatistics.class).forget(database.oid());
     return "DROP DATABASE";
   }
 
