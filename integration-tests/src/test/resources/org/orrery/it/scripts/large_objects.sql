@@ -145,3 +145,22 @@ SELECT lo_unlink(770077);
 SELECT lo_tell(0);
 --> ERROR | 42704 | invalid large-object descriptor: 0
 ROLLBACK;
+
+-- A long object is read in parts.
+SELECT lo_create(424242);
+--> (lo_create oid)
+--> 424242
+SELECT lo_put(424242, 4194300, 'across parts'), lo_put(424242, 9000000, 'end');
+--> (lo_put void, lo_put void)
+--> «» | «»
+SELECT md5(lo_get(424242)), md5(lo_get(424242, 4194302, 4805700));
+--> (md5 text, md5 text)
+--> 541ba5fbd537172514cbdbcd7b1f5669 | 67fe38aeca2e9a021c09efc5b96fc9cd
+SELECT pageno, btrim(data, '\x00') FROM pg_largeobject WHERE loid = 424242 AND btrim(data, '\x00') <> '' ORDER BY 1;
+--> (pageno int4, btrim bytea)
+--> 2047 | \x6163726f
+--> 2048 | \x7373207061727473
+--> 4394 | \x656e64
+SELECT lo_unlink(424242);
+--> (lo_unlink int4)
+--> 1

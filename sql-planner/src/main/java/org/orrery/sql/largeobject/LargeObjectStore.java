@@ -2,7 +2,9 @@ package org.orrery.sql.largeobject;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.limit.HeapGuard;
@@ -19,6 +21,9 @@ final class LargeObjectStore {
   /** Bytes of a page. */
   static final int PAGE_BYTES = 16_384;
 
+  /** How many pages of a long object are read by one statement: 4 MiB. */
+  private static final long PAGES_AT_ONCE = 256;
+
   private static final SqlType OID = BuiltinTypes.OID;
   private static final SqlType INT4 = BuiltinTypes.INT4;
 
@@ -34,26 +39,45 @@ final class LargeObjectStore {
     long end() {
       return number * PAGE_BYTES + data.length;
     }
+
+    /** Copies what it has of the object's bytes from an offset on. */
+    void copyTo(byte[] target, long offset) {
+      long start = number * PAGE_BYTES;
+      long from = Math.max(offset, start);
+      long to = Math.min(offset + target.length, end());
+      if (from < to) {
+        System.arraycopy(
+            data, (int) (from - start), target, (int) (from - offset), (int) (to - from));
+      }
+    }
   }
 
   private List<List<@Nullable Object>> run(
       String sql, List<SqlType> types, @Nullable Object... values) {
-    PlannedStatement plan = session.planOwn(sql, types);
     var rows = new ArrayList<List<@Nullable Object>>();
-    Executor.run(
-        plan.plan(),
-        session.execution(Arrays.asList(values), session.snapshot()),
-        batch -> addRows(batch, rows));
+    forEachRow(sql, types, Arrays.asList(values), rows::add);
     return rows;
   }
 
-  private static void addRows(Batch batch, List<List<@Nullable Object>> rows) {
+  private void forEachRow(
+      String sql,
+      List<SqlType> types,
+      List<@Nullable Object> values,
+      Consumer<List<@Nullable Object>> visitor) {
+    PlannedStatement plan = session.planOwn(sql, types);
+    Executor.run(
+        plan.plan(),
+        session.execution(values, session.snapshot()),
+        batch -> forEachRow(batch, visitor));
+  }
+
+  private static void forEachRow(Batch batch, Consumer<List<@Nullable Object>> visitor) {
     for (int i = 0; i < batch.size(); i++) {
       var row = new ArrayList<@Nullable Object>();
       for (int column = 0; column < batch.columns().length; column++) {
         row.add(batch.column(column).get(batch.position(i)));
       }
-      rows.add(row);
+      visitor.accept(row);
     }
   }
 
@@ -120,18 +144,34 @@ final class LargeObjectStore {
         first);
   }
 
-  /** The pages from {@code first} to {@code last} that there are, in order. */
-  List<Page> pages(int oid, long first, long last) {
-    return run(
-            "SELECT page, data FROM pg_toast.large_object_page"
-                + " WHERE loid = $1 AND page >= $2 AND page <= $3 ORDER BY page",
-            List.of(OID, INT4, INT4),
-            Integer.toUnsignedLong(oid),
-            first,
-            last)
-        .stream()
-        .map(row -> new Page(number(row.get(0)), bytes(row.get(1))))
-        .toList();
+  /** Shows the pages from {@code first} to {@code last} that there are, in no order. */
+  private void forEachPage(int oid, long first, long last, Consumer<Page> visitor) {
+    forEachRow(
+        "SELECT page, data FROM pg_toast.large_object_page"
+            + " WHERE loid = $1 AND page >= $2 AND page <= $3",
+        List.of(OID, INT4, INT4),
+        Arrays.asList(Integer.toUnsignedLong(oid), first, last),
+        row -> visitor.accept(new Page(number(row.get(0)), bytes(row.get(1)))));
+  }
+
+  /** Shows all pages of an object in order; only a few are in memory at a time. */
+  void forEachPage(int oid, Consumer<Page> visitor) {
+    forEachRow(
+        "SELECT DISTINCT page / $2 FROM pg_toast.large_object_page WHERE loid = $1 ORDER BY 1",
+        List.of(OID, INT4),
+        Arrays.asList(Integer.toUnsignedLong(oid), PAGES_AT_ONCE),
+        row -> {
+          long first = number(row.getFirst()) * PAGES_AT_ONCE;
+          pages(oid, first, first + PAGES_AT_ONCE - 1).forEach(visitor);
+        });
+  }
+
+  /** A few pages, in order. */
+  private List<Page> pages(int oid, long first, long last) {
+    var pages = new ArrayList<Page>();
+    forEachPage(oid, first, last, pages::add);
+    pages.sort(Comparator.comparingLong(Page::number));
+    return pages;
   }
 
   /** The bytes of one page; none if it is missing. */
@@ -173,14 +213,14 @@ final class LargeObjectStore {
       return new byte[0];
     }
     byte[] result = HeapGuard.allocate(end - offset, () -> new byte[(int) (end - offset)]);
-    for (Page page : isInside ? near : pages(oid, offset / PAGE_BYTES, (end - 1) / PAGE_BYTES)) {
-      long start = page.number() * PAGE_BYTES;
-      long from = Math.max(offset, start);
-      long to = Math.min(end, page.end());
-      if (from < to) {
-        System.arraycopy(
-            page.data(), (int) (from - start), result, (int) (from - offset), (int) (to - from));
-      }
+    if (isInside) {
+      near.forEach(page -> page.copyTo(result, offset));
+      return result;
+    }
+    long last = (end - 1) / PAGE_BYTES;
+    for (long first = offset / PAGE_BYTES; first <= last; first += PAGES_AT_ONCE) {
+      long to = Math.min(last, first + PAGES_AT_ONCE - 1);
+      forEachPage(oid, first, to, page -> page.copyTo(result, offset));
     }
     return result;
   }

@@ -3,6 +3,7 @@ package org.orrery.sql.largeobject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
@@ -73,21 +74,18 @@ public final class LargeObjects implements LargeObjectSource {
   }
 
   @Override
-  public List<Piece> pieces(int bytes) {
-    var pieces = new ArrayList<Piece>();
-    for (int[] object : all()) {
-      for (LargeObjectStore.Page page : store.pages(object[0], 0, Integer.MAX_VALUE)) {
-        byte[] data = page.data();
-        for (int at = 0; at < data.length; at += bytes) {
-          pieces.add(
-              new Piece(
-                  object[0],
-                  (page.number() * LargeObjectStore.PAGE_BYTES + at) / bytes,
-                  Arrays.copyOfRange(data, at, Math.min(data.length, at + bytes))));
-        }
-      }
-    }
-    return pieces;
+  public void forEachPiece(int oid, int bytes, Consumer<Piece> visitor) {
+    store.forEachPage(
+        oid,
+        page -> {
+          byte[] data = page.data();
+          for (int at = 0; at < data.length; at += bytes) {
+            visitor.accept(
+                new Piece(
+                    (page.number() * LargeObjectStore.PAGE_BYTES + at) / bytes,
+                    Arrays.copyOfRange(data, at, Math.min(data.length, at + bytes))));
+          }
+        });
   }
 
   private static OrreryException missing(int oid) {

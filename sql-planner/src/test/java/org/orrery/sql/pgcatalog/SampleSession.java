@@ -3,6 +3,7 @@ package org.orrery.sql.pgcatalog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.seam.Clock;
@@ -144,9 +145,7 @@ public final class SampleSession implements EvaluationContext, SessionInfo {
     }
 
     @Override
-    public List<Piece> pieces(int bytes) {
-      return List.of();
-    }
+    public void forEachPiece(int oid, int bytes, Consumer<Piece> visitor) {}
   }
 
   private final class Names implements ObjectNames {

@@ -1,6 +1,5 @@
 package org.orrery.sql.pgcatalog.relation;
 
-import java.util.HexFormat;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.LargeObjectSource;
@@ -32,12 +31,16 @@ final class LargeObjectRows {
   }
 
   private static void pages(EvaluationContext context, RowWriter rows) {
-    for (LargeObjectSource.Piece piece :
-        context.session(LargeObjectSource.class).pieces(PAGE_BYTES)) {
-      rows.row()
-          .set("loid", piece.oid())
-          .set("pageno", piece.page())
-          .set("data", "\\x" + HexFormat.of().formatHex(piece.data()));
+    LargeObjectSource source = context.session(LargeObjectSource.class);
+    for (int[] object : source.all()) {
+      int oid = object[0];
+      if (rows.wants("loid", oid)) {
+        source.forEachPiece(
+            oid,
+            PAGE_BYTES,
+            piece ->
+                rows.row().set("loid", oid).set("pageno", piece.page()).set("data", piece.data()));
+      }
     }
   }
 }
