@@ -1,9 +1,14 @@
 package org.orrery.base.limit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.system.SystemClock;
 
 /**
  * Refuses allocations that the Java heap has no room for. Budgets bound the memory that the engine
@@ -31,6 +36,32 @@ public final class HeapGuard {
   /** Held while a large request is looked at and taken, so that two do not count on one room. */
   private static final ReentrantLock LARGE = new ReentrantLock();
 
+  /**
+   * A collection stops all threads. They then run as long as it took, at most this long, before the
+   * next: a leader whose heartbeats wait for one collection after the other loses its term.
+   */
+  private static final long REST_NANOS_MAX = 250_000_000;
+
+  /** Never signalled; waiting for it frees {@link #LARGE}. */
+  private static final Condition REST = LARGE.newCondition();
+
+  /** The heap is the real one in a simulation too. */
+  private static final Clock CLOCK = new SystemClock();
+
+  /** How many collections have begun. */
+  private static final AtomicLong COLLECTIONS = new AtomicLong();
+
+  /** What the last collection has left. */
+  @GuardedBy("LARGE")
+  private static long liveBytes;
+
+  /** How many more requests it may refuse. */
+  @GuardedBy("LARGE")
+  private static int refusalsLeft;
+
+  @GuardedBy("LARGE")
+  private static long restEndNanos = CLOCK.nanos();
+
   /** What a server needs before anybody has asked it for anything. */
   private static final long IDLE_BYTES = 64L << 20;
 
@@ -56,9 +87,10 @@ public final class HeapGuard {
    */
   public static void require(long bytes) {
     if (!hasRoom(bytes)) {
+      long collections = COLLECTIONS.get();
       LARGE.lock();
       try {
-        requireCollected(bytes);
+        requireCollected(bytes, collections);
       } finally {
         LARGE.unlock();
       }
@@ -87,33 +119,82 @@ public final class HeapGuard {
     if (bytes < REQUEST_BYTES_MIN) {
       return allocation.get();
     }
+    long collections = COLLECTIONS.get();
     LARGE.lock();
     try {
-      requireCollected(bytes);
+      requireCollected(bytes, collections);
       return allocation.get();
     } finally {
       LARGE.unlock();
     }
   }
 
-  /** What looks used may be garbage: looks again after a collection. */
-  private static void requireCollected(long bytes) {
-    if (hasRoom(bytes)) {
-      return;
-    }
-    if (bytes <= usable()) {
-      System.gc();
-      if (hasRoom(bytes)) {
+  /**
+   * What looks used may be garbage: looks again after a collection. One collection can refuse half
+   * of those who have waited for it; what these let go may be enough for the others.
+   *
+   * @param collections how many had begun when the caller asked
+   */
+  @GuardedBy("LARGE")
+  private static void requireCollected(long bytes, long collections) {
+    while (!hasRoom(bytes)) {
+      if (bytes > usable()) {
+        throw refusal(bytes);
+      }
+      if (COLLECTIONS.get() > collections && liveBytes + bytes > usable() && refusalsLeft > 0) {
+        refusalsLeft--;
+        throw refusal(bytes);
+      }
+      if (!rest()) {
+        collect();
+        if (!hasRoom(bytes)) {
+          throw refusal(bytes);
+        }
         return;
       }
     }
-    throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of memory")
+  }
+
+  /** Waits until the next collection may begin; false when it may now. */
+  @GuardedBy("LARGE")
+  @SuppressWarnings("WaitNotInLoop") // The caller's loop looks for room after each wait.
+  private static boolean rest() {
+    long nanos = restEndNanos - CLOCK.nanos();
+    if (nanos <= 0) {
+      return false;
+    }
+    try {
+      long _ = REST.awaitNanos(nanos);
+      return true;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  @GuardedBy("LARGE")
+  private static void collect() {
+    COLLECTIONS.incrementAndGet();
+    long begin = CLOCK.nanos();
+    System.gc();
+    liveBytes = usedBytes();
+    refusalsLeft = (LARGE.getQueueLength() + LARGE.getWaitQueueLength(REST)) / 2;
+    long end = CLOCK.nanos();
+    restEndNanos = end + Math.min(end - begin, REST_NANOS_MAX);
+  }
+
+  private static OrreryException refusal(long bytes) {
+    return OrreryException.of(SqlState.OUT_OF_MEMORY, "out of memory")
         .withDetail("Failed on request of size %d.".formatted(bytes));
   }
 
   private static boolean hasRoom(long bytes) {
+    return usedBytes() + bytes <= usable() || HAS_RESERVE.isBound();
+  }
+
+  private static long usedBytes() {
     Runtime heap = Runtime.getRuntime();
-    return heap.totalMemory() - heap.freeMemory() + bytes <= usable() || HAS_RESERVE.isBound();
+    return heap.totalMemory() - heap.freeMemory();
   }
 
   private static long usable() {

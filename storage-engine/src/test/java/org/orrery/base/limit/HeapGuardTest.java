@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -55,6 +60,33 @@ class HeapGuardTest {
     for (long taken = 0; taken < 3 * HEAP; taken += bytes) {
       assertThat(HeapGuard.<byte[]>allocate(bytes, () -> new byte[bytes])).hasSize(bytes);
     }
+  }
+
+  @Test
+  void manyWhoAskInVainShareTheirCollections() throws InterruptedException {
+    long tooMuch = HEAP - Math.min(HEAP / 4, 512L << 20) - 1;
+    var start = new Phaser(32);
+    var refused = new AtomicInteger();
+    Runnable ask =
+        () -> {
+          start.arriveAndAwaitAdvance();
+          assertRefused(() -> HeapGuard.require(tooMuch));
+          refused.incrementAndGet();
+        };
+    long before = collections();
+
+    for (Thread each : Stream.generate(() -> Thread.ofPlatform().start(ask)).limit(32).toList()) {
+      each.join();
+    }
+
+    assertThat(refused).hasValue(32);
+    assertThat(collections() - before).isLessThan(24);
+  }
+
+  private static long collections() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+        .sum();
   }
 
   @Test
