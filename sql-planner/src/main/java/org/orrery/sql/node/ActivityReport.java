@@ -37,7 +37,7 @@ final class ActivityReport {
   private final RoleEntry role;
   private final SessionSettings settings;
   private final Clock clock;
-  private final long startMicros;
+  private volatile long startMicros;
   private volatile Moment latest;
 
   ActivityReport(
@@ -66,6 +66,11 @@ final class ActivityReport {
         changeMicros,
         state,
         isTracked ? query : "");
+  }
+
+  /** The session has begun at this time, on a former leader. */
+  void resumed(long firstMicros) {
+    startMicros = firstMicros;
   }
 
   /** The newest report. */

@@ -30,7 +30,7 @@ import org.orrery.sql.session.RoleSwitch;
  * transaction must be an {@link #obstacle}, so that no client loses it unawares.
  *
  * <pre>
- * identity        role OID i32, database OID i32
+ * identity        role OID i32, database OID i32, start in microseconds i64 (not from older nodes)
  * settings        the initial values, then those of SET; each: name, text, number f64, source
  * sequences       as SequenceValues writes them
  * block           a byte, while a transaction block is open
@@ -134,6 +134,7 @@ final class CarriedState implements CarriedSession {
   private void writeIdentity(ByteSink sink) {
     sink.writeInt(session.userOid());
     sink.writeInt(session.access().catalog().database().oid());
+    sink.writeLong(session.activity().startMicros());
   }
 
   private static void write(SessionSettings.Chosen settings, ByteSink sink) {
@@ -194,6 +195,9 @@ final class CarriedState implements CarriedSession {
         if (source.getInt() != session.userOid()
             || source.getInt() != session.access().catalog().database().oid()) {
           throw replaced();
+        }
+        if (source.hasRemaining()) {
+          session.activityReport().resumed(source.getLong());
         }
       }
       case SETTINGS ->
