@@ -52,7 +52,7 @@ final class KeeperDesk {
       throw new IOException("no such bytes are shared");
     }
     try {
-      return bytesOf(span);
+      return files.reads().watch(() -> bytesOf(span));
     } catch (IOException e) {
       // The reader turns to another node and meets no damage, so only this node can notice it.
       if (files.stays(kept)) {

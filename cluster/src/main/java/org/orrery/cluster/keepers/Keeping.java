@@ -107,6 +107,11 @@ public final class Keeping implements ChunkPlacement {
     return keeper.isLacking();
   }
 
+  /** See {@link HangingReads#isAny}. */
+  public boolean hasHangingRead() {
+    return files.reads().isAny();
+  }
+
   /** How often this node has asked others for bytes of files that are away. */
   public long awayReads() {
     return reads.count();

@@ -40,6 +40,7 @@ public final class KeptFiles implements FileStore {
   private final List<Path> directories;
   private final Clock clock;
   private final KeptHandle.Elsewhere elsewhere;
+  private final HangingReads reads;
 
   /** Told when a directory could not be synced: nobody knows which names the disk has then. */
   private final Runnable distrust;
@@ -83,6 +84,7 @@ public final class KeptFiles implements FileStore {
     this.directories = directories;
     this.clock = clock;
     this.elsewhere = elsewhere;
+    this.reads = new HangingReads(clock);
     this.distrust = distrust;
     for (Path directory : directories) {
       // Sorted, so a file comes before its stub.
@@ -167,6 +169,11 @@ public final class KeptFiles implements FileStore {
     return disk;
   }
 
+  /** Watches the reads of segments. */
+  HangingReads reads() {
+    return reads;
+  }
+
   /** All segments and their indexes; a view. */
   Collection<KeptFile> all() {
     return known.values();
@@ -204,7 +211,7 @@ public final class KeptFiles implements FileStore {
     lock.lock();
     try {
       if (mode == Mode.READ) {
-        var handle = new KeptHandle(sourceOf(path), elsewhere, each -> closing(path, each));
+        var handle = new KeptHandle(sourceOf(path), elsewhere, reads, each -> closing(path, each));
         handles.computeIfAbsent(path, _ -> new ArrayList<>(1)).add(handle);
         return handle;
       }
@@ -222,7 +229,7 @@ public final class KeptFiles implements FileStore {
     KeptFile file = known.get(path);
     Fingerprint away = file == null ? null : file.away();
     return away == null
-        ? new KeptHandle.OnDisk(disk.open(path, Mode.READ))
+        ? new KeptHandle.OnDisk(reads.watch(() -> disk.open(path, Mode.READ)))
         : new KeptHandle.Away(new Stub(path, away));
   }
 

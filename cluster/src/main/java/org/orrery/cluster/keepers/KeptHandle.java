@@ -26,6 +26,7 @@ final class KeptHandle implements StoredFile {
   record Away(Stub stub) implements Source {}
 
   private final Elsewhere elsewhere;
+  private final HangingReads reads;
   private final Consumer<KeptHandle> closing;
   private volatile Source source;
 
@@ -34,7 +35,8 @@ final class KeptHandle implements StoredFile {
    *
    * @param closing told before the file is closed; no {@link #turnTo} may follow
    */
-  KeptHandle(Source source, Elsewhere elsewhere, Consumer<KeptHandle> closing) {
+  KeptHandle(Source source, Elsewhere elsewhere, HangingReads reads, Consumer<KeptHandle> closing) {
+    this.reads = reads;
     this.source = source;
     this.elsewhere = elsewhere;
     this.closing = closing;
@@ -56,7 +58,7 @@ final class KeptHandle implements StoredFile {
       Source used = source;
       try {
         return switch (used) {
-          case OnDisk(StoredFile file) -> file.read(offset, target);
+          case OnDisk(StoredFile file) -> reads.watch(() -> file.read(offset, target));
           case Away(Stub stub) -> elsewhere.read(stub, offset, target);
         };
       } catch (IOException e) {

@@ -96,9 +96,9 @@ final class Feed {
     return !isProbing && seat.journal().bytesAfter(durableIndex) <= 2 * WINDOW_BYTES;
   }
 
-  /** Whether the node answers, but leaves committed entries undone, as when its disk hangs. */
+  /** Whether the node answers, but its disk hangs: in a read, or it leaves entries undone. */
   private boolean hangs() {
-    return heardNanos - actedNanos > Timing.HANGING_NANOS;
+    return fitness.hasHangingRead() || heardNanos - actedNanos > Timing.HANGING_NANOS;
   }
 
   /** Whether all entries are on their way. */

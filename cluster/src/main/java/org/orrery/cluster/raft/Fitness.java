@@ -12,6 +12,7 @@ import org.orrery.data.Wire;
  * @param freeBytes on its volume; -1 when not known
  * @param version the version of its program
  * @param isLacking whether it has yet to fetch files that it should keep
+ * @param hasHangingRead whether a read of its disk does not end
  */
 public record Fitness(
     long appliedIndex,
@@ -19,13 +20,15 @@ public record Fitness(
     long freeBytes,
     long volumeBytes,
     String version,
-    boolean isLacking) {
+    boolean isLacking,
+    boolean hasHangingRead) {
 
   /** The fitness of a node that has not answered yet. */
-  static final Fitness UNKNOWN = new Fitness(-1, false, -1, -1, "", false);
+  static final Fitness UNKNOWN = new Fitness(-1, false, -1, -1, "", false, false);
 
   Fitness applied(long index) {
-    return new Fitness(index, isStalled, freeBytes, volumeBytes, version, isLacking);
+    return new Fitness(
+        index, isStalled, freeBytes, volumeBytes, version, isLacking, hasHangingRead);
   }
 
   void write(ByteSink sink) {
@@ -35,6 +38,7 @@ public record Fitness(
     sink.writeLong(volumeBytes);
     Wire.writeText(version, sink);
     Wire.writeFlag(isLacking, sink);
+    Wire.writeFlag(hasHangingRead, sink);
   }
 
   static Fitness read(ByteBuffer source) {
@@ -44,6 +48,7 @@ public record Fitness(
         source.getLong(),
         source.getLong(),
         Wire.readText(source),
+        source.hasRemaining() && Wire.readFlag(source),
         source.hasRemaining() && Wire.readFlag(source));
   }
 }

@@ -522,13 +522,11 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
             });
   }
 
-  /** Says how this node is, for the leader to know. */
-  public void report(
-      boolean isStalled, long freeBytes, long volumeBytes, String version, boolean isLacking) {
+  /** Says how this node is, for the leader to know. Its applied index is filled in here. */
+  public void report(Fitness fitness) {
     run(
         () -> {
-          seat.setFitness(
-              new Fitness(appliedIndex, isStalled, freeBytes, volumeBytes, version, isLacking));
+          seat.setFitness(fitness.applied(appliedIndex));
           return true;
         });
   }

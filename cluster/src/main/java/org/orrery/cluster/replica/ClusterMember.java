@@ -21,6 +21,7 @@ import org.orrery.cluster.keepers.Keeping;
 import org.orrery.cluster.keepers.PlacedTables;
 import org.orrery.cluster.keepers.Placer;
 import org.orrery.cluster.raft.Ballot;
+import org.orrery.cluster.raft.Fitness;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
 import org.orrery.cluster.raft.RaftView;
@@ -211,7 +212,14 @@ public final class ClusterMember implements AutoCloseable {
 
   private void keepUp(long freeBytes, long volumeBytes) {
     raft.report(
-        applier.isStalled(), freeBytes, volumeBytes, options.version(), keeping.isLacking());
+        new Fitness(
+            -1,
+            applier.isStalled(),
+            freeBytes,
+            volumeBytes,
+            options.version(),
+            keeping.isLacking(),
+            keeping.hasHangingRead()));
     RaftView view = raft.view();
     List<NodeStatus> all = view.isElected() ? raft.statuses() : List.of();
     nodes.watch(all);

@@ -30,7 +30,7 @@ class EnvelopeTest {
               new Stamp(1, 2),
               RaftMessage.Outcome.FULL,
               3,
-              new Fitness(4, true, 5, 6, "0.1 ä", true)),
+              new Fitness(4, true, 5, 6, "0.1 ä", true, true)),
           new RaftMessage.Vote(true, new EntryId(1, 2)),
           new RaftMessage.Voted(false, 1, true, 2),
           new RaftMessage.TakeOver());

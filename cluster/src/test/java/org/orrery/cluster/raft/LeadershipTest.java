@@ -23,8 +23,8 @@ class LeadershipTest {
 
   private static final long INCARNATION = 7;
   private static final long STEP_NANOS = 1_000;
-  private static final Fitness FULL = new Fitness(0, true, 0, 100, "", false);
-  private static final Fitness LACKING = new Fitness(1, false, 0, 100, "", true);
+  private static final Fitness FULL = new Fitness(0, true, 0, 100, "", false, false);
+  private static final Fitness LACKING = new Fitness(1, false, 0, 100, "", true, false);
 
   private final SimClock clock = new SimClock();
 
@@ -224,7 +224,7 @@ class LeadershipTest {
   @Test
   void aFollowerThatAnswersButActsOnNothingIsNoSuccessor() throws IOException {
     Leadership leader = lead(FULL, "b", "c");
-    var hanging = new Fitness(0, false, 100, 100, "", false);
+    var hanging = new Fitness(0, false, 100, 100, "", false, false);
     answerAs(hanging, leader, "b", Outcome.TAKEN, 1);
     Feed feed = Objects.requireNonNull(leader.feed("b"));
     assertThat(feed.state()).isEqualTo(NodeStatus.State.STREAMING);
@@ -238,6 +238,16 @@ class LeadershipTest {
     clock.advance(Timing.HANGING_NANOS + 1);
     answerAs(hanging.applied(1), leader, "b", Outcome.TAKEN, 1);
     assertThat(feed.state()).isEqualTo(NodeStatus.State.STREAMING);
+  }
+
+  @Test
+  void aFollowerWhoseReadsHangIsNoSuccessor() throws IOException {
+    Leadership leader = lead(FULL, "b", "c");
+    answerAs(new Fitness(1, false, 100, 100, "", false, true), leader, "b", Outcome.TAKEN, 1);
+
+    assertThat(Objects.requireNonNull(leader.feed("b")).state())
+        .isEqualTo(NodeStatus.State.CATCHUP);
+    assertThat(leader.fittest()).isSameAs(leader.feed("c"));
   }
 
   @Test
