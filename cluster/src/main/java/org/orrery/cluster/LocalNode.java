@@ -270,15 +270,7 @@ public final class LocalNode implements AutoCloseable {
               options.maintenanceNanos(),
               failed);
       compaction.start(options.restNanos());
-      var scrubbing =
-          new Scrubbing(
-              log,
-              meta,
-              sealers.values(),
-              manifests.values(),
-              openSegments,
-              maintenance,
-              scheduler);
+      Scrubbing scrubbing = scrubbing(log, meta, maintenance);
       scrubbing.start();
       LOG.info("node.recovered micros={}", (clock.nanos() - start) / 1000);
       return new LocalNode(
@@ -291,6 +283,11 @@ public final class LocalNode implements AutoCloseable {
           scrubbing,
           new LocalTables(context, maintenance, compaction, quarantine, scheduler),
           hasFailed);
+    }
+
+    private Scrubbing scrubbing(LocalLog log, MetaShard meta, Maintenance maintenance) {
+      return new Scrubbing(
+          log, meta, sealers.values(), manifests.values(), openSegments, maintenance, scheduler);
     }
 
     private BulkContext bulk(Maintenance maintenance) {
