@@ -123,3 +123,23 @@ INSERT INTO spread SELECT generate_series(1, 100) ON CONFLICT (id) DO UPDATE SET
 SELECT min(version - id), max(version - id) FROM spread;
 --> (min int4, max int4)
 --> 6000 | 6000
+-- A row takes the unique value that the update for an earlier row has freed.
+CREATE TABLE seats (id int PRIMARY KEY, seat int UNIQUE);
+INSERT INTO seats SELECT g, g FROM generate_series(1, 1500) g;
+--> 1500 rows
+INSERT INTO seats SELECT CASE WHEN g % 2 = 0 THEN g / 2 + 1 ELSE -g END, CASE WHEN g % 2 = 0 THEN g + 5000 ELSE g / 2 + 1 END FROM generate_series(0, 199) g ON CONFLICT (id) DO UPDATE SET seat = excluded.seat;
+--> 200 rows
+SELECT count(*), sum(id), sum(seat) FROM seats;
+--> (count int8, sum int8, sum int8)
+--> 1600 | 1115750 | 1635650
+INSERT INTO seats SELECT g, g + 1 FROM generate_series(1500, 101, -1) g ON CONFLICT (id) DO UPDATE SET seat = excluded.seat;
+--> 1400 rows
+INSERT INTO seats SELECT g + 2000, g FROM generate_series(101, 200) g ON CONFLICT (id) DO UPDATE SET seat = excluded.seat;
+--> ERROR | 23505 | duplicate key value violates unique constraint "seats_seat_key"
+--> detail: Key (seat)=(102) already exists.
+--> schema: conflicts_of_many
+--> table: seats
+--> constraint: seats_seat_key
+SELECT count(*), sum(id), sum(seat) FROM seats;
+--> (count int8, sum int8, sum int8)
+--> 1600 | 1115750 | 1637050

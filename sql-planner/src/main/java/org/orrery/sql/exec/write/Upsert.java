@@ -28,6 +28,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.RowLock;
+import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.schema.UniqueKey;
 
 /**
@@ -79,6 +80,9 @@ final class Upsert implements AutoCloseable {
   /** Whether DO UPDATE leaves all unique keys as they are, so that its writes can wait. */
   private final boolean keepsKeys;
 
+  /** Whether DO UPDATE may free a value of a key that is no arbiter, for a later row to take. */
+  private final boolean freesKeys;
+
   /** Whether there is a single row, which has no order and meets no key of its own statement. */
   private final boolean isAlone;
 
@@ -118,12 +122,16 @@ final class Upsert implements AutoCloseable {
     }
     this.where = conflict.where() == null ? null : write.compiler().compile(conflict.where());
     this.keepsKeys = !table.hasBefore(Kind.UPDATE) && keepsKeys();
+    this.freesKeys =
+        !keepsKeys
+            && isUpdate()
+            && target.schema().uniqueKeys().size() > conflict.arbiters().size();
     this.formerColumns = formerColumns();
     // With one key, a row does not depend on earlier rows that have another value in it.
     boolean isFree =
         !write.showsOrder() && conflict.arbiters().size() == 1 && conflict.exclusions().isEmpty();
     this.isAlone = write.plan().traits().listsOneRow();
-    this.order = isFree && !isAlone ? new StorageOrder(target.schema()) : null;
+    this.order = isFree && !freesKeys && !isAlone ? new StorageOrder(target.schema()) : null;
     this.waiting = new RowStore(target.storedTypes());
     this.successors = new RowStore(target.storedTypes());
     for (UniqueKey arbiter : isAlone ? List.<UniqueKey>of() : conflict.arbiters()) {
@@ -305,14 +313,14 @@ final class Upsert implements AutoCloseable {
       numbers.add(each.number(rows));
     }
     account();
+    // Few rows go one by one when an update may give a row the key of a later one.
+    int countMax = keepsKeys || rows.size() > Write.FEW_ROWS ? rows.size() : 1;
     int next = 0;
     while (next < rows.size()) {
       parts++;
-      int[] part = new int[rows.size() - next];
+      int[] part = new int[Math.min(countMax, rows.size() - next)];
       int[] positions = new int[part.length];
       int count = 0;
-      // Few rows go one by one when an update may give a row the key of a later one.
-      int countMax = keepsKeys || rows.size() > Write.FEW_ROWS ? part.length : 1;
       for (; next < rows.size() && count < countMax; next++) {
         Fate fate = fate(numbers, next);
         if (fate == Fate.POSTPONED) {
@@ -323,8 +331,16 @@ final class Upsert implements AutoCloseable {
           positions[count++] = rows.position(next);
         }
       }
-      if (count > 0) {
-        propose(rows.at(positions, count), part, numbers);
+      if (count == 0) {
+        continue;
+      }
+      Batch proposed = rows.at(positions, count);
+      KeyConflicts found = freesKeys && count > 1 ? tryToPropose(proposed) : propose(proposed);
+      if (found == null) {
+        next = part[0];
+        countMax = 1;
+      } else {
+        settle(proposed, found, part, numbers);
       }
     }
   }
@@ -358,11 +374,39 @@ final class Upsert implements AutoCloseable {
                 + " constrained values.");
   }
 
-  /** Sends rows; {@code part} has their indexes in the input, by which {@code numbers} go. */
-  private void propose(Batch rows, int[] part, List<int[]> numbers) {
+  private KeyConflicts propose(Batch rows) {
     RowLock lock = !isUpdate() ? null : target.keepsKeys() ? RowLock.NO_KEY_UPDATE : RowLock.UPDATE;
-    KeyConflicts found =
-        context.transaction().insert(target.schema(), rows, conflict.arbiters(), lock);
+    return context.transaction().insert(target.schema(), rows, conflict.arbiters(), lock);
+  }
+
+  /**
+   * Null, with nothing written, if a new row has a unique value that is taken. The update for an
+   * earlier row may free it, so the rows must go one by one.
+   */
+  private @Nullable KeyConflicts tryToPropose(Batch rows) {
+    Transaction transaction = context.transaction();
+    int savepoint = transaction.savepoint();
+    try {
+      KeyConflicts found = propose(rows);
+      transaction.flush();
+      return found;
+    } catch (OrreryException e) {
+      if (e.state() != SqlState.UNIQUE_VIOLATION) {
+        throw e;
+      }
+      transaction.rollbackTo(savepoint);
+      return null;
+    } finally {
+      transaction.release(savepoint);
+    }
+  }
+
+  /**
+   * Reports the rows that were appended and updates those in the way of the others.
+   *
+   * @param part the rows' indexes in the input, by which {@code numbers} go
+   */
+  private void settle(Batch rows, KeyConflicts found, int[] part, List<int[]> numbers) {
     if (hasForgotten && isUpdate()) {
       refuseOwn(found, rows.size());
     }
