@@ -47,6 +47,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final @Nullable Transaction transaction;
   private Snapshot snapshot;
   private @Nullable List<KeyChanges> heldChanges;
+  private boolean mayHeldBeGone;
   private final @Nullable Object[] parameters;
   private final Scheduler scheduler;
   private final QueryMemory memory;
@@ -201,16 +202,17 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     List<KeyChanges> changes = heldChanges;
     heldChanges = null;
     if (changes != null && !changes.isEmpty()) {
-      session(KeyListener.class).changed(this, changes);
+      session(KeyListener.class).changed(this, changes, mayHeldBeGone);
     }
   }
 
-  /** Notes keys that a write has changed. */
-  public void changed(List<KeyChanges> changes) {
+  /** Notes keys that a write has changed; see {@link KeyListener#changed}. */
+  public void changed(List<KeyChanges> changes, boolean mayBeGone) {
     if (heldChanges != null) {
       heldChanges.addAll(changes);
+      mayHeldBeGone |= mayBeGone;
     } else if (!changes.isEmpty()) {
-      session(KeyListener.class).changed(this, changes);
+      session(KeyListener.class).changed(this, changes, mayBeGone);
     }
   }
 

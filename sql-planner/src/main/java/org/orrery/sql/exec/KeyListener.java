@@ -13,9 +13,10 @@ public interface KeyListener {
    * A statement has written its rows.
    *
    * @param changes in the order of the foreign keys
+   * @param mayBeGone whether routines of the statement may have changed or deleted its rows
    * @throws org.orrery.base.error.OrreryException {@code 23503}, or what actions raise
    */
-  void changed(ExecutionContext statement, List<KeyChanges> changes);
+  void changed(ExecutionContext statement, List<KeyChanges> changes, boolean mayBeGone);
 
   /**
    * Whether a stored row is in the way of a new one by an exclusion constraint. Waits for the

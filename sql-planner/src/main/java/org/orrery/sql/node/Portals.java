@@ -17,7 +17,6 @@ import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.node.portal.CursorRows;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.portal.QueryExecution;
-import org.orrery.sql.node.portal.UtilityExecution;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.PlannedStatement;
@@ -231,7 +230,7 @@ final class Portals {
     }
     for (Bound bound : bounds()) {
       if (hasUnreadRows(bound.portal(), isExposed)) {
-        keep(bound.portal(), bound.roleOid());
+        keepEarly(bound.portal(), bound.roleOid());
       }
     }
   }
@@ -254,9 +253,10 @@ final class Portals {
         && isExposed.test(query);
   }
 
-  private void keep(Portal portal, int roleOid) {
+  private void keepEarly(Portal portal, int roleOid) {
+    boolean mayWait = portal.execution() instanceof QueryExecution query && query.failsCleanly();
     if (roleOid == access.identity().currentOid()) {
-      keep(portal);
+      keep(portal, mayWait);
       return;
     }
     Object _ =
@@ -264,16 +264,16 @@ final class Portals {
             roleOid,
             Acting.Reason.MAINTENANCE,
             () -> {
-              keep(portal);
+              keep(portal, mayWait);
               return portal;
             });
   }
 
-  private void keep(Portal portal) {
+  private void keep(Portal portal, boolean mayWait) {
     CursorRows rows = portal.rows();
     List<ResultColumn> columns = Objects.requireNonNull(portal.columns());
     portal.materialize(
-        rows == null ? StatementRouter.types(columns) : rows.types(), access.memory());
+        rows == null ? StatementRouter.types(columns) : rows.types(), access.memory(), mayWait);
   }
 
   /**
@@ -306,7 +306,7 @@ final class Portals {
       Portal portal = bound.portal();
       if (stays.test(portal)) {
         if (!isKept(portal)) {
-          keep(portal);
+          keep(portal, false);
           hasKept = true;
         }
         // The commit may drop its table.
@@ -323,7 +323,7 @@ final class Portals {
   }
 
   private static boolean isKept(Portal portal) {
-    return mayStay(portal) && portal.execution() instanceof UtilityExecution;
+    return mayStay(portal) && portal.isKept();
   }
 
   /** Refuses with {@code 0A000} cursors that would outlive a transaction about to be prepared. */

@@ -71,7 +71,7 @@ public final class ReferentialIntegrity implements KeyListener {
   }
 
   @Override
-  public void changed(ExecutionContext statement, List<KeyChanges> changes) {
+  public void changed(ExecutionContext statement, List<KeyChanges> changes, boolean mayBeGone) {
     List<KeyChanges> due = new ArrayList<>();
     for (KeyChanges each : changes) {
       if (isResting(each)) {
@@ -87,7 +87,7 @@ public final class ReferentialIntegrity implements KeyListener {
     if (referencing.isRunning(statement)) {
       queue.add(due);
     } else {
-      run(due, false);
+      run(due, mayBeGone);
     }
   }
 

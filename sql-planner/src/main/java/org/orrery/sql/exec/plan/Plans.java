@@ -335,10 +335,14 @@ public final class Plans {
 
   /** Whether a plan calls a user's function that may write, be it one of many rows. */
   public static boolean callsWriter(PhysicalPlan plan) {
-    Predicate<FunctionDef> mayWrite =
-        function ->
-            function.isVolatile() && (function.runsStatements() || !Oids.isBuiltIn(function.oid()));
-    return hasExpression(plan, node -> Exprs.calls(node, mayWrite));
+    return callsRoutine(plan, FunctionDef::isVolatile);
+  }
+
+  /** Whether a plan calls a user's function, or one that runs statements, that passes a test. */
+  public static boolean callsRoutine(PhysicalPlan plan, Predicate<FunctionDef> test) {
+    Predicate<FunctionDef> isMeant =
+        test.and(function -> function.runsStatements() || !Oids.isBuiltIn(function.oid()));
+    return hasExpression(plan, node -> Exprs.calls(node, isMeant));
   }
 
   /** The one expression that a plan without input computes for its one row, or null. */

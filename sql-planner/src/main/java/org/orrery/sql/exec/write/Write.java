@@ -120,7 +120,7 @@ public final class Write implements AutoCloseable {
         events().reversed().forEach(namedTriggers::afterStatement);
       }
       if (opened != null) {
-        opened.finish(() -> context.changed(changes));
+        opened.finish(() -> context.changed(changes, called.runsStatements()));
       }
     }
     return returning.finish();

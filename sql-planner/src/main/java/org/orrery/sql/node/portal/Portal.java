@@ -10,6 +10,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.parser.ast.Statement;
@@ -31,6 +32,10 @@ public final class Portal implements AutoCloseable {
   private @Nullable Execution execution;
   private @Nullable CursorRows rows;
   private @Nullable Batch batch;
+
+  /** The error that comes after the kept rows; see {@link #materialize}. */
+  private @Nullable OrreryException pending;
+
   private int given;
   private boolean isDone;
   private boolean isFromBefore;
@@ -222,6 +227,9 @@ public final class Portal implements AutoCloseable {
         batch = running.next();
         given = 0;
         if (batch == null) {
+          if (pending != null) {
+            throw pending;
+          }
           isDone = true;
           break;
         }
@@ -241,14 +249,27 @@ public final class Portal implements AutoCloseable {
     return first == 0 && count == batch.size() ? batch : batch.range(first, first + count);
   }
 
-  /** Runs to the end and keeps the rows, so that nothing of the transaction is needed any more. */
-  public void materialize(List<SqlType> types, QueryMemory memory) {
+  /** Whether it has kept all its rows, without an error among them. */
+  public boolean isKept() {
+    return execution instanceof UtilityExecution && pending == null;
+  }
+
+  /**
+   * Runs to the end and keeps the rows, so that nothing of the transaction is needed any more.
+   *
+   * @param mayWait whether an error that a value causes is kept for who asks for its row
+   */
+  public void materialize(List<SqlType> types, QueryMemory memory, boolean mayWait) {
     var rest = new RowStore(types, memory.share("A cursor"));
     try {
       run(Long.MAX_VALUE, rest::append);
     } catch (RuntimeException e) {
-      rest.close();
-      throw e;
+      if (!(mayWait && e instanceof OrreryException error && ValueErrors.isOfValue(error))) {
+        rest.close();
+        throw e;
+      }
+      pending = error;
+      hasFailed = false;
     }
     closeExecution();
     isDone = false;

@@ -134,6 +134,11 @@ public final class QueryExecution implements Execution {
     return !isDone && operator().bearsWrites();
   }
 
+  /** Whether a failure leaves nothing to roll back. Even a stable function may call a writer. */
+  public boolean failsCleanly() {
+    return !planned.locksRows() && !Plans.callsRoutine(planned.plan(), _ -> true);
+  }
+
   /** Whether it names a hypertable or one of its chunks. */
   public boolean readsChunksOf(int tableOid) {
     return planned.uses(tableOid)
