@@ -34,3 +34,8 @@ CREATE DOMAIN entry AS log CHECK ((VALUE).hit);
 DROP RULE r ON t;
 ALTER TABLE log ALTER hit TYPE int USING 1;
 --> ERROR | 42804 | argument of CHECK must be type boolean, not type integer
+-- So has a string or NULL in a row.
+CREATE VIEW in_rows AS SELECT ('2020-01-01 10:00', 1) IN ((ts, 1), (d, 1)) AS a, ('01', i) NOT IN ((i, 1), (x, 1)) AS b, (1, '2020-01-01 11:00') BETWEEN (1, ts) AND (1, d) AS c, (NULL, 1) IN ((i, 2), (x, 2)) AS e, NULL IN (i, x) AS f, ('1', '1') IN ((i, x), (x, i)) AS g FROM t;
+SELECT * FROM in_rows;
+--> (a bool, b bool, c bool, e bool, f bool, g bool)
+--> t | f | t | f | NULL | t

@@ -30,8 +30,9 @@ public final class NotedTypes {
 
   record Modified(SqlType type, int typmod) {}
 
-  /** The type that the string before BETWEEN or IN is taken for in each of its comparisons. */
-  private final IdentityHashMap<Expression, Map<Integer, SqlType>> beside = new IdentityHashMap<>();
+  /** For each comparison of BETWEEN or IN, the types of the literals before it, by place. */
+  private final IdentityHashMap<Expression, Map<Integer, Map<Integer, SqlType>>> beside =
+      new IdentityHashMap<>();
 
   private final IdentityHashMap<Bound, SqlType> usersCasts = new IdentityHashMap<>();
 
@@ -89,15 +90,26 @@ public final class NotedTypes {
    * @param index of the limit or of the list's value, from 0
    */
   public void noteCompared(Expression test, Expression operand, int index) {
-    SqlType type = operand instanceof Expression.StringLiteral ? taken(operand) : null;
-    if (type != null) {
-      beside.computeIfAbsent(test, _ -> new HashMap<>()).put(index, type);
+    var types = new HashMap<Integer, SqlType>();
+    addTaken(operand, types);
+    if (!types.isEmpty()) {
+      beside.computeIfAbsent(test, _ -> new HashMap<>()).put(index, types);
     }
   }
 
-  /** BETWEEN or IN as single comparisons, if the string before it has several types; else null. */
+  private void addTaken(Expression operand, Map<Integer, SqlType> types) {
+    if (operand instanceof Expression.Row row) {
+      row.fields().forEach(each -> addTaken(each, types));
+    }
+    SqlType type = isUntyped(operand) ? taken(operand) : null;
+    if (type != null) {
+      types.put(operand.position(), type);
+    }
+  }
+
+  /** BETWEEN or IN as single comparisons, if a literal before it has several types; else null. */
   @Nullable Expression apart(Expression written) {
-    Map<Integer, SqlType> taken = beside.get(written);
+    Map<Integer, Map<Integer, SqlType>> taken = beside.get(written);
     if (taken == null || Set.copyOf(taken.values()).size() < 2) {
       return null;
     }
@@ -116,7 +128,8 @@ public final class NotedTypes {
     return joined(tests, in.negated(), at);
   }
 
-  private Expression range(Expression.Between test, Map<Integer, SqlType> taken, int low) {
+  private Expression range(
+      Expression.Between test, Map<Integer, Map<Integer, SqlType>> taken, int low) {
     List<Expression> limits = List.of(test.low(), test.high());
     int high = 1 - low;
     return joined(
@@ -129,10 +142,22 @@ public final class NotedTypes {
   }
 
   private Expression compared(
-      Expression string, @Nullable SqlType type, String symbol, Expression other) {
-    forget(string);
-    Expression typed = type == null ? string : new StoredConstants(analysis).cast(string, type);
+      Expression operand, @Nullable Map<Integer, SqlType> types, String symbol, Expression other) {
+    Expression typed = typed(operand, types == null ? Map.of() : types);
     return new Expression.OperatorCall(OperatorName.of(symbol), typed, other, other.position());
+  }
+
+  private Expression typed(Expression operand, Map<Integer, SqlType> types) {
+    if (operand instanceof Expression.Row row) {
+      List<Expression> fields = row.fields().stream().map(each -> typed(each, types)).toList();
+      return new Expression.Row(fields, row.explicit(), row.position());
+    }
+    if (!isUntyped(operand)) {
+      return operand;
+    }
+    forget(operand);
+    SqlType type = types.get(operand.position());
+    return type == null ? operand : new StoredConstants(analysis).cast(operand, type);
   }
 
   private static Expression joined(List<Expression> tests, boolean isAll, int position) {
@@ -196,9 +221,12 @@ public final class NotedTypes {
   }
 
   private static boolean isLiteral(Expression expression) {
+    return isUntyped(expression) || isNumber(expression);
+  }
+
+  private static boolean isUntyped(Expression expression) {
     return expression instanceof Expression.StringLiteral
-        || expression instanceof Expression.NullLiteral
-        || isNumber(expression);
+        || expression instanceof Expression.NullLiteral;
   }
 
   /** Whether an expression is a number, with or without a minus. */
