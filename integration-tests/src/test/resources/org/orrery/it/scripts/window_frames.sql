@@ -474,3 +474,13 @@ SELECT n, ntile(nullif(n, 1)) OVER (ORDER BY n) FROM generate_series(1, 5) n ORD
 --> 3 | 1
 --> 4 | 1
 --> 5 | 2
+-- The end of a frame may lie beyond the largest float.
+SELECT x, count(*) OVER (ORDER BY x RANGE BETWEEN 1e308 PRECEDING AND 1e308 FOLLOWING) AS around, count(*) OVER (ORDER BY x DESC RANGE BETWEEN 1e308 FOLLOWING AND UNBOUNDED FOLLOWING) AS below FROM (VALUES (1e308::float8), (-1e308), (0), ('inf'), ('-inf'), ('nan'), (NULL)) v(x) ORDER BY x;
+--> (x float8, around int8, below int8)
+--> -Infinity | 1 | 1
+--> -1e+308 | 3 | 1
+--> 0 | 3 | 2
+--> 1e+308 | 3 | 3
+--> Infinity | 1 | 5
+--> NaN | 1 | 6
+--> NULL | 1 | 7

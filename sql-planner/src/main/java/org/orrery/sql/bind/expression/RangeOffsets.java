@@ -44,6 +44,11 @@ final class RangeOffsets {
           Kernels.toInterval(
               (_, a, row) -> new Interval(0, 0, Kernels.intervalAt(a, 0, row).micros())));
 
+  /** A float and a distance, which may add up to infinity; {@code +} would refuse that. */
+  private static final FunctionDef FLOAT_AFTER = floatLimit("float_after", 1);
+
+  private static final FunctionDef FLOAT_BEFORE = floatLimit("float_before", -1);
+
   private final Analysis analysis;
   private final WindowCalls calls;
   private final boolean isDescending;
@@ -64,6 +69,18 @@ final class RangeOffsets {
     this.type = type;
     this.distanceType = distanceType;
     this.value = value;
+  }
+
+  private static FunctionDef floatLimit(String name, int sign) {
+    return FunctionDef.internal(
+        0,
+        name,
+        List.of(BuiltinTypes.FLOAT8, BuiltinTypes.FLOAT8),
+        BuiltinTypes.FLOAT8,
+        true,
+        FunctionDef.Volatility.IMMUTABLE,
+        Kernels.toDouble(
+            (_, a, row) -> Kernels.doubleAt(a, 0, row) + sign * Kernels.doubleAt(a, 1, row)));
   }
 
   /** The offsets for a window's order; the positions are the window's and an offset's. */
@@ -178,7 +195,11 @@ final class RangeOffsets {
     var operator = OperatorName.of(isLess ? "-" : "+");
     var operators = new OperatorResolver(analysis);
     var distance = new Bound.Value(offset, distanceType, -1, -1);
-    RexNode limit = operators.call(operator, value, distance, value.position()).rex();
+    RexNode limit =
+        distanceType == BuiltinTypes.FLOAT8
+            ? analysis.call(
+                isLess ? FLOAT_BEFORE : FLOAT_AFTER, distanceType, List.of(value.rex(), offset))
+            : operators.call(operator, value, distance, value.position()).rex();
     boolean mayBeInfinite =
         (distanceType == BuiltinTypes.FLOAT8 || distanceType == BuiltinTypes.NUMERIC)
             && (!Folding.isConstant(offset) || offset.equals(infinity(true).rex()));
