@@ -78,6 +78,7 @@ class CommandRightsIT {
           "LOCK TABLE rights.device, rights.reading, rights.plain IN ACCESS SHARE MODE",
           "SELECT * FROM rights.cheap, rights.summary, rights.counter",
           "CREATE TEMPORARY TABLE uses (pair rights.pair, mood rights.mood, few rights.positive)",
+          "LOCK TABLE rights.measure IN ROW EXCLUSIVE MODE",
           "SELECT * FROM rights.measure, rights.daily");
 
   /** Roles and databases are seen from all databases, and so by other tests. */

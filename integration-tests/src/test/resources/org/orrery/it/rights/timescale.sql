@@ -31,6 +31,8 @@ SELECT create_hypertable('no_hypertable', 'time');
 --> ERROR | 42501 | must be owner of hypertable "no_hypertable"
 SELECT create_hypertable('no_hypertable', by_range('time'));
 --> ERROR | 42501 | must be owner of hypertable "no_hypertable"
+SELECT create_hypertable('cheap', 'id');
+--> ERROR | 42809 | invalid relation type
 SELECT add_dimension('measure', by_hash('device', 2));
 --> ERROR | 42501 | must be owner of hypertable "measure"
 SELECT set_chunk_time_interval('measure', interval '1 hour');

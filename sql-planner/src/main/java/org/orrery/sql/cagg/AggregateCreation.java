@@ -92,6 +92,8 @@ public final class AggregateCreation {
       return TAG;
     }
     var query = AggregateQuery.ofWritten(session, select);
+    // A role that may not read the source must not hold up its writers.
+    session.authorize(session.plan(select, List.of()));
     // Waits for transactions that write rows without logging their ranges.
     session.lock(query.source(), LockMode.SHARE_ROW_EXCLUSIVE);
     query = AggregateQuery.ofWritten(session, select);

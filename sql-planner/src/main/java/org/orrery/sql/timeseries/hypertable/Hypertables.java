@@ -48,10 +48,14 @@ public final class Hypertables {
     return table == null ? relation : table;
   }
 
-  /** A relation by OID, for its owner to change; locked until the transaction ends. */
+  /**
+   * A table by OID, for its owner to change; locked until the transaction ends. Any other relation
+   * is not locked, since anybody may name it: the caller refuses it.
+   */
   public static Relation locked(SessionAccess session, @Nullable Object oid, LockMode mode) {
-    Relation relation = owned(session, oid);
-    session.lock(relation, mode);
+    if (owned(session, oid) instanceof TableEntry table) {
+      session.lock(table, mode);
+    }
     return owned(session, oid);
   }
 
