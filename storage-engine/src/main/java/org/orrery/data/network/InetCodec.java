@@ -41,12 +41,16 @@ public final class InetCodec implements TypeCodec {
     if (value == null) {
       throw TypeErrors.invalidSyntax(typeName(), written);
     }
-    if (isNetwork && !Arrays.equals(value.network(), value.address())) {
+    if (hasStrayBits(value)) {
       throw OrreryException.of(
               SqlState.INVALID_TEXT_REPRESENTATION, "invalid cidr value: \"%s\"", written)
           .withDetail("Value has bits set to right of mask.");
     }
     value.store(target, row);
+  }
+
+  private boolean hasStrayBits(InetValue value) {
+    return isNetwork && !Arrays.equals(value.network(), value.address());
   }
 
   @Override
@@ -80,7 +84,13 @@ public final class InetCodec implements TypeCodec {
       throw OrreryException.of(
           SqlState.INVALID_BINARY_REPRESENTATION, "%s", problem.replace("%s", typeName()));
     }
-    new InetValue(bits, Arrays.copyOfRange(bytes, offset + 4, offset + length)).store(target, row);
+    var value = new InetValue(bits, Arrays.copyOfRange(bytes, offset + 4, offset + length));
+    if (hasStrayBits(value)) {
+      throw OrreryException.of(
+              SqlState.INVALID_BINARY_REPRESENTATION, "invalid external \"cidr\" value")
+          .withDetail("Value has bits set to right of mask.");
+    }
+    value.store(target, row);
   }
 
   @Override

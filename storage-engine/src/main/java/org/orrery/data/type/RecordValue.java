@@ -194,7 +194,9 @@ public record RecordValue(
    */
   static void readStored(SqlType type, byte[] bytes, int at, int size, Vector target, int row) {
     if (type != BuiltinTypes.JSONB && type != BuiltinTypes.RECORD) {
-      type.codec().parseBinary(bytes, at, size, Typmods.NONE, target, row);
+      // Earlier builds stored a binary cidr with host bits.
+      SqlType read = type == BuiltinTypes.CIDR ? BuiltinTypes.INET : type;
+      read.codec().parseBinary(bytes, at, size, Typmods.NONE, target, row);
       return;
     }
     int versionBytes = type == BuiltinTypes.JSONB ? 1 : 0;

@@ -1,12 +1,14 @@
 package org.orrery.data.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.orrery.data.BytesVector;
 
 /** Addresses as text, against the JDK's parser of literals. */
 class InetTextTest {
@@ -28,6 +30,17 @@ class InetTextTest {
           .as(text)
           .isEqualTo(new InetValue(bits, address));
     }
+  }
+
+  @Test
+  void binaryNetworkHasNoHostBits() {
+    byte[] sent = {2, 8, 1, 4, 10, 0, 0, 1};
+    var target = new BytesVector(1);
+
+    new InetCodec(false).parseBinary(sent, 0, sent.length, -1, target, 0);
+
+    assertThatThrownBy(() -> new InetCodec(true).parseBinary(sent, 0, sent.length, -1, target, 0))
+        .hasMessage("invalid external \"cidr\" value");
   }
 
   @Test
