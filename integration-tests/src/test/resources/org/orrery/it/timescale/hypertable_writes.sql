@@ -66,3 +66,15 @@ COPY m TO '/dev/null';
 --> NOTICE | 00000 | hypertable data are in the chunks, no data will be copied | Data for hypertables are stored in the chunks of a hypertable so COPY TO of a hypertable will not copy any data. | Use "COPY (SELECT * FROM <hypertable>) TO ..." to copy all data in hypertable, or copy each chunk individually.
 COPY (SELECT * FROM m) TO '/dev/null';
 --> 9 rows
+-- In a large upsert, a row takes the unique value that the update for an earlier row has freed.
+CREATE TABLE seats (day int NOT NULL, id int, seat int, PRIMARY KEY (id, day), UNIQUE (seat, day));
+SELECT created FROM create_hypertable('seats', 'day', chunk_time_interval => 2);
+--> (created bool)
+--> t
+INSERT INTO seats SELECT d, g, g FROM generate_series(0, 3) d, generate_series(1, 400) g;
+--> 1600 rows
+INSERT INTO seats SELECT d, g, g + 1 FROM generate_series(0, 400) g, generate_series(0, 3) d ORDER BY g DESC, d ON CONFLICT (id, day) DO UPDATE SET seat = excluded.seat;
+--> 1604 rows
+SELECT count(*), sum(seat - id) FROM seats;
+--> (count int8, sum int8)
+--> 1604 | 1604

@@ -23,14 +23,19 @@ final class StorageOrder {
   private final long chunkInterval;
   private final int[] columns;
 
-  StorageOrder(TableSchema schema) {
+  /**
+   * The order of a table.
+   *
+   * @param isByChunkOnly whether the rows of one chunk keep their order
+   */
+  StorageOrder(TableSchema schema, boolean isByChunkOnly) {
     TableSchema.Partitioning partitioning = schema.partitioning();
     timeColumn = partitioning == null ? -1 : schema.indexOf(partitioning.timeColumnId());
     chunkInterval = partitioning == null ? 1 : partitioning.chunkInterval();
     columns =
         schema.sortColumnIds().stream()
             .mapToInt(schema::indexOf)
-            .filter(position -> position >= 0)
+            .filter(position -> position >= 0 && !isByChunkOnly)
             .toArray();
   }
 

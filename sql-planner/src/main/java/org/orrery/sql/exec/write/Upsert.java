@@ -29,6 +29,7 @@ import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Transaction;
+import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 
 /**
@@ -131,7 +132,7 @@ final class Upsert implements AutoCloseable {
     boolean isFree =
         !write.showsOrder() && conflict.arbiters().size() == 1 && conflict.exclusions().isEmpty();
     this.isAlone = write.plan().traits().listsOneRow();
-    this.order = isFree && !freesKeys && !isAlone ? new StorageOrder(target.schema()) : null;
+    this.order = isFree && !isAlone ? sorting() : null;
     this.waiting = new RowStore(target.storedTypes());
     this.successors = new RowStore(target.storedTypes());
     for (UniqueKey arbiter : isAlone ? List.<UniqueKey>of() : conflict.arbiters()) {
@@ -139,6 +140,16 @@ final class Upsert implements AutoCloseable {
           arbiter.columnIds().stream().mapToInt(id -> target.schema().indexOf(id)).toArray();
       keys.add(new CommandKeys(columns, target.storedTypes(), arbiter.hasEqualNulls()));
     }
+  }
+
+  /**
+   * A row that frees a value stays before one that takes it. In a hypertable both have one time.
+   */
+  private @Nullable StorageOrder sorting() {
+    TableSchema.Partitioning partitioning = target.schema().partitioning();
+    return !freesKeys || (partitioning != null && keeps(partitioning.timeColumnId()))
+        ? new StorageOrder(target.schema(), freesKeys)
+        : null;
   }
 
   private int[] formerColumns() {
