@@ -37,6 +37,18 @@ class JoinPlansIT extends HypertableSession {
   }
 
   @Test
+  void theTimesOfManyChunksAreAllCounted() throws SQLException {
+    execute(
+        "CREATE TABLE ticks (at int NOT NULL, device int)",
+        "SELECT create_hypertable('ticks', 'at', chunk_time_interval => 10)",
+        "INSERT INTO ticks SELECT i / 300, i % 300 FROM generate_series(0, 95999) i");
+    assertThat(rows("EXPLAIN SELECT at, count(*) FROM ticks GROUP BY 1").getFirst().toString())
+        .containsPattern(" rows=[345]\\d\\d ");
+    assertThat(rows("EXPLAIN SELECT device, count(*) FROM ticks GROUP BY 1").getFirst().toString())
+        .contains(" rows=300 ");
+  }
+
+  @Test
   void explainNamesAPartialIndex() throws SQLException {
     execute(
         "CREATE TABLE jobs AS SELECT * FROM events",

@@ -1,9 +1,11 @@
 package org.orrery.sql.plan.estimate;
 
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -34,7 +36,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Rows in one block resemble each other, so a value counts once for each block that it is in
  * (Chaudhuri, Das and Srivastava, 2004). The estimator is the first-order jackknife of Haas and
- * Stokes (1998): many values in one block only mean many more outside the sample.
+ * Stokes (1998): many values in one block only mean many more outside the sample. The times of a
+ * hypertable are counted for the sampled chunks' ranges, since other ranges have other times.
  */
 public final class DistinctValues {
 
@@ -143,8 +146,10 @@ public final class DistinctValues {
       List<Split> splits = tables.splits(request);
       int blocksMax = sample.blocksMax();
       int chunkCount = Math.min(Math.min(CHUNKS_MAX, blocksMax), splits.size());
+      var starts = new HashSet<Long>();
       for (int i = 0; i < chunkCount; i++) {
         Split split = splits.get((int) ((i + 0.5) * splits.size() / chunkCount));
+        starts.add(split.chunk().rangeStart());
         double stride =
             Math.max(1, (double) split.rowsEstimate() / Batch.ROWS_MAX * chunkCount / blocksMax);
         try (ScanCursor cursor = tables.open(request, split)) {
@@ -157,7 +162,7 @@ public final class DistinctValues {
           }
         }
       }
-      return sample.count(rows);
+      return sample.count(rows, isTime(table, column) ? share(splits, starts) : 1);
     } catch (OrreryException e) {
       // A damaged block must not fail a query that does not read it. A query that reads it reports
       // the damage.
@@ -168,6 +173,22 @@ public final class DistinctValues {
       }
       return new Count(0, 0, rows);
     }
+  }
+
+  private static boolean isTime(TableSchema table, int column) {
+    TableSchema.Partitioning partitioning = table.partitioning();
+    return partitioning != null && table.indexOf(partitioning.timeColumnId()) == column;
+  }
+
+  /** The share of all rows that is in chunks which begin at some times. */
+  private static double share(List<Split> splits, Set<Long> starts) {
+    double all = 0;
+    double part = 0;
+    for (Split split : splits) {
+      all += split.rowsEstimate();
+      part += starts.contains(split.chunk().rangeStart()) ? split.rowsEstimate() : 0;
+    }
+    return part == 0 ? 1 : part / all;
   }
 
   private Count unknownForNow(double rows) {
@@ -183,8 +204,12 @@ public final class DistinctValues {
 
     void add(ScanCursor block);
 
-    /** What it says of a table with so many rows. */
-    Count count(double rows);
+    /**
+     * What it says of a table with so many rows.
+     *
+     * @param share of the rows that the sample stands for; the others have other values
+     */
+    Count count(double rows, double share);
   }
 
   /** The average length of strings. Only a few neighbours of each block are unpacked. */
@@ -220,7 +245,7 @@ public final class DistinctValues {
     }
 
     @Override
-    public Count count(double rows) {
+    public Count count(double rows, double share) {
       // All rows may be of a transaction that has not committed yet.
       return rowCount == 0 ? unknownForNow(rows) : new Count(bytes / rowCount, 0, rows);
     }
@@ -271,8 +296,9 @@ public final class DistinctValues {
     }
 
     @Override
-    public Count count(double rows) {
-      return new Count(estimate(rows), (double) nullCount / Math.max(1, rowCount), rows);
+    public Count count(double rows, double share) {
+      return new Count(
+          estimate(rows * share) / share, (double) nullCount / Math.max(1, rowCount), rows);
     }
 
     private double estimate(double rows) {
