@@ -153,3 +153,71 @@ SELECT id, count(*) OVER () FROM notes ORDER BY id % count(*) OVER (), id LIMIT 
 SELECT id, count(*) OVER () FROM notes ORDER BY 2, id LIMIT 1;
 --> (id int4, count int8)
 --> 2 | 2880
+
+-- The first rows of windows, groups and subqueries fetch their strings by the table's key.
+CREATE TABLE marks AS SELECT g AS id, g * 7 % 900 AS note FROM generate_series(1, 2000) g;
+--> 2000 rows
+CREATE FUNCTION digest(query text) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE each record; result text := '';
+BEGIN
+  FOR each IN EXECUTE query LOOP result := result || ' ' || each.id || ':' || left(md5(each::text), 6); END LOOP;
+  RETURN result;
+END $$;
+SELECT digest(q) FROM unnest(ARRAY[
+  'SELECT *, rank() OVER (ORDER BY weight), sum(score) OVER (PARTITION BY tag) FROM notes ORDER BY weight DESC, id LIMIT 4',
+  'SELECT body AS again, *, sum(score) OVER () FROM notes WHERE id % 17 < 2 ORDER BY id LIMIT 3 OFFSET 2',
+  'SELECT *, lag(body) OVER (ORDER BY id) FROM notes ORDER BY weight, id LIMIT 3',
+  'SELECT *, rank() OVER (ORDER BY left(body, 2) COLLATE "C") FROM notes ORDER BY weight, id LIMIT 3',
+  'SELECT *, sum(score) OVER () FROM notes WHERE id < 0 ORDER BY weight LIMIT 3',
+  'SELECT n.*, count(m.id) c FROM notes n LEFT JOIN marks m ON m.note = n.id GROUP BY n.id ORDER BY c DESC, n.id LIMIT 3',
+  'SELECT n.*, sum(length(body)) c FROM notes n JOIN marks m ON m.note = n.id GROUP BY n.id ORDER BY c DESC, n.id LIMIT 3',
+  'SELECT n.id, body, count(*) c FROM notes n GROUP BY GROUPING SETS ((n.id), (body)) ORDER BY c DESC, 1 LIMIT 3',
+  'SELECT min(id) id, body, count(*) c FROM notes GROUP BY body ORDER BY c DESC, 1 LIMIT 3',
+  'SELECT n.*, m.id mark, sum(m.id) OVER (PARTITION BY n.id) s FROM notes n JOIN marks m ON m.note = n.id ORDER BY s DESC, mark LIMIT 5',
+  'SELECT m.id, n.id note, body, sum(m.id) OVER () FROM marks m LEFT JOIN notes n ON m.note = n.id ORDER BY m.id LIMIT 5',
+  'SELECT a.*, b.id other, b.body other_body, sum(a.score) OVER () FROM notes a JOIN notes b ON b.id = a.id + 1 ORDER BY a.weight, a.id LIMIT 3',
+  'SELECT a.*, b.id other, sum(a.score) OVER () FROM notes a JOIN notes b ON b.body = a.body ORDER BY a.weight DESC, a.id, b.id LIMIT 3',
+  'SELECT *, (SELECT team FROM owners WHERE id = owner) t FROM notes ORDER BY t DESC, id LIMIT 3',
+  'SELECT *, (SELECT team FROM owners WHERE id = length(body)) t FROM notes ORDER BY t, id LIMIT 3',
+  'SELECT * FROM notes, LATERAL (SELECT max(team) t FROM owners WHERE id = owner) o ORDER BY t DESC, id LIMIT 3',
+  'SELECT * FROM notes, LATERAL (SELECT max(team) t FROM owners WHERE id = length(body)) o ORDER BY t, id LIMIT 3',
+  'SELECT *, sum(score) OVER () FROM notes n WHERE EXISTS (SELECT FROM marks WHERE note = n.id) ORDER BY weight, id LIMIT 3']) q;
+--> (digest text)
+--> « 5:93ae77 3305:3db156 709:849570 1718:ddcbe0»
+--> « 34:04839f 35:383989 52:50c2ee»
+--> « 1009:6ae43c 2018:aa1050 3027:81a331»
+--> « 1009:b7dcd3 2018:09e369 3027:1afaf3»
+--> «»
+--> « 3:9d773c 7:54d30c 10:1e8683»
+--> « 17:0b99ba 34:274819 68:acb043»
+--> NULL
+--> « 17:7ed2ed 5:a597cf 2:601fda»
+--> « 500:1dbf9b 500:76ca03 500:e15648 493:05c8f2 493:2d65f5»
+--> « 1:721687 2:d98197 3:345fa5 4:e5e06d 5:6be100»
+--> « 1009:a2676e 2018:7d0d62 3027:3ca81e»
+--> « 5:d24395 5:f9b8fa 3305:9363e5»
+--> « 5:484440 12:edfaa8 19:d99e33»
+--> « 5:180f07 10:11cf9d 43:b2d2e4»
+--> « 5:484440 12:edfaa8 19:d99e33»
+--> « 5:180f07 10:11cf9d 43:b2d2e4»
+--> « 300:691dd1 600:715eba 82:f4e751»
+
+-- A WITH query that several places read keeps the strings that one of them reads.
+WITH n AS (SELECT * FROM notes) SELECT (SELECT count(*) FROM n), (SELECT count(DISTINCT tag) FROM n);
+--> (count int8, count int8)
+--> 2880 | 13
+WITH n AS (SELECT * FROM notes) SELECT (SELECT max(tag) FROM n), (SELECT sum(length(body)) FROM n);
+--> (max text, sum int8)
+--> t9 | 1721218
+WITH n AS (SELECT * FROM notes) SELECT (SELECT count(*) FROM (SELECT DISTINCT * FROM n) d), (SELECT count(*) FROM n WHERE n IS NOT NULL);
+--> (count int8, count int8)
+--> 2880 | 2464
+WITH n AS MATERIALIZED (SELECT DISTINCT tag, body FROM notes) SELECT count(*) FROM n;
+--> (count int8)
+--> 2724
+WITH n AS (SELECT * FROM notes JOIN owners o (owner) USING (owner)), m AS MATERIALIZED (SELECT * FROM n WHERE body > '5')
+  SELECT (SELECT max(name) FROM m), (SELECT count(*) FROM m), (SELECT max(tag) FROM n);
+--> (max text, count int8, max text)
+--> owner 97 | 420 | t9
+WITH n AS MATERIALIZED (SELECT id, body, (1 / (id - 2))::text FROM notes) SELECT count(*) FROM n;
+--> ERROR | 22012 | division by zero

@@ -2,7 +2,6 @@ package org.orrery.sql.plan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,14 +80,17 @@ final class PlanLowering {
   private final JoinLowering joins;
   private final AggregateLowering aggregates;
   private final WindowLowering windows;
-
-  /** Plans of shared results, by number. */
-  private final Map<Integer, PhysicalPlan> results = new HashMap<>();
+  private final SharedLowering shared;
 
   /** Plans of subqueries, by identity. */
   private final IdentityHashMap<RelNode, PhysicalPlan> subqueries = new IdentityHashMap<>();
 
   PlanLowering(PlanContext context) {
+    this(context, new SharedLowering(context, Map.of()));
+  }
+
+  PlanLowering(PlanContext context, SharedLowering shared) {
+    this.shared = shared;
     this.context = context;
     this.expressions = new RexLowering(context, this);
     this.scans = new ScanLowering(context);
@@ -274,6 +276,7 @@ final class PlanLowering {
                 keys));
       }
       case Union union -> union(union, union.all ? needed : all(union));
+      case SharedResult result -> Lowered.same(shared.read(result, needed, this));
       case LockRowsRel lock -> lockRows(lock, needed);
       case ProjectSetRel projectSet -> projectSet(projectSet, needed);
       case WindowRel window -> windows.window(window, needed);
@@ -296,7 +299,6 @@ final class PlanLowering {
 
       case Intersect intersect -> setOperation(intersect.getInputs(), false, intersect.all);
       case Minus minus -> setOperation(minus.getInputs(), true, minus.all);
-      case SharedResult shared -> shared(shared);
       case RecursiveUnionRel union ->
           new PhysicalPlan.RecursiveUnion(
               union.number(),
@@ -330,18 +332,6 @@ final class PlanLowering {
                   : expressions.lowerAll(modify.returning(), IntUnaryOperator.identity()));
       default -> throw Invariant.broken("cannot lower " + node.getRelTypeName());
     };
-  }
-
-  /** The one plan of a result that several nodes read. */
-  private PhysicalPlan shared(SharedResult shared) {
-    PhysicalPlan known = results.get(shared.number());
-    if (known != null) {
-      return known;
-    }
-    PhysicalPlan definition = lower(LogicalOptimizer.optimized(shared.definition(), context));
-    var spool = new PhysicalPlan.Spool(shared.number(), definition);
-    results.put(shared.number(), spool);
-    return spool;
   }
 
   /** The rows of a DELETE, with values only in the columns that something looks at. */

@@ -33,7 +33,8 @@ public final class Planner {
 
   private PhysicalPlan planned(RelNode bound, Catalog catalog) {
     var context = new PlanContext(catalog, bound.getCluster().getRexBuilder(), statistics);
-    PhysicalPlan plan = new PlanLowering(context).lower(LogicalOptimizer.optimized(bound, context));
+    PhysicalPlan plan =
+        SharedLowering.statement(LogicalOptimizer.optimized(bound, context), context);
     return new AttributeOrder(context).kept(plan);
   }
 

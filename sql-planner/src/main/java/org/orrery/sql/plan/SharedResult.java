@@ -8,7 +8,7 @@ import org.apache.calcite.rel.RelWriter;
 /**
  * Reads a result that all nodes of the same number share. The query that gives the result is no
  * input of this node: a walk over a plan would otherwise go through it once for each reader, and
- * for readers of readers twice as often with each step. {@link PlanLowering} plans it once.
+ * for readers of readers twice as often with each step. {@link SharedLowering} plans it once.
  */
 public final class SharedResult extends AbstractRelNode {
 

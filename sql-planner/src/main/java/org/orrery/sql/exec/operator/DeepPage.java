@@ -120,7 +120,7 @@ final class DeepPage implements Operator {
   }
 
   /** Whether each row has a value of its own in a column. */
-  private static boolean isUnique(TableSchema table, int position) {
+  static boolean isUnique(TableSchema table, int position) {
     ColumnSchema column = table.columns().get(position);
     List<Integer> alone = List.of(column.columnId());
     return column.isNotNull()

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.operator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
@@ -41,19 +42,19 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
       return null;
     }
     if (all == null) {
-      Operator page = CountedPage.of(sort, rowsWanted, factory);
-      Operator few =
-          page != null
-              ? page
-              : WideRows.candidates(
-                  sort,
-                  List.of(),
-                  rowsWanted,
-                  factory,
-                  narrow -> new ParallelTopOperator(narrow, rowsWanted, factory));
+      Operator few = candidates();
       all = few == null ? readAll() : read(few);
     }
     return all.next();
+  }
+
+  /** Some rows among which the wanted ones are; null where all rows should be read. */
+  private @Nullable Operator candidates() {
+    Function<PhysicalPlan.Sort, Operator> top =
+        narrow -> new ParallelTopOperator(narrow, rowsWanted, factory);
+    Operator few = CountedPage.of(sort, rowsWanted, factory);
+    few = few != null ? few : WideRows.candidates(sort, List.of(), rowsWanted, factory, top);
+    return few != null ? few : LateStrings.winners(sort, rowsWanted, factory, top);
   }
 
   @Override

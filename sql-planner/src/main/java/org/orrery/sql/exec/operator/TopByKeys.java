@@ -72,6 +72,9 @@ final class TopByKeys implements Operator {
   /** The first key if an index has it as an expression; else null. */
   private final @Nullable IndexedKey computed;
 
+  /** Whether it is no part of a subquery; the context tells that only before a LATERAL has run. */
+  private final boolean runsOnce;
+
   private final long keysMax;
 
   /** In the place of {@link #keysMax} once the index's rows have proved to repeat their values. */
@@ -95,6 +98,7 @@ final class TopByKeys implements Operator {
     this.factory = factory;
     this.sources = sources;
     this.keysMax = keysMax;
+    this.runsOnce = factory.context().isParallelSafe();
     this.memory = factory.context().memory().share("A sort");
   }
 
@@ -415,7 +419,7 @@ final class TopByKeys implements Operator {
   /** Whether a LATERAL runs for each row of a source, which costs far more than sorting these. */
   @SuppressWarnings("ReferenceEquality") // A table that is joined with itself has equal scans.
   private boolean paysSort(PhysicalPlan source) {
-    return factory.context().isParallelSafe()
+    return runsOnce
         && Plans.has(
             sort.input(),
             node ->

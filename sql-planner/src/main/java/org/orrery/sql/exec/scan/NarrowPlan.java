@@ -26,7 +26,7 @@ import org.orrery.sql.exec.plan.Plans;
 public record NarrowPlan(PhysicalPlan plan, double wideRows) {
 
   /** Reading the strings that are left out must cost so many times as much as the narrow plan. */
-  private static final double GAIN_MIN = 3;
+  public static final double GAIN_MIN = 3;
 
   /** Whether a plan has the right shape and reads long strings. Cheap, unlike {@link #of}. */
   public static boolean maySuit(PhysicalPlan plan, ExecutionContext context) {
