@@ -17,7 +17,6 @@ import org.orrery.sql.exec.plan.PhysicalPlan.NestedLoop;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TurnedJoins;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.scan.RowWidths;
 import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.function.FunctionDef;
 
@@ -175,8 +174,7 @@ final class KeptBuilds {
     }
     double rows =
         switch (plan) {
-          case PhysicalPlan.TableScan scan ->
-              rowsRead(scan) * Math.max(1, RowWidths.of(scan, context));
+          case PhysicalPlan.TableScan scan -> rowsRead(scan);
           case PhysicalPlan.SystemScan _ -> SYSTEM_ROWS;
           case PhysicalPlan.FunctionScan scan -> giveParts(scan.calls()) ? 0 : ofOtherRows;
           case PhysicalPlan.ProjectSet sets -> giveParts(sets.calls()) ? 0 : ofOtherRows;
