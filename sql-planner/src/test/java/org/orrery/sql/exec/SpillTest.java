@@ -145,6 +145,21 @@ class SpillTest {
   }
 
   @Test
+  void firstRowsThatDoNotFitAreSortedInFiles() {
+    var keys = List.of(key(0, INT, true, false), key(1, TEXT, false, true));
+    var plan =
+        new PhysicalPlan.Limit(
+            new PhysicalPlan.Sort(table(1, 60_000), keys),
+            null,
+            Lab.lit(BIGINT, "9001"),
+            List.of());
+    var firstKeys = new PhysicalPlan.Project(plan, List.of(in(0, INT), in(1, TEXT)));
+
+    assertSameWithLittleMemory(firstKeys, 200_000, true);
+    assertFailuresLeaveNothing(plan, 200_000);
+  }
+
+  @Test
   void aSortOfManyRunsIsStable() {
     PhysicalPlan scan = table(1, 500);
     var keys =

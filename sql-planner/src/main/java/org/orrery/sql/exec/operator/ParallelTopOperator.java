@@ -13,7 +13,6 @@ import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
-import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.top.TopOperator;
@@ -77,7 +76,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
   public TopOperator read(Operator part) {
     var top = new TopOperator(part, sort, rowsWanted, factory.context(), bound);
     created.add(top);
-    var _ = top.rows();
+    top.read();
     return top;
   }
 
@@ -85,10 +84,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
   public TopOperator merge(List<TopOperator> parts) {
     TopOperator first = parts.getFirst();
     for (TopOperator other : parts.subList(1, parts.size())) {
-      RowStore.Reader rows = other.rows().reader();
-      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-        first.add(batch);
-      }
+      other.moveTo(first);
     }
     return first;
   }

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.top;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -10,14 +11,18 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.sort.RowOrder;
+import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.sort.SortedRows;
+import org.orrery.sql.exec.spool.SpillScanOperator;
 
 /**
  * The first {@code n} rows of a sort, in order. Keeps at most about twice that many: rows that
  * cannot be among them are dropped on sight once {@code n} are known, the rest is cut down whenever
- * the buffer has doubled.
+ * the buffer has doubled. When even {@code n} rows are too much for memory, they and all further
+ * ones go to a file, which is sorted as a whole.
  */
 public final class TopOperator implements Operator {
 
@@ -35,6 +40,9 @@ public final class TopOperator implements Operator {
   private boolean isCut;
   private boolean isRead;
   private @Nullable SortedRows sorted;
+  private @Nullable SpillFile file;
+  private @Nullable SortOperator sortedFile;
+  private int givenCount;
 
   /**
    * A top-N.
@@ -63,13 +71,58 @@ public final class TopOperator implements Operator {
       return null;
     }
     if (sorted == null) {
-      sorted = SortedRows.sort(rows(), order);
+      read();
+      if (file != null) {
+        return nextOf(file);
+      }
+      sorted = SortedRows.sort(buffer, order);
     }
     return sorted.next();
   }
 
-  /** The wanted rows in no order; the input is read when they are first asked for. */
+  private @Nullable Batch nextOf(SpillFile rows) {
+    if (sortedFile == null) {
+      rows.finish();
+      sortedFile = new SortOperator(new SpillScanOperator(rows), sort, context);
+    }
+    Batch batch = givenCount < rowsWanted ? sortedFile.next() : null;
+    if (batch == null) {
+      return null;
+    }
+    int count = Math.min(batch.size(), rowsWanted - givenCount);
+    givenCount += count;
+    return new Batch(batch.columns(), count);
+  }
+
+  /** The wanted rows in no order, in memory. */
   public RowStore rows() {
+    read();
+    if (file != null) {
+      for (Batch batch = next(); batch != null; batch = next()) {
+        buffer.append(batch);
+        memory.set(buffer.retainedBytes());
+      }
+    }
+    return buffer;
+  }
+
+  /** Hands the rows that may be wanted over to another top-N of the same sort. */
+  public void moveTo(TopOperator other) {
+    read();
+    if (file != null) {
+      file.finish();
+    }
+    memory.set(0);
+    Supplier<@Nullable Batch> rows = file == null ? buffer.reader()::next : file.reader()::next;
+    for (Batch batch = rows.get(); batch != null; batch = rows.get()) {
+      other.add(batch);
+    }
+    buffer = new RowStore(sort.types());
+    close();
+  }
+
+  /** Reads the input, unless that is done. */
+  public void read() {
     if (!isRead) {
       isRead = true;
       try (input) {
@@ -80,19 +133,40 @@ public final class TopOperator implements Operator {
       }
     }
     cut();
-    return buffer;
   }
 
-  /** Takes further rows beside the input's rows. */
-  public void add(Batch batch) {
+  private void add(Batch batch) {
     context.checkCancelled();
+    if (file != null) {
+      int count = selectCandidates(batch);
+      if (count > 0) {
+        file.append(batch.at(selection, count));
+      }
+      return;
+    }
     keep(batch);
+    if (memory.isNearlyFull(buffer.retainedBytes())) {
+      cut();
+      // Else each batch would be followed by a cut.
+      if (memory.isNearlyFull(buffer.retainedBytes() + buffer.retainedBytes() / 4)) {
+        spill();
+      }
+    }
     memory.set(buffer.retainedBytes());
     // The first cut lets the scan skip.
     boolean isFirst = bound != null && !isCut && buffer.rowCount() > rowsWanted;
     if (isFirst || buffer.rowCount() >= Math.max(BUFFER_ROWS_MIN, 2L * rowsWanted)) {
       cut();
     }
+  }
+
+  private void spill() {
+    file = context.memory().files().create(sort.types());
+    RowStore.Reader rows = buffer.reader();
+    for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+      file.append(batch);
+    }
+    buffer = new RowStore(sort.types());
   }
 
   /** Appends the rows that may be wanted; after a cut the buffer's row n-1 is the worst wanted. */
@@ -200,5 +274,11 @@ public final class TopOperator implements Operator {
   public void close() {
     input.close();
     memory.close();
+    if (sortedFile != null) {
+      sortedFile.close();
+    }
+    if (file != null) {
+      file.close();
+    }
   }
 }
