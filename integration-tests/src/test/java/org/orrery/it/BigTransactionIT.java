@@ -223,13 +223,26 @@ class BigTransactionIT {
   @Test
   void foreignKeysAreCheckedAndCascadeInPieces() throws SQLException {
     String keys = "SELECT repeat('x', 300) || g AS name FROM generate_series(1, 50000) g";
-    String add = "ALTER TABLE child ADD FOREIGN KEY (name) REFERENCES parent ON DELETE CASCADE";
+    String add =
+        "ALTER TABLE child ADD FOREIGN KEY (name) REFERENCES parent ON DELETE CASCADE ON UPDATE"
+            + " CASCADE";
     execute("CREATE TABLE child AS %s; CREATE TABLE parent AS TABLE child".formatted(keys));
     execute("ALTER TABLE parent ADD PRIMARY KEY (name); INSERT INTO child VALUES ('orphan')");
     assertThatThrownBy(() -> execute(add)).hasMessageContaining("Key (name)=(orphan)");
     execute("INSERT INTO parent VALUES ('orphan'); " + add);
+    // The former and the new keys are more than a query may hold.
+    execute("UPDATE parent SET name = repeat('y', 400) || name WHERE name <> 'orphan'");
+    assertThat(one("SELECT count(*) FROM child WHERE name LIKE 'y%'")).isEqualTo(50_000);
     execute("DELETE FROM parent WHERE name <> 'orphan'");
     assertThat(one("SELECT count(*) FROM child")).isEqualTo(1);
+
+    // A row follows one key only, though that takes the former value of a key in a later piece.
+    execute("TRUNCATE parent, child; ALTER TABLE child ADD n int");
+    execute("INSERT INTO parent SELECT repeat('x', 600) || n FROM generate_series(1, 11000) n");
+    execute("INSERT INTO child SELECT name, substr(name, 601)::int FROM parent");
+    execute("UPDATE parent SET name = repeat('x', 600) || substr(name, 601)::int + 1");
+    assertThat(one("SELECT count(*) FROM child WHERE substr(name, 601)::int = n + 1"))
+        .isEqualTo(11_000);
   }
 
   @Test

@@ -6,8 +6,8 @@ import org.orrery.sql.exec.rows.RowStore;
 
 /**
  * What a statement has done to the keys of a foreign key. For a referencing table: the new keys, no
- * two the same. For a referenced table: the keys that rows had before, and have now if they were
- * updated.
+ * two the same unless they are in a file. For a referenced table: the keys that rows had before,
+ * and have now if they were updated. Files last as long as the statement's execution.
  *
  * @param watched whose keys
  * @param before former keys; null for a referencing table

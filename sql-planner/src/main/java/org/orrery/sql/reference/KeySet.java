@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
@@ -19,12 +18,6 @@ import org.orrery.sql.function.EvaluationContext;
 
 /** Some rows of a store of keys, in order. Immutable. */
 final class KeySet {
-
-  /** What share of the heap the keys of one statement may take. It holds them several times. */
-  private static final int HEAP_DIVISOR = 16;
-
-  /** What a key takes in a statement beside its values. */
-  private static final int KEY_OVERHEAD_BYTES = 24;
 
   private final RowStore keys;
   private final int[] rows;
@@ -75,32 +68,6 @@ final class KeySet {
     return areSingle()
         ? Arrays.stream(rows).mapToObj(row -> new KeySet(keys, new int[] {row})).toList()
         : List.of(this);
-  }
-
-  /** The keys in their order, in sets that are small enough for memory. */
-  List<KeySet> pieces() {
-    int most = countMax(keys);
-    if (rows.length <= most) {
-      return List.of(this);
-    }
-    var pieces = new ArrayList<KeySet>();
-    for (long from = 0; from < rows.length; from += most) {
-      pieces.add(
-          new KeySet(
-              keys,
-              Arrays.copyOfRange(rows, (int) from, (int) Math.min(rows.length, from + most))));
-    }
-    return pieces;
-  }
-
-  /** How many keys like those of a store one statement is given. */
-  static int countMax(RowStore keys) {
-    if (keys.rowCount() <= Batch.ROWS_MAX) {
-      return Batch.ROWS_MAX;
-    }
-    long keyBytes = KEY_OVERHEAD_BYTES + keys.retainedBytes() / keys.rowCount();
-    return Math.clamp(
-        HeapGuard.divisibleBytes() / HEAP_DIVISOR / keyBytes, Batch.ROWS_MAX, Integer.MAX_VALUE);
   }
 
   private boolean areSingle() {

@@ -24,10 +24,7 @@ import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
 
-/**
- * Finds and changes the rows that reference keys, by one statement for as many keys as memory
- * holds.
- */
+/** Finds and changes the rows that reference keys, by one statement for many keys. */
 final class ReferencingRows {
 
   private final SessionAccess session;
@@ -75,20 +72,6 @@ final class ReferencingRows {
       Function<KeySet, ReferenceSql> sql,
       KeySet keys,
       Supplier<Snapshot> snapshot) {
-    boolean[] found = new boolean[keys.size()];
-    int first = 0;
-    for (KeySet piece : keys.pieces()) {
-      System.arraycopy(foundAtOnce(key, sql, piece, snapshot), 0, found, first, piece.size());
-      first += piece.size();
-    }
-    return found;
-  }
-
-  private boolean[] foundAtOnce(
-      ForeignKey key,
-      Function<KeySet, ReferenceSql> sql,
-      KeySet keys,
-      Supplier<Snapshot> snapshot) {
     var compared = new ComparedKeys(key, keys.types());
     var referenced = new KeyTable(compared.types());
     int[] numbers = new int[Batch.ROWS_MAX];
@@ -123,7 +106,7 @@ final class ReferencingRows {
         () -> snapshot,
         batch -> {
           if (piece[0].rowCount() + batch.size()
-              > Math.max(2 * Batch.ROWS_MAX, KeySet.countMax(piece[0]))) {
+              > Math.max(2 * Batch.ROWS_MAX, KeyPieces.countMax(piece[0]))) {
             visitor.accept(piece[0]);
             piece[0] = new RowStore(types);
           }
@@ -241,10 +224,7 @@ final class ReferencingRows {
       @Nullable RowStore after,
       Supplier<Snapshot> snapshot,
       Consumer<Batch> output) {
-    // In pieces, a row that has followed its key might follow another key that had the same value.
-    for (KeySet piece : after == null ? keys.pieces() : List.of(keys)) {
-      piece.parts().forEach(part -> runOnce(sql.apply(part), part, after, snapshot, output));
-    }
+    keys.parts().forEach(part -> runOnce(sql.apply(part), part, after, snapshot, output));
   }
 
   private void runOnce(

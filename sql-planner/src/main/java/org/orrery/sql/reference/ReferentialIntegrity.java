@@ -79,7 +79,11 @@ public final class ReferentialIntegrity implements KeyListener {
       }
       if (isPutOff(each)) {
         Acting.requireNoMaintenance(session.acting(), Acting.DEFERRED_TRIGGER);
-        deferred.add(each);
+        deferred.add(KeyPieces.whole(each, statement.memory()));
+      } else if (referencing.isRunning(statement)
+          || session.catalog().foreignKey(each.watched().constraintOid()) == null) {
+        // The files end with an action's statement, and rows that exclude each other meet at once.
+        due.add(KeyPieces.whole(each, statement.memory()));
       } else {
         due.add(each);
       }
@@ -217,7 +221,7 @@ public final class ReferentialIntegrity implements KeyListener {
             // An action may still change these rows, as when they have moved to another partition.
             queue.add(List.of(each));
           } else if (entry != null) {
-            run(ForeignKey.of(entry, session.catalog()), each, mayBeGone);
+            runInPieces(ForeignKey.of(entry, session.catalog()), each, mayBeGone);
           } else if (index != null && index.exclusion() != null && after != null) {
             excluding.check(index, after);
           }
@@ -280,6 +284,19 @@ public final class ReferentialIntegrity implements KeyListener {
       }
     }
     return joined;
+  }
+
+  private void runInPieces(ForeignKey key, KeyChanges changes, boolean mayBeGone) {
+    RowStore before = changes.before();
+    RowStore after = changes.after();
+    if (before != null
+        && after != null
+        && key.entry().onUpdate() == Action.CASCADE
+        && KeyPieces.arePiecesChained(before, after)) {
+      run(key, KeyPieces.whole(changes, session.execution().memory()), mayBeGone);
+    } else {
+      KeyPieces.forEach(changes, piece -> run(key, piece, mayBeGone));
+    }
   }
 
   private void run(ForeignKey key, KeyChanges changes, boolean mayBeGone) {

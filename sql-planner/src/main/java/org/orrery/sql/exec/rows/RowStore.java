@@ -195,6 +195,16 @@ public final class RowStore implements AutoCloseable {
     }
   }
 
+  /** Whether rows are in a file. */
+  public boolean isFiled() {
+    return file != null;
+  }
+
+  /** Bytes of all rows, in memory or in the file, roughly. */
+  public long valueBytes() {
+    return file == null ? retainedBytes() : file.position();
+  }
+
   private Vector[] page(int number) {
     Page page = pages.get(number);
     Vector[] columns = page.columns;

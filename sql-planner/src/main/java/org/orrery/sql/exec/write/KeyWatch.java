@@ -17,6 +17,7 @@ import org.orrery.sql.exec.rows.RowStore;
 /** Collects the keys of foreign keys that a statement changes. One thread. */
 final class KeyWatch implements AutoCloseable {
 
+  private final ExecutionContext context;
   private final QueryMemory.Share memory;
   private final List<Watcher> watchers = new ArrayList<>();
 
@@ -26,7 +27,8 @@ final class KeyWatch implements AutoCloseable {
    * @param watched the keys to watch, in the order of the foreign keys
    */
   KeyWatch(List<WatchedKey> watched, ExecutionContext context) {
-    this.memory = context.memory().share("A constraint");
+    this.context = context;
+    this.memory = context.memory().heapShare("A constraint");
     for (int i = 0; i < watched.size(); i++) {
       watchers.add(new Watcher(watched.get(i)));
     }
@@ -67,17 +69,25 @@ final class KeyWatch implements AutoCloseable {
 
   private void account() {
     if (!watchers.isEmpty()) {
-      long bytes = 0;
-      for (Watcher each : watchers) {
-        bytes += each.retainedBytes();
+      if (memory.isTight()) {
+        watchers.forEach(each -> each.spill(context));
       }
-      memory.set(bytes);
+      memory.set(retainedBytes());
     }
+  }
+
+  private long retainedBytes() {
+    long bytes = 0;
+    for (Watcher each : watchers) {
+      bytes += each.retainedBytes();
+    }
+    return bytes;
   }
 
   /** Adds the changes, once the statement has written all rows. */
   void addTo(List<KeyChanges> changes) {
     watchers.forEach(each -> each.addTo(changes));
+    memory.set(retainedBytes());
   }
 
   /** The selected rows go to another partition, where the partitioned table still has them. */
@@ -99,7 +109,9 @@ final class KeyWatch implements AutoCloseable {
   private static final class Watcher {
     private final WatchedKey key;
     private final List<SqlType> types;
-    private final @Nullable KeyTable added;
+
+    /** The keys of new rows, but for those that have gone to the file of {@link #after}. */
+    private @Nullable KeyTable added;
 
     /** The keys of deleted rows. One statement can both delete and update, as MERGE does. */
     private final RowStore removed;
@@ -171,9 +183,35 @@ final class KeyWatch implements AutoCloseable {
       return true;
     }
 
+    void spill(ExecutionContext context) {
+      if (added != null && added.count() > Batch.ROWS_MAX) {
+        RowStore.Reader keys = added.keys().reader();
+        for (Batch batch = keys.next(); batch != null; batch = keys.next()) {
+          after.append(batch);
+          spill(after, context);
+        }
+        added = new KeyTable(types);
+      }
+      List.of(removed, before, after).forEach(keys -> spill(keys, context));
+    }
+
+    private static void spill(RowStore keys, ExecutionContext context) {
+      if (!keys.isFiled() && keys.rowCount() > Batch.ROWS_MAX) {
+        context.whenClosed(keys::close);
+        keys.spill(context.memory().files());
+      }
+    }
+
     /** Deletions come first, since an update may take a deleted row's key. */
     void addTo(List<KeyChanges> changes) {
-      if (added != null && added.count() > 0) {
+      if (added != null && after.isFiled()) {
+        RowStore.Reader keys = added.keys().reader();
+        for (Batch batch = keys.next(); batch != null; batch = keys.next()) {
+          after.append(batch);
+        }
+        added = new KeyTable(types);
+        changes.add(new KeyChanges(key, null, after));
+      } else if (added != null && added.count() > 0) {
         changes.add(new KeyChanges(key, null, added.keys()));
       }
       if (removed.rowCount() > 0) {
