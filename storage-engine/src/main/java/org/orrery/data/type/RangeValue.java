@@ -158,7 +158,7 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
         throw TypeErrors.insufficientData();
       }
       Vector value = Vector.allocate(subtype.kind(), 1);
-      subtype.codec().parseBinary(bytes, at, size, Typmods.NONE, value, 0);
+      RecordValue.storedCodec(subtype).parseBinary(bytes, at, size, Typmods.NONE, value, 0);
       at += size;
       boolean isInclusive = (flags & (isLower ? LOWER_INCLUSIVE : UPPER_INCLUSIVE)) != 0;
       bounds[i] = new RangeBound(value.get(0), isInclusive, isLower, subtype);

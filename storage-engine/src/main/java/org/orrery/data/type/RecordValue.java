@@ -8,6 +8,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.TypeErrors;
 import org.orrery.data.form.Typmods;
 
@@ -193,15 +194,22 @@ public record RecordValue(
    * Reads a value that another one holds. A jsonb or record that was in memory needs no parsing.
    */
   static void readStored(SqlType type, byte[] bytes, int at, int size, Vector target, int row) {
+    if (type == BuiltinTypes.CIDR_ARRAY) {
+      ArrayValue.read(BuiltinTypes.CIDR, bytes, at, size).store((BytesVector) target, row);
+      return;
+    }
     if (type != BuiltinTypes.JSONB && type != BuiltinTypes.RECORD) {
-      // Earlier builds stored a binary cidr with host bits.
-      SqlType read = type == BuiltinTypes.CIDR ? BuiltinTypes.INET : type;
-      read.codec().parseBinary(bytes, at, size, Typmods.NONE, target, row);
+      storedCodec(type).parseBinary(bytes, at, size, Typmods.NONE, target, row);
       return;
     }
     int versionBytes = type == BuiltinTypes.JSONB ? 1 : 0;
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, bytes, at + versionBytes, size - versionBytes);
+  }
+
+  /** What reads a stored value of a type. Earlier builds stored a binary cidr with host bits. */
+  static TypeCodec storedCodec(SqlType type) {
+    return (type == BuiltinTypes.CIDR ? BuiltinTypes.INET : type).codec();
   }
 
   /** Appends a value as other values hold it: records with the names of their fields. */

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.orrery.data.BytesVector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.RangeValue;
 
 /** Addresses as text, against the JDK's parser of literals. */
 class InetTextTest {
@@ -41,6 +43,15 @@ class InetTextTest {
 
     assertThatThrownBy(() -> new InetCodec(true).parseBinary(sent, 0, sent.length, -1, target, 0))
         .hasMessage("invalid external \"cidr\" value");
+  }
+
+  @Test
+  void aStoredRangeOfNetworksWithHostBitsIsRead() {
+    byte[] stored = {0x12, 0, 0, 0, 8, 2, 8, 1, 4, 10, 0, 0, 1};
+    var ranges = new BytesVector(1);
+    ranges.setBytes(0, stored, 0, stored.length);
+
+    assertThat(RangeValue.read(BuiltinTypes.CIDR, ranges, 0).isEmpty()).isFalse();
   }
 
   @Test
