@@ -18,9 +18,17 @@ public final class TemporaryObjects {
 
   private TemporaryObjects() {}
 
-  /** The name of a session's schema. */
-  public static String schemaName(int processId) {
-    return PREFIX + Integer.toUnsignedString(processId);
+  /**
+   * The name for a new session's schema. An earlier session with its process id may have left one
+   * behind, whose objects would come first in the search path.
+   */
+  public static String freeSchemaName(Catalog catalog, int processId) {
+    String name = PREFIX + Integer.toUnsignedString(processId);
+    String free = name;
+    for (int i = 1; catalog.schema(free) != null; i++) {
+      free = name + "_" + i;
+    }
+    return free;
   }
 
   /** Whether a schema is a session's temporary schema. */

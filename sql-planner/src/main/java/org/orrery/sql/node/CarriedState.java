@@ -17,7 +17,6 @@ import org.orrery.base.setting.SettingValue;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Wire;
 import org.orrery.pgwire.spi.CarriedSession;
-import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.PgParser;
@@ -51,7 +50,6 @@ final class CarriedState implements CarriedSession {
   private final SqlSession session;
   private final SessionTransaction transaction;
   private final Statements statements;
-  private final String temporarySchema;
 
   /** By name; null for a statement that is gone. */
   private final Map<String, @Nullable CarriedStatement> changedStatements = new LinkedHashMap<>();
@@ -65,7 +63,6 @@ final class CarriedState implements CarriedSession {
     this.session = session;
     this.transaction = transaction;
     this.statements = statements;
-    this.temporarySchema = TemporaryObjects.schemaName(session.client().processId());
     statements.watch(this::changed);
   }
 
@@ -128,7 +125,8 @@ final class CarriedState implements CarriedSession {
   /** Those of the open transaction go with it, and those that it has dropped come back. */
   private boolean hasTemporaryObjects() {
     RunningSession access = session.access();
-    return access.catalogOf(access.catalog().database()).schema(temporarySchema) != null;
+    return access.catalogOf(access.catalog().database()).schema(access.temporarySchemaName())
+        != null;
   }
 
   private void writeIdentity(ByteSink sink) {

@@ -611,4 +611,9 @@ final class RunningSession implements SessionAccess {
   public int processId() {
     return session.client().processId();
   }
+
+  @Override
+  public String temporarySchemaName() {
+    return identity.temporarySchema();
+  }
 }

@@ -44,7 +44,11 @@ final class SessionIdentity {
   SessionIdentity(SessionSettings settings, TransactionCatalog catalog, int processId) {
     this.settings = settings;
     this.catalog = catalog;
-    this.temporarySchema = TemporaryObjects.schemaName(processId);
+    this.temporarySchema = TemporaryObjects.freeSchemaName(catalog.newestCommitted(), processId);
+  }
+
+  String temporarySchema() {
+    return temporarySchema;
   }
 
   @Nullable Acting acting() {

@@ -8,7 +8,6 @@ import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.role.Permissions;
@@ -47,7 +46,7 @@ public interface SessionInfo {
 
   /** What a role may do in this session. */
   default Permissions permissions(RoleEntry role) {
-    return new Permissions(catalog(), role, TemporaryObjects.schemaName(processId()));
+    return new Permissions(catalog(), role, temporarySchemaName());
   }
 
   /** In whose name the session works for a while; null when SET ROLE says it. */
@@ -117,6 +116,9 @@ public interface SessionInfo {
 
   /** The session's process id, as in {@code BackendKeyData}. */
   int processId();
+
+  /** The name of the schema of its temporary objects, which need not exist. */
+  String temporarySchemaName();
 
   /** The session that a function or relation is evaluated in. */
   static SessionInfo of(EvaluationContext context) {

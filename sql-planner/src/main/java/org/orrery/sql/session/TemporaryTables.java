@@ -37,7 +37,7 @@ public final class TemporaryTables {
 
   /** The session's schema, or null when it has none. */
   public @Nullable SchemaEntry schema() {
-    return session.catalog().schema(TemporaryObjects.schemaName(session.processId()));
+    return session.catalog().schema(session.temporarySchemaName());
   }
 
   /**
@@ -104,7 +104,7 @@ public final class TemporaryTables {
       schema =
           new SchemaEntry(
               (int) session.tables().catalog().allocateOids(1),
-              TemporaryObjects.schemaName(session.processId()),
+              session.temporarySchemaName(),
               SystemSchemas.POSTGRES_ROLE);
       session.put(schema);
     }

@@ -142,6 +142,18 @@ class DdlTest {
     assertThat(client.run("DEALLOCATE q")).isEqualTo("DEALLOCATE");
   }
 
+  /** All test clients have one process id. */
+  @Test
+  void aSessionDoesNotTakeOverTemporaryTablesLeftUnderItsProcessId() {
+    SqlNode node = TestClient.node(new FakeStorage());
+    TestClient.of(node).run("CREATE TEMP TABLE kept (a int)");
+    TestClient later = TestClient.of(node);
+
+    assertThat(later.run("DROP TABLE kept")).startsWith("ERROR 42P01");
+    assertThat(later.run("CREATE TEMP TABLE kept (b int); DROP TABLE kept"))
+        .endsWith("CREATE TABLE / DROP TABLE");
+  }
+
   @Test
   void cursorsFetchForward() {
     client.run("INSERT INTO t VALUES (1, 'x', 1), (2, 'y', 2), (3, 'z', 3)");

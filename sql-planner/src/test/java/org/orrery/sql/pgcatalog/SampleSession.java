@@ -121,6 +121,11 @@ public final class SampleSession implements EvaluationContext, SessionInfo {
   }
 
   @Override
+  public String temporarySchemaName() {
+    return "pg_temp_4711";
+  }
+
+  @Override
   public FormatSettings format() {
     FormatSettings defaults = FormatSettings.DEFAULT;
     return new FormatSettings(

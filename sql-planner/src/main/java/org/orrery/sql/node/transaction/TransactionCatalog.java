@@ -54,7 +54,7 @@ public final class TransactionCatalog {
   }
 
   /** The newest catalog without this transaction's changes. */
-  CatalogValue newestCommitted() {
+  public CatalogValue newestCommitted() {
     return shared.current(database);
   }
 
