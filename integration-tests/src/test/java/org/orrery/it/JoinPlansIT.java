@@ -3,6 +3,7 @@ package org.orrery.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,23 @@ class JoinPlansIT extends HypertableSession {
         .containsPattern(" rows=[345]\\d\\d ");
     assertThat(rows("EXPLAIN SELECT device, count(*) FROM ticks GROUP BY 1").getFirst().toString())
         .contains(" rows=300 ");
+  }
+
+  @Test
+  void writesAndGroupsLeaveUnusedColumnsUnread() throws SQLException {
+    execute(
+        "CREATE TABLE posts (id int PRIMARY KEY, body text)",
+        "CREATE TABLE parted (id int, body text) PARTITION BY HASH (id)",
+        "CREATE TABLE whole PARTITION OF parted FOR VALUES WITH (MODULUS 1, REMAINDER 0)");
+    for (String sql :
+        List.of(
+            "UPDATE events e SET kind = 1 FROM posts p WHERE p.id = e.id",
+            "DELETE FROM parted USING posts p WHERE p.id = parted.id",
+            "SELECT count(*) FROM (SELECT DISTINCT p.* FROM posts p JOIN events USING (id)) s")) {
+      assertThat(rows("EXPLAIN " + sql).toString())
+          .as(sql)
+          .containsPattern("on posts [^,]* width=4\\)");
+    }
   }
 
   @Test

@@ -52,29 +52,32 @@ final class AggregateLowering {
     this.expressions = expressions;
   }
 
-  /** Lowers a grouping without the aggregates that nothing reads. */
+  /** Lowers a grouping without the aggregates and the needless keys that nothing reads. */
   Lowered aggregate(LogicalAggregate aggregate, ImmutableBitSet needed) {
     int keyCount = aggregate.getGroupCount();
+    ImmutableBitSet keys = UnusedKeys.without(aggregate, needed, context.catalog());
     var columns = new int[aggregate.getRowType().getFieldCount()];
     var kept = new ArrayList<AggregateCall>();
     for (int i = 0; i < columns.length; i++) {
       if (i < keyCount) {
-        columns[i] = i;
+        int key = aggregate.getGroupSet().nth(i);
+        columns[i] = keys.get(key) ? keys.indexOf(key) : Lowered.ABSENT;
       } else if (needed.get(i)) {
-        columns[i] = keyCount + kept.size();
+        columns[i] = keys.cardinality() + kept.size();
         kept.add(aggregate.getAggCallList().get(i - keyCount));
       } else {
         columns[i] = Lowered.ABSENT;
       }
     }
+    boolean hasAllKeys = keys.cardinality() == keyCount;
     LogicalAggregate read =
-        kept.size() == aggregate.getAggCallList().size()
+        hasAllKeys && kept.size() == aggregate.getAggCallList().size()
             ? aggregate
             : aggregate.copy(
                 aggregate.getTraitSet(),
                 aggregate.getInput(),
-                aggregate.getGroupSet(),
-                aggregate.getGroupSets(),
+                keys,
+                hasAllKeys ? aggregate.getGroupSets() : List.of(keys),
                 kept);
     return new Lowered(plan(read), columns);
   }

@@ -73,6 +73,11 @@ record Lowered(PhysicalPlan plan, int[] columns) {
     return new PhysicalPlan.Project(plan, outputs);
   }
 
+  /** So many of the first logical columns. */
+  Lowered first(int count) {
+    return new Lowered(plan, Arrays.copyOf(columns, count));
+  }
+
   /** The same columns without a projection on top that only leaves out and moves columns. */
   Lowered bare() {
     if (!(plan instanceof PhysicalPlan.Project project)) {

@@ -35,7 +35,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
-import org.orrery.sql.algebra.ConflictRule;
 import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.FillGapsRel;
 import org.orrery.sql.algebra.FunctionScanRel;
@@ -57,7 +56,6 @@ import org.orrery.sql.algebra.WorkTableRel;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.GapFill;
-import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
@@ -321,48 +319,9 @@ final class PlanLowering {
             writes, lower(with.getInput(writes.size())), with.isInTurn());
       }
       case FillGapsRel fill -> fillGaps(fill);
-      case ModifyRel modify ->
-          new Modify(
-              modify.kind(),
-              modify.target(),
-              modify.kind() == Modify.Kind.DELETE ? deleted(modify) : lower(modify.getInput()),
-              onConflict(modify.onConflict()),
-              modify.returning() == null
-                  ? null
-                  : expressions.lowerAll(modify.returning(), IntUnaryOperator.identity()));
+      case ModifyRel write -> new WriteLowering(this, expressions).write(write);
       default -> throw Invariant.broken("cannot lower " + node.getRelTypeName());
     };
-  }
-
-  /** The rows of a DELETE, with values only in the columns that something looks at. */
-  private PhysicalPlan deleted(ModifyRel delete) {
-    List<RexNode> returning = delete.returning();
-    RelNode input = delete.getInput();
-    if (!delete.getVariablesSet().isEmpty() || delete.target().tree() != null) {
-      return lower(input);
-    }
-    int name = delete.target().columnTypes().size();
-    ImmutableBitSet needed =
-        ImmutableBitSet.of(delete.target().columnsOfDeleted())
-            .union(ImmutableBitSet.range(name, name + 2));
-    if (returning != null) {
-      needed = needed.union(RelOptUtil.InputFinder.bits(returning, null));
-    }
-    return lower(input, needed).completeWithNulls(types(input.getRowType()));
-  }
-
-  private Modify.@Nullable OnConflict onConflict(@Nullable ConflictRule conflict) {
-    if (conflict == null) {
-      return null;
-    }
-    RexNode where = conflict.where();
-    return new Modify.OnConflict(
-        conflict.arbiters(),
-        expressions.lowerAll(conflict.assignments(), IntUnaryOperator.identity()),
-        where == null
-            ? null
-            : expressions.lowerAll(List.of(where), IntUnaryOperator.identity()).getFirst(),
-        conflict.exclusions());
   }
 
   private Lowered filter(LogicalFilter filter, ImmutableBitSet needed) {

@@ -92,8 +92,12 @@ public final class MergeBinder {
     var names = new ArrayList<String>();
     int width = target.columns().size();
     int named = width + (TreeBinder.isTree(chosen, width) ? 3 : 2);
+    boolean onlyInserts = merge.whens().stream().noneMatch(when -> when.matched() && writes(when));
     for (int i = 0; i < named; i++) {
-      RexNode old = analysis.rex.makeInputRef(chosen, i);
+      RexNode old =
+          onlyInserts && i < width
+              ? analysis.constant(target.columns().get(i).type(), null)
+              : analysis.rex.makeInputRef(chosen, i);
       int column = i;
       expressions.add(
           i < width

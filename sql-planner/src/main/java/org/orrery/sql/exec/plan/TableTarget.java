@@ -147,6 +147,12 @@ public record TableTarget(
     if (tracked != null) {
       columns.add(tracked.column());
     }
+    for (TreeTarget.Part part : tree == null ? List.<TreeTarget.Part>of() : tree.parts()) {
+      part.target().columnsOfDeleted().stream()
+          .map(part.columns()::get)
+          .filter(named -> named >= 0)
+          .forEach(columns::add);
+    }
     return columns;
   }
 
