@@ -59,6 +59,7 @@ class JoinPlansIT extends HypertableSession {
         List.of(
             "UPDATE events e SET kind = 1 FROM posts p WHERE p.id = e.id",
             "DELETE FROM parted USING posts p WHERE p.id = parted.id",
+            "SELECT count(p.*) FROM posts p JOIN events USING (id)",
             "SELECT count(*) FROM (SELECT DISTINCT p.* FROM posts p JOIN events USING (id)) s")) {
       assertThat(rows("EXPLAIN " + sql).toString())
           .as(sql)

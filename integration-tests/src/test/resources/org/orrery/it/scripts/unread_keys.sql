@@ -62,3 +62,31 @@ SELECT count(*) FROM (SELECT DISTINCT * FROM late) s;
 --> (count int8)
 --> 2
 ROLLBACK;
+
+-- A whole row counts if it is there, even if all its fields are NULL.
+CREATE TABLE blank (v int);
+INSERT INTO blank VALUES (NULL), (1), (1);
+--> 3 rows
+SELECT count(blank), count(blank.*) FILTER (WHERE v = 1), count(DISTINCT blank), count(ROW(v)) FROM blank;
+--> (count int8, count int8, count int8, count int8)
+--> 3 | 2 | 2 | 3
+SELECT a.id, count(b.*), count(a.*) FROM a FULL JOIN b ON b.a = a.id GROUP BY 1 HAVING count(b.*) < 9 ORDER BY count(b.*), 1;
+--> (id int4, count int8, count int8)
+--> 3 | 0 | 1
+--> 4 | 0 | 1
+--> 2 | 1 | 1
+--> NULL | 2 | 0
+--> 1 | 4 | 4
+SELECT count(s), count(CASE WHEN v = 1 THEN blank END), count(CASE WHEN v = 1 THEN blank ELSE blank END)
+  FROM blank LEFT JOIN (SELECT NULL::int AS nothing) s ON v IS NULL;
+--> (count int8, count int8, count int8)
+--> 1 | 2 | 3
+SELECT (SELECT count(blank.*)) FROM blank;
+--> (count int8)
+--> 3
+SELECT count(ROW(1 / (v - 1))) FROM blank;
+--> ERROR | 22012 | division by zero
+CREATE VIEW counted AS SELECT count(blank.*) AS n FROM blank;
+SELECT n, pg_get_viewdef('counted') FROM counted;
+--> (n int8, pg_get_viewdef text)
+--> 3 | « SELECT count(blank.*) AS n¶   FROM blank;»

@@ -171,7 +171,9 @@ final class AggregateBinder {
 
     /** Has the query compute an aggregate; gives what stands for its result. */
     RexNode add(AggregateCalls.Call written) {
-      AggregateCalls.Call aggregate = analysis.collations.aggregate(written);
+      AggregateCalls.Call aggregate =
+          analysis.collations.aggregate(
+              outer == null ? CountedRows.of(written, analysis) : written);
       return outer == null
           ? collector.add(
               aggregate,
