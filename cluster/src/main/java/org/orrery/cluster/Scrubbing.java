@@ -36,7 +36,7 @@ final class Scrubbing implements AutoCloseable {
   /** About a megabyte a second: a terabyte takes eleven days. */
   private static final long ROUND_BYTES = 64L << 20;
 
-  /** Of each manifest and of the log in a round; nothing is sealed meanwhile. */
+  /** Of each manifest and of the log in a round. */
   private static final long START_FILE_BYTES = 4L << 20;
 
   private final LocalLog log;
@@ -47,7 +47,12 @@ final class Scrubbing implements AutoCloseable {
   private final Maintenance maintenance;
   private final Scheduler scheduler;
   private final Rounds rounds;
-  private final AtomicBoolean isHurried = new AtomicBoolean();
+
+  /** Whether the files that a start reads are to be read whole the next time. */
+  private final AtomicBoolean isAllWanted = new AtomicBoolean();
+
+  /** Once between two rounds: a copy that fails begins again and again. */
+  private final AtomicBoolean mayHurry = new AtomicBoolean(true);
 
   /** Held during a round. */
   private final ReentrantLock round = new ReentrantLock();
@@ -85,7 +90,8 @@ final class Scrubbing implements AutoCloseable {
     round.lock();
     try {
       openSegments.refresh();
-      mendStartFiles(START_FILE_BYTES);
+      mayHurry.set(true);
+      mendStartFiles();
       if (candidates.isEmpty()) {
         candidates.addAll(maintenance.exclusively(this::all));
       }
@@ -106,9 +112,10 @@ final class Scrubbing implements AutoCloseable {
     start();
   }
 
-  /** Reads all that a start would, on another thread. Any thread. */
+  /** Reads all that a start would, on another thread or in the next round. Any thread. */
   void mendStartFilesSoon() {
-    if (!rounds.isClosed() && isHurried.compareAndSet(false, true)) {
+    isAllWanted.set(true);
+    if (!rounds.isClosed() && mayHurry.getAndSet(false)) {
       var _ = scheduler.spawn("scrubbing", this::hurry);
     }
   }
@@ -116,8 +123,7 @@ final class Scrubbing implements AutoCloseable {
   private void hurry() {
     round.lock();
     try {
-      isHurried.set(false);
-      mendStartFiles(Long.MAX_VALUE);
+      mendStartFiles();
     } catch (OrreryException e) {
       LOG.warn("scrubbing.failed state={}", e.state(), e);
     } finally {
@@ -125,17 +131,22 @@ final class Scrubbing implements AutoCloseable {
     }
   }
 
-  private void mendStartFiles(long bytes) {
+  private void mendStartFiles() {
+    long bytes = isAllWanted.getAndSet(false) ? Long.MAX_VALUE : START_FILE_BYTES;
     mend(meta::verifySnapshot, meta::writeSnapshotAnew);
     manifests.forEach(each -> mend(() -> each.verify(bytes), each::writeAnew));
     sealers.forEach(each -> mend(each::verifyCheckpoint, () -> each.writeCheckpointAnew(log)));
-    mend(() -> log.verify(bytes), this::doWithoutLog);
+    // Housekeeping goes on meanwhile: an open transaction may have kept gigabytes.
+    if (isDamaged(() -> log.verify(bytes, rounds::isClosed))) {
+      boolean _ = maintenance.exclusively(this::doWithoutLog);
+    }
   }
 
   /** What the log's records say is in memory too. Once that is sealed, their files can go. */
-  private void doWithoutLog() {
+  private boolean doWithoutLog() {
     log.leaveDamaged();
     maintenance.sealAll();
+    return true;
   }
 
   private void mend(Runnable verify, Runnable writeAnew) {

@@ -314,6 +314,33 @@ class MaintenanceTest {
         });
   }
 
+  @Test
+  void aLostCheckpointIsWrittenAnewButNotSoughtForEachCopy() {
+    var disk = new SimFileStore();
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            insert(node.tables(), SERIES, range(0, 300, "a"));
+            node.sealAll();
+            Path lost = files(disk, LocalNode.MANIFESTS, ".checkpoint").getFirst();
+
+            for (boolean isFirst : List.of(true, false)) {
+              assertThat(disk.delete(lost)).isTrue();
+              node.scrubSoon();
+              pass(clock, 1_000_000_000L);
+              assertThat(files(disk, LocalNode.MANIFESTS, ".checkpoint").contains(lost))
+                  .isEqualTo(isFirst);
+            }
+            pass(clock, 60_000_000_000L);
+
+            assertThat(files(disk, LocalNode.MANIFESTS, ".checkpoint")).contains(lost);
+            assertThat(new NodeVerifier(disk, _ -> {}, _ -> {}).verify()).isZero();
+            return true;
+          }
+        });
+  }
+
   private static List<Path> files(SimFileStore disk, Path directory, String suffix) {
     return disk.list(directory).stream()
         .filter(name -> name.toString().endsWith(suffix))

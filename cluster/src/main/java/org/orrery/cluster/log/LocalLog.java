@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Credits;
@@ -84,7 +85,7 @@ public final class LocalLog implements ReplicatedLog {
     this.isNew = end.isNew();
     this.credits = new Credits("log", options.pendingBytesMax(), clock, scheduler);
     this.writer = new LogWriter(end, intake, pool, credits, this::fail);
-    this.scrub = new LogScrub(store);
+    this.scrub = new LogScrub(store, pool);
     this.writing = scheduler.spawn("log-writer", writer);
     this.syncing = scheduler.spawn("log-syncer", Scheduler.Urgency.ALL_CLIENTS, writer.sync());
   }
@@ -274,16 +275,15 @@ public final class LocalLog implements ReplicatedLog {
   }
 
   /**
-   * Checks the next durable records; after the last come the first again. One thread at a time, and
-   * not during a purge.
+   * Checks the next durable records; after the last come the first again. One thread at a time.
    *
    * @param bytes how much to read, about; all is read if that is enough for it
-   * @throws OrreryException {@code XX001} when a file is damaged
+   * @param isStopped asked before each file
+   * @throws OrreryException {@code XX001} when a file is damaged, {@code 53200} for a long record
    */
-  public void verify(long bytes) {
-    long durableLsn = writer.sync().syncedLsn();
+  public void verify(long bytes, BooleanSupplier isStopped) {
     try {
-      scrub.verify(pool.used(), durableLsn, bytes);
+      scrub.verify(writer.sync().syncedLsn(), bytes, isStopped);
     } catch (IOException e) {
       throw ioError("could not read the log", e);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
@@ -12,7 +13,7 @@ import org.orrery.base.seam.StoredFile;
 
 /**
  * Reads the durable records of a running log again, some in each call, from the disk where it can.
- * One thread at a time, and not during a purge.
+ * One thread at a time.
  */
 final class LogScrub {
 
@@ -20,34 +21,44 @@ final class LogScrub {
   private static final int WINDOW_BYTES = 256 << 10;
 
   private final FileStore store;
+  private final LogFilePool pool;
   private final LogRecord record = new LogRecord();
 
   /** Where the next call goes on. */
   private long lsn;
 
-  LogScrub(FileStore store) {
+  LogScrub(FileStore store, LogFilePool pool) {
     this.store = store;
+    this.pool = pool;
   }
 
-  /**
-   * Checks the next records; after the last come the first again. Stays at a damaged one.
-   *
-   * @param durableLsn found out before the files were listed
-   * @param bytes how much to read, about; all is read if that is enough for it
-   * @throws OrreryException {@code XX001} when a file is damaged, {@code 53200} for a long record
-   */
-  void verify(List<LogFile> files, long durableLsn, long bytes) throws IOException {
+  /** As {@link LocalLog#verify}. Stays at a damaged record. */
+  void verify(long durableLsn, long bytes, BooleanSupplier isStopped) throws IOException {
+    // Listed after the LSN was found out, so no record below it is in a later file.
+    List<LogFile> files = pool.used();
     long firstLsn = files.getFirst().firstLsn();
     if (lsn < firstLsn || lsn >= durableLsn || bytes >= durableLsn - firstLsn) {
       lsn = firstLsn;
     }
     long stopLsn = lsn + Math.min(bytes, durableLsn - lsn);
-    for (int i = 0; i < files.size() && lsn <= stopLsn; i++) {
+    for (int i = 0; i < files.size() && lsn <= stopLsn && !isStopped.getAsBoolean(); i++) {
       boolean isLast = i == files.size() - 1;
       long endLsn = isLast ? durableLsn : files.get(i + 1).firstLsn();
       if (isLast || lsn < endLsn) {
-        verify(files.get(i), Math.min(stopLsn, endLsn));
+        verifyUnlessPurged(files.get(i), stopLsn, endLsn);
       }
+    }
+  }
+
+  private void verifyUnlessPurged(LogFile file, long stopLsn, long endLsn) throws IOException {
+    try {
+      verify(file, Math.min(stopLsn, endLsn));
+    } catch (IOException | OrreryException e) {
+      if (pool.used().contains(file)) {
+        throw e;
+      }
+      // The file is gone, or has begun its next life.
+      lsn = endLsn;
     }
   }
 

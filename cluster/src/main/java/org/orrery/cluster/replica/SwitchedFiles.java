@@ -256,6 +256,11 @@ public final class SwitchedFiles implements FileStore {
     }
 
     @Override
+    public void passCache() {
+      file.passCache();
+    }
+
+    @Override
     public void write(long offset, ByteBuffer source) throws IOException {
       file.write(offset, source);
     }

@@ -28,6 +28,7 @@ import org.orrery.storage.chunk.seal.FrozenStaged;
 import org.orrery.storage.chunk.seal.SealedHot;
 import org.orrery.storage.chunk.seal.SealedStaged;
 import org.orrery.storage.chunk.seal.ToSeal;
+import org.orrery.storage.manifest.AtomicFiles;
 import org.orrery.storage.manifest.ChunkState;
 
 /**
@@ -576,9 +577,11 @@ public final class ShardSealer {
     log.purge(shard.group(), purgedIndex);
   }
 
-  /** Reads the checkpoint's file again; {@code XX001} when it is damaged. */
+  /** Reads the checkpoint's file again; {@code XX001} when it is damaged, lost or an older one. */
   public void verifyCheckpoint() {
-    var _ = ShardCheckpoint.read(files, checkpoints, checkpointName);
+    if (ShardCheckpoint.read(files, checkpoints, checkpointName).index() < purgedIndex) {
+      throw AtomicFiles.behind(checkpoints.resolve(checkpointName));
+    }
   }
 
   /** A {@link #purge} even if nothing has changed, which replaces a damaged checkpoint. */

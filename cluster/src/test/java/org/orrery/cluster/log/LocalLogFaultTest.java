@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -80,22 +81,44 @@ class LocalLogFaultTest {
     try (LocalLog log =
         LocalLog.open(store, LogWorkload.DIRECTORY, options, clock, scheduler, _ -> {})) {
       log.open(META, 0, (_, _) -> {});
-      log.verify(1);
+      log.verify(1, () -> false);
       appendEntries(log, META, 40);
       log.append(META, ByteBuffer.allocate(700_000), Durability.SYNC).join();
       appendEntries(log, META, 1);
-      Runnable inPieces = () -> IntStream.range(0, 50).forEach(_ -> log.verify(ENTRY_BYTES));
+      Runnable inPieces =
+          () -> IntStream.range(0, 50).forEach(_ -> log.verify(ENTRY_BYTES, () -> false));
       List<LogFile> files = LogFilePool.look(disk, LogWorkload.DIRECTORY);
       assertThat(files).hasSizeGreaterThan(2);
 
       for (LogFile file : files) {
         inPieces.run();
-        log.verify(Long.MAX_VALUE);
+        log.verify(Long.MAX_VALUE, () -> false);
         long bit = 8L * (file.fileBytes() > 700_000 ? 600_000 : LogFile.HEADER_BYTES + 1);
         disk.flipBit(file.name(), bit);
         assertThatThrownBy(inPieces::run).hasMessageContaining(file.name().toString());
         disk.flipBit(file.name(), bit);
       }
+    }
+  }
+
+  @Test
+  void filesThatArePurgedWhileTheLogIsCheckedAreNoDamage() throws IOException {
+    var options = new LocalLogOptions(4096, 16 << 10, 1 << 20, 1 << 20, 10_000_000_000L, 2);
+    try (LocalLog log =
+        LocalLog.open(store, LogWorkload.DIRECTORY, options, clock, scheduler, _ -> {})) {
+      log.open(META, 0, (_, _) -> {});
+      appendEntries(log, META, 40);
+      Path last = LogFilePool.look(disk, LogWorkload.DIRECTORY).getLast().name();
+      disk.flipBit(last, 8L * LogFile.HEADER_BYTES);
+      BooleanSupplier purge =
+          () -> {
+            log.purge(META, 40);
+            return false;
+          };
+
+      log.verify(Long.MAX_VALUE, () -> true);
+      assertThatThrownBy(() -> log.verify(Long.MAX_VALUE, purge))
+          .hasMessageContaining(last.toString());
     }
   }
 
