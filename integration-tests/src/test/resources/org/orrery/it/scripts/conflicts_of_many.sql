@@ -143,3 +143,10 @@ INSERT INTO seats SELECT g + 2000, g FROM generate_series(101, 200) g ON CONFLIC
 SELECT count(*), sum(id), sum(seat) FROM seats;
 --> (count int8, sum int8, sum int8)
 --> 1600 | 1115750 | 1637050
+-- The first row of a key decides, also where short rows come before long ones.
+CREATE TABLE pages (id int PRIMARY KEY, n int, body text);
+INSERT INTO pages SELECT g % 1500, g, repeat('x', CASE WHEN g BETWEEN 1025 AND 2048 THEN 2000 ELSE 1 END) FROM generate_series(1, 3000) g ON CONFLICT DO NOTHING;
+--> 1500 rows
+SELECT count(*), max(n), sum(length(body)) FROM pages;
+--> (count int8, max int4, sum int8)
+--> 1500 | 1500 | 953024

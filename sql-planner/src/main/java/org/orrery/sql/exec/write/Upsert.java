@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
@@ -46,6 +47,9 @@ final class Upsert implements AutoCloseable {
 
   /** Rows that are put into storage's order before they are inserted. */
   private static final int WAITING_ROWS_MAX = 65_536;
+
+  /** A batch with so many bytes of strings is worth a request of its own. */
+  private static final int WIDE_BATCH_BYTES_MIN = 1 << 20;
 
   /** Keys are forgotten once they take more. */
   private static final int KEY_BYTES_MAX = 4 << 20;
@@ -225,6 +229,10 @@ final class Upsert implements AutoCloseable {
       }
     } else if (order == null) {
       insertNow(rows);
+    } else if (areTooWideToWait(rows)) {
+      // The first row of a key decides.
+      insertWaiting(order);
+      insertNow(rows);
     } else {
       waiting.append(rows);
       account();
@@ -232,6 +240,26 @@ final class Upsert implements AutoCloseable {
         insertWaiting(order);
       }
     }
+  }
+
+  /**
+   * Whether copying rows costs more than their order saves. DO NOTHING reads only stored keys, but
+   * in a hypertable the order also gathers the rows of a chunk.
+   */
+  private boolean areTooWideToWait(Batch rows) {
+    if (isUpdate() || target.schema().partitioning() != null) {
+      return false;
+    }
+    long bytes = 0;
+    for (Vector column : rows.columns()) {
+      if (column instanceof BytesVector strings) {
+        for (int i = 0; i < rows.size(); i++) {
+          int row = rows.position(i);
+          bytes += strings.isNull(row) ? 0 : strings.lengths()[row];
+        }
+      }
+    }
+    return bytes >= WIDE_BATCH_BYTES_MIN;
   }
 
   /** Whether a stored row is in the way of a row by an exclusion constraint. */
