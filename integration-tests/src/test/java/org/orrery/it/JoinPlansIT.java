@@ -53,6 +53,8 @@ class JoinPlansIT extends HypertableSession {
   void writesAndGroupsLeaveUnusedColumnsUnread() throws SQLException {
     execute(
         "CREATE TABLE posts (id int PRIMARY KEY, body text)",
+        "CREATE TRIGGER same BEFORE UPDATE ON posts FOR EACH ROW EXECUTE FUNCTION"
+            + " suppress_redundant_updates_trigger()",
         "CREATE TABLE parted (id int, body text) PARTITION BY HASH (id)",
         "CREATE TABLE whole PARTITION OF parted FOR VALUES WITH (MODULUS 1, REMAINDER 0)");
     for (String sql :
@@ -65,6 +67,7 @@ class JoinPlansIT extends HypertableSession {
           .as(sql)
           .containsPattern("on posts [^,]* width=4\\)");
     }
+    assertThat(rows("EXPLAIN VERBOSE DELETE FROM posts").toString()).doesNotContain("body");
   }
 
   @Test

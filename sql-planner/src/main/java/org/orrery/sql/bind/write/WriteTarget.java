@@ -549,7 +549,8 @@ public final class WriteTarget {
 
   /** What triggers depend on; null for a table without. */
   private TableTarget.@Nullable Triggered triggered(Set<Integer> replaced) {
-    if (TableTree.triggers(analysis.catalog, table.oid()).isEmpty()) {
+    List<TriggerEntry> triggers = TableTree.triggers(analysis.catalog, table.oid());
+    if (triggers.isEmpty()) {
       return null;
     }
     return new TableTarget.Triggered(
@@ -557,7 +558,8 @@ public final class WriteTarget {
         replaced.stream().map(index -> columns().get(index).number()).collect(Collectors.toSet()),
         merged,
         isWrittenByTriggers(),
-        isPart || relation instanceof ChunkRelation);
+        isPart || relation instanceof ChunkRelation,
+        triggers.stream().anyMatch(each -> each.events().contains(TriggerEntry.Event.DELETE)));
   }
 
   /**

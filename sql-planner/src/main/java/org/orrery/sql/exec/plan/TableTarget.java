@@ -63,13 +63,15 @@ public record TableTarget(
    * @param merged what a MERGE may do; none for other statements
    * @param isInstead whether the triggers write instead of the statement, as a view's triggers do
    * @param isPart whether the statement names another table, so that only triggers for rows fire
+   * @param seesDeleted whether a trigger is for DELETE
    */
   public record Triggered(
       int relationOid,
       Set<Integer> assigned,
       Set<Modify.Kind> merged,
       boolean isInstead,
-      boolean isPart) {
+      boolean isPart,
+      boolean seesDeleted) {
     public Triggered {
       merged = Set.copyOf(merged);
       assigned = Set.copyOf(assigned);
@@ -140,7 +142,7 @@ public record TableTarget(
   /** The columns that are looked at of rows that go, but for RETURNING: all others stay unread. */
   public Set<Integer> columnsOfDeleted() {
     Set<Integer> columns = new HashSet<>();
-    for (int i = 0; triggered != null && i < columnTypes.size(); i++) {
+    for (int i = 0; triggered != null && triggered.seesDeleted && i < columnTypes.size(); i++) {
       columns.add(i);
     }
     watched.forEach(key -> columns.addAll(key.columns()));
