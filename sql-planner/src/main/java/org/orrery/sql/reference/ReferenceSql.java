@@ -176,6 +176,11 @@ final class ReferenceSql {
     return "SELECT DISTINCT " + keys + " FROM " + table() + " AS c";
   }
 
+  /** How many rows reference the keys. */
+  String count() {
+    return "SELECT pg_catalog.count(*) FROM " + table() + " AS c WHERE " + condition();
+  }
+
   /** The table that a row which references a key is in. */
   String tableOfRow() {
     return "SELECT c.tableoid FROM " + table() + " AS c WHERE " + condition() + " LIMIT 1";

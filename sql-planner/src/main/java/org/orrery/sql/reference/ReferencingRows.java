@@ -62,6 +62,22 @@ final class ReferencingRows {
     return found(key, part -> new ReferenceSql(key, part), keys, session.transaction()::newest);
   }
 
+  /** How many rows that reference the keys a snapshot sees. */
+  long count(ForeignKey key, KeySet keys, Supplier<Snapshot> snapshot) {
+    long[] count = {0};
+    run(
+        part -> new ReferenceSql(key, part).count(),
+        keys,
+        null,
+        snapshot,
+        batch -> {
+          if (batch.size() > 0) {
+            count[0] += ((LongVector) batch.column(0)).getLong(batch.position(0));
+          }
+        });
+    return count[0];
+  }
+
   /** For each key whether a snapshot sees a referenced row with it. */
   boolean[] areThere(ForeignKey key, KeySet keys, Snapshot snapshot) {
     return found(key, part -> ReferenceSql.ofReferenced(key, part), keys, () -> snapshot);

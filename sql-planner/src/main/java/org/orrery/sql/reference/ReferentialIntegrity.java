@@ -449,11 +449,11 @@ public final class ReferentialIntegrity implements KeyListener {
     if (isNewest) {
       return;
     }
-    for (boolean isReferenced : referencing.areReferenced(key, keys)) {
-      if (isReferenced) {
-        throw OrreryException.of(
-            SqlState.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update");
-      }
+    // Rows that it sees may have followed their keys to the former value of another.
+    long count = referencing.count(key, keys, session.transaction()::newest);
+    if (count > 0 && count != referencing.count(key, keys, session::snapshot)) {
+      throw OrreryException.of(
+          SqlState.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update");
     }
   }
 
