@@ -91,7 +91,7 @@ final class KeyPieces {
    * Whether a key takes the former value of one in a later piece. A row that has followed the first
    * would follow the second too.
    */
-  static boolean arePiecesChained(RowStore before, RowStore after) {
+  static boolean arePiecesChained(RowStore before, RowStore after, Runnable checkCancelled) {
     int most = countMax(before, after);
     int[] numbers = new int[before.rowCount() > most ? Batch.ROWS_MAX : 0];
     for (long from = most; from < before.rowCount(); from += most) {
@@ -101,6 +101,7 @@ final class KeyPieces {
         former.assign(page.columns(), null, page.size(), numbers);
       }
       for (int row = 0; row < from; row += Batch.ROWS_MAX) {
+        checkCancelled.run();
         former.find(after.pageOf(row), null, Batch.ROWS_MAX, numbers);
         if (Arrays.stream(numbers).anyMatch(number -> number >= 0)) {
           return true;

@@ -292,7 +292,7 @@ public final class ReferentialIntegrity implements KeyListener {
     if (before != null
         && after != null
         && key.entry().onUpdate() == Action.CASCADE
-        && KeyPieces.arePiecesChained(before, after)) {
+        && KeyPieces.arePiecesChained(before, after, session.execution()::checkCancelled)) {
       run(key, KeyPieces.whole(changes, session.execution().memory()), mayBeGone);
     } else {
       KeyPieces.forEach(changes, piece -> run(key, piece, mayBeGone));
