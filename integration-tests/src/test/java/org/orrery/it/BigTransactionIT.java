@@ -221,6 +221,7 @@ class BigTransactionIT {
 
   /** The keys are too many for one statement. */
   @Test
+  @Lengthy
   void foreignKeysAreCheckedAndCascadeInPieces() throws SQLException {
     String keys = "SELECT repeat('x', 300) || g AS name FROM generate_series(1, 50000) g";
     String add =

@@ -287,8 +287,8 @@ SELECT reorder_chunk(show_chunks) FROM show_chunks('told') LIMIT 1;
 --> (reorder_chunk void)
 -->
 -- A dimension does not go with the session's temporary objects.
-CREATE DOMAIN pg_temp.passing AS int;
-CREATE TABLE lasting (time int NOT NULL, d pg_temp.passing);
+CREATE DOMAIN pg_temp.fleeting AS int;
+CREATE TABLE lasting (time int NOT NULL, d pg_temp.fleeting);
 SELECT created FROM create_hypertable('lasting', 'time', 'd', 2, chunk_time_interval => 10);
 --> (created bool)
 --> t
@@ -296,6 +296,7 @@ DISCARD TEMP;
 --> ERROR | 42P16 | cannot drop column named in partition key
 --> detail: Cannot drop column that is a hypertable partitioning (space or time) dimension.
 DROP TABLE lasting;
+DROP DOMAIN pg_temp.fleeting;
 -- A chunk's own constraint keeps its definition beside more inherited ones than it has OIDs for.
 CREATE TABLE wide (time int NOT NULL, v int);
 DO $$ BEGIN FOR i IN 1..70 LOOP EXECUTE format('ALTER TABLE wide ADD CHECK (v <> %s)', i); END LOOP; END $$;
