@@ -74,8 +74,7 @@ final class CursorPlaces implements CursorPositions {
     Predicate<IntPredicate> isItself =
         reads -> reads.test(relationOid) && ancestorOids.stream().noneMatch(reads::test);
     for (Portal portal : portals.all()) {
-      CursorRows rows = portal.rows();
-      if (rows != null && !portal.hasLeftTables() && isItself.test(rows::reads)) {
+      if (isItself.test(portal::reads)) {
         return true;
       }
     }

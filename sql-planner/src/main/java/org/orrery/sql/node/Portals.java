@@ -207,6 +207,17 @@ final class Portals {
     }
   }
 
+  /** Like {@link #closeFrom} after an error in a block: the names stay until the rollback. */
+  void failFrom(int mark) {
+    largeObjects.closeFrom(mark);
+    for (Bound bound : bounds()) {
+      if (bound.number() >= mark && !bound.portal().isFromBefore()) {
+        bound.portal().fail();
+        bound.portal().close();
+      }
+    }
+  }
+
   /**
    * Keeps the rows that started portals have not given yet: they must not see what the transaction
    * writes from now on. The rows are always read in the name of the portal's role: a user's cursor

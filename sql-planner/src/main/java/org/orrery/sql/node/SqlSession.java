@@ -198,6 +198,7 @@ public final class SqlSession implements BackendSession {
   private void simpleStatement(SimpleQueries.Part part, boolean isLast, ResultSink sink) {
     Statement statement = part.like();
     beginStatement(statement);
+    portals.close("");
     timer.begin();
     meter.begin();
     String tag;
@@ -348,7 +349,11 @@ public final class SqlSession implements BackendSession {
 
   @Override
   public @Nullable List<ResultColumn> describePortal(String name) {
-    return portal(name).columns();
+    List<ResultColumn> columns = portal(name).columns();
+    if (columns != null) {
+      TransactionCommands.checkNotFailed(transaction);
+    }
+    return columns;
   }
 
   private Portal portal(String name) {
@@ -367,6 +372,9 @@ public final class SqlSession implements BackendSession {
       return;
     }
     arrived(portal.sql());
+    if (portal.hasFailed()) {
+      TransactionCommands.checkNotFailed(transaction);
+    }
     beginStatement(statement);
     timer.begin();
     meter.begin();
@@ -450,9 +458,8 @@ public final class SqlSession implements BackendSession {
       counters.deadlocked();
     }
     cancellation.end();
-    int portalMark = transaction.portalMark();
-    if (portalMark > 0) {
-      portals.closeFrom(portalMark);
+    if (transaction.isBlock()) {
+      portals.failFrom(transaction.portalMark());
     } else {
       portals.endTransaction();
     }

@@ -54,6 +54,13 @@ final class TransactionCommands {
               default -> false;
             };
     if (!endsBlock && statement != null) {
+      checkNotFailed(transaction);
+    }
+  }
+
+  /** Refuses with {@code 25P02} in a failed block. */
+  static void checkNotFailed(SessionTransaction transaction) {
+    if (transaction.state() == State.FAILED) {
       if (transaction.isLost()) {
         throw lost();
       }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -32,6 +33,9 @@ public final class Portal implements AutoCloseable {
   private @Nullable Execution execution;
   private @Nullable CursorRows rows;
   private @Nullable Batch batch;
+
+  /** Which relations its query uses, if it is a started portal of the protocol. */
+  private IntPredicate uses = _ -> false;
 
   /** The error that comes after the kept rows; see {@link #materialize}. */
   private @Nullable OrreryException pending;
@@ -108,7 +112,7 @@ public final class Portal implements AutoCloseable {
   }
 
   /** Whether it no longer holds up changes of the tables that it has read. */
-  public boolean hasLeftTables() {
+  private boolean hasLeftTables() {
     return isLeaving || isFromBefore;
   }
 
@@ -163,6 +167,16 @@ public final class Portal implements AutoCloseable {
 
   public void start(Execution started) {
     execution = started;
+    if (started instanceof QueryExecution query && query.isQuery()) {
+      uses = query.planned()::uses;
+    }
+  }
+
+  /** Whether it is a cursor over a relation, or a query of it that has more rows to give. */
+  public boolean reads(int relationOid) {
+    return rows == null
+        ? !isDone && uses.test(relationOid)
+        : !hasLeftTables() && rows.reads(relationOid);
   }
 
   /**
@@ -187,8 +201,8 @@ public final class Portal implements AutoCloseable {
     }
   }
 
-  /** A run or a FETCH has failed, so that its place among the rows is unknown. */
-  void fail() {
+  /** A run, a FETCH or its transaction has failed, so that it cannot go on. */
+  public void fail() {
     hasFailed = true;
   }
 

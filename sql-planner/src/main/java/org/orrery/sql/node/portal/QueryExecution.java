@@ -43,6 +43,10 @@ public final class QueryExecution implements Execution {
     this.context = context;
   }
 
+  PlannedStatement planned() {
+    return planned;
+  }
+
   /** Says that a cursor reads the rows, perhaps only the first ones. */
   public QueryExecution forCursor() {
     isCursor = true;
