@@ -52,6 +52,18 @@ class JobsIT extends HypertableSession {
   }
 
   @Test
+  void aJobEndsWithTheSessionOfItsTemporaryProcedure() throws SQLException {
+    try (Connection other = subject().connect();
+        var statement = other.createStatement()) {
+      statement.execute("CREATE PROCEDURE pg_temp.brief(int, jsonb) LANGUAGE sql AS ''");
+      statement.execute("SELECT add_job('pg_temp.brief', '1 day', scheduled => false)");
+      assertThat(jobs()).hasSize(1);
+    }
+
+    await("SELECT count(*) FROM timescaledb_information.jobs WHERE proc_name = 'brief'", "0");
+  }
+
+  @Test
   void aRetentionPolicyDropsOldChunksAtOnceAndIsKnown() throws SQLException {
     execute("SELECT add_retention_policy('readings', interval '3 days')");
 

@@ -119,7 +119,15 @@ public final class Drops {
     if (TemporaryObjects.isNeededByRows(session.catalog(), own)) {
       dropSilently(ObjectAddress.of(own));
     } else {
-      session.apply(TemporaryObjects.dropping(session.catalog(), List.of(own)));
+      CatalogValue catalog = session.catalog();
+      var removal =
+          new Removal(catalog, new Cascade(catalog, List.of(ObjectAddress.of(own))).objects());
+      for (CatalogEntry entry : removal.removed()) {
+        if (entry instanceof RoutineEntry routine) {
+          new JobStore(session).deleteUsing(routine);
+        }
+      }
+      session.apply(removal.change());
     }
   }
 
