@@ -1,7 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.List;
-import java.util.Set;
+import org.orrery.base.setting.BooleanWords;
 
 /**
  * A view.
@@ -24,9 +24,6 @@ public record ViewEntry(
   public static final char UNCHECKED = ' ';
 
   private static final String CHECK_OPTION = "check_option=";
-
-  /** What says yes, in lower case. */
-  public static final Set<String> ON = Set.of("true", "on", "yes", "1", "t", "y");
 
   public ViewEntry {
     columns = List.copyOf(columns);
@@ -61,7 +58,8 @@ public record ViewEntry(
 
   private boolean isOn(String prefix) {
     return options.stream()
-        .anyMatch(each -> each.startsWith(prefix) && ON.contains(each.substring(prefix.length())));
+        .anyMatch(
+            each -> each.startsWith(prefix) && BooleanWords.isOn(each.substring(prefix.length())));
   }
 
   /** A copy under another name, in another schema, or with another owner. */

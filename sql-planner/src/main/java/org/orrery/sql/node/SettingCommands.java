@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.BooleanWords;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.base.setting.Setting;
 import org.orrery.base.setting.SettingWarnings;
@@ -183,11 +184,7 @@ final class SettingCommands {
   }
 
   static boolean isOn(SessionSettings settings, String name, List<String> parts) {
-    String checked = settings.text(name, parts).toLowerCase(Locale.ROOT);
-    return checked.equals("on")
-        || checked.equals("1")
-        || "true".startsWith(checked)
-        || "yes".startsWith(checked);
+    return BooleanWords.isOn(settings.text(name, parts));
   }
 
   Execution show(ShowVariable show) {

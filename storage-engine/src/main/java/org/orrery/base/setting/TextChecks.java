@@ -197,7 +197,7 @@ final class TextChecks {
 
   /** {@code default_with_oids} can only be switched off. */
   static String withoutOids(String value, String current) {
-    Boolean isOn = ValueReader.parseBool(value);
+    Boolean isOn = BooleanWords.parse(value);
     if (isOn == null) {
       throw ValueReader.invalid("default_with_oids", value);
     } else if (isOn) {

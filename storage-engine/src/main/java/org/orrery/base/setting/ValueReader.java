@@ -3,10 +3,8 @@ package org.orrery.base.setting;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 
@@ -22,10 +20,6 @@ final class ValueReader {
           "\\s*([+-]?(?:0[xX][0-9a-fA-F]+|(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)(?:[eE][+-]?[0-9]+)?))"
               + "\\s*([A-Za-z]*)\\s*");
 
-  /** Spellings of which any unambiguous beginning is understood. */
-  private static final Map<String, Boolean> WORDS =
-      Map.of("true", true, "false", false, "yes", true, "no", false);
-
   private ValueReader() {}
 
   /** Reads, checks and puts into canonical form; errors carry the name as it was given. */
@@ -40,26 +34,8 @@ final class ValueReader {
     };
   }
 
-  /** PostgreSQL's booleans: on, off, 1, 0 and beginnings of true, false, yes, no; else null. */
-  static @Nullable Boolean parseBool(String text) {
-    String lower = text.toLowerCase(Locale.ROOT);
-    return switch (lower) {
-      case "on", "1" -> true;
-      case "of", "off", "0" -> false;
-      case "" -> null;
-      default -> {
-        for (Map.Entry<String, Boolean> word : WORDS.entrySet()) {
-          if (word.getKey().startsWith(lower)) {
-            yield word.getValue();
-          }
-        }
-        yield null;
-      }
-    };
-  }
-
   private static SettingValue bool(String name, String text, SettingSource source) {
-    Boolean value = parseBool(text);
+    Boolean value = BooleanWords.parse(text);
     if (value == null) {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE, "parameter \"%s\" requires a Boolean value", name);

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.sql.catalog.ViewEntry;
+import org.orrery.base.setting.BooleanWords;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
@@ -26,7 +26,6 @@ import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
  */
 public final class StorageParameters {
 
-  private static final Set<String> OFF = Set.of("false", "off", "no", "0", "f", "n");
   private static final long INT_MAX = Integer.MAX_VALUE;
   private static final Kind FLAG = new Kind.Flag();
   private static final Kind FILL = new Kind.Whole(10, 100);
@@ -141,7 +140,7 @@ public final class StorageParameters {
     for (Option option : options) {
       if (option.namespace() != null || !option.name().equals("oids")) {
         others.add(option);
-      } else if (ViewEntry.ON.contains(Objects.requireNonNullElse(option.text(), "true"))) {
+      } else if (BooleanWords.isOn(Objects.requireNonNullElse(option.text(), "true"))) {
         throw OrreryException.notSupported("tables declared WITH OIDS are not supported");
       }
     }
@@ -238,7 +237,8 @@ public final class StorageParameters {
       }
       case Kind.Word(List<String> words) -> {
         String word = value.toLowerCase(Locale.ROOT);
-        if (!words.contains(word) && !(name.equals("vacuum_index_cleanup") && isFlag(word))) {
+        if (!words.contains(word)
+            && !(name.equals("vacuum_index_cleanup") && BooleanWords.parse(word) != null)) {
           throw Errors.invalidParameter("invalid value for enum option \"" + name + "\": " + value)
               .withDetail("Valid values are \"on\", \"off\", and \"auto\".");
         }
@@ -262,14 +262,9 @@ public final class StorageParameters {
         .withDetail("Valid values are between \"" + least + "\" and \"" + greatest + "\".");
   }
 
-  /** Whether a word in lower case says yes or no. */
-  private static boolean isFlag(String word) {
-    return ViewEntry.ON.contains(word) || OFF.contains(word);
-  }
-
   /** A boolean as it was written; {@code 22023} for what is none. */
   public static String flag(String name, String value) {
-    if (!isFlag(value.toLowerCase(Locale.ROOT))) {
+    if (BooleanWords.parse(value) == null) {
       throw Errors.invalidParameter("invalid value for boolean option \"" + name + "\": " + value);
     }
     return value;

@@ -45,10 +45,7 @@ final class ViewOptions {
     String text = option.value() == null ? "true" : String.valueOf(option.text());
     switch (option.name()) {
       case "security_barrier", "security_invoker" ->
-          add(
-              options,
-              option.name(),
-              StorageParameters.flag(option.name(), text.toLowerCase(Locale.ROOT)));
+          add(options, option.name(), StorageParameters.flag(option.name(), text));
       case CHECK_OPTION -> {
         String value = text.toLowerCase(Locale.ROOT);
         if (!value.equals("local") && !value.equals("cascaded")) {

@@ -47,7 +47,8 @@ final class AclFunctions {
         Kernels.rows(
             (_, a, row, result) -> {
               int set =
-                  Privileges.wanted(textAt(a, 2, row), Privilege.set(Privilege.values()), Set.of())
+                  Privileges.wanted(
+                          textAt(a, 2, row), Privilege.set(Privilege.values()), Set.of("RULE"))
                       .held();
               var item =
                   new AclItem(

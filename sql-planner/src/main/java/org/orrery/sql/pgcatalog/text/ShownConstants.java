@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.inheritance.TableTree;
 
 /**
@@ -81,16 +82,16 @@ public final class ShownConstants {
   /** The bound of a partition, whose values have no casts, in a session's formats. */
   public static String bound(Catalog catalog, InheritanceEntry partition, FormatSettings format) {
     int parent = partition.parents().getFirst();
-    List<PartitionKey.Part> key =
-        Objects.requireNonNull(catalog.partitionKey(parent))
-            .parts(TableTree.table(catalog, parent));
+    TableEntry table = TableTree.table(catalog, parent);
+    List<PartitionKey.Part> key = Objects.requireNonNull(catalog.partitionKey(parent)).parts(table);
     PartitionBound stored = Objects.requireNonNull(partition.bound());
     PartitionBound shown =
         switch (stored) {
           case PartitionBound.In(List<String> values) ->
-              new PartitionBound.In(values(values, key, format));
+              new PartitionBound.In(values(values, table, key, format));
           case PartitionBound.Range(List<String> from, List<String> to) ->
-              new PartitionBound.Range(values(from, key, format), values(to, key, format));
+              new PartitionBound.Range(
+                  values(from, table, key, format), values(to, table, key, format));
           case PartitionBound.Default _, PartitionBound.Hash _ -> stored;
         };
     return shown.sql();
@@ -98,16 +99,27 @@ public final class ShownConstants {
 
   /** A list's values all belong to the key's one part. */
   private static List<String> values(
-      List<String> stored, List<PartitionKey.Part> key, FormatSettings format) {
+      List<String> stored, TableEntry table, List<PartitionKey.Part> key, FormatSettings format) {
     var shown = new ArrayList<String>();
     for (String value : stored) {
-      SqlType type = key.get(shown.size() % key.size()).type().base();
+      PartitionKey.Part part = key.get(shown.size() % key.size());
+      SqlType type = part.type().base();
+      boolean isOfDomain = part.column() != 0 && table.column(part.column()).domainOid() != 0;
       shown.add(
           value.startsWith("'") && TYPES.containsValue(type)
               ? "'" + text(value.substring(1, value.length() - 1), type, format) + "'"
-              : value);
+              : isOfDomain ? quoted(value) : value);
     }
     return shown;
+  }
+
+  /** PostgreSQL writes numbers and booleans bare only if they have no domain. */
+  private static String quoted(String value) {
+    return switch (value) {
+      case "true" -> "'t'";
+      case "false" -> "'f'";
+      default -> Character.isDigit(value.charAt(0)) ? "'" + value + "'" : value;
+    };
   }
 
   private static String text(String stored, SqlType type, FormatSettings format) {

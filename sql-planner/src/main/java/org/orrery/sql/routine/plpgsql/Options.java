@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.setting.BooleanWords;
 import org.orrery.base.setting.SettingValue;
 import org.orrery.sql.session.SessionAccess;
 
@@ -65,10 +66,6 @@ record Options(Conflict conflict, boolean printsStrictParameters) {
 
   /** The value of a boolean setting. */
   static boolean isOn(SessionAccess session, String name, boolean otherwise) {
-    return switch (setting(session, name)) {
-      case "on", "true", "t", "yes", "y", "1" -> true;
-      case "off", "false", "f", "no", "n", "0" -> false;
-      default -> otherwise;
-    };
+    return Objects.requireNonNullElse(BooleanWords.parse(setting(session, name)), otherwise);
   }
 }

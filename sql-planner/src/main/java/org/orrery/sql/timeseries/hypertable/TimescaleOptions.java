@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.BooleanWords;
 import org.orrery.sql.parser.ast.Option;
 
 /**
@@ -158,14 +159,13 @@ public final class TimescaleOptions {
     }
     String name = written(option);
     String text = Objects.requireNonNullElse(option.text(), "").toLowerCase(Locale.ROOT);
-    return switch (text) {
-      case "true", "on", "yes", "1", "t", "y" -> true;
-      case "false", "off", "no", "0", "f", "n" -> false;
-      default ->
-          throw OrreryException.of(
-                  SqlState.INVALID_PARAMETER_VALUE, "invalid value for %s '%s'", name, text)
-              .withHint(name + " must be a valid bool");
-    };
+    Boolean value = BooleanWords.parse(text);
+    if (value == null) {
+      throw OrreryException.of(
+              SqlState.INVALID_PARAMETER_VALUE, "invalid value for %s '%s'", name, text)
+          .withHint(name + " must be a valid bool");
+    }
+    return value;
   }
 
   /** The text of an option, which must have one. */
