@@ -248,6 +248,33 @@ class BigTransactionIT {
 
   @Test
   @Lengthy
+  void moreKeysThanAQueryMayHoldWaitForTheCommitOrTheNextCascade() throws SQLException {
+    execute(
+        """
+        CREATE TABLE root (id int PRIMARY KEY);
+        CREATE TABLE parent (name text PRIMARY KEY, id int REFERENCES root ON DELETE CASCADE);
+        CREATE TABLE child (name text UNIQUE DEFERRABLE
+          REFERENCES parent ON DELETE CASCADE INITIALLY DEFERRED);
+        INSERT INTO root VALUES (1)
+        """);
+    try (Connection connection = connect()) {
+      connection.setAutoCommit(false);
+      execute(
+          connection,
+          "INSERT INTO child SELECT repeat('x', 1000) || g FROM generate_series(1, 55000) g");
+      execute(connection, "INSERT INTO parent SELECT name, 1 FROM child WHERE name !~ 'x54999'");
+      execute(connection, "SAVEPOINT s");
+      assertThatThrownBy(() -> execute(connection, "SET CONSTRAINTS ALL IMMEDIATE"))
+          .hasMessageContaining("x54999) is not present");
+      execute(connection, "ROLLBACK TO s; DELETE FROM child WHERE name ~ 'x54999'");
+      connection.commit();
+    }
+    execute("DELETE FROM root");
+    assertThat(one("SELECT count(*) FROM child")).isZero();
+  }
+
+  @Test
+  @Lengthy
   void triggersSeeMoreRowsThanTheHeapHolds() throws SQLException {
     try (Connection connection = connect()) {
       execute(

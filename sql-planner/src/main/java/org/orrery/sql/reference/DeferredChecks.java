@@ -1,49 +1,111 @@
 package org.orrery.sql.reference;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.exec.KeyChanges;
 import org.orrery.sql.exec.plan.WatchedKey;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.SpillFiles;
+import org.orrery.sql.session.SessionAccess;
 
 /**
- * A transaction's pending checks of constraints, and its SET CONSTRAINTS. Thread: the session's.
+ * A transaction's pending checks of constraints, and its SET CONSTRAINTS. The rows that wait for
+ * one thing, from whatever statements, are in one store, which may be in a file until the
+ * transaction ends. Thread: the session's.
  */
 public final class DeferredChecks {
 
-  /** Changes to check, the newest first. */
-  private record Pending(KeyChanges changes, @Nullable Pending before) {}
+  /** What rows wait for. Equal ones do the same with them. */
+  private sealed interface Subject {}
 
-  /** A constraint trigger that has yet to fire, the newest first. */
-  private record Firing(int constraintOid, Runnable firing, @Nullable Firing before) {}
+  /** What has happened to keys; they are checked in this order. */
+  enum Change {
+    ADDED,
+    REMOVED,
+    REPLACED
+  }
+
+  private record Check(WatchedKey watched, Change change) implements Subject {}
+
+  private record Firing(Trigger trigger) implements Subject {}
+
+  /** A constraint trigger for one sort of rows. Equal ones fire alike. */
+  public interface Trigger {
+
+    /** The OID of the trigger. */
+    int oid();
+
+    /** Types of the values that it is fired with. */
+    List<SqlType> types();
+
+    /** Fires it with the values at a position of the first columns. */
+    void fire(SessionAccess session, Vector[] columns, int position);
+  }
 
   /**
-   * A moment of the transaction, to go back to.
+   * Rows that wait. Those of a trigger end in a number that orders all firings.
    *
-   * @param all what SET CONSTRAINTS ALL said; null for nothing
-   * @param named what it said of constraints by OID since
+   * @param isAllNull whether they leave nothing to check, as when references are set to NULL
    */
-  public record State(
-      @Nullable Pending pending,
-      @Nullable Firing firings,
-      @Nullable Boolean all,
-      Map<Integer, Boolean> named) {}
+  private record Pending(Subject subject, RowRanges rows, boolean isAllNull) {}
 
-  private static final State NONE = new State(null, null, null, Map.of());
+  /** Keys whose check is due: the new ones if they were added, otherwise the former ones. */
+  record DueKeys(WatchedKey watched, Change change, RowRanges keys) {}
 
+  /** A moment of the transaction, to go back to. Immutable. */
+  public static final class State {
+    private final List<Pending> pending;
+
+    /** What SET CONSTRAINTS ALL said; null for nothing. */
+    private final @Nullable Boolean all;
+
+    /** What it said of constraints by OID since. */
+    private final Map<Integer, Boolean> named;
+
+    private State(List<Pending> pending, @Nullable Boolean all, Map<Integer, Boolean> named) {
+      this.pending = pending;
+      this.all = all;
+      this.named = named;
+    }
+  }
+
+  private static final State NONE = new State(List.of(), null, Map.of());
+
+  /** The stores that further rows go to. */
+  private final Map<Subject, RowStore> stores = new HashMap<>();
+
+  private final KeptRows kept;
+  private @Nullable LongVector firingNumbers;
+  private long firingCount;
   private State state = NONE;
+
+  public DeferredChecks() {
+    this(new KeptRows());
+  }
+
+  DeferredChecks(KeptRows kept) {
+    this.kept = kept;
+  }
 
   /** The state to return to by {@link #restore}. */
   public State state() {
@@ -64,6 +126,8 @@ public final class DeferredChecks {
   /** The transaction has ended. */
   public void clear() {
     state = NONE;
+    stores.clear();
+    kept.close();
   }
 
   /**
@@ -80,101 +144,185 @@ public final class DeferredChecks {
     return said == null ? isAtFirst : said;
   }
 
-  /** Puts a constraint trigger off. */
-  public void add(int constraintOid, Runnable firing) {
-    HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
-    state =
-        new State(
-            state.pending,
-            new Firing(constraintOid, firing, state.firings),
-            state.all,
-            state.named);
-  }
-
-  /** Takes out the triggers that are due, the oldest first. */
-  List<Runnable> takeFirings(IntPredicate isDue) {
-    var due = new ArrayList<Runnable>();
-    var kept = new ArrayList<Firing>();
-    for (Firing each = state.firings; each != null; each = each.before) {
-      if (isDue.test(each.constraintOid)) {
-        due.add(each.firing);
-      } else {
-        kept.add(each);
-      }
-    }
-    Firing left = null;
-    for (Firing each : kept.reversed()) {
-      left = new Firing(each.constraintOid, each.firing, left);
-    }
-    state = new State(state.pending, left, state.all, state.named);
-    return due.reversed();
-  }
-
   /** SET CONSTRAINTS ALL. */
   void setAll(boolean isDeferred) {
-    state = new State(state.pending, state.firings, isDeferred, Map.of());
+    state = new State(state.pending, isDeferred, Map.of());
   }
 
   /** SET CONSTRAINTS of some. */
   void set(List<Integer> oids, boolean isDeferred) {
     var named = new HashMap<>(state.named);
     oids.forEach(oid -> named.put(oid, isDeferred));
-    state = new State(state.pending, state.firings, state.all, Map.copyOf(named));
+    state = new State(state.pending, state.all, Map.copyOf(named));
   }
 
-  /** Puts changes off. */
-  void add(KeyChanges changes) {
+  /** Puts a constraint trigger off, for the values at a position of some columns. */
+  public void add(Trigger trigger, Vector[] columns, int position, SpillFiles files) {
+    if (firingNumbers == null) {
+      firingNumbers = (LongVector) Vector.allocate(BuiltinTypes.INT8.kind(), Batch.ROWS_MAX);
+    }
+    firingNumbers.values()[position] = firingCount++;
+    Vector[] numbered = Arrays.copyOf(columns, columns.length + 1);
+    numbered[columns.length] = firingNumbers;
+    add(
+        new Firing(trigger),
+        () -> Stream.concat(trigger.types().stream(), Stream.of(BuiltinTypes.INT8)).toList(),
+        false,
+        store -> {
+          int _ = store.appendRow(numbered, position);
+          kept.grown(store, files);
+        });
+  }
+
+  /** Puts changes off. Checks do not look at what updates have made of keys. */
+  void add(KeyChanges changes, SpillFiles files) {
+    RowStore keys = KeyPieces.keys(changes);
+    Change change =
+        changes.before() == null
+            ? Change.ADDED
+            : changes.after() == null ? Change.REMOVED : Change.REPLACED;
+    add(
+        new Check(changes.watched(), change),
+        keys::types,
+        isAllNull(keys),
+        store -> kept.append(store, keys, files));
+  }
+
+  private void add(
+      Subject subject,
+      Supplier<List<SqlType>> types,
+      boolean isAllNull,
+      Consumer<RowStore> append) {
     HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
-    state = new State(new Pending(changes, state.pending), state.firings, state.all, state.named);
+    // A store in which an append has failed may hold a part of a row, and takes no further ones.
+    RowStore store =
+        Objects.requireNonNullElseGet(stores.remove(subject), () -> new RowStore(types.get()));
+    int from = store.rowCount();
+    append.accept(store);
+    stores.put(subject, store);
+    var pending = new ArrayList<>(state.pending);
+    int index = indexOf(store);
+    if (index < 0) {
+      pending.add(new Pending(subject, RowRanges.of(null, store, from), isAllNull));
+    } else {
+      Pending earlier = pending.get(index);
+      RowRanges rows = RowRanges.of(earlier.rows, store, from);
+      pending.set(index, new Pending(subject, rows, isAllNull && earlier.isAllNull));
+    }
+    state = new State(pending, state.all, state.named);
+  }
+
+  private int indexOf(RowStore store) {
+    int index = state.pending.size() - 1;
+    while (index >= 0 && !state.pending.get(index).rows.store().equals(store)) {
+      index--;
+    }
+    return index;
+  }
+
+  private static boolean isAllNull(RowStore keys) {
+    for (int row = 0; row < keys.rowCount(); row++) {
+      if (KeySet.nullCount(keys, row) < keys.types().size()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether nothing is put off. */
   public boolean isEmpty() {
-    return state.pending == null && state.firings == null;
+    return state.pending.isEmpty();
   }
 
-  /** Takes out those changes that are due, the oldest first. */
-  List<KeyChanges> take(Predicate<KeyChanges> isDue) {
-    var due = new ArrayList<KeyChanges>();
-    var kept = new ArrayList<KeyChanges>();
-    for (Pending each = state.pending; each != null; each = each.before) {
-      (isDue.test(each.changes) ? due : kept).add(each.changes);
+  /** Takes out the keys of the constraints that are due, in the order of their checks. */
+  List<DueKeys> takeKeys(IntPredicate isDue) {
+    var due = new ArrayList<DueKeys>();
+    var left = new ArrayList<Pending>();
+    for (Pending each : state.pending) {
+      if (each.subject instanceof Check check && isDue.test(check.watched.constraintOid())) {
+        due.add(new DueKeys(check.watched, check.change, each.rows));
+      } else {
+        left.add(each);
+      }
     }
-    Collections.reverse(due);
-    Collections.reverse(kept);
-    Pending pending = null;
-    for (KeyChanges each : kept) {
-      pending = new Pending(each, pending);
-    }
-    state = new State(pending, state.firings, state.all, state.named);
+    state = new State(left, state.all, state.named);
+    due.sort(Comparator.comparing(DueKeys::change));
     return due;
+  }
+
+  /** Takes out the triggers that are due and shows their rows, the oldest first. */
+  void takeFirings(IntPredicate isDue, Visitor visitor) {
+    var due = new PriorityQueue<DueFirings>(Comparator.comparingLong(DueFirings::number));
+    var left = new ArrayList<Pending>();
+    for (Pending each : state.pending) {
+      if (each.subject instanceof Firing(Trigger trigger) && isDue.test(trigger.oid())) {
+        due.add(new DueFirings(trigger, each.rows.reader()));
+      } else {
+        left.add(each);
+      }
+    }
+    state = new State(left, state.all, state.named);
+    for (DueFirings next = due.poll(); next != null; next = due.poll()) {
+      visitor.visit(next.trigger, next.rows.columns(), next.rows.position(next.index));
+      if (next.advance()) {
+        due.add(next);
+      }
+    }
+  }
+
+  /** Is shown what a trigger is to be fired with. */
+  interface Visitor {
+    void visit(Trigger trigger, Vector[] columns, int position);
+  }
+
+  /** The rows for which a trigger is due, at the next of them. */
+  private static final class DueFirings {
+    private final Trigger trigger;
+    private final RowRanges.Reader reader;
+    private Batch rows;
+    private int index;
+
+    DueFirings(Trigger trigger, RowRanges.Reader reader) {
+      this.trigger = trigger;
+      this.reader = reader;
+      this.rows = Objects.requireNonNull(reader.next());
+    }
+
+    long number() {
+      return ((LongVector) rows.column(rows.columns().length - 1)).getLong(rows.position(index));
+    }
+
+    /** Goes to the next row; false when there is none. */
+    boolean advance() {
+      if (++index < rows.size()) {
+        return true;
+      }
+      Batch next = reader.next();
+      if (next != null) {
+        rows = next;
+        index = 0;
+      }
+      return next != null;
+    }
   }
 
   /** Whether a foreign key or a constraint trigger has yet to look at changed rows of a table. */
   boolean concerns(Catalog catalog, int tableOid) {
-    for (Pending each = state.pending; each != null; each = each.before) {
-      WatchedKey watched = each.changes.watched();
-      ForeignKeyEntry key = catalog.foreignKey(watched.constraintOid());
-      if (key != null
-          && (watched.isReferenced() ? key.referencedOid() : key.tableOid()) == tableOid
-          && !isAllNull(each.changes)) {
-        return true;
-      }
-    }
-    for (Firing each = state.firings; each != null; each = each.before) {
-      TriggerEntry trigger = catalog.find(TriggerEntry.class, each.constraintOid);
-      if (trigger != null && trigger.tableOid() == tableOid) {
-        return true;
-      }
-    }
-    return false;
+    return state.pending.stream()
+        .anyMatch(each -> !each.isAllNull && concerns(catalog, each.subject, tableOid));
   }
 
-  /** Whether changes leave nothing to check, as when references are set to NULL. */
-  private static boolean isAllNull(KeyChanges changes) {
-    RowStore keys =
-        Objects.requireNonNull(changes.before() == null ? changes.after() : changes.before());
-    return IntStream.range(0, keys.rowCount())
-        .allMatch(row -> KeySet.nullCount(keys, row) == keys.types().size());
+  private static boolean concerns(Catalog catalog, Subject subject, int tableOid) {
+    return switch (subject) {
+      case Check(WatchedKey watched, Change _) -> {
+        ForeignKeyEntry key = catalog.foreignKey(watched.constraintOid());
+        yield key != null
+            && (watched.isReferenced() ? key.referencedOid() : key.tableOid()) == tableOid;
+      }
+      case Firing(Trigger trigger) -> {
+        TriggerEntry entry = catalog.find(TriggerEntry.class, trigger.oid());
+        yield entry != null && entry.tableOid() == tableOid;
+      }
+    };
   }
 }

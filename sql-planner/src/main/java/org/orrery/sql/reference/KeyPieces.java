@@ -42,7 +42,8 @@ final class KeyPieces {
     return KEY_OVERHEAD_BYTES + keys.valueBytes() / keys.rowCount();
   }
 
-  private static RowStore keys(KeyChanges changes) {
+  /** The former keys; the new ones where there are none. */
+  static RowStore keys(KeyChanges changes) {
     return Objects.requireNonNull(changes.before() == null ? changes.after() : changes.before());
   }
 
@@ -72,6 +73,25 @@ final class KeyPieces {
     }
   }
 
+  /** Shows keys in pieces that one statement can take each; no key is twice in a piece. */
+  static void forEachDistinct(RowRanges keys, Runnable checkCancelled, Consumer<RowStore> visitor) {
+    RowStore store = keys.store();
+    int most = countMax(store);
+    int[] numbers = new int[Math.min(Batch.ROWS_MAX, store.rowCount())];
+    var piece = new KeyTable(store.types());
+    RowRanges.Reader reader = keys.reader();
+    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
+      checkCancelled.run();
+      if (piece.count() >= most) {
+        RowStore full = piece.keys();
+        piece = new KeyTable(store.types());
+        visitor.accept(full);
+      }
+      piece.assign(batch.columns(), batch.selection(), batch.size(), numbers);
+    }
+    visitor.accept(piece.keys());
+  }
+
   private static @Nullable RowStore piece(@Nullable RowStore keys, int from, int to) {
     if (keys == null) {
       return null;
@@ -92,7 +112,12 @@ final class KeyPieces {
    * would follow the second too.
    */
   static boolean arePiecesChained(RowStore before, RowStore after, Runnable checkCancelled) {
-    int most = countMax(before, after);
+    return arePiecesChained(before, after, countMax(before, after), checkCancelled);
+  }
+
+  /** The same for pieces of {@code most} keys, which are whole batches. */
+  static boolean arePiecesChained(
+      RowStore before, RowStore after, int most, Runnable checkCancelled) {
     int[] numbers = new int[before.rowCount() > most ? Batch.ROWS_MAX : 0];
     for (long from = most; from < before.rowCount(); from += most) {
       var former = new KeyTable(before.types());
@@ -112,7 +137,7 @@ final class KeyPieces {
   }
 
   /**
-   * The same changes in memory, where they outlast their statement; no new key comes twice.
+   * The same changes in memory.
    *
    * @throws org.orrery.base.error.OrreryException {@code 53200} for more than a query may hold
    */
@@ -120,26 +145,12 @@ final class KeyPieces {
     if (!isFiled(changes)) {
       return changes;
     }
-    RowStore before = changes.before();
+    RowStore before = keys(changes);
     RowStore after = changes.after();
     try (QueryMemory.Share share = memory.share("A constraint")) {
-      if (before == null) {
-        return new KeyChanges(changes.watched(), null, distinct(keys(changes), share));
-      }
       share.set(before.valueBytes() + (after == null ? 0 : after.valueBytes()));
       int count = before.rowCount();
       return new KeyChanges(changes.watched(), piece(before, 0, count), piece(after, 0, count));
     }
-  }
-
-  private static RowStore distinct(RowStore keys, QueryMemory.Share share) {
-    var distinct = new KeyTable(keys.types());
-    int[] numbers = new int[Batch.ROWS_MAX];
-    RowStore.Reader reader = keys.reader();
-    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
-      distinct.assign(batch.columns(), null, batch.size(), numbers);
-      share.set(distinct.retainedBytes());
-    }
-    return distinct.keys();
   }
 }

@@ -4,15 +4,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ForeignKeyEntry;
@@ -24,12 +23,12 @@ import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.KeyChanges;
 import org.orrery.sql.exec.KeyListener;
-import org.orrery.sql.exec.plan.WatchedKey;
-import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.SpillFiles;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.inheritance.ReferencedParts;
 import org.orrery.sql.pgcatalog.KeyTrigger;
+import org.orrery.sql.reference.DeferredChecks.DueKeys;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
@@ -57,6 +56,9 @@ public final class ReferentialIntegrity implements KeyListener {
   /** What the actions of the innermost statement have changed. */
   private Deque<List<KeyChanges>> queue = new ArrayDeque<>();
 
+  /** The files of the queue; those of an action end with its statement. */
+  private KeptRows queued = new KeptRows();
+
   public ReferentialIntegrity(SessionAccess session, DeferredChecks deferred) {
     this.session = session;
     this.deferred = deferred;
@@ -79,11 +81,9 @@ public final class ReferentialIntegrity implements KeyListener {
       }
       if (isPutOff(each)) {
         Acting.requireNoMaintenance(session.acting(), Acting.DEFERRED_TRIGGER);
-        deferred.add(KeyPieces.whole(each, statement.memory()));
-      } else if (referencing.isRunning(statement)
-          || session.catalog().foreignKey(each.watched().constraintOid()) == null) {
-        // The files end with an action's statement, and rows that exclude each other meet at once.
-        due.add(KeyPieces.whole(each, statement.memory()));
+        deferred.add(each, statement.memory().files());
+      } else if (referencing.isRunning(statement)) {
+        due.add(queued.keep(each, statement.memory().files()));
       } else {
         due.add(each);
       }
@@ -145,59 +145,47 @@ public final class ReferentialIntegrity implements KeyListener {
   /** Checks all that was put off. To be called before the transaction commits. */
   public void checkDeferred() {
     while (!deferred.isEmpty()) {
-      check(_ -> true);
-      deferred.takeFirings(_ -> true).forEach(Runnable::run);
+      checkDeferred(_ -> true);
     }
   }
 
-  private void check(Predicate<KeyChanges> isDue) {
-    List<KeyChanges> due = deferred.take(isDue);
-    if (!due.isEmpty()) {
-      run(merged(due), true);
+  /** Checks the keys of some constraints, as if one statement had changed them; then fires. */
+  private void checkDeferred(IntPredicate isDue) {
+    deferred.takeKeys(isDue).forEach(due -> forEachPiece(due, this::checkLate));
+    deferred.takeFirings(isDue, (trigger, row, position) -> trigger.fire(session, row, position));
+  }
+
+  private void forEachPiece(DueKeys due, Consumer<KeyChanges> visitor) {
+    var later = new LaterTypes(session.catalog(), due.watched().types());
+    KeyPieces.forEachDistinct(
+        due.keys(),
+        session.execution()::checkCancelled,
+        piece -> {
+          RowStore keys = later.of(piece);
+          visitor.accept(
+              switch (due.change()) {
+                case ADDED -> new KeyChanges(due.watched(), null, keys);
+                case REMOVED -> new KeyChanges(due.watched(), keys, null);
+                case REPLACED -> new KeyChanges(due.watched(), keys, keys);
+              });
+        });
+  }
+
+  private void checkLate(KeyChanges piece) {
+    ForeignKeyEntry entry = withOtherTableLocked(piece);
+    if (entry == null) {
+      checkExclusion(piece);
+    } else {
+      run(ForeignKey.of(entry, session.catalog()), piece, true);
     }
   }
 
-  /**
-   * Merges the checks of many statements as if they were one statement's; they do not look at what
-   * updates made of keys.
-   */
-  private List<KeyChanges> merged(List<KeyChanges> changes) {
-    CatalogValue catalog = session.catalog();
-    Map<WatchedKey, LaterTypes> types = new HashMap<>();
-    Map<WatchedKey, KeyTable> added = new LinkedHashMap<>();
-    Map<WatchedKey, RowStore> removed = new LinkedHashMap<>();
-    Map<WatchedKey, RowStore> replaced = new LinkedHashMap<>();
-    for (KeyChanges each : changes) {
-      WatchedKey key = each.watched();
-      LaterTypes later = types.computeIfAbsent(key, _ -> new LaterTypes(catalog, key.types()));
-      RowStore before = each.before();
-      RowStore after = each.after();
-      if (before != null) {
-        var former = after == null ? removed : replaced;
-        append(former.computeIfAbsent(key, _ -> new RowStore(later.types())), later.of(before));
-      } else if (after != null) {
-        append(added.computeIfAbsent(key, _ -> new KeyTable(later.types())), later.of(after));
-      }
-    }
-    var merged = new ArrayList<KeyChanges>();
-    added.forEach((key, table) -> merged.add(new KeyChanges(key, null, table.keys())));
-    removed.forEach((key, rows) -> merged.add(new KeyChanges(key, rows, null)));
-    replaced.forEach((key, rows) -> merged.add(new KeyChanges(key, rows, rows)));
-    return merged;
-  }
-
-  private static void append(RowStore target, RowStore rows) {
-    RowStore.Reader reader = rows.reader();
-    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
-      target.append(batch);
-    }
-  }
-
-  private static void append(KeyTable target, RowStore rows) {
-    int[] numbers = new int[Batch.ROWS_MAX];
-    RowStore.Reader reader = rows.reader();
-    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
-      target.assign(batch.columns(), batch.selection(), batch.size(), numbers);
+  /** Compares a piece of the written rows with the whole table, unless the constraint is gone. */
+  private void checkExclusion(KeyChanges piece) {
+    IndexEntry index = session.catalog().index(piece.watched().constraintOid());
+    RowStore after = piece.after();
+    if (index != null && index.exclusion() != null && after != null) {
+      excluding.check(index, after);
     }
   }
 
@@ -208,28 +196,32 @@ public final class ReferentialIntegrity implements KeyListener {
    */
   private void run(List<KeyChanges> changes, boolean isLate) {
     Deque<List<KeyChanges>> around = queue;
+    KeptRows keptAround = queued;
     queue = new ArrayDeque<>(1);
-    try {
+    try (var kept = new KeptRows()) {
+      queued = kept;
       boolean mayBeGone = isLate;
       for (List<KeyChanges> next = changes; next != null; next = queue.poll()) {
         boolean hasAction = next.stream().anyMatch(this::isAction);
         for (KeyChanges each : hasAction ? withCascadesJoined(next) : next) {
           ForeignKeyEntry entry = withOtherTableLocked(each);
-          IndexEntry index = session.catalog().index(each.watched().constraintOid());
-          RowStore after = each.after();
           if (entry != null && hasAction && each.before() == null) {
             // An action may still change these rows, as when they have moved to another partition.
             queue.add(List.of(each));
-          } else if (entry != null) {
-            runInPieces(ForeignKey.of(entry, session.catalog()), each, mayBeGone);
-          } else if (index != null && index.exclusion() != null && after != null) {
-            excluding.check(index, after);
+            continue;
           }
+          if (entry == null) {
+            KeyPieces.forEach(each, this::checkExclusion);
+          } else {
+            runInPieces(ForeignKey.of(entry, session.catalog()), each, mayBeGone);
+          }
+          kept.release(each);
         }
         mayBeGone = true;
       }
     } finally {
       queue = around;
+      queued = keptAround;
     }
   }
 
@@ -279,8 +271,10 @@ public final class ReferentialIntegrity implements KeyListener {
       if (first == null) {
         joined.add(each);
       } else {
-        append(Objects.requireNonNull(first.before()), before);
-        append(Objects.requireNonNull(first.after()), after);
+        SpillFiles files = session.execution().memory().files();
+        queued.append(Objects.requireNonNull(first.before()), before, files);
+        queued.append(Objects.requireNonNull(first.after()), after, files);
+        queued.release(each);
       }
     }
     return joined;
@@ -478,18 +472,22 @@ public final class ReferentialIntegrity implements KeyListener {
       return true;
     }
     DeferredChecks.State before = deferred.state();
-    for (KeyChanges each : merged(deferred.take(changes -> isOfIndex(changes, tableOid)))) {
-      IndexEntry index = Objects.requireNonNull(catalog.index(each.watched().constraintOid()));
-      if (excluding.hasConflict(index, Objects.requireNonNull(each.after()))) {
-        deferred.restore(before);
-        return true;
-      }
+    boolean[] hasConflict = {false};
+    for (DueKeys due : deferred.takeKeys(oid -> isOfTable(catalog.index(oid), tableOid))) {
+      IndexEntry index = Objects.requireNonNull(catalog.index(due.watched().constraintOid()));
+      forEachPiece(
+          due,
+          piece ->
+              hasConflict[0] =
+                  hasConflict[0] || excluding.hasConflict(index, KeyPieces.keys(piece)));
     }
-    return false;
+    if (hasConflict[0]) {
+      deferred.restore(before);
+    }
+    return hasConflict[0];
   }
 
-  private boolean isOfIndex(KeyChanges changes, int tableOid) {
-    IndexEntry index = session.catalog().index(changes.watched().constraintOid());
+  private static boolean isOfTable(@Nullable IndexEntry index, int tableOid) {
     return index != null && index.tableOid() == tableOid;
   }
 
@@ -516,8 +514,7 @@ public final class ReferentialIntegrity implements KeyListener {
   public void set(List<Integer> oids, boolean isDeferred) {
     deferred.set(oids, isDeferred);
     if (!isDeferred) {
-      check(changes -> oids.contains(changes.watched().constraintOid()));
-      deferred.takeFirings(oids::contains).forEach(Runnable::run);
+      checkDeferred(oids::contains);
     }
   }
 

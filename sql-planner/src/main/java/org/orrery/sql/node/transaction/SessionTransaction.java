@@ -308,6 +308,7 @@ public final class SessionTransaction {
     End end = End.ROLLED_BACK;
     try {
       checks.run();
+      deferred.clear();
       channels.commit(
           () -> {
             if (transaction != null) {
@@ -333,6 +334,7 @@ public final class SessionTransaction {
     End end = End.ROLLED_BACK;
     try {
       checks.run();
+      deferred.clear();
       refuseUnpreparable();
       Transaction own = storage();
       List<Runnable> actions = List.copyOf(afterCommit);
@@ -415,7 +417,6 @@ public final class SessionTransaction {
       }
       catalog.keepChanges(0);
       channels.rollback();
-      deferred.clear();
       changedRanges.clear();
       tids.clear();
       modes.end();
@@ -426,11 +427,11 @@ public final class SessionTransaction {
       if (end != End.PREPARED) {
         counters.transactionEnded(isCommitted);
       }
-      if (!afterCommit.isEmpty()) {
-        List<Runnable> actions = isCommitted ? List.copyOf(afterCommit) : List.of();
-        afterCommit.clear();
-        actions.forEach(Runnable::run);
-      }
+      List<Runnable> actions = isCommitted ? List.copyOf(afterCommit) : List.of();
+      afterCommit.clear();
+      // Last of all that must be reset, since removing files can fail.
+      deferred.clear();
+      actions.forEach(Runnable::run);
     }
   }
 

@@ -37,9 +37,7 @@ import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.exec.write.BatchViews;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.inheritance.TableTree;
-import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.reference.DeferredChecks;
-import org.orrery.sql.reference.LaterTypes;
 import org.orrery.sql.reference.ReferentialIntegrity;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.routine.Routines;
@@ -512,15 +510,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
             return false;
           }
           numbers.clear(i);
-          fire(
-              trigger,
-              event,
-              event == Event.INSERT
-                  ? null
-                  : row(rows.pairs.pageOf(i), RowStore.positionOf(i), true),
-              event == Event.DELETE
-                  ? null
-                  : row(rows.pairs.pageOf(i), RowStore.positionOf(i), false));
+          fire(trigger, event, rows.pairs.pageOf(i), RowStore.positionOf(i));
         }
       }
     }
@@ -528,52 +518,31 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
   }
 
   /** Calls a trigger's function, for a deferred constraint when the transaction ends. */
-  private void fire(TriggerEntry trigger, Event event, @Nullable Row former, @Nullable Row now) {
+  private void fire(TriggerEntry trigger, Event event, Vector[] pairs, int position) {
     TriggerEntry.Constraint constraint = trigger.constraint();
     DeferredChecks deferred = ReferentialIntegrity.of(session).deferred();
     if (constraint != null
         && deferred.isDeferred(trigger.oid(), constraint.isDeferrable(), constraint.isDeferred())) {
       Acting acting = session.acting();
       Acting.requireNoMaintenance(acting, Acting.DEFERRED_TRIGGER);
-      Runnable firing =
-          // The trigger may have been renamed or dropped meanwhile.
-          () ->
-              session.catalog().triggers(trigger.tableOid()).stream()
-                  .filter(each -> each.oid() == trigger.oid())
-                  .findFirst()
-                  .ifPresent(present -> callLate(present, event, former, now));
-      // A trigger that a SECURITY DEFINER function has caused still runs as the function's owner.
-      deferred.add(
-          trigger.oid(),
-          acting == null
-              ? firing
-              : () -> session.actingAs(acting.roleOid(), Acting.Reason.ROUTINE, firing));
+      var late =
+          new DeferredTrigger(
+              trigger.oid(),
+              trigger.tableOid(),
+              event,
+              table.oid(),
+              names,
+              types,
+              acting == null ? null : acting.roleOid());
+      deferred.add(late, late.columnsOf(pairs), position, execution.memory().files());
     } else {
-      Row _ = call(trigger, event, former, now);
+      Row _ =
+          call(
+              trigger,
+              event,
+              event == Event.INSERT ? null : row(pairs, position, true),
+              event == Event.DELETE ? null : row(pairs, position, false));
     }
-  }
-
-  /** Calls a deferred trigger. Names and types may have changed since it was put off. */
-  private void callLate(
-      TriggerEntry trigger, Event event, @Nullable Row former, @Nullable Row now) {
-    var later = new LaterTypes(session.catalog(), types);
-    Relation renamed = Objects.requireNonNullElse(session.catalog().relation(table.oid()), table);
-    List<String> newNames = renamed.columns().stream().map(ColumnEntry::name).toList();
-    // Only a DROP with CASCADE takes a column from under pending triggers.
-    Row fields = Row.ofNulls(newNames.size() == names.size() ? newNames : names, later.types());
-    var call =
-        new TriggerCall(
-            session,
-            trigger,
-            event,
-            renamed,
-            SqlNames.schema(session.catalog(), renamed.schemaOid()),
-            fields,
-            former == null ? null : fields.with(later.of(former.values())),
-            now == null ? null : fields.with(later.of(now.values())),
-            Map.of(),
-            null);
-    Row _ = Routines.of(session).trigger(call);
   }
 
   /** The former or the new row of a pair. */
