@@ -171,23 +171,12 @@ final class LookupLoops {
   private boolean findsPartners(PhysicalPlan plan) {
     if (!(plan instanceof PhysicalPlan.TableScan scan)) {
       return plan instanceof PhysicalPlan.Append branches
-          && branches.inputs().stream().allMatch(this::hasOneRow);
+          && branches.inputs().stream()
+              .allMatch(each -> each instanceof PhysicalPlan.TableScan one && one.isByKey());
     }
     return isAnswered(scan)
         && (!scan.indexes().asked().terms().isEmpty()
             || IndexPath.goesBy(scan, scan.bounds(), context.catalog()));
-  }
-
-  private boolean hasOneRow(PhysicalPlan branch) {
-    return branch instanceof PhysicalPlan.TableScan scan
-        && scan.table().uniqueKeys().stream()
-            .anyMatch(key -> key.columnIds().stream().allMatch(id -> hasValue(scan, id)));
-  }
-
-  private static boolean hasValue(PhysicalPlan.TableScan scan, int columnId) {
-    int column = scan.table().indexOf(columnId);
-    return scan.bounds().stream()
-        .anyMatch(bound -> bound.column() == column && bound.comparison() == Comparison.EQUAL);
   }
 
   /** How many look-ups take the time of a hash join with so many rows of a table. */

@@ -2,7 +2,6 @@ package org.orrery.sql.plan;
 
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -93,15 +92,10 @@ final class UnusedJoins {
       case LogicalAggregate groups ->
           groups.getGroupSets().size() == 1
               && columns.containsAll(ImmutableBitSet.range(groups.getGroupCount()).asList());
-      case ScanRel scan when scan.relation() instanceof TableEntry table -> {
-        List<Integer> numbers =
-            columns.stream()
-                .filter(column -> column < table.columns().size())
-                .map(column -> table.columns().get(column).number())
-                .toList();
-        yield catalog.storageSchema(table).uniqueKeys().stream()
-            .anyMatch(key -> numbers.containsAll(key.columnIds()));
-      }
+      case ScanRel scan when scan.relation() instanceof TableEntry table ->
+          catalog
+              .storageSchema(table)
+              .hasKeyAmong(column -> column < table.columns().size() && columns.contains(column));
       default -> false;
     };
   }

@@ -1,6 +1,5 @@
 package org.orrery.sql.plan;
 
-import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.apache.calcite.rel.RelNode;
@@ -14,9 +13,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.TableEntry;
-import org.orrery.storage.api.schema.UniqueKey;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * Finds keys of a grouping that change nothing: nobody reads them, and a table's primary key among
@@ -54,8 +52,11 @@ final class UnusedKeys {
         yield below(join.getLeft(), keys, key -> key < width ? key : -1, catalog)
             .union(below(join.getRight(), keys, key -> key - width, catalog));
       }
-      case ScanRel scan when scan.relation() instanceof TableEntry table ->
-          ofTable(table, where(keys, key -> key < table.columns().size()), catalog);
+      case ScanRel scan when scan.relation() instanceof TableEntry table -> {
+        TableSchema schema = catalog.storageSchema(table);
+        ImmutableBitSet own = where(keys, key -> key < table.columns().size());
+        yield where(own, key -> schema.isDetermined(key, own::get));
+      }
       default -> ImmutableBitSet.of();
     };
   }
@@ -67,23 +68,6 @@ final class UnusedKeys {
     var there = ImmutableBitSet.of(passed.asList().stream().map(places::applyAsInt).toList());
     ImmutableBitSet found = there.isEmpty() ? there : determined(input, there, catalog);
     return where(passed, key -> found.get(places.applyAsInt(key)));
-  }
-
-  /** Several rows may have NULL in a unique key, so only keys without NULLs determine a row. */
-  private static ImmutableBitSet ofTable(TableEntry table, ImmutableBitSet keys, Catalog catalog) {
-    List<ColumnEntry> columns = table.columns();
-    for (UniqueKey unique : catalog.storageSchema(table).uniqueKeys()) {
-      ImmutableBitSet own =
-          where(
-              keys,
-              key ->
-                  columns.get(key).isNotNull()
-                      && unique.columnIds().contains(columns.get(key).number()));
-      if (own.cardinality() == unique.columnIds().size()) {
-        return keys.except(own);
-      }
-    }
-    return ImmutableBitSet.of();
   }
 
   private static ImmutableBitSet where(ImmutableBitSet keys, Predicate<Integer> test) {

@@ -15,8 +15,6 @@ import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.top.TopOperator;
-import org.orrery.storage.api.schema.ColumnSchema;
-import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * The rows of a sorted table behind a large OFFSET. Where the first key is unique, it alone is
@@ -95,7 +93,7 @@ final class DeepPage implements Operator {
       return null;
     }
     int column = scan.columns().get(scanned);
-    if (!isUnique(scan.table(), column)) {
+    if (!scan.table().isUnique(column)) {
       return null;
     }
     var narrow =
@@ -117,14 +115,6 @@ final class DeepPage implements Operator {
     return node instanceof PhysicalPlan.Project project
         ? project.expressions().stream().allMatch(Expr.Input.class::isInstance)
         : node instanceof PhysicalPlan.TableScan scan && scan.filter() == null;
-  }
-
-  /** Whether each row has a value of its own in a column. */
-  static boolean isUnique(TableSchema table, int position) {
-    ColumnSchema column = table.columns().get(position);
-    List<Integer> alone = List.of(column.columnId());
-    return column.isNotNull()
-        && table.uniqueKeys().stream().anyMatch(key -> key.columnIds().equals(alone));
   }
 
   private Operator byValues(PhysicalPlan.Sort ofKey) {

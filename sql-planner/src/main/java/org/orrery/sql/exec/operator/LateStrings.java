@@ -109,7 +109,7 @@ final class LateStrings {
   /** A column of a scan by which an index finds each row; -1 for none. */
   private static int keyOf(TableScan scan) {
     for (int column = 0; column < scan.columns().size(); column++) {
-      if (DeepPage.isUnique(scan.table(), scan.columns().get(column))
+      if (scan.table().isUnique(scan.columns().get(column))
           && KeyFilter.canList(scan.columnTypes().get(column))) {
         return column;
       }

@@ -119,7 +119,7 @@ final class WideRows {
     List<Integer> id = List.of(table.columns().get(origin.position()).columnId());
     boolean isLong = type.kind() == PhysicalKind.LONG;
     // Scans test no row against strings, so these need an index.
-    if (table.uniqueKeys().stream().anyMatch(key -> key.columnIds().equals(id))
+    if (table.hasKeyAmong(position -> position == origin.position())
         && (isLong || (type.kind() == PhysicalKind.BYTES && KeyFilter.canList(type)))) {
       return Worth.UNIQUE;
     }

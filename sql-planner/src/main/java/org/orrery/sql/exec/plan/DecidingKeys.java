@@ -1,11 +1,10 @@
 package org.orrery.sql.exec.plan;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PlanColumns.Origin;
-import org.orrery.storage.api.schema.ColumnSchema;
-import org.orrery.storage.api.schema.UniqueKey;
 
 /**
  * Finds the keys of a grouping that decide which group a row is in. Beside a table's primary key,
@@ -29,22 +28,13 @@ public final class DecidingKeys {
     return deciding.size() == keys.size() ? null : deciding;
   }
 
-  /** Whether a column is outside the first unique key of its scan that is among the keys. */
   private static boolean isDetermined(Origin column, List<@Nullable Origin> keys) {
-    List<ColumnSchema> columns = column.scan().table().columns();
-    var present = new ArrayList<Integer>();
+    var present = new BitSet();
     for (Origin key : keys) {
-      if (key != null
-          && PlanColumns.isSameScan(key, column)
-          && columns.get(key.position()).isNotNull()) {
-        present.add(columns.get(key.position()).columnId());
+      if (key != null && PlanColumns.isSameScan(key, column)) {
+        present.set(key.position());
       }
     }
-    for (UniqueKey unique : column.scan().table().uniqueKeys()) {
-      if (present.containsAll(unique.columnIds())) {
-        return !unique.columnIds().contains(columns.get(column.position()).columnId());
-      }
-    }
-    return false;
+    return column.scan().table().isDetermined(column.position(), present::get);
   }
 }

@@ -123,6 +123,21 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
           table, columns, columnTypes, others, filter, chunks, withRowIds, indexes);
     }
 
+    /** Whether the bounds give one value to each column of a unique key. */
+    public boolean isByKey() {
+      return table.hasKeyAmong(this::isFixed);
+    }
+
+    /** Whether a bound gives one value to the column at a position of the schema. */
+    public boolean isFixed(int position) {
+      for (Bound bound : bounds) {
+        if (bound.column() == position && bound.comparison() == Comparison.EQUAL) {
+          return true;
+        }
+      }
+      return false;
+    }
+
     /** The same scan with another filter, or none. */
     public TableScan withFilter(@Nullable Expr other) {
       return new TableScan(table, columns, columnTypes, bounds, other, chunks, withRowIds, indexes);

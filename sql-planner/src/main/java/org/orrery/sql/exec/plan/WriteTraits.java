@@ -104,7 +104,7 @@ public record WriteTraits(
             .toList(),
         callsOnlySets,
         source(input) instanceof PhysicalPlan.Values(var rows) && rows.size() == 1,
-        source(input) instanceof PhysicalPlan.TableScan scan && isByKey(scan),
+        source(input) instanceof PhysicalPlan.TableScan scan && scan.isByKey(),
         hasSubquery[0],
         ofInput.and(ofLater),
         ofInput.meet(ofLater) || Plans.hasExpression(input, WriteTraits::setsSetting),
@@ -168,15 +168,5 @@ public record WriteTraits(
   /** The node below the projections at the top of a plan. */
   private static PhysicalPlan source(PhysicalPlan plan) {
     return plan instanceof PhysicalPlan.Project project ? source(project.input()) : plan;
-  }
-
-  private static boolean isByKey(PhysicalPlan.TableScan scan) {
-    Set<Integer> given = new HashSet<>();
-    for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
-      if (bound.comparison() == PhysicalPlan.TableScan.Comparison.EQUAL) {
-        given.add(scan.table().columns().get(bound.column()).columnId());
-      }
-    }
-    return scan.table().uniqueKeys().stream().anyMatch(key -> given.containsAll(key.columnIds()));
   }
 }

@@ -11,7 +11,6 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.scan.LookupBudget;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -65,13 +64,9 @@ public final class AnyRow implements Operator {
         || !asked.terms().isEmpty()
         || !asked.nullColumns().isEmpty()
         || !asked.oneOf().isEmpty()
-        || asked.tids() != null) {
+        || asked.tids() != null
+        || scan.isByKey()) {
       return null;
-    }
-    for (var key : table.uniqueKeys()) {
-      if (fixedCount(scan, key.columnIds()) == key.columnIds().size()) {
-        return null;
-      }
     }
     // Statistics rule most chunks out for a rare value, where each index file would be searched.
     List<List<Integer>> indexes =
@@ -98,19 +93,10 @@ public final class AnyRow implements Operator {
 
   private static int fixedCount(PhysicalPlan.TableScan scan, List<Integer> index) {
     int count = 0;
-    while (count < index.size() && isFixed(scan, index.get(count))) {
+    while (count < index.size() && scan.isFixed(scan.table().indexOf(index.get(count)))) {
       count++;
     }
     return count;
-  }
-
-  private static boolean isFixed(PhysicalPlan.TableScan scan, int columnId) {
-    for (Bound bound : scan.bounds()) {
-      if (bound.comparison() == Comparison.EQUAL && columnId(scan, bound) == columnId) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static int columnId(PhysicalPlan.TableScan scan, Bound bound) {

@@ -6,7 +6,6 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes.Branch;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -31,7 +30,7 @@ public final class Alternatives {
    */
   public static List<Branch> of(
       TableScan scan, List<Bound> bounds, Expr filter, ConditionBounds derived) {
-    if (isOneRow(scan.table(), bounds)) {
+    if (scan.withBounds(bounds).isByKey()) {
       return List.of();
     }
     for (Expr conjunct : Exprs.conjuncts(filter)) {
@@ -55,15 +54,6 @@ public final class Alternatives {
       }
     }
     return List.of();
-  }
-
-  private static boolean isOneRow(TableSchema table, List<Bound> bounds) {
-    List<Integer> fixed =
-        bounds.stream()
-            .filter(bound -> bound.comparison() == Comparison.EQUAL)
-            .map(bound -> table.columns().get(bound.column()).columnId())
-            .toList();
-    return table.uniqueKeys().stream().anyMatch(key -> fixed.containsAll(key.columnIds()));
   }
 
   private static List<Expr> disjuncts(Expr condition) {

@@ -17,7 +17,6 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
@@ -85,14 +84,8 @@ public final class RowEstimates {
     if (scan.filter() == null) {
       return all;
     }
-    List<Integer> equal = new ArrayList<>();
-    for (Bound bound : scan.bounds()) {
-      if (bound.comparison() == Comparison.EQUAL) {
-        equal.add(bound.column());
-      }
-    }
     double least = Math.min(all, 1);
-    return isKey(scan.table(), equal) ? least : Math.max(least, all * share(scan, scan.filter()));
+    return scan.isByKey() ? least : Math.max(least, all * share(scan, scan.filter()));
   }
 
   /**
@@ -117,12 +110,6 @@ public final class RowEstimates {
         && call.arguments().stream()
             .anyMatch(
                 each -> each.type().kind() == PhysicalKind.BYTES && !Exprs.isSameForAllRows(each));
-  }
-
-  /** Whether no two rows are equal in the columns at these positions of the schema. */
-  private static boolean isKey(TableSchema table, List<Integer> columns) {
-    List<Integer> ids = columns.stream().map(i -> table.columns().get(i).columnId()).toList();
-    return table.uniqueKeys().stream().anyMatch(key -> ids.containsAll(key.columnIds()));
   }
 
   private double share(PhysicalPlan input, Expr condition) {
@@ -186,8 +173,9 @@ public final class RowEstimates {
     return columns.getFirst().plan() instanceof PhysicalPlan.TableScan scan
         && columns.stream()
             .allMatch(each -> each.plan() == scan && each.column() < scan.columns().size())
-        && isKey(
-            scan.table(), columns.stream().map(each -> scan.columns().get(each.column())).toList());
+        && scan.table()
+            .hasKeyAmong(
+                columns.stream().map(each -> scan.columns().get(each.column())).toList()::contains);
   }
 
   /**

@@ -2,6 +2,7 @@ package org.orrery.storage.api.schema;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.kernel.PartitionHash;
@@ -203,18 +204,43 @@ public record TableSchema(
    * an update that leaves keys alone; null when there is none.
    */
   public @Nullable UniqueKey identity() {
+    return firstKey(_ -> true, true);
+  }
+
+  /** Whether the columns at some positions hold a key, so that values of them name one row. */
+  public boolean hasKeyAmong(IntPredicate positions) {
+    return firstKey(positions, false) != null;
+  }
+
+  /** Whether each row has a value of its own in a column, which is never NULL. */
+  public boolean isUnique(int position) {
+    return firstKey(each -> each == position, true) != null;
+  }
+
+  /**
+   * Whether rows that are equal in the other columns at some positions are so in this one too: it
+   * is outside the first key among them. Many rows may have NULL, so only keys without count.
+   */
+  public boolean isDetermined(int position, IntPredicate positions) {
+    UniqueKey key = firstKey(positions, true);
+    return key != null && !key.columnIds().contains(columns.get(position).columnId());
+  }
+
+  private @Nullable UniqueKey firstKey(IntPredicate positions, boolean isNeverNull) {
     for (int i = 0; i < uniqueKeys.size(); i++) {
-      UniqueKey key = uniqueKeys.get(i);
-      if (isOfColumns(key) && isNeverNull(key.columnIds())) {
-        return key;
+      if (areAmong(uniqueKeys.get(i).columnIds(), positions, isNeverNull)) {
+        return uniqueKeys.get(i);
       }
     }
     return null;
   }
 
-  private boolean isNeverNull(List<Integer> columnIds) {
+  private boolean areAmong(List<Integer> columnIds, IntPredicate positions, boolean isNeverNull) {
     for (int i = 0; i < columnIds.size(); i++) {
-      if (!columns.get(indexOf(columnIds.get(i))).isNotNull()) {
+      int position = indexOf(columnIds.get(i));
+      if (position < 0
+          || !positions.test(position)
+          || (isNeverNull && !columns.get(position).isNotNull())) {
         return false;
       }
     }
