@@ -32,6 +32,11 @@ public record Snapshot(
     return new Snapshot(readTimestamp, transactionId, savepoint, watch, isKept, sieve);
   }
 
+  /** Whether it may see an own row beside one with the same key that another has deleted since. */
+  public boolean maySeeKeyTwice() {
+    return isKept && transactionId != 0;
+  }
+
   /** This snapshot for some of its rows. */
   public Snapshot through(RowSieve some) {
     return new Snapshot(readTimestamp, transactionId, firstUnseen, watch, isKept, some);

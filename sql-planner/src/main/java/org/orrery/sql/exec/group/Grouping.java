@@ -81,7 +81,7 @@ public final class Grouping {
             ? null
             : new KeyTable(
                 keyTypes,
-                keyTypes.size() < 2
+                keyTypes.size() < 2 || context.snapshot().maySeeKeyTwice()
                     ? null
                     : DecidingKeys.of(
                         plan.input(), keyIndexes.stream().map(plan.keys()::get).toList()));
