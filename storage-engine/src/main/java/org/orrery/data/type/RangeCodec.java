@@ -109,8 +109,8 @@ final class RangeCodec implements TypeCodec {
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
     store(
         isMulti
-            ? RangeValue.readAll(subtype, bytes, offset, length)
-            : List.of(RangeValue.read(subtype, bytes, offset, length)),
+            ? RangeValue.readAll(subtype, bytes, offset, length, true)
+            : List.of(RangeValue.read(subtype, bytes, offset, length, true)),
         target,
         row);
   }

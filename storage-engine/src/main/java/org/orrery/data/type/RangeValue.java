@@ -9,6 +9,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
+import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.TypeErrors;
 import org.orrery.data.form.Typmods;
 
@@ -127,15 +128,15 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
   /** The range of a row, with bounds of {@code subtype}. */
   public static RangeValue read(SqlType subtype, Vector source, int row) {
     var bytes = (BytesVector) source;
-    return read(subtype, bytes.data(), bytes.offsets()[row], bytes.lengths()[row]);
+    return read(subtype, bytes.data(), bytes.offsets()[row], bytes.lengths()[row], false);
   }
 
   static List<RangeValue> readAll(SqlType subtype, Vector source, int row) {
     var bytes = (BytesVector) source;
-    return readAll(subtype, bytes.data(), bytes.offsets()[row], bytes.lengths()[row]);
+    return readAll(subtype, bytes.data(), bytes.offsets()[row], bytes.lengths()[row], false);
   }
 
-  static RangeValue read(SqlType subtype, byte[] bytes, int offset, int length) {
+  static RangeValue read(SqlType subtype, byte[] bytes, int offset, int length, boolean isSent) {
     if (length < 1) {
       throw TypeErrors.insufficientData();
     }
@@ -158,7 +159,8 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
         throw TypeErrors.insufficientData();
       }
       Vector value = Vector.allocate(subtype.kind(), 1);
-      RecordValue.storedCodec(subtype).parseBinary(bytes, at, size, Typmods.NONE, value, 0);
+      TypeCodec codec = isSent ? subtype.codec() : RecordValue.storedCodec(subtype);
+      codec.parseBinary(bytes, at, size, Typmods.NONE, value, 0);
       at += size;
       boolean isInclusive = (flags & (isLower ? LOWER_INCLUSIVE : UPPER_INCLUSIVE)) != 0;
       bounds[i] = new RangeBound(value.get(0), isInclusive, isLower, subtype);
@@ -169,7 +171,8 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
     return between(bounds[0], bounds[1]);
   }
 
-  static List<RangeValue> readAll(SqlType subtype, byte[] bytes, int offset, int length) {
+  static List<RangeValue> readAll(
+      SqlType subtype, byte[] bytes, int offset, int length, boolean isSent) {
     if (length < 4) {
       throw TypeErrors.insufficientData();
     }
@@ -182,7 +185,7 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
       if (size < 0 || size > end - at) {
         throw TypeErrors.insufficientData();
       }
-      ranges.add(read(subtype, bytes, at, size));
+      ranges.add(read(subtype, bytes, at, size, isSent));
       at += size;
     }
     if (at != end) {

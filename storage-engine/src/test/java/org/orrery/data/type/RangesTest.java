@@ -1,12 +1,14 @@
 package org.orrery.data.type;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.orrery.data.BytesVector;
 
 /** Sets of ranges against sets of bits. */
 class RangesTest {
@@ -61,5 +63,14 @@ class RangesTest {
           .isEqualTo(!left.isEmpty() && left.length() <= right.nextSetBit(0));
       assertThat(Ranges.compare(a, b) == 0).isEqualTo(left.equals(right));
     }
+  }
+
+  @Test
+  void aSentRangeOfNetworksWithHostBitsIsRefused() {
+    byte[] sent = {0x12, 0, 0, 0, 8, 2, 8, 1, 4, 10, 0, 0, 1};
+    var codec = new RangeCodec(BuiltinTypes.CIDR, false, false);
+
+    assertThatThrownBy(() -> codec.parseBinary(sent, 0, sent.length, -1, new BytesVector(1), 0))
+        .hasMessage("invalid external \"cidr\" value");
   }
 }
