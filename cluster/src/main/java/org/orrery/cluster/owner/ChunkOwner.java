@@ -59,10 +59,26 @@ final class ChunkOwner implements AutoCloseable {
    * @return for each row an id or {@link KeyGuard#NO_CONFLICT}
    */
   long[] checkRows(OwnerWrite write, long transactionId, List<Integer> arbiters) {
-    KeyGuard guard = keysOf(write.schema());
+    KeyGuard guard = arbiterOf(write.schema());
+    return guard.check(write.rows(), transactionId, indexes(guard, arbiters));
+  }
+
+  /** Finds the rows that block some of the new rows, none of which is to be proposed now. */
+  long[] conflicts(TableSchema schema, Batch rows, long transactionId, List<Integer> arbiters) {
+    KeyGuard guard = arbiterOf(schema);
+    return guard.conflicts(schema, rows, transactionId, indexes(guard, arbiters));
+  }
+
+  private KeyGuard arbiterOf(TableSchema written) {
+    KeyGuard guard = keysOf(written);
     if (guard == null) {
       throw Invariant.broken("the table of an ON CONFLICT has no keys");
     }
+    return guard;
+  }
+
+  /** Where the guard has the keys of these indexes. */
+  private static Set<Integer> indexes(KeyGuard guard, List<Integer> arbiters) {
     List<UniqueKey> known = guard.schema().uniqueKeys();
     Set<Integer> indexes = new LinkedHashSet<>();
     for (int index = 0; index < known.size(); index++) {
@@ -74,7 +90,7 @@ final class ChunkOwner implements AutoCloseable {
       // An index was dropped since the statement was planned.
       throw OwnerErrors.concurrentUpdate();
     }
-    return guard.check(write.rows(), transactionId, indexes);
+    return indexes;
   }
 
   /**

@@ -173,6 +173,33 @@ final class KeyGuard implements AutoCloseable {
     return conflicts;
   }
 
+  /**
+   * The rows that have the keys of new rows, as {@link #check} would find them. Nothing is noted,
+   * so nothing need be proposed.
+   *
+   * @param written the schema of {@code rows}, of which only the arbiters' columns are read
+   * @return for each selected row an id or {@link #NO_CONFLICT}
+   */
+  long[] conflicts(TableSchema written, Batch rows, long transactionId, Set<Integer> arbiters) {
+    var columns = new Vector[schema.columns().size()];
+    for (int key : arbiters) {
+      for (int columnId : schema.uniqueKeys().get(key).columnIds()) {
+        columns[schema.indexOf(columnId)] = rows.column(written.indexOf(columnId));
+      }
+    }
+    var keys = new Batch(columns, rows.rowCount());
+    keys.select(rows.selection(), rows.size());
+    long[] found = new long[rows.rowCount()];
+    Arrays.fill(found, NO_CONFLICT);
+    for (int key : arbiters) {
+      boolean _ = check(keys, key, new LongSet(), transactionId, found);
+      selectFree(keys, found);
+    }
+    long[] conflicts = new long[rows.size()];
+    Arrays.setAll(conflicts, i -> found[rows.position(i)]);
+    return conflicts;
+  }
+
   private long latest(Batch rows, long before) {
     long[] times = ((LongVector) rows.column(timeColumn)).values();
     long latest = before;
@@ -222,9 +249,10 @@ final class KeyGuard implements AutoCloseable {
   }
 
   private static void selectFree(Batch batch, long[] conflicts) {
-    int[] free = new int[batch.rowCount()];
+    int[] free = new int[batch.size()];
     int count = 0;
-    for (int row = 0; row < conflicts.length; row++) {
+    for (int i = 0; i < batch.size(); i++) {
+      int row = batch.position(i);
       if (conflicts[row] == NO_CONFLICT) {
         free[count++] = row;
       }

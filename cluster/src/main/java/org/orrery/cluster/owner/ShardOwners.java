@@ -239,12 +239,44 @@ public final class ShardOwners implements AutoCloseable {
         });
   }
 
-  /** The rows without conflict, encoded; empty when there are none. */
-  private static byte[] freeRows(OwnerWrite write, long[] conflicts) {
+  /**
+   * Answers for each row the id of a row that has one of its keys, or {@link #NO_ROW}; stages none.
+   *
+   * @param lock how the rows found are locked if there is one for every row. Otherwise none is: a
+   *     writer that held some and then waited for other keys could deadlock with one that takes the
+   *     same keys in the same order.
+   */
+  public CompletableFuture<long[]> conflicts(
+      long transactionId,
+      int sub,
+      TableSchema schema,
+      ChunkPlace place,
+      Batch rows,
+      List<Integer> arbiters,
+      @Nullable RowLock lock) {
+    return ask(
+        () -> {
+          ChunkOwner owner = activate(place, schema);
+          long[] conflicts = owner.conflicts(schema, rows, transactionId, arbiters);
+          if (lock != null && freeCount(conflicts) == 0) {
+            locks.in(owner).lockFound(conflicts, transactionId, sub, lock);
+          }
+          return CompletableFuture.completedFuture(conflicts);
+        });
+  }
+
+  /** How many rows meet no other. */
+  public static int freeCount(long[] conflicts) {
     int free = 0;
     for (long conflict : conflicts) {
-      free += conflict == KeyGuard.NO_CONFLICT ? 1 : 0;
+      free += conflict == NO_ROW ? 1 : 0;
     }
+    return free;
+  }
+
+  /** The rows without conflict, encoded; empty when there are none. */
+  private static byte[] freeRows(OwnerWrite write, long[] conflicts) {
+    int free = freeCount(conflicts);
     if (free == 0 || free == conflicts.length) {
       return free == 0 ? new byte[0] : write.rows();
     }

@@ -1,6 +1,7 @@
 package org.orrery.cluster.txn;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,14 @@ final class OwnerRequests {
 
   /** A longer row is staged by itself, in an entry that its writer does not wait for. */
   private static final int SHORT_ROW_BYTES_MAX = 16 << 10;
+
+  /** So many rows of an upsert are looked up to tell whether most of them are stored already. */
+  private static final int SAMPLE_ROWS = 4;
+
+  /** Fewer rows, or rows of fewer columns, are encoded in about the time that a sample takes. */
+  private static final int SAMPLED_ROWS_MIN = 64;
+
+  private static final int SAMPLED_COLUMNS_MIN = 6;
 
   private final ClusterContext context;
   private final Isolation isolation;
@@ -73,26 +82,95 @@ final class OwnerRequests {
       Batch rows,
       List<Integer> arbiters,
       @Nullable RowLock lock) {
-    List<OwnerWrite> writes = encoded(place, schema, false, rows);
-    writes.forEach(unseen::staging);
-    long transaction = transactionId.getAsLong();
     ShardOwners owners =
         lock == null ? context.shard(place.shard()) : lockedShards.add(place.shard(), rows.size());
-    long[] ids = new long[rows.size()];
-    int done = 0;
-    for (OwnerWrite write : writes) {
-      window.reserve(write.decodedBytes());
-      StagedInsert answer =
-          waits.await(() -> owners.insert(transaction, savepoints.sub(), write, arbiters, lock));
-      window.propose(answer::applied, write.decodedBytes());
-      System.arraycopy(answer.conflicts(), 0, ids, done, answer.conflicts().length);
-      done += answer.conflicts().length;
-    }
-    unseen.conflicted(place, ids, transaction);
+    var request = new Insertion(owners, place, schema, arbiters, lock);
+    long[] ids = request.areLikelyThere(rows) ? request.keysFirst(rows) : request.propose(rows);
+    unseen.conflicted(place, ids, request.transaction);
     if (isolation.isRepeatable()) {
       requireVisible(place, ids);
     }
     return ids;
+  }
+
+  /** An upsert's rows for one chunk. Those that are stored already need not be encoded. */
+  private final class Insertion {
+    private final long transaction = transactionId.getAsLong();
+    private final ShardOwners owners;
+    private final ChunkPlace place;
+    private final TableSchema schema;
+    private final List<Integer> arbiters;
+    private final @Nullable RowLock lock;
+
+    Insertion(
+        ShardOwners owners,
+        ChunkPlace place,
+        TableSchema schema,
+        List<Integer> arbiters,
+        @Nullable RowLock lock) {
+      this.owners = owners;
+      this.place = place;
+      this.schema = schema;
+      this.arbiters = arbiters;
+      this.lock = lock;
+    }
+
+    /** Whether a sample says that {@link #keysFirst} pays. */
+    boolean areLikelyThere(Batch rows) {
+      if (rows.size() < SAMPLED_ROWS_MIN || schema.columns().size() < SAMPLED_COLUMNS_MIN) {
+        return false;
+      }
+      int[] sample = new int[SAMPLE_ROWS];
+      Arrays.setAll(sample, i -> rows.position(i * (rows.size() - 1) / (SAMPLE_ROWS - 1)));
+      int free = ShardOwners.freeCount(conflicts(rows.at(sample, SAMPLE_ROWS), null));
+      return free <= (lock == null ? SAMPLE_ROWS / 2 : 0);
+    }
+
+    /** Looks up all keys, and proposes only the rows that this does not settle. */
+    long[] keysFirst(Batch rows) {
+      long[] ids = conflicts(rows, lock);
+      int[] free = new int[ShardOwners.freeCount(ids)];
+      if (free.length == 0) {
+        return ids;
+      }
+      if (lock != null) {
+        return propose(rows);
+      }
+      for (int i = 0, next = 0; i < ids.length; i++) {
+        if (ids[i] == ShardOwners.NO_ROW) {
+          free[next++] = rows.position(i);
+        }
+      }
+      long[] later = propose(rows.at(free, free.length));
+      for (int i = 0, next = 0; i < ids.length; i++) {
+        if (ids[i] == ShardOwners.NO_ROW) {
+          ids[i] = later[next++];
+        }
+      }
+      return ids;
+    }
+
+    private long[] conflicts(Batch rows, @Nullable RowLock taken) {
+      int sub = savepoints.sub();
+      return waits.await(
+          () -> owners.conflicts(transaction, sub, schema, place, rows, arbiters, taken));
+    }
+
+    long[] propose(Batch rows) {
+      List<OwnerWrite> writes = encoded(place, schema, false, rows);
+      writes.forEach(unseen::staging);
+      long[] ids = new long[rows.size()];
+      int done = 0;
+      for (OwnerWrite write : writes) {
+        window.reserve(write.decodedBytes());
+        StagedInsert answer =
+            waits.await(() -> owners.insert(transaction, savepoints.sub(), write, arbiters, lock));
+        window.propose(answer::applied, write.decodedBytes());
+        System.arraycopy(answer.conflicts(), 0, ids, done, answer.conflicts().length);
+        done += answer.conflicts().length;
+      }
+      return ids;
+    }
   }
 
   private List<OwnerWrite> encoded(

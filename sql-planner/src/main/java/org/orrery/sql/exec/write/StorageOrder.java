@@ -3,6 +3,7 @@ package org.orrery.sql.exec.write;
 import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PlainOrder;
@@ -53,6 +54,35 @@ final class StorageOrder {
                 rows.pageOf(a), RowStore.positionOf(a), rows.pageOf(b), RowStore.positionOf(b)));
     show(rows, order, consumer);
     show(rows, last.stream().toArray(), consumer);
+  }
+
+  /**
+   * What orders the last row of a batch, if its rows are in this order and follow another row; else
+   * null.
+   *
+   * @param before what this returned for the batch before; empty for none
+   * @param isStrict whether equal rows are out of order
+   */
+  Vector @Nullable [] lastIfInOrder(Vector[] before, Batch rows, boolean isStrict) {
+    int orderMax = isStrict ? -1 : 0;
+    Vector[] values = rows.columns();
+    if (before.length > 0 && compare(before, 0, values, rows.position(0)) > orderMax) {
+      return null;
+    }
+    for (int i = 1; i < rows.size(); i++) {
+      if (compare(values, rows.position(i - 1), values, rows.position(i)) > orderMax) {
+        return null;
+      }
+    }
+    var last = new Vector[values.length];
+    IntStream.concat(IntStream.of(timeColumn), IntStream.of(columns))
+        .filter(column -> column >= 0)
+        .forEach(
+            column -> {
+              last[column] = Vector.allocate(values[column].kind(), 1);
+              last[column].copyFrom(values[column], rows.position(rows.size() - 1), 0);
+            });
+    return last;
   }
 
   private static void show(RowStore rows, int[] order, Consumer<Batch> consumer) {

@@ -97,6 +97,9 @@ final class Upsert implements AutoCloseable {
   /** The order in which rows are inserted; null for their own. */
   private final @Nullable StorageOrder order;
 
+  /** The latest row, see {@link StorageOrder#lastIfInOrder}; null once rows have had to wait. */
+  private Vector @Nullable [] lastInOrder = {};
+
   private RowStore waiting;
   private RowStore successors;
   private int parts;
@@ -227,7 +230,7 @@ final class Upsert implements AutoCloseable {
           insertNow(row);
         }
       }
-    } else if (order == null) {
+    } else if (order == null || areInOrder(rows, order)) {
       insertNow(rows);
     } else if (areTooWideToWait(rows)) {
       // The first row of a key decides.
@@ -240,6 +243,15 @@ final class Upsert implements AutoCloseable {
         insertWaiting(order);
       }
     }
+  }
+
+  /** Whether all rows so far have come in full batches and in storage's order, as a copy's do. */
+  private boolean areInOrder(Batch rows, StorageOrder by) {
+    lastInOrder =
+        lastInOrder == null || rows.size() < Batch.ROWS_MAX / 2
+            ? null
+            : by.lastIfInOrder(lastInOrder, rows, isUpdate());
+    return lastInOrder != null;
   }
 
   /**
