@@ -52,6 +52,10 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final Scheduler scheduler;
   private final QueryMemory memory;
   private final Map<Integer, OuterRow> outerRows = new HashMap<>();
+
+  /** The correlations whose subqueries are running for their bound rows. */
+  private final Set<Integer> running = new HashSet<>();
+
   private final Map<Integer, Stored> spools = new HashMap<>();
 
   /** For an outer row or a work table, the spools that were computed from it. */
@@ -247,7 +251,13 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** Binds the row that {@code Outer} expressions of this correlation read. */
   public void bindOuter(int correlation, Batch batch, int position) {
     outerRows.put(correlation, new OuterRow(batch, position));
+    running.add(correlation);
     forgetDependents(Plans.Binding.outerRow(correlation));
+  }
+
+  /** Ends the runs for the bound row: what starts now is no part of that subquery. */
+  public void leaveOuter(int correlation) {
+    running.remove(correlation);
   }
 
   /** Value of a bound row's column. */
@@ -374,9 +384,9 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     spools.clear();
   }
 
-  /** Whether work may be spread over threads: nothing is bound that another thread would need. */
+  /** Whether work may be spread over threads: no subquery is running for a row around it. */
   public boolean isParallelSafe() {
-    return outerRows.isEmpty();
+    return running.isEmpty();
   }
 
   @Override

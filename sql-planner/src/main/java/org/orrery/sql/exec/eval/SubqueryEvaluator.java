@@ -486,7 +486,9 @@ final class SubqueryEvaluator implements Evaluator {
       operator = start();
     }
     lastRun = mayRewind ? operator : null;
-    return read(operator, subquery.plan(), early == null ? this::isDecided : early::isIn);
+    RowStore rows = read(operator, subquery.plan(), early == null ? this::isDecided : early::isIn);
+    context.leaveOuter(subquery.correlation());
+    return rows;
   }
 
   /** Counts what is kept up to the execution's end; not what each row of a query around makes. */

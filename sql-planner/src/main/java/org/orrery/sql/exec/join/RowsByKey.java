@@ -192,6 +192,7 @@ public final class RowsByKey implements Subplans.Keyed {
       if (found[i] == keys.count()) {
         factory.context().bindOuter(correlation, around, selection == null ? i : selection[i]);
         readNothing();
+        factory.context().leaveOuter(correlation);
       }
     }
     return found;

@@ -135,6 +135,7 @@ final class NestedLoopOperator implements Operator {
       if (isDone) {
         if (run != null) {
           run.close();
+          factory.context().leaveOuter(join.correlation());
         }
         leftBatch = null;
         Batch rest = pairs.finishLeft(batch);
@@ -344,7 +345,10 @@ final class NestedLoopOperator implements Operator {
 
   @Override
   public void close() {
-    closeRun();
+    if (run != null) {
+      closeRun();
+      factory.context().leaveOuter(join.correlation());
+    }
     left.close();
     forgetRight();
   }
