@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -94,6 +95,9 @@ final class Upsert implements AutoCloseable {
   /** The columns of blocking rows that DO UPDATE reads. */
   private final int[] formerColumns;
 
+  /** Those of them that WHERE reads. */
+  private final int[] testedColumns;
+
   /** The order in which rows are inserted; null for their own. */
   private final @Nullable StorageOrder order;
 
@@ -134,7 +138,11 @@ final class Upsert implements AutoCloseable {
         !keepsKeys
             && isUpdate()
             && target.schema().uniqueKeys().size() > conflict.arbiters().size();
-    this.formerColumns = formerColumns();
+    Expr condition = conflict.where();
+    List<Expr> conditions = condition == null ? List.of() : List.of(condition);
+    this.testedColumns = formerColumns(conditions);
+    this.formerColumns =
+        formerColumns(Stream.concat(values.stream(), conditions.stream()).toList());
     // With one key, a row does not depend on earlier rows that have another value in it.
     boolean isFree =
         !write.showsOrder() && conflict.arbiters().size() == 1 && conflict.exclusions().isEmpty();
@@ -159,7 +167,7 @@ final class Upsert implements AutoCloseable {
         : null;
   }
 
-  private int[] formerColumns() {
+  private int[] formerColumns(List<Expr> readers) {
     var isRead = new BitSet();
     Consumer<Expr> note =
         node -> {
@@ -167,11 +175,7 @@ final class Upsert implements AutoCloseable {
             isRead.set(input.index());
           }
         };
-    conflict.assignments().forEach(each -> Exprs.visit(each, note));
-    Expr condition = conflict.where();
-    if (condition != null) {
-      Exprs.visit(condition, note);
-    }
+    readers.forEach(each -> Exprs.visit(each, note));
     var columns = new int[width];
     int count = 0;
     for (int column = 0; column < width; column++) {
@@ -501,8 +505,7 @@ final class Upsert implements AutoCloseable {
 
   /** Updates the rows that block proposed rows, where the condition holds. */
   private void update(Batch proposed) {
-    Batch both = bothRows(proposed);
-    both = where == null ? both : BatchViews.holding(both, where);
+    Batch both = bothRowsToUpdate(proposed);
     if (both.size() == 0) {
       return;
     }
@@ -520,6 +523,22 @@ final class Upsert implements AutoCloseable {
     replace(rows, stored);
     keys.forEach(each -> each.setWritten(stored));
     table.updated(rows, stored);
+  }
+
+  /** Where the condition reads few of the columns, the others are read only for rows that pass. */
+  private Batch bothRowsToUpdate(Batch proposed) {
+    if (where == null) {
+      return bothRows(proposed, formerColumns);
+    }
+    if (proposed.size() <= Write.FEW_ROWS || 4 * testedColumns.length > formerColumns.length) {
+      return BatchViews.holding(bothRows(proposed, formerColumns), where);
+    }
+    Batch passed = BatchViews.holding(bothRows(proposed, testedColumns), where);
+    int[] positions = new int[passed.size()];
+    Arrays.setAll(positions, i -> proposed.position(passed.position(i)));
+    return positions.length == 0
+        ? passed
+        : bothRows(proposed.at(positions, positions.length), formerColumns);
   }
 
   private Batch withShared(Batch both) {
@@ -553,12 +572,12 @@ final class Upsert implements AutoCloseable {
   /**
    * The blocking rows, then the proposed rows, then the ids and the table of the blocking rows. SET
    * and WHERE read them by the columns of the table that the statement names.
+   *
+   * @param read the columns of the blocking rows that get values
    */
-  private Batch bothRows(Batch rows) {
+  private Batch bothRows(Batch rows, int[] read) {
     Batch former =
-        table
-            .layout()
-            .named(FormerRows.of(target, context.transaction(), rows, width, formerColumns));
+        table.layout().named(FormerRows.of(target, context.transaction(), rows, width, read));
     Batch proposed = table.layout().named(rows);
     Vector[] columns = Arrays.copyOf(former.columns(), 2 * width + 3);
     var tables = new LongVector(proposed.size());

@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.Snapshot;
@@ -191,6 +192,14 @@ public final class RowFetch implements AutoCloseable {
 
   private void copyBlock(
       long[] ids, int[] order, int from, int end, @Nullable Vector values, int index) {
+    if (values instanceof BytesVector strings && !strings.hasPacked()) {
+      long bytes = 0;
+      for (int at = from; at < end; at++) {
+        int row = RowIds.ordinal(ids[order[at]]) % Batch.ROWS_MAX;
+        bytes += strings.isNull(row) ? 0 : strings.lengths()[row];
+      }
+      ((BytesVector) target[index]).expect(bytes);
+    }
     for (int at = from; at < end; at++) {
       copy(values, RowIds.ordinal(ids[order[at]]) % Batch.ROWS_MAX, index, order[at]);
     }
