@@ -75,6 +75,16 @@ public final class JsonWriter {
     sink.writeString(escaped.append('"').toString());
   }
 
+  /** Whether UTF-8 stands between quotes as it is. */
+  public static boolean isPlain(byte[] text, int from, int end) {
+    for (int at = from; at < end; at++) {
+      if (!isPlain((char) (text[at] & 0xff))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static boolean isPlain(char c) {
     return c >= ' ' && c != '"' && c != '\\';
   }

@@ -3,6 +3,7 @@ package org.orrery.data.number;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.stream.LongStream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -24,6 +25,14 @@ public final class NumericCodec implements TypeCodec {
   private static final int BASE = 10_000;
   private static final int BASE_DIGITS = 4;
   private static final BigInteger BIG_BASE = BigInteger.valueOf(BASE);
+
+  /** 10 to the powers that a long holds. */
+  private static final long[] POWERS =
+      LongStream.iterate(1, power -> power * 10).limit(19).toArray();
+
+  /** The digits of {@link #BASE} that a long may reach into. */
+  private static final int SMALL_DIGITS_MAX = 6;
+
   private static final int SIGN_NEGATIVE = 0x4000;
   private static final int SIGN_NAN = 0xc000;
   private static final int SIGN_INFINITY = 0xd000;
@@ -62,6 +71,12 @@ public final class NumericCodec implements TypeCodec {
     int scale = Ascii.readShort(bytes, offset + 6) & 0xffff;
     TypeErrors.checkLength(length, 8 + 2 * count);
     target.setNotNull(row);
+    long small =
+        typmod == Typmods.NONE ? smallMantissa(bytes, offset + 8, count, weight, scale) : -1;
+    if (small >= 0 && (sign == 0 || sign == SIGN_NEGATIVE)) {
+      ((NumericVector) target).setSmall(row, sign == 0 ? small : -small, scale);
+      return;
+    }
     Numeric value =
         switch (sign) {
           case SIGN_NAN -> Numeric.NAN;
@@ -71,6 +86,32 @@ public final class NumericCodec implements TypeCodec {
           default -> throw invalid("sign");
         };
     ((NumericVector) target).setNumeric(row, Typmods.applyNumeric(value, typmod));
+  }
+
+  /**
+   * The mantissa of sound digits with at most 18 places, as {@link #readDigits} has it; else -1.
+   */
+  private static long smallMantissa(byte[] bytes, int offset, int count, int weight, int scale) {
+    int shift = scale - BASE_DIGITS * (count - 1 - weight);
+    if (scale > NumericText.SCALE_MAX || shift <= -BASE_DIGITS || shift >= POWERS.length) {
+      return -1;
+    }
+    long digits = 0;
+    for (int i = 0; i < count; i++) {
+      int digit = Ascii.readShort(bytes, offset + 2 * i);
+      int cut = i == count - 1 ? Math.max(0, -shift) : 0;
+      if (digit < 0 || digit >= BASE || digits >= POWERS[POWERS.length - 1 - BASE_DIGITS + cut]) {
+        return -1;
+      }
+      digits =
+          cut == 0
+              ? digits * BASE + digit
+              : digits * POWERS[BASE_DIGITS - cut] + digit / POWERS[cut];
+    }
+    if (shift <= 0) {
+      return digits;
+    }
+    return digits < POWERS[POWERS.length - 1 - shift] ? digits * POWERS[shift] : -1;
   }
 
   private static Numeric readDigits(
@@ -102,6 +143,11 @@ public final class NumericCodec implements TypeCodec {
   @Override
   public void formatBinary(Vector source, int row, ByteSink sink) {
     var vector = (NumericVector) source;
+    long mantissa = vector.mantissas()[row];
+    if (!vector.isBig(row) && mantissa != Long.MIN_VALUE) {
+      writeSmall(mantissa, vector.scales()[row], sink);
+      return;
+    }
     Numeric value = vector.getNumeric(row);
     switch (value.kind()) {
       case NAN -> writeHeader(0, 0, SIGN_NAN, 0, sink);
@@ -116,6 +162,29 @@ public final class NumericCodec implements TypeCodec {
     sink.writeShort(weight);
     sink.writeShort(sign);
     sink.writeShort(scale);
+  }
+
+  /** As {@link #writeDigits}, without objects: each numeric of an array or a record comes here. */
+  private static void writeSmall(long mantissa, int scale, ByteSink sink) {
+    int groupsAfterPoint = Math.ceilDiv(scale, BASE_DIGITS);
+    int padding = groupsAfterPoint * BASE_DIGITS - scale;
+    // The lowest first; it is filled up with zeros.
+    int[] digits = new int[SMALL_DIGITS_MAX];
+    long lowestEnd = POWERS[BASE_DIGITS - padding];
+    digits[0] = (int) (Math.abs(mantissa) % lowestEnd * POWERS[padding]);
+    int end = 1;
+    for (long rest = Math.abs(mantissa) / lowestEnd; rest != 0; rest /= BASE) {
+      digits[end++] = (int) (rest % BASE);
+    }
+    int zeros = 0;
+    while (zeros < end && digits[zeros] == 0) {
+      zeros++;
+    }
+    int weight = mantissa == 0 ? 0 : end - groupsAfterPoint - 1;
+    writeHeader(end - zeros, weight, mantissa < 0 ? SIGN_NEGATIVE : 0, scale, sink);
+    for (int i = end - 1; i >= zeros; i--) {
+      sink.writeShort(digits[i]);
+    }
   }
 
   private static void writeDigits(BigDecimal value, ByteSink sink) {

@@ -8,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.ClientEncoding;
 import org.orrery.data.BytesVector;
+import org.orrery.data.form.Ascii;
 import org.orrery.data.form.Typmods;
 
 /** Lengths of UTF-8 text in characters, as varchar(n), char(n) and name count and cut them. */
@@ -143,12 +144,18 @@ public final class CharacterTypes {
   public static void checkUtf8(byte[] text, int offset, int length) {
     int end = offset + length;
     for (int at = offset; at < end; ) {
-      int size = sequenceLength(text, at, end);
+      boolean arePlain = end - at >= Long.BYTES && arePlain(Ascii.readLong(text, at));
+      int size = arePlain ? Long.BYTES : sequenceLength(text, at, end);
       if (size == 0) {
         throw ClientEncoding.invalidUtf8(text, at, end);
       }
       at += size;
     }
+  }
+
+  /** Whether eight bytes are all from 1 to 127: a zero borrows, and so gets its highest bit. */
+  private static boolean arePlain(long bytes) {
+    return ((bytes | (bytes - 0x0101010101010101L)) & 0x8080808080808080L) == 0;
   }
 
   /** Bytes of the character at {@code at}, or 0 when there is no valid one. */

@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -292,8 +293,21 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
       }
     }
     var sink = new ByteSink(64);
+    if (elements instanceof BytesVector strings) {
+      sink.ensure(roomFor(strings));
+    }
     write(sink);
     target.setNotNull(row);
     target.setBytes(row, sink);
+  }
+
+  /** About the bytes of an array of strings: growing to them would copy them several times. */
+  private int roomFor(BytesVector strings) {
+    long bytes = 12 + 8L * sizes.length;
+    for (int i = count() - 1; i >= 0; i--) {
+      // A length, and the version that a jsonb gets.
+      bytes += 5 + (strings.isNull(i) ? 0L : strings.lengths()[i]);
+    }
+    return bytes > ByteArrays.BYTES_MAX ? 0 : (int) bytes;
   }
 }

@@ -84,6 +84,53 @@ public record RecordValue(
     return missing(type);
   }
 
+  /** The fields of a record as {@link #named} has them, each decoded only when its turn comes. */
+  static final class Fields {
+    private final byte[] bytes;
+    private final int end;
+    private final int storedCount;
+    private final List<SqlType.Attribute> attributes;
+    private int at;
+    private int index;
+
+    Fields(BytesVector source, int row, SqlType type) {
+      bytes = source.data();
+      at = source.offsets()[row] + 4;
+      end = source.offsets()[row] + source.lengths()[row];
+      if (end < at) {
+        throw TypeErrors.insufficientData();
+      }
+      storedCount = Ascii.readInt(bytes, at - 4);
+      attributes = type.attributes();
+    }
+
+    int count() {
+      return attributes.isEmpty() ? storedCount : attributes.size();
+    }
+
+    /** The type of the next field. */
+    SqlType type() {
+      if (!attributes.isEmpty()) {
+        return attributes.get(index).type();
+      }
+      int _ = sizeOfField(bytes, at, end);
+      return typeOfField(bytes, at);
+    }
+
+    /** The next field, in row 0. */
+    Vector next() {
+      SqlType type = type();
+      if (index++ >= storedCount) {
+        return missing(type);
+      }
+      int size = sizeOfField(bytes, at, end);
+      SqlType recorded = typeOfField(bytes, at);
+      Vector value = valueOfField(recorded, bytes, at, size, false);
+      at += FIELD_HEADER_BYTES + Math.max(0, size);
+      return converted(recorded, type, value, 0);
+    }
+  }
+
   /** The bytes of the value behind a field's header; -1 for NULL. */
   private static int sizeOfField(byte[] bytes, int at, int end) {
     if (end - at < FIELD_HEADER_BYTES) {

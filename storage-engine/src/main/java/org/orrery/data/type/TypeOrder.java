@@ -146,24 +146,24 @@ public final class TypeOrder {
    * @param type the type of both; {@code record} when only the rows know
    */
   public static int compareRecords(SqlType type, Vector left, int rowA, Vector right, int rowB) {
-    RecordValue a = RecordValue.read((BytesVector) left, rowA).named(type);
-    RecordValue b = RecordValue.read((BytesVector) right, rowB).named(type);
-    for (int i = 0; i < Math.min(a.types().size(), b.types().size()); i++) {
-      SqlType field = a.types().get(i);
-      if (field != b.types().get(i)) {
+    var a = new RecordValue.Fields((BytesVector) left, rowA, type);
+    var b = new RecordValue.Fields((BytesVector) right, rowB, type);
+    for (int i = 0; i < Math.min(a.count(), b.count()); i++) {
+      SqlType field = a.type();
+      if (field != b.type()) {
         throw OrreryException.of(
             SqlState.DATATYPE_MISMATCH,
             "cannot compare dissimilar column types %s and %s at record column %d",
             TypeNames.format(field, -1),
-            TypeNames.format(b.types().get(i), -1),
+            TypeNames.format(b.type(), -1),
             i + 1);
       }
-      int order = compareNullable(field, a.values().get(i), b.values().get(i), 0);
+      int order = compareNullable(field, a.next(), b.next(), 0);
       if (order != 0) {
         return order;
       }
     }
-    if (a.types().size() != b.types().size()) {
+    if (a.count() != b.count()) {
       throw OrreryException.of(
           SqlState.DATATYPE_MISMATCH,
           "cannot compare record types with different numbers of columns");

@@ -172,14 +172,14 @@ final class ArrayEvaluators {
   static final class Row implements Evaluator {
     private final Evaluator[] fields;
     private final List<SqlType> types;
-    private final List<String> names;
+    private final ByteSink names = new ByteSink(64);
     private final Scratch scratch = new Scratch(PhysicalKind.BYTES);
     private final ByteSink sink = new ByteSink(64);
 
     Row(List<Evaluator> fields, Expr.RowOf row) {
       this.fields = fields.toArray(Evaluator[]::new);
       this.types = row.fields().stream().map(Expr::type).toList();
-      this.names = row.names();
+      RecordValue.writeNames(row.names(), names);
     }
 
     @Override
@@ -190,7 +190,7 @@ final class ArrayEvaluators {
         int row = selection == null ? i : selection[i];
         sink.truncate(0);
         RecordValue.write(types, Arrays.asList(values), row, sink);
-        RecordValue.writeNames(names, sink);
+        sink.writeBytes(names.array(), 0, names.length());
         result.setBytes(row, sink);
       }
       return result;

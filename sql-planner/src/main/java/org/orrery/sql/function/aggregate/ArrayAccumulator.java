@@ -83,8 +83,12 @@ final class ArrayAccumulator implements RowAccumulator {
         target.setNull(row);
         continue;
       }
-      HeapGuard.require(RESULT_COPIES * bytes(list));
+      long bytes = bytes(list);
+      HeapGuard.require(RESULT_COPIES * bytes);
       Vector values = Vector.allocate(elementType.kind(), list.size());
+      if (values instanceof BytesVector strings) {
+        strings.expect(bytes);
+      }
       for (int i = 0; i < list.size(); i++) {
         values.set(i, list.get(i));
       }

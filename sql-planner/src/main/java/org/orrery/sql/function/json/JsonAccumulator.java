@@ -100,6 +100,7 @@ final class JsonAccumulator implements RowAccumulator {
         continue;
       }
       whole.truncate(0);
+      whole.ensure(text.length() + "{  }".length());
       whole.writeString(isObject() ? "{ " : "[");
       whole.writeBytes(text.array(), 0, text.length());
       whole.writeString(isObject() ? " }" : "]");

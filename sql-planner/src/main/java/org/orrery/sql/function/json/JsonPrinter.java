@@ -9,6 +9,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.json.JsonWriter;
 import org.orrery.data.json.JsonbText;
@@ -91,22 +92,33 @@ final class JsonPrinter {
       sink.writeDecimal(((LongVector) vector).getLong(row));
       return;
     }
-    String text = text(type, vector, row);
-    if (isFraction(type) && isFinite(text)) {
-      sink.writeString(text);
-    } else {
-      JsonWriter.writeString(text, sink);
+    if (type.category() == 'D') {
+      JsonWriter.writeString(text(type, vector, row), sink);
+      return;
     }
+    // Most texts are JSON as they are, so they are written in place and only then looked at.
+    int start = sink.length();
+    if (isFraction(type)) {
+      type.codec().formatText(vector, row, settings, sink);
+      if (Ascii.isDigit(sink.array()[sink.length() - 1])) {
+        return;
+      }
+    } else {
+      sink.writeByte('"');
+      type.codec().formatText(vector, row, settings, sink);
+      if (JsonWriter.isPlain(sink.array(), start + 1, sink.length())) {
+        sink.writeByte('"');
+        return;
+      }
+    }
+    sink.truncate(start);
+    JsonWriter.writeString(text(type, vector, row), sink);
   }
 
   private static boolean isFraction(SqlType type) {
     return type == BuiltinTypes.FLOAT4
         || type == BuiltinTypes.FLOAT8
         || type == BuiltinTypes.NUMERIC;
-  }
-
-  private static boolean isFinite(String number) {
-    return !number.endsWith("y") && !number.endsWith("N");
   }
 
   private String text(SqlType type, Vector vector, int row) {
