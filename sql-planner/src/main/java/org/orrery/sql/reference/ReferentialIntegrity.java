@@ -322,11 +322,10 @@ public final class ReferentialIntegrity implements KeyListener {
       case SET_NULL, SET_DEFAULT -> {
         var columns = after == null ? key.columnsSetOnDelete() : key.columns();
         referencing.set(key, keys, columns, action);
+        requireAllSeen(key, keys);
         if (action == Action.SET_DEFAULT) {
           // A default that is the key taken away was no change to the row, so nothing has looked.
           requireUnreferenced(key, keys, true);
-        } else {
-          requireAllSeen(key, keys);
         }
       }
     }
