@@ -28,7 +28,7 @@ public record RangeBound(@Nullable Object value, boolean isInclusive, boolean is
   /** The order of two values of a subtype. */
   int compareValues(Object a, Object b) {
     if (a instanceof Long x && b instanceof Long y) {
-      return Long.compare(x, y);
+      return TypeOrder.isUnsigned(type) ? Long.compareUnsigned(x, y) : Long.compare(x, y);
     }
     if (a instanceof Numeric x && b instanceof Numeric y) {
       return x.compareTo(y);
