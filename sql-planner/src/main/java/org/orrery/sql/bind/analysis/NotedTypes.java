@@ -259,6 +259,18 @@ public final class NotedTypes {
     return literals.get(literal.position());
   }
 
+  /**
+   * Like {@link #taken}, and also a type without its modifier. That cuts nothing short, but an
+   * interval's modifier says how its text is read, and {@code bit} alone has one digit.
+   */
+  public @Nullable SqlType shownAs(Expression literal) {
+    if (takenWithModifier(literal) instanceof Modified(SqlType type, int _)) {
+      SqlType single = type.isArray() ? type.element() : type;
+      return single == BuiltinTypes.INTERVAL || single == BuiltinTypes.BIT ? null : type;
+    }
+    return taken(literal);
+  }
+
   /** The type that a string is taken for if that has a modifier; else null. */
   @Nullable Modified takenWithModifier(Expression literal) {
     return modified.get(literal.position());

@@ -83,7 +83,7 @@ public final class ExplicitExpressions {
     int at = written.position();
     return switch (written) {
       case Expression.StringLiteral _, Expression.NullLiteral _ ->
-          as(written, types.taken(written));
+          as(written, types.shownAs(written));
       case Expression.BitStringLiteral(String digits, boolean isHex, int _) ->
           constants.cast(
               new Expression.StringLiteral((isHex ? "x" : "b") + digits, at), BuiltinTypes.BIT);
