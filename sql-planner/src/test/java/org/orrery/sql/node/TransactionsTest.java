@@ -31,6 +31,14 @@ class TransactionsTest {
     assertThat(client.run("SELECT * FROM t")).isEqualTo("1|one / 2| / SELECT 2");
   }
 
+  @Test
+  void anErrorInABlockTakesSettingsBackAtOnce() {
+    client.run("BEGIN; SET application_name = a; SAVEPOINT s; SET application_name = b");
+
+    assertThat(client.run("nonsense")).endsWith(" / SET application_name=a");
+    assertThat(client.run("ROLLBACK TO s")).isEqualTo("ROLLBACK");
+  }
+
   /** From: statements that lead to a state; then one more; its answer and the state after it. */
   @ParameterizedTest
   @CsvSource(

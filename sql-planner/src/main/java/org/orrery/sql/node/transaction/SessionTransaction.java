@@ -456,6 +456,7 @@ public final class SessionTransaction {
       } else {
         undoTo(savepoints.getLast());
       }
+      undoSettings();
     } else if (state == State.IMPLICIT) {
       rollback();
     }
@@ -509,9 +510,14 @@ public final class SessionTransaction {
       settings.rollback();
     }
     undoTo(savepoints.get(index));
+    undoSettings();
+    state = State.BLOCK;
+  }
+
+  /** Takes back what was set since the innermost savepoint, or else in the transaction. */
+  private void undoSettings() {
     settings.rollback();
     settings.push();
-    state = State.BLOCK;
   }
 
   private void undoAll() {
