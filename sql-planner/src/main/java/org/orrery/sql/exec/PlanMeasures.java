@@ -3,6 +3,7 @@ package org.orrery.sql.exec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,31 @@ public final class PlanMeasures {
 
   private final Map<PhysicalPlan, PhysicalPlan> substitutes =
       Collections.synchronizedMap(new IdentityHashMap<>());
+
+  private final Map<Trigger, Firings> triggers = new LinkedHashMap<>();
+
+  /**
+   * A trigger on a relation, or one side of a foreign key.
+   *
+   * @param constraint the name of the constraint that it keeps; null for none
+   */
+  public record Trigger(String name, @Nullable String constraint, String relation) {}
+
+  /** How often a trigger has fired, and how long that took. */
+  public record Firings(long calls, long nanos) {}
+
+  /** Counts calls of a trigger. */
+  public synchronized void fired(Trigger trigger, long calls, long nanos) {
+    triggers.merge(
+        trigger,
+        new Firings(calls, nanos),
+        (a, b) -> new Firings(a.calls + b.calls, a.nanos + b.nanos));
+  }
+
+  /** The triggers that have fired, in the order of their first calls. */
+  public synchronized Map<Trigger, Firings> triggers() {
+    return new LinkedHashMap<>(triggers);
+  }
 
   /** The operators of one node of the plan: several when threads share it, or it ran repeatedly. */
   public static final class Measure {
@@ -196,7 +222,8 @@ public final class PlanMeasures {
   }
 
   /** Forgets everything: the plan begins anew. */
-  void clear() {
+  synchronized void clear() {
+    triggers.clear();
     byNode.clear();
     substitutes.clear();
   }

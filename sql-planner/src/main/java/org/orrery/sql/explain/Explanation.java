@@ -9,6 +9,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.PlanMeasures.Firings;
+import org.orrery.sql.exec.PlanMeasures.Trigger;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 
 /** The result of EXPLAIN for a plan. */
@@ -19,9 +22,12 @@ public final class Explanation {
 
   private final ExplainOptions options;
   private final PlanFigures figures;
+  private final Map<Trigger, Firings> triggers;
   private final List<String> lines = new ArrayList<>();
 
-  private Explanation(ExplainOptions options, PlanFigures figures) {
+  private Explanation(
+      ExplainOptions options, PlanFigures figures, @Nullable PlanMeasures measures) {
+    this.triggers = measures == null ? Map.of() : measures.triggers();
     this.options = options;
     this.figures = figures;
   }
@@ -48,7 +54,7 @@ public final class Explanation {
       Times times) {
     PlanNode root = PlanDescriber.describe(plan, catalog, context, options.isVerbose());
     var figures = new PlanFigures(options, rowEstimates, context.measures());
-    var explanation = new Explanation(options, figures);
+    var explanation = new Explanation(options, figures, context.measures());
     return options.format() == ExplainOptions.Format.TEXT
         ? explanation.text(root, times)
         : List.of(explanation.structure(root, times));
@@ -56,19 +62,31 @@ public final class Explanation {
 
   private List<String> text(PlanNode root, Times times) {
     add(root, 0, "");
-    times(times).forEach((name, millis) -> lines.add(name + ": " + millis + " ms"));
+    if (options.hasSummary()) {
+      lines.add("Planning Time: " + millis(times.planningNanos()) + " ms");
+    }
+    Object target = root.facts().get("Relation Name");
+    boolean namesRelations =
+        triggers.keySet().stream().anyMatch(each -> !each.relation().equals(target));
+    triggers.forEach((trigger, firings) -> lines.add(text(trigger, firings, namesRelations)));
+    if (options.hasSummary() && times.executionNanos() != null) {
+      lines.add("Execution Time: " + millis(times.executionNanos()) + " ms");
+    }
     return lines;
   }
 
-  private Map<String, Object> times(Times times) {
-    Map<String, Object> all = new LinkedHashMap<>();
-    if (options.hasSummary()) {
-      all.put("Planning Time", PlanFigures.decimal(times.planningNanos() / NANOS_PER_MILLI, 3));
-    }
-    if (options.hasSummary() && times.executionNanos() != null) {
-      all.put("Execution Time", PlanFigures.decimal(times.executionNanos() / NANOS_PER_MILLI, 3));
-    }
-    return all;
+  private String text(Trigger trigger, Firings firings, boolean namesRelation) {
+    return "Trigger"
+        + (options.isVerbose() || trigger.constraint() == null ? " " + trigger.name() : "")
+        + (trigger.constraint() == null ? "" : " for constraint " + trigger.constraint())
+        + (namesRelation ? " on " + trigger.relation() : "")
+        + (options.hasTiming() ? ": time=" + millis(firings.nanos()) : ":")
+        + " calls="
+        + firings.calls();
+  }
+
+  private static Number millis(long nanos) {
+    return PlanFigures.decimal(nanos / NANOS_PER_MILLI, 3);
   }
 
   private void add(PlanNode node, int indent, String arrow) {
@@ -114,17 +132,32 @@ public final class Explanation {
   private String structure(PlanNode root, Times times) {
     Map<String, Object> query = new LinkedHashMap<>();
     query.put("Plan", structure(root, ""));
-    Map<String, Object> all = times(times);
-    if (all.containsKey("Planning Time")) {
-      query.put("Planning Time", all.get("Planning Time"));
+    if (options.hasSummary()) {
+      query.put("Planning Time", millis(times.planningNanos()));
     }
     if (options.isAnalyze()) {
-      query.put("Triggers", List.of());
+      var fired = new ArrayList<Object>();
+      triggers.forEach((trigger, firings) -> fired.add(structure(trigger, firings)));
+      query.put("Triggers", fired);
     }
-    if (all.containsKey("Execution Time")) {
-      query.put("Execution Time", all.get("Execution Time"));
+    if (options.hasSummary() && times.executionNanos() != null) {
+      query.put("Execution Time", millis(times.executionNanos()));
     }
     return StructuredText.write(query, options.format());
+  }
+
+  private Map<String, Object> structure(Trigger trigger, Firings firings) {
+    Map<String, Object> all = new LinkedHashMap<>();
+    all.put("Trigger Name", trigger.name());
+    if (trigger.constraint() != null) {
+      all.put("Constraint Name", trigger.constraint());
+    }
+    all.put("Relation", trigger.relation());
+    if (options.hasTiming()) {
+      all.put("Time", millis(firings.nanos()));
+    }
+    all.put("Calls", firings.calls());
+    return all;
   }
 
   private Map<String, Object> structure(PlanNode node, String relationship) {

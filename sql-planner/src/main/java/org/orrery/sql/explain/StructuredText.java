@@ -157,7 +157,8 @@ final class StructuredText {
       }
       case List<?> list -> {
         for (Object item : list) {
-          element(item instanceof Map ? "Plan" : "Item", item, indent + INDENT);
+          String ofMap = name.equals("Triggers") ? "Trigger" : "Plan";
+          element(item instanceof Map ? ofMap : "Item", item, indent + INDENT);
         }
         line(indent);
       }

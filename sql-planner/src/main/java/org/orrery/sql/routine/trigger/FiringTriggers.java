@@ -27,6 +27,7 @@ import org.orrery.sql.catalog.TriggerEntry.Event;
 import org.orrery.sql.catalog.TriggerEntry.Timing;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.operator.OperatorFactory;
@@ -216,19 +217,30 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
 
   private @Nullable Row call(
       TriggerEntry trigger, Event event, @Nullable Row former, @Nullable Row now) {
-    return Routines.of(session)
-        .trigger(
-            new TriggerCall(
-                session,
-                trigger,
-                event,
-                table,
-                schema,
-                shape,
-                former,
-                now,
-                tables(trigger, event),
-                execution.snapshot()));
+    PlanMeasures measures = execution.measures();
+    long started = measures == null ? 0 : execution.clock().nanos();
+    Row returned =
+        Routines.of(session)
+            .trigger(
+                new TriggerCall(
+                    session,
+                    trigger,
+                    event,
+                    table,
+                    schema,
+                    shape,
+                    former,
+                    now,
+                    tables(trigger, event),
+                    execution.snapshot()));
+    if (measures != null) {
+      String constraint = trigger.constraint() == null ? null : trigger.name();
+      measures.fired(
+          new PlanMeasures.Trigger(trigger.name(), constraint, table.name()),
+          1,
+          execution.clock().nanos() - started);
+    }
+    return returned;
   }
 
   // ---- for statements
