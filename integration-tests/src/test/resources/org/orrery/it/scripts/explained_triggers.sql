@@ -34,3 +34,25 @@ SELECT fired('TIMING off, FORMAT JSON', 'INSERT INTO t VALUES (2)');
 --> [{"Calls": 1, "Relation": "t", "Trigger Name": "early"}, {"Calls": 1, "Relation": "t", "Trigger Name": "kept", "Constraint Name": "kept"}, {"Calls": 1, "Relation": "t", "Trigger Name": "late"}]
 SELECT fired('TIMING off', 'UPDATE t SET a = 0');
 --> (fired text)
+CREATE TABLE parent (id int PRIMARY KEY);
+CREATE TABLE child (id int PRIMARY KEY REFERENCES parent ON DELETE CASCADE ON UPDATE CASCADE);
+CREATE TABLE grandchild (id int REFERENCES child);
+INSERT INTO parent VALUES (1), (2), (3);
+--> 3 rows
+SELECT fired('TIMING', 'INSERT INTO child VALUES (1), (2)');
+--> (fired text)
+--> Trigger for constraint child_id_fkey: time=T calls=2
+SELECT fired('TIMING off', 'DELETE FROM parent');
+--> (fired text)
+--> Trigger for constraint child_id_fkey on parent: calls=3
+--> Trigger for constraint grandchild_id_fkey on child: calls=2
+CREATE FUNCTION top(statement text) RETURNS jsonb LANGUAGE plpgsql AS $$
+DECLARE plan json;
+BEGIN
+  EXECUTE 'EXPLAIN (VERBOSE, FORMAT JSON) ' || statement INTO plan;
+  RETURN plan -> 0 -> 'Plan';
+END $$;
+SELECT p ->> 'Schema', p ->> 'Relation Name' FROM unnest(ARRAY[top('TABLE t'), top('DELETE FROM t')]) p;
+--> (?column? text, ?column? text)
+--> explained_triggers | t
+--> explained_triggers | t

@@ -125,8 +125,7 @@ final class PlanDescriber {
       ChunkRelation chunk = catalog.chunk(split.chunk());
       if (chunk != null) {
         boolean isColumnstore = catalog.compressedChunk(chunk.oid()) != null;
-        String name = isVerbose ? chunk.qualifiedName() : chunk.name();
-        PlanTitle title = PlanTitle.chunk(name, isColumnstore);
+        PlanTitle title = PlanTitle.chunk(chunk, isColumnstore, isVerbose);
         nodes.add(
             new PlanNode(
                 scan, split, title.text(), title.facts(), new LinkedHashMap<>(), List.of(), null));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.CurrentRow;
@@ -122,18 +123,30 @@ record PlanTitle(String text, Map<String, Object> facts) {
       title =
           of("Index Scan using " + index + " on " + relation, "Index Scan", "Index Name", index);
     }
-    title.facts().put("Relation Name", relation);
-    return title;
+    return title.on(scan.table(), catalog, isVerbose);
+  }
+
+  private PlanTitle on(TableSchema table, Catalog catalog, boolean isVerbose) {
+    return on(relation(table, catalog, false), isVerbose ? schema(table, catalog) : null);
+  }
+
+  /** This title with the facts of its relation. */
+  private PlanTitle on(String relation, @Nullable String schema) {
+    facts.put("Relation Name", relation);
+    if (schema != null) {
+      facts.put("Schema", schema);
+    }
+    return this;
   }
 
   /** A chunk that is read as a part of its hypertable. */
-  static PlanTitle chunk(String name, boolean isColumnstore) {
+  static PlanTitle chunk(ChunkRelation chunk, boolean isColumnstore, boolean isVerbose) {
+    String name = isVerbose ? chunk.qualifiedName() : chunk.name();
     PlanTitle title =
         isColumnstore
             ? custom("ColumnarScan", " on " + name)
             : of("Seq Scan on " + name, "Seq Scan");
-    title.facts().put("Relation Name", name);
-    return title;
+    return title.on(chunk.name(), isVerbose ? chunk.schemaName() : null);
   }
 
   private static PlanTitle modify(Modify modify, Catalog catalog, boolean isVerbose) {
@@ -145,16 +158,24 @@ record PlanTitle(String text, Map<String, Object> facts) {
           case MERGE -> "Merge";
         };
     String relation = relation(modify.target().schema(), catalog, isVerbose);
-    return of(
-        kind + " on " + relation, "ModifyTable", "Operation", kind, "Relation Name", relation);
+    return of(kind + " on " + relation, "ModifyTable", "Operation", kind)
+        .on(modify.target().schema(), catalog, isVerbose);
   }
 
   static String relation(TableSchema table, Catalog catalog, boolean isVerbose) {
     if (!(catalog.relation(table.tableOid()) instanceof TableEntry entry)) {
       return table.qualifiedName();
     }
-    SchemaEntry schema = isVerbose ? catalog.schema(entry.schemaOid()) : null;
-    return schema == null ? entry.name() : schema.name() + "." + entry.name();
+    String schema = isVerbose ? schema(table, catalog) : null;
+    return schema == null ? entry.name() : schema + "." + entry.name();
+  }
+
+  private static @Nullable String schema(TableSchema table, Catalog catalog) {
+    SchemaEntry schema =
+        catalog.relation(table.tableOid()) instanceof TableEntry entry
+            ? catalog.schema(entry.schemaOid())
+            : null;
+    return schema == null ? null : schema.name();
   }
 
   private static String word(PhysicalPlan.JoinKind kind) {

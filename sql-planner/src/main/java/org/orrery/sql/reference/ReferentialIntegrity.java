@@ -20,9 +20,11 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TriggerEntry;
+import org.orrery.sql.catalog.TriggerEntry.Event;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.KeyChanges;
 import org.orrery.sql.exec.KeyListener;
+import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFiles;
 import org.orrery.sql.exec.write.StatementTriggers;
@@ -91,7 +93,7 @@ public final class ReferentialIntegrity implements KeyListener {
     if (referencing.isRunning(statement)) {
       queue.add(due);
     } else {
-      run(due, mayBeGone);
+      run(due, mayBeGone, statement);
     }
   }
 
@@ -194,7 +196,7 @@ public final class ReferentialIntegrity implements KeyListener {
    *
    * @param isLate whether rows may have changed since
    */
-  private void run(List<KeyChanges> changes, boolean isLate) {
+  private void run(List<KeyChanges> changes, boolean isLate, ExecutionContext statement) {
     Deque<List<KeyChanges>> around = queue;
     KeptRows keptAround = queued;
     queue = new ArrayDeque<>(1);
@@ -213,7 +215,7 @@ public final class ReferentialIntegrity implements KeyListener {
           if (entry == null) {
             KeyPieces.forEach(each, this::checkExclusion);
           } else {
-            runInPieces(ForeignKey.of(entry, session.catalog()), each, mayBeGone);
+            runMeasured(ForeignKey.of(entry, session.catalog()), each, mayBeGone, statement);
           }
           kept.release(each);
         }
@@ -278,6 +280,28 @@ public final class ReferentialIntegrity implements KeyListener {
       }
     }
     return joined;
+  }
+
+  /** For EXPLAIN ANALYZE each key counts as a call of the trigger that PostgreSQL has for it. */
+  private void runMeasured(
+      ForeignKey key, KeyChanges changes, boolean mayBeGone, ExecutionContext statement) {
+    PlanMeasures measures = statement.measures();
+    if (measures == null) {
+      runInPieces(key, changes, mayBeGone);
+      return;
+    }
+    RowStore before = changes.before();
+    RowStore after = changes.after();
+    int calls = Objects.requireNonNullElse(before, after).rowCount();
+    Event event = before == null ? Event.INSERT : after == null ? Event.DELETE : Event.UPDATE;
+    var trigger =
+        new PlanMeasures.Trigger(
+            new KeyTrigger(key.entry(), before != null, event).name(),
+            key.entry().name(),
+            (before == null ? key.table() : key.referenced()).name());
+    long started = statement.clock().nanos();
+    runInPieces(key, changes, mayBeGone);
+    measures.fired(trigger, calls, statement.clock().nanos() - started);
   }
 
   private void runInPieces(ForeignKey key, KeyChanges changes, boolean mayBeGone) {
