@@ -585,7 +585,12 @@ public final class Manifest implements AutoCloseable {
     long[] end = {0};
     AtomicFiles.replaceBy(files, path, open -> end[0] = writeInPieces(open, 0, sink, edits, false));
     Path parent = path.getParent();
-    AtomicFiles.syncDirectory(files, parent == null ? Path.of("") : parent);
+    try {
+      files.syncDirectory(parent == null ? Path.of("") : parent);
+    } catch (IOException e) {
+      // Even on a full disk: the file that is open has lost its name, and must get no more edits.
+      throw uncertain(e);
+    }
     editCount = countBefore + chunks.size();
     length = end[0];
     verifiedEnd = 0;

@@ -177,6 +177,20 @@ class ManifestCrashTest {
   }
 
   @Test
+  void noEditGoesToAReplacedFileWhenItsDirectoryIsFull() {
+    var files = new FaultyFileStore(new SimFileStore(), FaultPlan.NONE);
+    try (Manifest manifest = Manifest.open(files, PATH)) {
+      files.setPlan(FaultPlan.of(0, Kind.DISK_FULL, Operation.SYNC_DIRECTORY));
+
+      assertThatThrownBy(manifest::writeAnew).isInstanceOf(OrreryException.class);
+
+      assertThatThrownBy(() -> manifest.append(List.of(put(1))))
+          .isInstanceOfSatisfying(
+              OrreryException.class, e -> assertThat(e.state()).isEqualTo(SqlState.IO_ERROR));
+    }
+  }
+
+  @Test
   void aRecordOfManyPiecesIsReadAndItsDamageReported() {
     var disk = new SimFileStore();
     byte[] missing = new byte[2 * FileWindow.BYTES + 1];
