@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.pgwire.codec.MessageKind;
 import org.orrery.pgwire.codec.ValuesOffer;
@@ -58,17 +57,8 @@ final class StandingOffers {
     return (tag == MessageKind.QUERY.tag() || tag == MessageKind.PARSE.tag())
         && length >= MESSAGE_BYTES_MIN
         && length <= MESSAGE_BYTES_MAX
-        && hasRoom((long) COPIES * length);
-  }
-
-  private static boolean hasRoom(long bytes) {
-    try {
-      HeapGuard.require(bytes);
-      return true;
-    } catch (OrreryException _) {
-      // The message then passes piece by piece, and the session reads its rows.
-      return false;
-    }
+        // Else the message passes piece by piece, and the session reads its rows.
+        && HeapGuard.hasRoom((long) COPIES * length);
   }
 
   /** Packs the rows of a whole Query or Parse, if an offer fits, and passes key and rows on. */

@@ -188,7 +188,8 @@ public final class HeapGuard {
         .withDetail("Failed on request of size %d.".formatted(bytes));
   }
 
-  private static boolean hasRoom(long bytes) {
+  /** Whether {@code bytes} more fit without a collection; for work that has a cheaper way. */
+  public static boolean hasRoom(long bytes) {
     return usedBytes() + bytes <= usable() || HAS_RESERVE.isBound();
   }
 
