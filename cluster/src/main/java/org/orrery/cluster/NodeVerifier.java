@@ -1,14 +1,18 @@
 package org.orrery.cluster;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.cluster.log.LogVerifier;
 import org.orrery.cluster.meta.MetaShard;
@@ -81,6 +85,50 @@ public final class NodeVerifier {
     return damaged;
   }
 
+  /**
+   * What is wrong with the files that a start reads, which segments are not among. Of files that
+   * change meanwhile a line may be untrue.
+   */
+  static Set<String> damageOfStartFiles(FileStore files) {
+    var verifier = new NodeVerifier(files, _ -> {}, _ -> {});
+    // Read first: older marks are true as well.
+    Watermarks marks = Watermarks.read(files);
+    Set<String> found = new TreeSet<>();
+    noteDamage(() -> verifier.log.verify(), found);
+    noteDamage(() -> verifier.verifyCatalog(marks), found);
+    for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
+      int number = shard;
+      noteDamage(() -> verifier.verifyMaps(number, marks), found);
+    }
+    return found;
+  }
+
+  private static void noteDamage(Runnable verify, Set<String> found) {
+    try {
+      verify.run();
+    } catch (OrreryException e) {
+      if (e.state() == SqlState.DATA_CORRUPTED) {
+        found.add(e.message());
+      } else if (!(e.getCause() instanceof NoSuchFileException)) {
+        throw e;
+      }
+    }
+  }
+
+  private void verifyMaps(int shard, Watermarks marks) {
+    SegmentFiles segmentFiles = SegmentFiles.alone(files, LocalNode.segmentsOf(shard));
+    for (ChunkState chunk : chunksOf(shard, marks)) {
+      for (ChunkState.Segment segment : chunk.segments()) {
+        var _ = segmentFiles.formerIds(segment);
+      }
+    }
+  }
+
+  private Collection<ChunkState> chunksOf(int shard, Watermarks marks) {
+    log.require(LocalNode.needOf(files, shard, marks));
+    return Manifest.read(files, LocalNode.manifestOf(shard), marks.editCount(shard));
+  }
+
   private interface Step {
     String run();
   }
@@ -120,9 +168,7 @@ public final class NodeVerifier {
   }
 
   private String verifyShard(int shard, Watermarks marks) {
-    log.require(LocalNode.needOf(files, shard, marks));
-    Collection<ChunkState> chunks =
-        Manifest.read(files, LocalNode.manifestOf(shard), marks.editCount(shard));
+    Collection<ChunkState> chunks = chunksOf(shard, marks);
     if (!hasCatalog && !chunks.isEmpty()) {
       damage.accept("shard %d: the snapshot of the catalog is missing".formatted(shard));
     }

@@ -35,8 +35,13 @@ public final class CountedRows {
 
   /** Commits some more. */
   public void add(LocalNode node) {
-    long from = next.getAndAdd(BATCH_ROWS);
-    TestTables.insert(node.tables(), SERIES, TestTables.range(from, from + BATCH_ROWS, "a"));
+    add(node, BATCH_ROWS);
+  }
+
+  /** Commits so many more. */
+  public void add(LocalNode node, int rows) {
+    long from = next.getAndAdd(rows);
+    TestTables.insert(node.tables(), SERIES, TestTables.range(from, from + rows, "a"));
     acknowledged.add(from);
   }
 

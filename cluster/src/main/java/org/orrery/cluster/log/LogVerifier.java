@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.FileStore;
 import org.orrery.storage.manifest.AtomicFiles;
 
@@ -32,6 +33,8 @@ public final class LogVerifier {
   public long verify() {
     try {
       List<LogFile> files = LogFilePool.look(store, directory);
+      // Each file is read in one piece, and a long entry has a file of its size.
+      HeapGuard.require(files.stream().mapToLong(LogFile::fileBytes).max().orElse(0));
       var recovery = new LogRecovery(store);
       isMissing = files.isEmpty();
       long records = recovery.read(files);

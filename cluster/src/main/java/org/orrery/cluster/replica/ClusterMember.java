@@ -211,6 +211,7 @@ public final class ClusterMember implements AutoCloseable {
   }
 
   private void keepUp(long freeBytes, long volumeBytes) {
+    boolean hasHangingRead = keeping.hasHangingRead();
     raft.report(
         new Fitness(
             -1,
@@ -219,7 +220,7 @@ public final class ClusterMember implements AutoCloseable {
             volumeBytes,
             options.version(),
             keeping.isLacking(),
-            keeping.hasHangingRead()));
+            hasHangingRead));
     RaftView view = raft.view();
     List<NodeStatus> all = view.isElected() ? raft.statuses() : List.of();
     nodes.watch(all);
@@ -227,6 +228,8 @@ public final class ClusterMember implements AutoCloseable {
       room = DiskRoom.of(all, volumeBytes);
       if (applier.isStalled()) {
         boolean _ = raft.handOver(view.term(), "its files take no changes");
+      } else if (hasHangingRead) {
+        boolean _ = raft.handOver(view.term(), "a read of its disk hangs");
       } else if (DiskRoom.isBetterElsewhere(all, freeBytes, volumeBytes)) {
         boolean _ = raft.handOver(view.term(), "its volume is nearly full");
       }
@@ -254,6 +257,31 @@ public final class ClusterMember implements AutoCloseable {
   /** An engine could not start on these files: they are compared with the next leader's. */
   public void distrustFiles() {
     applier.distrust();
+  }
+
+  /**
+   * Whether this node follows, with files that an engine could start on if they are sound. Waits a
+   * little for the changes that they may show a part of.
+   */
+  public boolean followsWithFiles() {
+    RaftView view = raft.view();
+    return view.isServed() && !view.isElected() && nodes.awaitApplied(nodes.horizonIndex());
+  }
+
+  /**
+   * As {@link #distrustFiles} for a follower, if commits can do without it during the copy.
+   *
+   * @return false when they cannot
+   * @throws IOException when the leader does not answer
+   */
+  public boolean distrustFilesIfSpare() throws IOException {
+    RaftView view = raft.view();
+    Peer leader = view.isElected() ? null : view.leaderPeer();
+    boolean isSpare = leader != null && fullVolume.getsLeave(leader);
+    if (isSpare) {
+      distrustFiles();
+    }
+    return isSpare;
   }
 
   /** Answers another member's request for files. */

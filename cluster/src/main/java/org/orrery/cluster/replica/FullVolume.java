@@ -97,11 +97,16 @@ final class FullVolume {
       }
       long gain = bytesHere(sizes()) - bytesHere(ofLeader.files());
       boolean fits = gain > 0 && files.freeBytes() >= roomBytesMin - gain;
-      return fits && ask(leader, true).isSpare() ? gain : 0;
+      return fits && getsLeave(leader) ? gain : 0;
     } finally {
       long now = clock.nanos();
       dueNanos = now + Math.clamp(PAUSE_FACTOR * (now - begin), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
     }
+  }
+
+  /** Whether this follower may give up its files now, for whatever reason. Any thread. */
+  boolean getsLeave(Peer leader) throws IOException {
+    return ask(leader, true).isSpare();
   }
 
   /** Files that this node has left to their keepers take no room, before a copy or after it. */

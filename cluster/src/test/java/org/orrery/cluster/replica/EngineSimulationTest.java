@@ -10,14 +10,19 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.CountedRows;
+import org.orrery.cluster.FollowerScrubbing;
 import org.orrery.cluster.LocalNode;
 import org.orrery.cluster.replica.SimCluster.Node;
+import org.orrery.storage.api.Transaction;
+import org.orrery.storage.manifest.AtomicFiles;
 
 /**
  * Leaders run a whole {@link LocalNode} in simulated time. Its start must refuse damaged files and
@@ -114,6 +119,100 @@ class EngineSimulationTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {".log", ".manifest", ".checkpoint", ".snapshot", ".map"})
+  void aFollowerMendsWhatOnlyAStartReadsWhenItCanBeSpared(String ending) {
+    simulate(
+        SEED,
+        (cluster, engines, time) -> {
+          cluster.rest();
+          time.sleep(500 * MILLI);
+          LocalNode engine = Objects.requireNonNull(engines.latest);
+          List<Node> followers = followers(cluster);
+          Node damaged = followers.getFirst();
+          var scrubbing = new FollowerScrubbing(damaged.disk(), damaged.member(), time.clock());
+          // Its snapshot keeps the maps.
+          try (Transaction old = engine.tables().begin(Transaction.Isolation.REPEATABLE_READ)) {
+            old.snapshot();
+            engines.rows.add(engine, 800);
+            engine.sealAll();
+            followers.getLast().cutPower(true);
+            time.sleep(1_000 * MILLI);
+            damaged.disk().flipBit(firstFile(damaged, ending), 8 * 20);
+
+            assertThat(copiesAfterRounds(scrubbing, damaged, time)).isFalse();
+
+            followers.getLast().start();
+            cluster.await("all nodes", cluster::isWhole);
+            assertThat(copiesAfterRounds(scrubbing, damaged, time)).isTrue();
+            cluster.awaitEqualFiles();
+          }
+        });
+  }
+
+  @Test
+  void aFollowerTakesNoChangeForDamage() {
+    simulate(
+        SEED,
+        (cluster, _, time) -> {
+          Node follower = followers(cluster).getFirst();
+          var slow = new SlowFiles(follower.disk(), () -> {}, () -> time.pause(40 * MILLI));
+          var scrubbing = new FollowerScrubbing(slow, follower.member(), time.clock());
+          for (int each = 0; each < 5; each++) {
+            assertThat(copiesAfterRounds(scrubbing, follower, time)).isFalse();
+          }
+        });
+  }
+
+  private static boolean copiesAfterRounds(FollowerScrubbing scrubbing, Node node, SimTime time) {
+    boolean isCopying = false;
+    for (int round = 0; round < 2; round++) {
+      long _ = scrubbing.round();
+      for (int look = 0; look < 30; look++) {
+        time.sleep(10 * MILLI);
+        isCopying |= node.view().isCopying();
+      }
+    }
+    return isCopying;
+  }
+
+  private static List<Node> followers(SimCluster cluster) {
+    return cluster.nodes().stream().filter(node -> !node.equals(cluster.leader())).toList();
+  }
+
+  private static Path firstFile(Node node, String ending) {
+    return LocalNode.directories().stream()
+        .flatMap(directory -> node.disk().list(directory).stream().map(directory::resolve))
+        .filter(file -> file.toString().endsWith(ending))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void aLeaderWhoseReadHangsHandsOver() {
+    simulate(
+        SEED,
+        (cluster, engines, time) -> {
+          cluster.rest();
+          time.sleep(500 * MILLI);
+          Objects.requireNonNull(engines.latest).sealAll();
+          time.sleep(2_000 * MILLI);
+          Node first = Objects.requireNonNull(cluster.leader());
+          Path segment = firstFile(first, ".oseg");
+          long begin = time.now();
+
+          first.hangInNextRead();
+          var _ =
+              cluster
+                  .scheduler()
+                  .spawn(
+                      "reader", () -> AtomicFiles.read(first.member().keeping().files(), segment));
+
+          cluster.await("a successor", () -> cluster.leader() != null && !first.view().isElected());
+          assertThat(time.now() - begin).isBetween(5_000 * MILLI, 7_000 * MILLI);
+        });
+  }
+
   @Test
   void aFollowerWithADamagedLastEditDoesNotCutItOffForAll() {
     simulate(
@@ -124,7 +223,7 @@ class EngineSimulationTest {
           Objects.requireNonNull(engines.latest).sealAll();
           time.sleep(1_000 * MILLI);
           Node leader = Objects.requireNonNull(cluster.leader());
-          List<Node> followers = cluster.nodes().stream().filter(n -> !n.equals(leader)).toList();
+          List<Node> followers = followers(cluster);
           Node damaged = followers.getFirst();
           Path manifest = Path.of("manifest", "shard-1.manifest");
           damaged.disk().flipBit(manifest, 8L * (damaged.disk().content(manifest).length - 16));

@@ -139,6 +139,7 @@ final class SimCluster {
     private final Peer peer;
     private SimFileStore disk = new SimFileStore();
     private @Nullable Run run;
+    private boolean hangsInNextRead;
 
     Node(String name) {
       peer = new Peer(name, name + ":1");
@@ -221,6 +222,18 @@ final class SimCluster {
       Objects.requireNonNull(run).faulty.setPlan(FaultPlan.of(0, kind, operation));
     }
 
+    /** Has the next read take half a minute. */
+    void hangInNextRead() {
+      hangsInNextRead = true;
+    }
+
+    private void awaitRead() {
+      if (hangsInNextRead) {
+        hangsInNextRead = false;
+        time.sleep(30_000 * MILLI);
+      }
+    }
+
     boolean hasMetFault() {
       return run != null && run.faulty.hasStruck();
     }
@@ -238,7 +251,7 @@ final class SimCluster {
     Run(Node node) {
       this.node = node;
       this.faulty = new FaultyFileStore(node.disk, FaultPlan.NONE);
-      this.files = new SlowFiles(world.disk(faulty), () -> time.pause(4 * MILLI));
+      this.files = new SlowFiles(world.disk(faulty), () -> time.pause(4 * MILLI), node::awaitRead);
       this.plug = wires.new Plug(node.name());
     }
 
@@ -362,6 +375,10 @@ final class SimCluster {
 
   private List<Peer> peers() {
     return nodes.values().stream().map(node -> node.peer).toList();
+  }
+
+  Scheduler scheduler() {
+    return scheduler;
   }
 
   SimWires wires() {

@@ -8,7 +8,7 @@ import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 
 /** A store whose syncs take simulated time, so that other things happen before they are done. */
-record SlowFiles(FileStore below, Runnable pause) implements FileStore {
+record SlowFiles(FileStore below, Runnable pause, Runnable beforeRead) implements FileStore {
 
   @Override
   public StoredFile open(Path path, Mode mode) throws IOException {
@@ -16,6 +16,7 @@ record SlowFiles(FileStore below, Runnable pause) implements FileStore {
     return new StoredFile() {
       @Override
       public int read(long offset, ByteBuffer target) throws IOException {
+        beforeRead.run();
         return file.read(offset, target);
       }
 

@@ -16,6 +16,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.FollowerScrubbing;
 import org.orrery.cluster.keepers.Keeping;
 import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.Peer;
@@ -312,9 +313,17 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     scans = service;
     network.serve(NodeCalls.Service.RUN_FRAGMENT, service);
     threads.add(setup.scheduler().spawn("scan-files", () -> closeIdleFiles(service)));
+    threads.add(setup.scheduler().spawn("follower-scrubbing", () -> scrub(started)));
     network.deliverTo(started.raft());
     threads.add(setup.scheduler().spawn("removal-watch", () -> watchRemoval(started.identity())));
     return started;
+  }
+
+  private void scrub(ClusterMember started) {
+    var scrubbing = new FollowerScrubbing(setup.files(), started, setup.clock());
+    for (long nanos = FollowerScrubbing.ROUND_NANOS; pause(nanos); ) {
+      nanos = scrubbing.round();
+    }
   }
 
   private RemovalWatch removalWatch(Ballot ballot) {
