@@ -141,6 +141,37 @@ class MaintenanceTest {
   }
 
   @Test
+  void stagedRowsOfManyChunksShareTheirWaitsForTheDisk() {
+    int chunks = 300;
+    var syncs = new int[1];
+    var stored = new SimFileStore();
+    var disk = new FaultyFileStore(stored, FaultPlan.NONE);
+    disk.observe(operation -> syncs[0] += operation == Operation.SYNC ? 1 : 0);
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          SimFileStore killed;
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT);
+              Transaction open = node.tables().begin(Isolation.READ_COMMITTED)) {
+            for (int i = 0; i < chunks; i++) {
+              open.append(SERIES, range(i * 1000L, i * 1000L + 2, "a"));
+            }
+            open.flush();
+            syncs[0] = 0;
+
+            node.sealAll();
+            assertThat(syncs[0]).isBetween(2 * chunks, 2 * chunks + 50);
+            open.commit();
+            killed = stored.crash(1);
+          }
+          try (LocalNode node = TestTables.node(killed, scheduler, clock, NodeOptions.DEFAULT)) {
+            assertThat(rows(node.tables(), SERIES)).hasSize(2 * chunks);
+            return true;
+          }
+        });
+  }
+
+  @Test
   void segmentsOfAChunkThatIsQuietBecomeOne() {
     var disk = new SimFileStore();
     Simulation.run(

@@ -1,16 +1,21 @@
 package org.orrery.cluster.shard;
 
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
@@ -115,17 +120,11 @@ public final class ShardSealer {
     Map<ShardChunk, Frozen> ordered = order(entries);
     ordered.forEach(this::publishFinished);
     boolean isAny = !ordered.isEmpty();
-    List<ShardChunk> full = new ArrayList<>();
-    for (ShardChunk entry : entries) {
-      if (ordered.containsKey(entry)) {
-        continue;
-      }
-      isAny |= sealStaged(entry, this::isFull);
-      if (isFull(entry)) {
-        full.add(entry);
-        isAny = true;
-      }
-    }
+    List<ShardChunk> own =
+        isAny ? entries.stream().filter(entry -> !ordered.containsKey(entry)).toList() : entries;
+    isAny |= sealStaged(own, this::isFull);
+    List<ShardChunk> full = own.stream().filter(this::isFull).toList();
+    isAny |= !full.isEmpty();
     seal(full);
     if (!isAny && memory.isFull()) {
       sealAll();
@@ -210,7 +209,7 @@ public final class ShardSealer {
       if (waiting.contains(part.transactionId()) || isLeftRunning(SegmentKey.of(part))) {
         waiting.add(part.transactionId());
       } else {
-        sealStaged(entry, part);
+        sealStaged(Map.of(entry, new ArrayDeque<>(List.of(part))));
       }
     }
   }
@@ -247,14 +246,9 @@ public final class ShardSealer {
 
   /** Seals all rows and writes down all deletes, so that the log up to now is not needed. */
   public void sealAll() {
-    List<ShardChunk> dirty = new ArrayList<>();
-    for (ShardChunk entry : List.copyOf(shard.entries())) {
-      boolean _ = sealStaged(entry, (_, _) -> true);
-      if (entry.dirtySince != ShardChunk.CLEAN) {
-        dirty.add(entry);
-      }
-    }
-    seal(dirty);
+    List<ShardChunk> entries = List.copyOf(shard.entries());
+    boolean _ = sealStaged(entries, (_, _) -> true);
+    seal(entries.stream().filter(entry -> entry.dirtySince != ShardChunk.CLEAN).toList());
   }
 
   /** Seals a chunk's hot rows; false when it has none. */
@@ -298,30 +292,74 @@ public final class ShardSealer {
     }
   }
 
-  /** Seals rows of open transactions; returns whether there were any. */
-  private boolean sealStaged(ShardChunk entry, ToSeal wanted) {
-    List<FrozenStaged> parts;
+  /** Seals rows of open transactions, in groups of chunks; returns whether there were any. */
+  private boolean sealStaged(List<ShardChunk> entries, ToSeal wanted) {
+    boolean isAny = false;
+    Map<ShardChunk, Deque<FrozenStaged>> group = new LinkedHashMap<>();
+    long bytes = 0;
+    for (ShardChunk entry : entries) {
+      List<FrozenStaged> parts = freezeStaged(entry, wanted);
+      if (parts.isEmpty()) {
+        continue;
+      }
+      isAny = true;
+      group.put(entry, new ArrayDeque<>(parts));
+      bytes += entry.chunk.stagedBytes();
+      if (group.size() == GROUP_MAX || bytes >= GROUP_BYTES_MAX) {
+        sealStaged(group);
+        group.clear();
+        bytes = 0;
+      }
+    }
+    sealStaged(group);
+    return isAny;
+  }
+
+  private List<FrozenStaged> freezeStaged(ShardChunk entry, ToSeal wanted) {
     shard.lock.lock();
     try {
       if (!shard.isPresent(entry)) {
-        return false;
+        return List.of();
       }
       entry.chunk.upkeep().freezeStaged(shard.appliedIndex(), wanted);
-      parts = entry.chunk.upkeep().frozenStaged();
+      return entry.chunk.upkeep().frozenStaged();
     } finally {
       shard.lock.unlock();
     }
-    parts.forEach(part -> sealStaged(entry, part));
-    return !parts.isEmpty();
   }
 
   /**
-   * Seals a part unless its transaction has ended; again if it turns out that it needs its order.
+   * Seals the parts of each chunk in their order, but for those whose transaction has ended; a part
+   * again if it turns out that it needs its order.
    */
-  private void sealStaged(ShardChunk entry, FrozenStaged part) {
-    for (FrozenStaged now = present(part); now != null; now = present(part)) {
-      publish(entry, orders.seal(now));
+  private void sealStaged(Map<ShardChunk, Deque<FrozenStaged>> group) {
+    for (var next = oldest(group); !next.isEmpty(); next = oldest(group)) {
+      Map<ShardChunk, SealedStaged> written =
+          write(next, orders::seal, each -> each.rows().discard());
+      shard.lock.lock();
+      try {
+        long index = shard.appliedIndex();
+        SealedStaged.publishBy(written.values(), () -> publishStaged(written, index));
+      } finally {
+        shard.lock.unlock();
+      }
     }
+  }
+
+  /** The first part of each chunk that still waits; takes out those before it. */
+  private Map<ShardChunk, FrozenStaged> oldest(Map<ShardChunk, Deque<FrozenStaged>> group) {
+    Map<ShardChunk, FrozenStaged> oldest = new LinkedHashMap<>();
+    group.forEach(
+        (entry, parts) -> {
+          for (; !parts.isEmpty(); parts.removeFirst()) {
+            FrozenStaged now = present(parts.getFirst());
+            if (now != null) {
+              oldest.put(entry, now);
+              break;
+            }
+          }
+        });
+    return oldest;
   }
 
   /** How a part is to be sealed now; null when it waits no more. */
@@ -332,28 +370,34 @@ public final class ShardSealer {
         .orElse(null);
   }
 
-  /** Holds the lock while it writes the manifest: see {@code ChunkUpkeep.prepareStaged}. */
-  private void publish(ShardChunk entry, SealedStaged sealed) {
-    shard.lock.lock();
+  /** The caller holds the lock while this writes the manifest: see {@code prepareStaged}. */
+  private void publishStaged(Map<ShardChunk, SealedStaged> written, long index) {
+    Map<ShardChunk, ChunkState> states = new LinkedHashMap<>();
+    written.forEach(
+        (entry, part) -> {
+          ChunkState state =
+              shard.isPresent(entry) && !part.isOutdated()
+                  ? entry.chunk.upkeep().prepareStaged(part, index)
+                  : null;
+          if (state == null) {
+            part.rows().discard();
+          } else {
+            states.put(entry, state);
+          }
+        });
     try {
-      long index = shard.appliedIndex();
-      ChunkState state =
-          shard.isPresent(entry) ? entry.chunk.upkeep().prepareStaged(sealed, index) : null;
-      if (state == null || !sealed.publishBy(() -> publish(entry.chunk, sealed, state))) {
-        sealed.rows().discard();
-        return;
-      }
-      entry.count();
-      entry.isDurable(index);
-      shard.changed(entry);
-    } finally {
-      shard.lock.unlock();
+      manifest.put(List.copyOf(states.values()));
+    } catch (OrreryException e) {
+      states.keySet().forEach(entry -> Objects.requireNonNull(written.get(entry)).rows().release());
+      throw e;
     }
-  }
-
-  private void publish(Chunk chunk, SealedStaged sealed, ChunkState state) {
-    manifest.put(state);
-    chunk.upkeep().publishStaged(sealed, state);
+    states.forEach(
+        (entry, state) -> {
+          entry.chunk.upkeep().publishStaged(Objects.requireNonNull(written.get(entry)), state);
+          entry.count();
+          entry.isDurable(index);
+          shard.changed(entry);
+        });
   }
 
   /** Seals chunks in groups: what they wait for the disk is shared. */
@@ -378,7 +422,7 @@ public final class ShardSealer {
     checkpoint(group.stream().filter(entry -> !tables.containsKey(entry)).toList());
     Map<ShardChunk, FrozenHot> next = tables;
     while (!next.isEmpty()) {
-      publish(write(next));
+      publish(write(next, orders::seal, ShardSealer::release));
       next = oldest(next.keySet(), false);
     }
   }
@@ -408,13 +452,14 @@ public final class ShardSealer {
   }
 
   /** Writes segments, several at a time; when one fails, none is kept. */
-  private Map<ShardChunk, SealedHot> write(Map<ShardChunk, FrozenHot> tables) {
-    Map<ShardChunk, SealedHot> sealed = new ConcurrentHashMap<>();
+  private <F, S> Map<ShardChunk, S> write(
+      Map<ShardChunk, F> tables, Function<F, S> seal, Consumer<S> release) {
+    Map<ShardChunk, S> sealed = new ConcurrentHashMap<>();
     var waiting = new ConcurrentLinkedQueue<>(tables.entrySet());
     Runnable writer =
         () -> {
           for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-            sealed.put(next.getKey(), orders.seal(next.getValue()));
+            sealed.put(next.getKey(), seal.apply(next.getValue()));
           }
         };
     List<CompletableFuture<Void>> others = new ArrayList<>();
@@ -428,7 +473,7 @@ public final class ShardSealer {
     } catch (RuntimeException e) {
       waiting.clear();
       others.forEach(each -> each.exceptionally(_ -> null).join());
-      sealed.values().forEach(ShardSealer::release);
+      sealed.values().forEach(release);
       throw e;
     }
   }

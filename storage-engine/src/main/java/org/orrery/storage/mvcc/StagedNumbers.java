@@ -1,5 +1,6 @@
 package org.orrery.storage.mvcc;
 
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -34,17 +35,15 @@ public final class StagedNumbers {
     return areKept;
   }
 
-  /** Runs {@code publication}, which gives rows other numbers; false when they must keep theirs. */
-  public boolean renumber(Runnable publication) {
-    renumbering.lock();
+  /**
+   * Runs {@code publication}, which may give other numbers to those rows that need not keep theirs.
+   */
+  public static void renumber(List<StagedNumbers> all, Runnable publication) {
+    all.forEach(each -> each.renumbering.lock());
     try {
-      if (areKept) {
-        return false;
-      }
       publication.run();
-      return true;
     } finally {
-      renumbering.unlock();
+      all.forEach(each -> each.renumbering.unlock());
     }
   }
 }

@@ -128,7 +128,9 @@ public final class ShardDouble {
   /** False when the transaction has ended, or has looked at rows that were sorted. */
   boolean publish(SealedStaged sealed) {
     ChunkState state = chunk.upkeep().prepareStaged(sealed, index);
-    if (state == null || !sealed.publishBy(() -> publish(sealed, state))) {
+    if (state != null && !sealed.isOutdated()) {
+      SealedStaged.publishBy(List.of(sealed), () -> publish(sealed, state));
+    } else {
       sealed.rows().discard();
       return false;
     }

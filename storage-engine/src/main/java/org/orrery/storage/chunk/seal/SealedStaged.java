@@ -1,5 +1,7 @@
 package org.orrery.storage.chunk.seal;
 
+import java.util.Collection;
+import java.util.Objects;
 import org.orrery.storage.chunk.container.PendingSegment;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.manifest.SegmentFile;
@@ -18,18 +20,22 @@ public record SealedStaged(
     implements NewPending {
 
   /**
-   * Runs {@code publication}, which puts the file into the manifest and the chunk.
-   *
-   * @return false when the rows were sorted, and their transaction has since learned their numbers;
-   *     the rows are to be sealed again
+   * Runs {@code publication}, which puts files of one shard into the manifest and their chunks.
+   * None becomes {@linkplain #isOutdated outdated} meanwhile.
    */
-  public boolean publishBy(Runnable publication) {
+  public static void publishBy(Collection<SealedStaged> files, Runnable publication) {
+    StagedNumbers.renumber(
+        files.stream().map(each -> each.source.numbers()).filter(Objects::nonNull).toList(),
+        publication);
+  }
+
+  /**
+   * Whether the rows were sorted, and their transaction has since learned their numbers. They are
+   * to be sealed again.
+   */
+  public boolean isOutdated() {
     StagedNumbers numbers = source.numbers();
-    if (numbers != null) {
-      return numbers.renumber(publication);
-    }
-    publication.run();
-    return true;
+    return numbers != null && numbers.areKept();
   }
 
   public PendingSegment segment() {
