@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.write;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -47,11 +48,18 @@ final class StorageOrder {
    */
   void forEach(RowStore rows, BitSet last, Consumer<Batch> consumer) {
     int[] order = IntStream.range(0, rows.rowCount()).filter(row -> !last.get(row)).toArray();
+    long[] chunks = new long[rows.rowCount()];
+    Arrays.setAll(chunks, row -> chunkOf(rows.pageOf(row), RowStore.positionOf(row)));
     MergeSort.sort(
         order,
         (a, b) ->
-            compare(
-                rows.pageOf(a), RowStore.positionOf(a), rows.pageOf(b), RowStore.positionOf(b)));
+            chunks[a] != chunks[b]
+                ? Long.compare(chunks[a], chunks[b])
+                : compareInChunk(
+                    rows.pageOf(a),
+                    RowStore.positionOf(a),
+                    rows.pageOf(b),
+                    RowStore.positionOf(b)));
     show(rows, order, consumer);
     show(rows, last.stream().toArray(), consumer);
   }
@@ -97,12 +105,11 @@ final class StorageOrder {
   }
 
   private int compare(Vector[] a, int rowA, Vector[] b, int rowB) {
-    if (timeColumn >= 0) {
-      int order = Long.compare(chunkOf(a[timeColumn], rowA), chunkOf(b[timeColumn], rowB));
-      if (order != 0) {
-        return order;
-      }
-    }
+    int order = Long.compare(chunkOf(a, rowA), chunkOf(b, rowB));
+    return order != 0 ? order : compareInChunk(a, rowA, b, rowB);
+  }
+
+  private int compareInChunk(Vector[] a, int rowA, Vector[] b, int rowB) {
     for (int column : columns) {
       int order = compare(a[column], rowA, b[column], rowB);
       if (order != 0) {
@@ -112,8 +119,10 @@ final class StorageOrder {
     return 0;
   }
 
-  private long chunkOf(Vector times, int row) {
-    return Math.floorDiv(((LongVector) times).getLong(row), chunkInterval);
+  private long chunkOf(Vector[] values, int row) {
+    return timeColumn < 0
+        ? 0
+        : Math.floorDiv(((LongVector) values[timeColumn]).getLong(row), chunkInterval);
   }
 
   private static int compare(Vector a, int rowA, Vector b, int rowB) {
