@@ -44,9 +44,7 @@ final class WriteLowering {
     RelNode input = write.getInput();
     TableTarget target = write.target();
     boolean isDelete = write.kind() == Modify.Kind.DELETE;
-    if ((!isDelete && write.kind() != Modify.Kind.UPDATE)
-        || !write.getVariablesSet().isEmpty()
-        || target.isWrittenByTriggers()) {
+    if ((!isDelete && write.kind() != Modify.Kind.UPDATE) || target.isWrittenByTriggers()) {
       return plans.lower(input);
     }
     int width = target.columnTypes().size();
