@@ -275,6 +275,17 @@ class BigTransactionIT {
 
   @Test
   @Lengthy
+  void longDeferrableKeysAreComparedInPieces() throws SQLException {
+    execute("CREATE EXTENSION citext; CREATE TABLE named (name citext UNIQUE DEFERRABLE)");
+    String insert =
+        "INSERT INTO named SELECT 'A' || g || repeat('x', 1000) FROM generate_series(1, 14000) g";
+    assertThatThrownBy(() -> execute(insert + " UNION ALL SELECT 'a13999' || repeat('X', 1000)"))
+        .hasMessageContaining("duplicate key");
+    execute(insert);
+  }
+
+  @Test
+  @Lengthy
   void triggersSeeMoreRowsThanTheHeapHolds() throws SQLException {
     try (Connection connection = connect()) {
       execute(

@@ -275,7 +275,7 @@ final class ExcludingRows {
       return lasting(constraint, "", List.of(), List.of());
     }
     var pairs = new ArrayList<Pair>();
-    for (KeySet part : complete.isEmpty() ? List.<KeySet>of() : complete.parts()) {
+    for (KeySet part : complete.parts(KeyPieces.pairsCountMax(written))) {
       pairs.addAll(ofComplete(known, part));
     }
     others.forEach(row -> pairs.addAll(ofOne(constraint, columns, written, row)));

@@ -17,6 +17,9 @@ final class KeyPieces {
   /** What share of the heap the keys of one statement may take. It holds them several times. */
   private static final int HEAP_DIVISOR = 16;
 
+  /** The same for the bare values in a search for pairs of rows, which holds them more often. */
+  private static final int PAIRS_HEAP_DIVISOR = 48;
+
   /** What a key takes in a statement beside its values. */
   private static final int KEY_OVERHEAD_BYTES = 24;
 
@@ -36,6 +39,16 @@ final class KeyPieces {
     long count = HeapGuard.divisibleBytes() / HEAP_DIVISOR / keyBytes;
     return Batch.ROWS_MAX
         * Math.clamp(count / Batch.ROWS_MAX, 1, Integer.MAX_VALUE / Batch.ROWS_MAX);
+  }
+
+  /** How many keys of a piece one search for rows in each other's way is given. */
+  static int pairsCountMax(RowStore piece) {
+    if (piece.rowCount() <= Batch.ROWS_MAX) {
+      return Batch.ROWS_MAX;
+    }
+    long valueBytes = Math.max(1, piece.valueBytes() / piece.rowCount());
+    long count = HeapGuard.divisibleBytes() / PAIRS_HEAP_DIVISOR / valueBytes;
+    return Math.clamp(count, Batch.ROWS_MAX, Integer.MAX_VALUE);
   }
 
   private static long keyBytes(RowStore keys) {

@@ -70,6 +70,16 @@ final class KeySet {
         : List.of(this);
   }
 
+  /** As {@link #parts()}, each of at most so many keys; none if there is no key. */
+  List<KeySet> parts(int countMax) {
+    var parts = new ArrayList<KeySet>();
+    for (long from = 0; from < rows.length; from += countMax) {
+      int to = (int) Math.min(rows.length, from + countMax);
+      parts.addAll(new KeySet(keys, Arrays.copyOfRange(rows, (int) from, to)).parts());
+    }
+    return parts;
+  }
+
   private boolean areSingle() {
     return types().stream().anyMatch(type -> type.base().isArray() || type.isRow());
   }
