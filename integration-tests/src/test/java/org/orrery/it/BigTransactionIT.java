@@ -253,8 +253,7 @@ class BigTransactionIT {
         """
         CREATE TABLE root (id int PRIMARY KEY);
         CREATE TABLE parent (name text PRIMARY KEY, id int REFERENCES root ON DELETE CASCADE);
-        CREATE TABLE child (name text UNIQUE DEFERRABLE
-          REFERENCES parent ON DELETE CASCADE INITIALLY DEFERRED);
+        CREATE TABLE child (name text REFERENCES parent ON DELETE CASCADE INITIALLY DEFERRED);
         INSERT INTO root VALUES (1)
         """);
     try (Connection connection = connect()) {
