@@ -94,16 +94,16 @@ public final class DeferredChecks {
   /** The stores that further rows go to. */
   private final Map<Subject, RowStore> stores = new HashMap<>();
 
-  private final KeptRows kept;
+  private final OutlastingRows kept;
   private @Nullable LongVector firingNumbers;
   private long firingCount;
   private State state = NONE;
 
   public DeferredChecks() {
-    this(new KeptRows());
+    this(new OutlastingRows());
   }
 
-  DeferredChecks(KeptRows kept) {
+  DeferredChecks(OutlastingRows kept) {
     this.kept = kept;
   }
 

@@ -59,7 +59,7 @@ public final class ReferentialIntegrity implements KeyListener {
   private Deque<List<KeyChanges>> queue = new ArrayDeque<>();
 
   /** The files of the queue; those of an action end with its statement. */
-  private KeptRows queued = new KeptRows();
+  private OutlastingRows queued = new OutlastingRows();
 
   public ReferentialIntegrity(SessionAccess session, DeferredChecks deferred) {
     this.session = session;
@@ -198,9 +198,9 @@ public final class ReferentialIntegrity implements KeyListener {
    */
   private void run(List<KeyChanges> changes, boolean isLate, ExecutionContext statement) {
     Deque<List<KeyChanges>> around = queue;
-    KeptRows keptAround = queued;
+    OutlastingRows keptAround = queued;
     queue = new ArrayDeque<>(1);
-    try (var kept = new KeptRows()) {
+    try (var kept = new OutlastingRows()) {
       queued = kept;
       boolean mayBeGone = isLate;
       for (List<KeyChanges> next = changes; next != null; next = queue.poll()) {

@@ -30,7 +30,7 @@ class DeferredChecksTest {
   private static final WatchedKey KEY = new WatchedKey(1, false, false, List.of(0), TYPES);
 
   private final SpillFiles files;
-  private final DeferredChecks deferred = new DeferredChecks(new KeptRows(0));
+  private final DeferredChecks deferred = new DeferredChecks(new OutlastingRows(0));
 
   DeferredChecksTest() throws IOException {
     files = SpillFiles.open(new SimFileStore(), Path.of("tmp"));

@@ -13,7 +13,7 @@ import org.orrery.sql.exec.rows.SpillFiles;
  * Owns the files of rows that outlast the statement which made them. No query's memory counts these
  * rows, so a store goes to a file early. Thread: the session's.
  */
-final class KeptRows implements AutoCloseable {
+final class OutlastingRows implements AutoCloseable {
 
   /** What share of the heap one store may take. A transaction has one for each constraint. */
   private static final int HEAP_DIVISOR = 256;
@@ -21,11 +21,11 @@ final class KeptRows implements AutoCloseable {
   private final long storeBytesMax;
   private final Set<RowStore> filed = new HashSet<>();
 
-  KeptRows() {
+  OutlastingRows() {
     this(HeapGuard.divisibleBytes() / HEAP_DIVISOR);
   }
 
-  KeptRows(long storeBytesMax) {
+  OutlastingRows(long storeBytesMax) {
     this.storeBytesMax = storeBytesMax;
   }
 
