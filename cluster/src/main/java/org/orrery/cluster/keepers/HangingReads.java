@@ -13,6 +13,9 @@ final class HangingReads {
 
   static final long HANGING_NANOS = 5_000_000_000L;
 
+  /** More time between two looks counts as this much: the readers may have stood still as well. */
+  private static final long STEP_NANOS_MAX = 1_000_000_000L;
+
   /** Something that waits for the disk. */
   interface Read<T> {
     T run() throws IOException;
@@ -21,7 +24,8 @@ final class HangingReads {
   private final Clock clock;
   private volatile AtomicInteger present = new AtomicInteger();
   private AtomicInteger closed = new AtomicInteger();
-  private long closedNanos;
+  private long lookedNanos;
+  private long waitedNanos;
 
   HangingReads(Clock clock) {
     this.clock = clock;
@@ -39,11 +43,14 @@ final class HangingReads {
 
   /** Whether a read has lasted for {@link #HANGING_NANOS}. To be called several times a second. */
   boolean isAny() {
+    long now = clock.nanos();
+    waitedNanos += Math.min(now - lookedNanos, STEP_NANOS_MAX);
+    lookedNanos = now;
     if (closed.get() == 0) {
       closed = present;
       present = new AtomicInteger();
-      closedNanos = clock.nanos();
+      waitedNanos = 0;
     }
-    return clock.nanos() - closedNanos > HANGING_NANOS;
+    return waitedNanos > HANGING_NANOS;
   }
 }

@@ -11,6 +11,9 @@ import org.orrery.base.seam.StoredFile;
 /** Walks through the records of log files, one file in memory at a time. One thread. */
 final class LogReader {
 
+  /** A thread keeps a buffer outside the heap, as large as its largest read, until it ends. */
+  private static final int READ_BYTES_MAX = 1 << 20;
+
   private final FileStore store;
   private final LogRecord record = new LogRecord();
   private ByteBuffer bytes = ByteBuffer.allocate(0);
@@ -26,9 +29,12 @@ final class LogReader {
     if (bytes.capacity() < end) {
       bytes = ByteBuffer.allocate(end).order(ByteOrder.LITTLE_ENDIAN);
     }
-    bytes.clear().limit(end);
+    bytes.clear();
     try (StoredFile handle = store.open(newFile.name(), Mode.READ)) {
-      handle.read(0, bytes);
+      do {
+        bytes.limit(Math.min(end, bytes.position() + READ_BYTES_MAX));
+        handle.read(bytes.position(), bytes);
+      } while (!bytes.hasRemaining() && bytes.position() < end);
     }
     bytes.flip();
     file = newFile;

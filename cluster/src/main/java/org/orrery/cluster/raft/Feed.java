@@ -55,6 +55,9 @@ final class Feed {
   /** Whether the node has said that it lacks only room, and has no leave to give up its files. */
   private boolean isFullWithFiles;
 
+  /** Until when the node may give up its files, while its answers do not show that yet. */
+  private long leaveEndNanos;
+
   /** When the latest message was sent that the node has answered. */
   private long confirmedNanos;
 
@@ -64,6 +67,7 @@ final class Feed {
     this.appends = appends;
     this.sentIndex = seat.journal().last().index();
     this.isProbing = true;
+    this.leaveEndNanos = seat.now();
   }
 
   Peer peer() {
@@ -189,6 +193,9 @@ final class Feed {
       return;
     }
     outcome = answer.outcome();
+    if (outcome == Outcome.COPYING) {
+      leaveEndNanos = heardNanos;
+    }
     if (outcome != Outcome.TAKEN) {
       // A node that was restored from a copy of its directory lacks entries that it once had.
       durableIndex = Math.min(durableIndex, answer.index());
@@ -210,14 +217,18 @@ final class Feed {
     round++;
   }
 
-  void setFullWithFiles(boolean isSo) {
-    isFullWithFiles = isSo;
+  /** The node has files, and has asked whether it can be spared. */
+  void asked(boolean getsLeave) {
+    isFullWithFiles = !getsLeave;
+    if (getsLeave) {
+      leaveEndNanos = seat.now() + Timing.LEAVE_NANOS;
+    }
   }
 
   /** Whether the node has files, and has or gets all entries that another has. */
   boolean standsInFor(Feed other) {
     return switch (state()) {
-      case STREAMING -> true;
+      case STREAMING -> seat.now() - leaveEndNanos >= 0;
       case FULL ->
           isFullWithFiles
               && !fitness.isLacking()

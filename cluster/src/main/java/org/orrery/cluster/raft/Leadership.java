@@ -291,8 +291,8 @@ final class Leadership {
   }
 
   /**
-   * Whether most voters have files and entries without a full node, so that it may give up its
-   * files for a copy. Of two full nodes that count on each other, only one gets leave.
+   * Whether most voters have files and entries without a node, so that it may give up its files for
+   * a copy. Of two nodes that count on each other, only one gets leave.
    *
    * @param isLeaving whether the node does so at once if it may
    */
@@ -307,7 +307,7 @@ final class Leadership {
             .filter(member -> standsIn(member, asker))
             .count();
     boolean isSpare = others > journal.members().voterCount() / 2;
-    asker.setFullWithFiles(!(isSpare && isLeaving));
+    asker.asked(isSpare && isLeaving);
     return isSpare;
   }
 

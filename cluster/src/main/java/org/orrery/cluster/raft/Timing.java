@@ -53,6 +53,9 @@ final class Timing {
   /** A node that answers, but has acted on no committed entry for this long, does not keep up. */
   static final long HANGING_NANOS = 5_000 * MILLI;
 
+  /** A node that has got leave to give up its files does so within this time, or not at all. */
+  static final long LEAVE_NANOS = 10_000 * MILLI;
+
   /** For a successor to get all entries, and for a removed node to learn of its removal. */
   static final long FAREWELL_NANOS = 2_000 * MILLI;
 

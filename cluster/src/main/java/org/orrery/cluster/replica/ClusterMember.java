@@ -42,6 +42,12 @@ public final class ClusterMember implements AutoCloseable {
 
   private static final long UPKEEP_NANOS = 100_000_000;
 
+  /**
+   * A node ends only one term in this time for a read that hangs. Where all disks are that slow, a
+   * change of leader mends nothing, and ends every transaction.
+   */
+  private static final long HANGING_PAUSE_NANOS = 600_000_000_000L;
+
   /** The journal keeps no more than this share of the volume for nodes that are away. */
   private static final int TAIL_VOLUME_SHARE = 16;
 
@@ -84,6 +90,11 @@ public final class ClusterMember implements AutoCloseable {
   private final Applier applier;
   private final List<Scheduler.Task> threads = new ArrayList<>();
   private volatile DiskRoom room = DiskRoom.UNLIMITED;
+
+  /** The last term that was to end for a read that hangs, and when; 0 for none. Upkeep only. */
+  private long hangingTerm;
+
+  private long hangingNanos;
 
   private ClusterMember(
       RaftNode.Surroundings outside,
@@ -228,8 +239,11 @@ public final class ClusterMember implements AutoCloseable {
       room = DiskRoom.of(all, volumeBytes);
       if (applier.isStalled()) {
         boolean _ = raft.handOver(view.term(), "its files take no changes");
-      } else if (hasHangingRead) {
-        boolean _ = raft.handOver(view.term(), "a read of its disk hangs");
+      } else if (hasHangingRead && mayEndForRead(view.term())) {
+        if (raft.handOver(view.term(), "a read of its disk hangs")) {
+          hangingTerm = view.term();
+          hangingNanos = clock.nanos();
+        }
       } else if (DiskRoom.isBetterElsewhere(all, freeBytes, volumeBytes)) {
         boolean _ = raft.handOver(view.term(), "its volume is nearly full");
       }
@@ -242,6 +256,12 @@ public final class ClusterMember implements AutoCloseable {
     raft.tidy(Math.min(markedIndex, source.unneededIndex()), tailBytes, false);
     // Even those go when the journal is larger than the free space.
     raft.tidy(markedIndex, freeBytes, hasSpace);
+  }
+
+  private boolean mayEndForRead(long term) {
+    return hangingTerm == 0
+        || hangingTerm == term
+        || clock.nanos() - hangingNanos > HANGING_PAUSE_NANOS;
   }
 
   /** This node's identity. */

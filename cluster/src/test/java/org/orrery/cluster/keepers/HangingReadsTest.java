@@ -12,9 +12,24 @@ class HangingReadsTest {
   private final HangingReads reads = new HangingReads(clock);
 
   private boolean hangsLater() {
-    boolean _ = reads.isAny();
-    clock.advance(HangingReads.HANGING_NANOS + 1);
+    for (int look = 0; look <= 10; look++) {
+      boolean _ = reads.isAny();
+      clock.advance(HangingReads.HANGING_NANOS / 10);
+    }
     return reads.isAny();
+  }
+
+  @Test
+  void aPauseOfTheWholeProcessIsNoHangingRead() throws IOException {
+    boolean isNoticed =
+        reads.watch(
+            () -> {
+              boolean _ = reads.isAny();
+              clock.advance(10 * HangingReads.HANGING_NANOS);
+              return reads.isAny();
+            });
+
+    assertThat(isNoticed).isFalse();
   }
 
   @Test

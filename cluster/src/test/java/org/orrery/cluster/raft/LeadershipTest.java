@@ -191,6 +191,21 @@ class LeadershipTest {
   }
 
   @Test
+  void onlyOneOfTwoStreamingFollowersGetsLeaveUntilThatLapses() throws IOException {
+    Leadership leader = lead("b", "c");
+    answer(leader, "b");
+    answer(leader, "c");
+    assertThat(leader.canSpare("b", true)).isTrue();
+
+    answer(leader, "b");
+    assertThat(leader.canSpare("c", true)).isFalse();
+
+    clock.advance(Timing.LEAVE_NANOS);
+    answer(leader, "b");
+    assertThat(leader.canSpare("c", true)).isTrue();
+  }
+
+  @Test
   void aFullFollowerKeepsItsFilesWhileTheOtherLacksItsEntries() throws IOException {
     Leadership leader = lead("b", "c");
     assertThat(append(leader, 64 << 10)).containsExactly("b", "c");

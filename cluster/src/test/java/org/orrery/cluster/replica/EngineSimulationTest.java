@@ -189,7 +189,7 @@ class EngineSimulationTest {
   }
 
   @Test
-  void aLeaderWhoseReadHangsHandsOver() {
+  void aLeaderWhoseReadHangsHandsOverButNotAgainAndAgain() {
     simulate(
         SEED,
         (cluster, engines, time) -> {
@@ -198,19 +198,35 @@ class EngineSimulationTest {
           Objects.requireNonNull(engines.latest).sealAll();
           time.sleep(2_000 * MILLI);
           Node first = Objects.requireNonNull(cluster.leader());
-          Path segment = firstFile(first, ".oseg");
           long begin = time.now();
 
-          first.hangInNextRead();
-          var _ =
-              cluster
-                  .scheduler()
-                  .spawn(
-                      "reader", () -> AtomicFiles.read(first.member().keeping().files(), segment));
+          beginHangingRead(cluster, first);
 
           cluster.await("a successor", () -> cluster.leader() != null && !first.view().isElected());
           assertThat(time.now() - begin).isBetween(5_000 * MILLI, 7_000 * MILLI);
+
+          cluster.await("the end of the read", cluster::isWhole);
+          cluster.await(
+              "its next term",
+              () -> {
+                Node leader = cluster.leader();
+                if (leader != null && !leader.equals(first) && cluster.isWhole()) {
+                  boolean _ = leader.raft().handOver(leader.view().term(), "a test");
+                }
+                return first.equals(leader) && cluster.isWhole();
+              });
+          long term = first.view().term();
+          beginHangingRead(cluster, first);
+          time.sleep(8_000 * MILLI);
+          assertThat(first.view().term()).isEqualTo(term);
         });
+  }
+
+  private static void beginHangingRead(SimCluster cluster, Node node) {
+    Path segment = firstFile(node, ".oseg");
+    node.hangInNextRead();
+    FileStore files = node.member().keeping().files();
+    var _ = cluster.scheduler().spawn("reader", () -> AtomicFiles.read(files, segment));
   }
 
   @Test
