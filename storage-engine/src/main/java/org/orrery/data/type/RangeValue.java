@@ -168,7 +168,9 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
     if (at != end) {
       throw TypeErrors.badBinary();
     }
-    return between(bounds[0], bounds[1]);
+    // Earlier builds ordered unsigned bounds with a sign, so stored ones may be the wrong way
+    // round.
+    return isSent ? between(bounds[0], bounds[1]) : new RangeValue(false, bounds[0], bounds[1]);
   }
 
   static List<RangeValue> readAll(

@@ -66,6 +66,17 @@ class RangesTest {
   }
 
   @Test
+  void boundsInSignedOrderAreReadIfStoredAndRefusedIfSent() {
+    byte[] bytes = {2, 0, 0, 0, 8, -1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 8, 0, 0, 0, 0, 0, 0, 0, 5};
+    SqlType subtype = BuiltinTypes.MACADDR8;
+
+    assertThat(RangeValue.read(subtype, bytes, 0, bytes.length, false).upper().value())
+        .isEqualTo(5L);
+    assertThatThrownBy(() -> RangeValue.read(subtype, bytes, 0, bytes.length, true))
+        .hasMessageStartingWith("range lower bound must be");
+  }
+
+  @Test
   void aSentRangeOfNetworksWithHostBitsIsRefused() {
     byte[] sent = {0x12, 0, 0, 0, 8, 2, 8, 1, 4, 10, 0, 0, 1};
     var codec = new RangeCodec(BuiltinTypes.CIDR, false, false);
