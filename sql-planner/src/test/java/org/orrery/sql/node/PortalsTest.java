@@ -23,7 +23,11 @@ class PortalsTest {
   }
 
   private void open(String portal) {
-    session.parse("", "SELECT a FROM t", new int[0]);
+    open(portal, "SELECT a FROM t");
+  }
+
+  private void open(String portal, String sql) {
+    session.parse("", sql, new int[0]);
     session.bind(portal, "", new short[0], List.of(), new short[0]);
     session.execute(portal, 1, client);
   }
@@ -78,5 +82,14 @@ class PortalsTest {
     rest("p");
 
     assertThat(client.run(change)).doesNotContain("ERROR");
+  }
+
+  @Test
+  void aSuspendedExecuteKeepsItsRowsButNotItsTable() {
+    client.run("PREPARE q AS SELECT a FROM t");
+    open("p", "EXECUTE q");
+
+    assertThat(client.run("DROP TABLE t")).doesNotContain("ERROR");
+    assertThat(rest("p")).startsWith("2 / 3 / ");
   }
 }

@@ -15,6 +15,7 @@ import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.parser.ast.Statement;
+import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.pgcatalog.SessionStatement;
 
 /**
@@ -167,13 +168,19 @@ public final class Portal implements AutoCloseable {
 
   public void start(Execution started) {
     execution = started;
-    if (started instanceof QueryExecution query && query.isQuery()) {
+    // PostgreSQL runs a write or EXECUTE to its end at once, so these hold up nothing.
+    if (started instanceof QueryExecution query
+        && !query.planned().isWriting()
+        && !(statement instanceof UtilityStatement.Execute)) {
       uses = query.planned()::uses;
     }
   }
 
   /** Whether it is a cursor over a relation, or a query of it that has more rows to give. */
   public boolean reads(int relationOid) {
+    if (hasFailed) {
+      return false;
+    }
     return rows == null
         ? !isDone && uses.test(relationOid)
         : !hasLeftTables() && rows.reads(relationOid);
