@@ -36,3 +36,21 @@ SELECT substr('abc', 1, -1);
 --> ERROR | 22011 | negative substring length not allowed
 SELECT overlay('abc' PLACING 'x' FROM 2147483647);
 --> ERROR | 22003 | integer out of range
+-- Texts are rewritten in their bytes; another case may have more or fewer of them.
+SELECT t, lower(t), upper(t), initcap(t), t ILIKE '%ⱥȺ_%', t ILIKE '%ЦЫ A%', t ILIKE upper(t), format('%L|%12s|%-14L|ж', t, t, t) FROM unnest(ARRAY['', 'Straße ÄÖü', 'страницы Ab', '東京 𐐀𐐨', 'Ⱥⱥı', 'it''s \ a', 'a', 'B', NULL]) t;
+--> (t text, lower text, upper text, initcap text, ?column? bool, ?column? bool, ?column? bool, format text)
+--> «» | «» | «» | «» | f | f | t | ''|            |''            |ж
+--> Straße ÄÖü | straße äöü | STRAßE ÄÖÜ | Straße Äöü | f | f | t | 'Straße ÄÖü'|  Straße ÄÖü|'Straße ÄÖü'  |ж
+--> страницы Ab | страницы ab | СТРАНИЦЫ AB | Страницы Ab | f | t | t | 'страницы Ab'| страницы Ab|'страницы Ab' |ж
+--> 東京 𐐀𐐨 | 東京 𐐨𐐨 | 東京 𐐀𐐀 | 東京 𐐀𐐨 | f | f | t | '東京 𐐀𐐨'|       東京 𐐀𐐨|'東京 𐐀𐐨'       |ж
+--> Ⱥⱥı | ⱥⱥı | ȺȺI | Ⱥⱥı | t | f | f | 'Ⱥⱥı'|         Ⱥⱥı|'Ⱥⱥı'         |ж
+--> it's \ a | it's \ a | IT'S \ A | It'S \ A | f | f | f | E'it''s \\ a'|    it's \ a|E'it''s \\ a' |ж
+--> a | a | A | A | f | f | t | 'a'|           a|'a'           |ж
+--> B | b | B | B | f | f | t | 'B'|           B|'B'           |ж
+--> NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL|            |NULL          |ж
+SELECT md5(string_agg(concat_ws('|', replace(t, p, 'жж'), replace(t, p, ''), replace(t, 'a', p), translate(t, p, '😀ж'), string_to_array(t, p), string_to_array(t, ',', p), string_to_array(t, NULL, p), ARRAY(SELECT string_to_table(t, p, '')), upper(t) ILIKE '%' || p || '%'), '/' ORDER BY g, p COLLATE "C")) FROM texts, parts;
+--> (md5 text)
+--> af4b791770a967f69fdb0d17d3eee500
+SELECT md5(string_agg(concat_ws('|', lpad(t, n, p), rpad(t, n, p), lpad(t, n), rpad(t, n)), '/' ORDER BY g, p COLLATE "C", n)) FROM texts, parts, places WHERE n <= 30;
+--> (md5 text)
+--> 6cc429f67b7d2c224bab3dd321b8e187

@@ -25,7 +25,7 @@ final class Unaccent {
         List.of(required("", TEXT)),
         TEXT,
         Volatility.STABLE,
-        Kernels.toText((_, a, row) -> Accents.removed(textAt(a, 0, row))));
+        Kernels.rewriting(Accents::remove));
     list.strict(
         "unaccent",
         List.of(required("", REGDICTIONARY), required("", TEXT)),

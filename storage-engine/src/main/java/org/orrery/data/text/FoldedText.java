@@ -1,7 +1,7 @@
 package org.orrery.data.text;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 
 /** Texts without regard to upper and lower case, as {@code citext} compares them. */
@@ -27,8 +27,9 @@ public final class FoldedText {
     byte[] folded = Arrays.copyOfRange(data, from, to);
     for (int i = 0; i < folded.length; i++) {
       if (folded[i] < 0) {
-        return of(new String(data, from, to - from, StandardCharsets.UTF_8))
-            .getBytes(StandardCharsets.UTF_8);
+        var sink = new ByteSink(0);
+        LetterCase.LOWER.write(data, from, to, sink);
+        return sink.toByteArray();
       }
       folded[i] = lower(folded[i]);
     }

@@ -493,14 +493,6 @@ public final class ArrayFunctions {
                                 a[2].isNull(row) ? null : textAt(a, 2, row)))),
         "array_to_string(anyarray,text,text)");
     to.scalar(
-        Kernels.rows((_, a, row, result) -> split(a, row, null, result)),
-        "string_to_array(text,text)");
-    to.scalar(
-        Kernels.rows(
-            (_, a, row, result) ->
-                split(a, row, a[2].isNull(row) ? null : textAt(a, 2, row), result)),
-        "string_to_array(text,text,text)");
-    to.scalar(
         Kernels.rows(
             (_, a, row, result) ->
                 TextArrays.storeTexts(
@@ -536,16 +528,6 @@ public final class ArrayFunctions {
       }
     }
     return sink.toString();
-  }
-
-  private static void split(Vector[] a, int row, @Nullable String nullText, Vector result) {
-    if (a[0].isNull(row)) {
-      result.setNull(row);
-      return;
-    }
-    String separator = a[1].isNull(row) ? null : textAt(a, 1, row);
-    TextArrays.storeTexts(
-        TextArrays.split(textAt(a, 0, row), separator, nullText), (BytesVector) result, row);
   }
 
   private static void checkSearchable(ArrayValue array) {

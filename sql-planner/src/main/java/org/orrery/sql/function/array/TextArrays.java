@@ -19,35 +19,6 @@ public final class TextArrays {
 
   private TextArrays() {}
 
-  /**
-   * The parts of a text.
-   *
-   * @param separator between the parts; null for each character on its own
-   * @param nullText what a part that is NULL is written as; null for none
-   */
-  public static List<@Nullable String> split(
-      String text, @Nullable String separator, @Nullable String nullText) {
-    var parts = new ArrayList<@Nullable String>();
-    if (separator == null) {
-      HeapGuard.require(PART_BYTES * text.length());
-      text.codePoints().forEach(c -> parts.add(Character.toString(c)));
-    } else if (!text.isEmpty()) {
-      int start = 0;
-      int end = separator.isEmpty() ? -1 : text.indexOf(separator);
-      while (end >= 0) {
-        lookAtHeap(parts.size());
-        parts.add(text.substring(start, end));
-        start = end + separator.length();
-        end = text.indexOf(separator, start);
-      }
-      parts.add(text.substring(start));
-    }
-    if (nullText != null) {
-      parts.replaceAll(part -> nullText.equals(part) ? null : part);
-    }
-    return parts;
-  }
-
   /** Looks at the heap now and then while a list of strings grows. */
   public static void lookAtHeap(int count) {
     if (count % PARTS_A_LOOK == 0) {

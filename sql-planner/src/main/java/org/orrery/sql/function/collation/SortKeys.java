@@ -190,7 +190,7 @@ public final class SortKeys {
     if (type != BuiltinTypes.CITEXT) {
       return of(values, row);
     }
-    byte[] folded = FoldedText.of(values.getString(row)).getBytes(StandardCharsets.UTF_8);
+    byte[] folded = FoldedText.bytes(values, row);
     return of((BytesVector) Vector.of(type.kind(), folded), 0);
   }
 

@@ -13,6 +13,7 @@ import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Interval;
@@ -212,6 +213,45 @@ public final class Kernels {
           } else {
             ((BytesVector) result).setString(row, value);
           }
+        });
+  }
+
+  /** Writes the bytes of one row's result to an empty sink, and says false if it is NULL. */
+  @FunctionalInterface
+  public interface RowWriter {
+    boolean write(EvaluationContext context, Vector[] arguments, int row, ByteSink sink);
+  }
+
+  /** Bytes of a row, which unlike {@link #toText} makes no string. */
+  public static ScalarKernel toBytes(RowWriter function) {
+    return (context, arguments, selection, count, result) -> {
+      var sink = new ByteSink(64);
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        sink.truncate(0);
+        if (function.write(context, arguments, row, sink)) {
+          ((BytesVector) result).setBytes(row, sink);
+        } else {
+          result.setNull(row);
+        }
+      }
+    };
+  }
+
+  /** Writes what becomes of the UTF-8 in {@code [from, to)}. */
+  @FunctionalInterface
+  public interface Rewriter {
+    void write(byte[] text, int from, int to, ByteSink sink);
+  }
+
+  /** A text that is made of the bytes of the only argument. */
+  public static ScalarKernel rewriting(Rewriter function) {
+    return toBytes(
+        (_, a, row, sink) -> {
+          var texts = (BytesVector) a[0];
+          int from = texts.offsets()[row];
+          function.write(texts.data(), from, from + texts.lengths()[row], sink);
+          return true;
         });
   }
 

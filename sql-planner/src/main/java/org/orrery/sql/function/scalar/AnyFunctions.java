@@ -1,7 +1,5 @@
 package org.orrery.sql.function.scalar;
 
-import static org.orrery.sql.function.kernel.Kernels.textAt;
-
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +10,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.form.QuotedNames;
 import org.orrery.data.network.InetText;
 import org.orrery.data.network.InetValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -38,16 +37,15 @@ final class AnyFunctions {
     to.scalar(
         Kernels.typed(
             (types, _) ->
-                Kernels.toText((context, a, row) -> concatenate(context, types, a, row, 0, ""))),
+                Kernels.toBytes(
+                    (context, a, row, sink) -> concatenate(context, types, a, row, 0, sink))),
         "concat(any)");
     to.scalar(
         Kernels.typed(
             (types, _) ->
-                Kernels.toText(
-                    (context, a, row) ->
-                        a[0].isNull(row)
-                            ? null
-                            : concatenate(context, types, a, row, 1, textAt(a, 0, row)))),
+                Kernels.toBytes(
+                    (context, a, row, sink) ->
+                        !a[0].isNull(row) && concatenate(context, types, a, row, 1, sink))),
         "concat_ws(text,any)");
     to.scalar(
         Kernels.typed(
@@ -58,8 +56,12 @@ final class AnyFunctions {
     to.scalar(
         Kernels.typed(
             (types, _) ->
-                Quoting.withNames(
-                    (context, a, row) -> a[0].isNull(row) ? null : format(context, types, a, row))),
+                Kernels.toBytes(
+                    (context, a, row, sink) ->
+                        !a[0].isNull(row)
+                            && QuotedNames.shown(
+                                context.format().names(),
+                                () -> format(context, types, a, row, sink)))),
         "format(text,any)",
         "format(text)");
     to.scalar(
@@ -115,26 +117,26 @@ final class AnyFunctions {
     return sink.toString();
   }
 
-  private static String concatenate(
+  /** Joins the arguments from {@code from} on; one that stands before them is the separator. */
+  private static boolean concatenate(
       EvaluationContext context,
       List<SqlType> types,
       Vector[] arguments,
       int row,
       int from,
-      String separator) {
-    var sink = new ByteSink(64);
+      ByteSink sink) {
     boolean isFirst = true;
     for (int i = from; i < arguments.length; i++) {
       if (arguments[i].isNull(row)) {
         continue;
       }
-      if (!isFirst) {
-        sink.writeString(separator);
+      if (!isFirst && from > 0) {
+        ((BytesVector) arguments[0]).writeTo(row, sink);
       }
       isFirst = false;
       types.get(i).codec().formatText(arguments[i], row, context.format(), sink);
     }
-    return sink.toString();
+    return true;
   }
 
   /** Joins a text and another value; the text, which may be long, is not decoded. */
@@ -169,13 +171,20 @@ final class AnyFunctions {
     return base == BuiltinTypes.BPCHAR ? TextFunctions.stripBlanks(text) : text;
   }
 
-  private static String format(
-      EvaluationContext context, List<SqlType> types, Vector[] arguments, int row) {
-    var values = new ArrayList<@Nullable String>();
+  private static boolean format(
+      EvaluationContext context, List<SqlType> types, Vector[] arguments, int row, ByteSink sink) {
+    var values = new ArrayList<byte @Nullable []>(arguments.length);
     for (int i = 1; i < arguments.length; i++) {
-      values.add(arguments[i].isNull(row) ? null : text(context, types.get(i), arguments[i], row));
+      if (arguments[i].isNull(row)) {
+        values.add(null);
+      } else {
+        types.get(i).codec().formatText(arguments[i], row, context.format(), sink);
+        values.add(sink.toByteArray());
+        sink.truncate(0);
+      }
     }
-    return FormatString.format(textAt(arguments, 0, row), values);
+    FormatString.format(Kernels.bytesAt(arguments, 0, row), values, sink);
+    return true;
   }
 
   private static void bindStorage(Bindings to) {

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.ByteSink;
+import org.orrery.data.text.CodePoints;
 
 /** Takes the marks off letters, by PostgreSQL's list. */
 public final class Accents {
@@ -15,37 +17,49 @@ public final class Accents {
 
   /** The list, read when it is first needed. */
   private static final class Rules {
-    private static final Map<Integer, String> ALL = read();
+    /** What stands for each code point; null where it stays. */
+    private static final byte[] @Nullable [] ALL = read();
 
-    private static Map<Integer, String> read() {
-      var rules = new HashMap<Integer, String>();
+    private static byte[] @Nullable [] read() {
+      var rules = new TreeMap<Integer, byte[]>();
       try (InputStream in = Accents.class.getResourceAsStream("unaccent.tsv")) {
         String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
         for (String line : text.split("\n")) {
           int tab = line.indexOf('\t');
-          String plain = line.substring(0, tab);
+          byte[] plain = line.substring(0, tab).getBytes(StandardCharsets.UTF_8);
           line.substring(tab + 1).codePoints().forEach(accented -> rules.put(accented, plain));
         }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      return rules;
+      var all = new byte[rules.lastKey() + 1][];
+      rules.forEach((code, plain) -> all[code] = plain);
+      return all;
     }
   }
 
   /** A text without accents. */
   public static String removed(String text) {
-    var result = new StringBuilder(text.length());
-    text.codePoints()
-        .forEach(
-            each -> {
-              String plain = each < 0x80 ? null : Rules.ALL.get(each);
-              if (plain == null) {
-                result.appendCodePoint(each);
-              } else {
-                result.append(plain);
-              }
-            });
-    return result.toString();
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    var sink = new ByteSink(0);
+    remove(bytes, 0, bytes.length, sink);
+    return sink.toString();
+  }
+
+  /** Appends the UTF-8 in {@code [from, to)} without accents. */
+  public static void remove(byte[] text, int from, int to, ByteSink sink) {
+    int written = from;
+    for (int at = from; at < to; ) {
+      int next = CodePoints.after(text, at, to);
+      int code = CodePoints.of(text, at, next);
+      byte[] plain = code < Rules.ALL.length ? Rules.ALL[code] : null;
+      if (plain != null) {
+        sink.writeBytes(text, written, at - written);
+        sink.writeBytes(plain, 0, plain.length);
+        written = next;
+      }
+      at = next;
+    }
+    sink.writeBytes(text, written, to - written);
   }
 }

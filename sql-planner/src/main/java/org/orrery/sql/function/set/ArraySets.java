@@ -13,8 +13,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
 import org.orrery.sql.function.array.ArrayElements;
-import org.orrery.sql.function.array.TextArrays;
-import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.text.TextSplitting;
 
 /** {@code unnest}, {@code generate_subscripts} and {@code string_to_table}. */
 final class ArraySets {
@@ -37,9 +36,7 @@ final class ArraySets {
         (context, a, _) -> subscripts(context, array(a), number(a[1]), number(a[2]) != 0),
         "generate_subscripts(anyarray,int4,bool)");
     to.set((context, a, _) -> parts(context, a, null), "string_to_table(text,text)");
-    to.set(
-        (context, a, _) -> parts(context, a, Kernels.textOrNull(a[2])),
-        "string_to_table(text,text,text)");
+    to.set((context, a, _) -> parts(context, a, a[2]), "string_to_table(text,text,text)");
   }
 
   /** The ranges of a multirange. */
@@ -81,12 +78,11 @@ final class ArraySets {
   }
 
   private static SetFunction.Rows parts(
-      EvaluationContext context, @Nullable Object[] a, @Nullable String nullText) {
+      EvaluationContext context, @Nullable Object[] a, @Nullable Object nullText) {
     if (a[0] == null) {
       return VectorRows.of(context, 0, new BytesVector(0));
     }
-    List<@Nullable String> parts =
-        TextArrays.split(Kernels.text(a[0]), Kernels.textOrNull(a[1]), nullText);
-    return VectorRows.of(context, parts.size(), TextArrays.vectorOf(parts));
+    BytesVector parts = TextSplitting.split((byte[]) a[0], (byte[]) a[1], (byte[]) nullText);
+    return VectorRows.of(context, parts.capacity(), parts);
   }
 }

@@ -31,6 +31,18 @@ final class ByteSearch {
     return true;
   }
 
+  /**
+   * How often those bytes stand within {@code [from, end)} without overlap; 0 if there are none.
+   */
+  static int count(byte[] text, int from, int end, byte[] part, int start, int length) {
+    int count = 0;
+    int at = length == 0 ? -1 : find(text, from, end, part, start, length);
+    for (; at >= 0; at = find(text, at + length, end, part, start, length)) {
+      count++;
+    }
+    return count;
+  }
+
   /** Where those bytes first stand within {@code [from, end)} of a text, or -1. */
   static int find(byte[] text, int from, int end, byte[] part, int start, int length) {
     if (length == 0) {

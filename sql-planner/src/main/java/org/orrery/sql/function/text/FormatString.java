@@ -1,14 +1,16 @@
 package org.orrery.sql.function.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.form.QuotedNames;
+import org.orrery.data.text.CharacterTypes;
+import org.orrery.data.text.CodePoints;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.kernel.Errors;
@@ -19,38 +21,39 @@ public final class FormatString {
   private static final String PERCENT_HINT = "For a single \"%\" use \"%%\".";
   private static final int NONE = -1;
 
-  private final String pattern;
+  private final byte[] pattern;
 
   /** The values in their text forms; null for NULL. */
-  private final List<@Nullable String> values;
+  private final List<byte @Nullable []> values;
 
-  private final StringBuilder result = new StringBuilder();
+  private final ByteSink result;
   private int at;
   private int nextValue;
 
-  private FormatString(String pattern, List<@Nullable String> values) {
+  private FormatString(byte[] pattern, List<byte @Nullable []> values, ByteSink result) {
     this.pattern = pattern;
     this.values = values;
+    this.result = result;
   }
 
-  public static String format(String pattern, List<@Nullable String> values) {
-    var format = new FormatString(pattern, values);
-    while (format.at < pattern.length()) {
-      char c = pattern.charAt(format.at++);
+  /** Appends what a pattern makes of values, all in UTF-8. */
+  public static void format(byte[] pattern, List<byte @Nullable []> values, ByteSink result) {
+    var format = new FormatString(pattern, values, result);
+    while (format.at < pattern.length) {
+      byte c = pattern[format.at++];
       if (c != '%' || format.take('%')) {
-        format.result.append(c);
+        result.writeByte(c);
       } else {
         format.specifier();
       }
     }
-    return format.result.toString();
   }
 
   private int peek() {
-    if (at == pattern.length()) {
+    if (at == pattern.length) {
       throw Errors.invalidParameter("unterminated format() type specifier").withHint(PERCENT_HINT);
     }
-    return pattern.codePointAt(at);
+    return CodePoints.of(pattern, at, CodePoints.after(pattern, at, pattern.length));
   }
 
   private boolean take(char expected) {
@@ -113,15 +116,26 @@ public final class FormatString {
       isLeft |= width < 0;
       width = Math.abs(width);
     }
-    String text = converted(type, value(position));
-    int missing = Math.max(0, width - text.codePointCount(0, text.length()));
-    if (missing > 0) {
-      HeapGuard.require(2L * missing);
+    int start = result.length();
+    write(type, value(position));
+    if (width > 0) {
+      pad(start, width, isLeft);
     }
-    result.append(isLeft ? text : "").repeat(' ', missing).append(isLeft ? "" : text);
   }
 
-  private @Nullable String value(int position) {
+  /** Brings what was written from {@code start} on to a width. */
+  private void pad(int start, int width, boolean isLeft) {
+    int length = result.length() - start;
+    int missing = Math.max(0, width - CharacterTypes.characters(result.array(), start, length));
+    result.ensure(missing);
+    result.advance(missing);
+    int blanks = isLeft ? start + length : start;
+    System.arraycopy(
+        result.array(), start, result.array(), isLeft ? start : start + missing, length);
+    Arrays.fill(result.array(), blanks, blanks + missing, (byte) ' ');
+  }
+
+  private byte @Nullable [] value(int position) {
     nextValue = position == NONE ? nextValue : position - 1;
     if (nextValue >= values.size()) {
       throw Errors.invalidParameter("too few arguments for format()");
@@ -129,8 +143,8 @@ public final class FormatString {
     return values.get(nextValue++);
   }
 
-  private static int width(@Nullable String text) {
-    byte[] bytes = (text == null ? "0" : text).getBytes(StandardCharsets.UTF_8);
+  private static int width(byte @Nullable [] text) {
+    byte[] bytes = text == null ? new byte[] {'0'} : text;
     var width = new LongVector(1);
     BuiltinTypes.INT4
         .codec()
@@ -141,15 +155,19 @@ public final class FormatString {
     return (int) width.getLong(0);
   }
 
-  private static String converted(int type, @Nullable String value) {
+  private void write(int type, byte @Nullable [] value) {
     if (value == null && type == 'I') {
       throw OrreryException.of(
           SqlState.NULL_VALUE_NOT_ALLOWED, "null values cannot be formatted as an SQL identifier");
     }
-    return switch (type) {
-      case 's' -> value == null ? "" : value;
-      case 'L' -> value == null ? "NULL" : Quoting.literal(value);
-      default -> QuotedNames.of(Objects.requireNonNull(value));
-    };
+    if (value == null) {
+      result.writeString(type == 'L' ? "NULL" : "");
+    } else if (type == 's') {
+      result.writeBytes(value, 0, value.length);
+    } else if (type == 'L') {
+      Quoting.literal(value, result);
+    } else {
+      result.writeString(QuotedNames.of(new String(value, StandardCharsets.UTF_8)));
+    }
   }
 }

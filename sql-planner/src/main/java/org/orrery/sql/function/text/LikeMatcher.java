@@ -2,10 +2,11 @@ package org.orrery.sql.function.text;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.ByteArrays;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
-import org.orrery.data.text.FoldedText;
+import org.orrery.data.text.CodePoints;
+import org.orrery.data.text.LetterCase;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 
@@ -68,41 +69,36 @@ public final class LikeMatcher {
     return (context, arguments, selection, count, result) -> {
       long[] target = ((LongVector) result).values();
       var matcher = new LikeMatcher(context, false);
-      var text = new Lowered();
-      var pattern = new Lowered();
+      var patterns = (BytesVector) arguments[1];
+      var text = new ByteSink(64);
+      var pattern = new ByteSink(64);
+      LikeParts parts = null;
+      int prepared = -1;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        text.set((BytesVector) arguments[0], row);
-        pattern.set((BytesVector) arguments[1], row);
+        if (prepared < 0 || !patterns.isAt(row, prepared)) {
+          lower(patterns, row, pattern);
+          parts =
+              prepared < 0 && count >= ROWS_FOR_PARTS
+                  ? LikeParts.of(pattern.array(), 0, pattern.length())
+                  : null;
+          prepared = row;
+        }
+        lower((BytesVector) arguments[0], row, text);
         boolean isMatch =
-            matcher.matches(text.bytes, 0, text.length, pattern.bytes, 0, pattern.length);
+            parts != null
+                ? parts.matches(text.array(), 0, text.length())
+                : matcher.matches(
+                    text.array(), 0, text.length(), pattern.array(), 0, pattern.length());
         target[row] = isMatch == expected ? 1 : 0;
       }
     };
   }
 
-  /** One text after another in lower case; ASCII texts share one array. */
-  private static final class Lowered {
-    private byte[] bytes = {};
-    private int length;
-
-    void set(BytesVector vector, int row) {
-      length = vector.lengths()[row];
-      if (bytes.length < length) {
-        bytes = ByteArrays.grown(bytes, 0, length);
-      }
-      byte[] data = vector.data();
-      int offset = vector.offsets()[row];
-      for (int i = 0; i < length; i++) {
-        byte c = data[offset + i];
-        if (c < 0) {
-          bytes = FoldedText.bytes(vector, row);
-          length = bytes.length;
-          return;
-        }
-        bytes[i] = c >= 'A' && c <= 'Z' ? (byte) (c + ('a' - 'A')) : c;
-      }
-    }
+  private static void lower(BytesVector texts, int row, ByteSink sink) {
+    int from = texts.offsets()[row];
+    sink.truncate(0);
+    LetterCase.LOWER.write(texts.data(), from, from + texts.lengths()[row], sink);
   }
 
   private boolean matches(BytesVector texts, BytesVector patterns, int row) {
@@ -171,10 +167,6 @@ public final class LikeMatcher {
   }
 
   private int afterCharacter(byte[] text, int at, int end) {
-    int next = at + 1;
-    while (next < end && (text[next] & 0xc0) == 0x80 && !isBinary) {
-      next++;
-    }
-    return next;
+    return isBinary ? at + 1 : CodePoints.after(text, at, end);
   }
 }

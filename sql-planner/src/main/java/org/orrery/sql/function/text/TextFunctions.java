@@ -5,14 +5,17 @@ import static org.orrery.sql.function.kernel.Kernels.intAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
+import java.nio.charset.StandardCharsets;
 import java.util.function.IntUnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
-import org.orrery.data.Vector;
 import org.orrery.data.form.QuotedNames;
 import org.orrery.data.text.CharacterTypes;
+import org.orrery.data.text.CodePoints;
+import org.orrery.data.text.LetterCase;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
@@ -29,7 +32,7 @@ public final class TextFunctions {
     bindLengths(to);
     bindCases(to);
     TextParts.bind(to);
-    bindPadding(to);
+    TextSplitting.bind(to);
     bindReplacements(to);
     bindCodes(to);
     bindConcatenation(to);
@@ -91,94 +94,23 @@ public final class TextFunctions {
   }
 
   private static void bindCases(Bindings to) {
-    to.scalar(
-        Kernels.rows((_, a, row, result) -> mapCase(a[0], row, false, result)), "lower(text)");
-    to.scalar(Kernels.rows((_, a, row, result) -> mapCase(a[0], row, true, result)), "upper(text)");
-    to.scalar(Kernels.toText((_, a, row) -> capitalise(textAt(a, 0, row))), "initcap(text)");
+    to.scalar(Kernels.rewriting(LetterCase.LOWER::write), "lower(text)");
+    to.scalar(Kernels.rewriting(LetterCase.UPPER::write), "upper(text)");
+    to.scalar(Kernels.rewriting(TextFunctions::capitalise), "initcap(text)");
   }
 
-  /** Changes the letters of ASCII in a copy; only other texts become strings. */
-  private static void mapCase(Vector source, int row, boolean isUpper, Vector target) {
-    var texts = (BytesVector) source;
-    var result = (BytesVector) target;
-    result.setBytes(row, texts.data(), texts.offsets()[row], texts.lengths()[row]);
-    byte[] data = result.data();
-    int first = isUpper ? 'a' : 'A';
-    for (int at = result.offsets()[row], end = at + result.lengths()[row]; at < end; at++) {
-      if (data[at] < 0) {
-        result.setString(row, mapCase(texts.getString(row), isUpper));
-        return;
-      }
-      if (data[at] >= first && data[at] <= first + ('z' - 'a')) {
-        data[at] = (byte) (data[at] ^ ('a' - 'A'));
-      }
-    }
-  }
-
-  /** Maps one character to one, as C libraries do (ß stays ß). */
-  private static String mapCase(String text, boolean isUpper) {
-    var mapped = new StringBuilder(text.length());
-    text.codePoints()
-        .forEach(
-            c ->
-                mapped.appendCodePoint(
-                    isUpper ? Character.toUpperCase(c) : Character.toLowerCase(c)));
-    return mapped.toString();
-  }
-
-  private static String capitalise(String text) {
-    var result = new StringBuilder(text.length());
+  private static void capitalise(byte[] text, int from, int to, ByteSink sink) {
     boolean isInside = false;
-    for (int at = 0; at < text.length(); ) {
-      int c = text.codePointAt(at);
-      result.appendCodePoint(isInside ? Character.toLowerCase(c) : Character.toUpperCase(c));
+    for (int at = from; at < to; ) {
+      int next = CodePoints.after(text, at, to);
+      int c = CodePoints.of(text, at, next);
+      CodePoints.write((isInside ? LetterCase.LOWER : LetterCase.UPPER).of(c), sink);
       isInside = Character.isLetterOrDigit(c);
-      at += Character.charCount(c);
+      at = next;
     }
-    return result.toString();
   }
 
-  private static String firstCharacters(String text, int count) {
-    return text.substring(0, text.offsetByCodePoints(0, count));
-  }
-
-  private static void bindPadding(Bindings to) {
-    to.scalar(
-        Kernels.toText((_, a, row) -> pad(textAt(a, 0, row), intAt(a, 1, row), " ", true)),
-        "lpad(text,int4)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) -> pad(textAt(a, 0, row), intAt(a, 1, row), textAt(a, 2, row), true)),
-        "lpad(text,int4,text)");
-    to.scalar(
-        Kernels.toText((_, a, row) -> pad(textAt(a, 0, row), intAt(a, 1, row), " ", false)),
-        "rpad(text,int4)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) -> pad(textAt(a, 0, row), intAt(a, 1, row), textAt(a, 2, row), false)),
-        "rpad(text,int4,text)");
-  }
-
-  private static String pad(String text, int length, String fill, boolean isLeft) {
-    int wanted = Math.max(0, length);
-    checkLength(wanted);
-    int present = codePoints(text);
-    if (wanted <= present || fill.isEmpty()) {
-      return firstCharacters(text, Math.min(wanted, present));
-    }
-    int missing = wanted - present;
-    int fillLength = codePoints(fill);
-    // Two bytes a character, and the padding exists on its own before.
-    return HeapGuard.allocate(
-        4L * wanted,
-        () -> {
-          String padding =
-              fill.repeat(missing / fillLength) + firstCharacters(fill, missing % fillLength);
-          return isLeft ? padding + text : text + padding;
-        });
-  }
-
-  private static void checkLength(long length) {
+  static void checkLength(long length) {
     if (length > LENGTH_MAX) {
       throw OrreryException.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "requested length too large");
     }
@@ -186,16 +118,16 @@ public final class TextFunctions {
 
   private static void bindReplacements(Bindings to) {
     to.scalar(
-        Kernels.toText(
-            (_, a, row) -> {
-              String from = textAt(a, 1, row);
-              String text = textAt(a, 0, row);
-              return from.isEmpty() ? text : replace(text, from, textAt(a, 2, row));
+        Kernels.toBytes(
+            (_, a, row, sink) -> {
+              translate(
+                  bytesAt(a, 0, row),
+                  bytesAt(a, 1, row),
+                  bytesAt(a, 2, row),
+                  IntUnaryOperator.identity(),
+                  sink);
+              return true;
             }),
-        "replace(text,text,text)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) -> translate(textAt(a, 0, row), textAt(a, 1, row), textAt(a, 2, row))),
         "translate(text,text,text)");
     to.scalar(
         Kernels.toText(
@@ -212,39 +144,41 @@ public final class TextFunctions {
         "reverse(text)");
   }
 
-  private static String replace(String text, String from, String target) {
-    long length = text.length();
-    for (int at = text.indexOf(from); at >= 0; at = text.indexOf(from, at + from.length())) {
-      length += target.length() - from.length();
-    }
-    checkLength(length);
-    return HeapGuard.allocate(2 * length, () -> text.replace(from, target));
-  }
-
   static String translate(String text, String from, String target) {
     return translate(text, from, target, IntUnaryOperator.identity());
   }
 
   /** {@code translate}, which folds each character of the text before it looks for it. */
   public static String translate(String text, String from, String target, IntUnaryOperator fold) {
-    int[] sources = from.codePoints().toArray();
-    int[] targets = target.codePoints().toArray();
-    var result = new StringBuilder(text.length());
-    text.codePoints()
-        .forEach(
-            c -> {
-              int folded = fold.applyAsInt(c);
-              int index = 0;
-              while (index < sources.length && sources[index] != folded) {
-                index++;
-              }
-              if (index == sources.length) {
-                result.appendCodePoint(c);
-              } else if (index < targets.length) {
-                result.appendCodePoint(targets[index]);
-              }
-            });
-    return result.toString();
+    var sink = new ByteSink(0);
+    translate(
+        text.getBytes(StandardCharsets.UTF_8),
+        from.getBytes(StandardCharsets.UTF_8),
+        target.getBytes(StandardCharsets.UTF_8),
+        fold,
+        sink);
+    return sink.toString();
+  }
+
+  private static void translate(
+      byte[] text, byte[] from, byte[] target, IntUnaryOperator fold, ByteSink sink) {
+    int[] sources = CodePoints.all(from);
+    int[] targets = CodePoints.all(target);
+    for (int at = 0; at < text.length; ) {
+      int next = CodePoints.after(text, at, text.length);
+      int c = CodePoints.of(text, at, next);
+      int folded = fold.applyAsInt(c);
+      int index = 0;
+      while (index < sources.length && sources[index] != folded) {
+        index++;
+      }
+      if (index == sources.length) {
+        CodePoints.write(c, sink);
+      } else if (index < targets.length) {
+        CodePoints.write(targets[index], sink);
+      }
+      at = next;
+    }
   }
 
   private static void bindCodes(Bindings to) {

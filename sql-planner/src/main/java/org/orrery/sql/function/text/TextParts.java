@@ -2,19 +2,23 @@ package org.orrery.sql.function.text;
 
 import static org.orrery.sql.function.kernel.Kernels.intAt;
 
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.text.CharacterTypes;
+import org.orrery.data.text.CodePoints;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /**
- * Functions that find, cut or replace a part of a text or of a string of bits. They work on the
- * bytes of UTF-8, and read no further than they must. Positions count characters from 1.
+ * Functions that find, cut, pad or replace a part of a text or of a string of bits. They work on
+ * the bytes of UTF-8, and read no further than they must. Positions count characters from 1.
  */
 final class TextParts {
+
+  private static final byte[] BLANK = {' '};
 
   private TextParts() {}
 
@@ -47,6 +51,57 @@ final class TextParts {
     to.scalar(trimming(true, true), "btrim(text)", "btrim(text,text)");
     to.scalar(trimming(true, false), "ltrim(text)", "ltrim(text,text)");
     to.scalar(trimming(false, true), "rtrim(text)", "rtrim(text,text)");
+    to.scalar(padding(true), "lpad(text,int4)", "lpad(text,int4,text)");
+    to.scalar(padding(false), "rpad(text,int4)", "rpad(text,int4,text)");
+    to.scalar(
+        Kernels.toBytes((_, a, row, sink) -> replace(a, row, sink)), "replace(text,text,text)");
+  }
+
+  private static boolean replace(Vector[] a, int row, ByteSink sink) {
+    byte[] text = data(a[0]);
+    int from = begin(a[0], row);
+    int end = end(a[0], row);
+    int step = length(a[1], row);
+    long growth = (long) length(a[2], row) - step;
+    if (growth > 0) {
+      growth *= ByteSearch.count(text, from, end, data(a[1]), begin(a[1], row), step);
+    }
+    reserve(end - from + Math.max(0, growth), sink);
+    for (int at = step == 0 ? -1 : find(a, row, from); at >= 0; at = find(a, row, from)) {
+      sink.writeBytes(text, from, at - from);
+      ((BytesVector) a[2]).writeTo(row, sink);
+      from = at + step;
+    }
+    sink.writeBytes(text, from, end - from);
+    return true;
+  }
+
+  private static ScalarKernel padding(boolean isLeft) {
+    return Kernels.toBytes(
+        (_, a, row, sink) -> {
+          int wanted = Math.max(0, intAt(a, 1, row));
+          TextFunctions.checkLength(wanted);
+          int from = begin(a[0], row);
+          int kept = skip(a[0], row, from, wanted) - from;
+          int missing = wanted - CharacterTypes.characters(data(a[0]), from, kept);
+          byte[] fill = a.length > 2 ? Kernels.bytesAt(a, 2, row) : BLANK;
+          int characters = Math.max(1, CharacterTypes.characters(fill, 0, fill.length));
+          long padding =
+              (long) (missing / characters) * fill.length
+                  + CharacterTypes.prefixLength(fill, 0, fill.length, missing % characters);
+          reserve(kept + padding, sink);
+          sink.writeBytes(data(a[0]), from, isLeft ? 0 : kept);
+          for (int i = 0, at = 0; i < padding; i++, at = at + 1 == fill.length ? 0 : at + 1) {
+            sink.writeByte(fill[at]);
+          }
+          sink.writeBytes(data(a[0]), from, isLeft ? kept : 0);
+          return true;
+        });
+  }
+
+  private static void reserve(long bytes, ByteSink sink) {
+    TextFunctions.checkLength(bytes);
+    sink.ensure((int) bytes);
   }
 
   private static void substring(Vector[] a, int row, Vector result) {
@@ -147,14 +202,8 @@ final class TextParts {
     if (length(texts, row) == 0) {
       return 0;
     }
-    byte[] data = data(texts);
     int from = begin(texts, row);
-    int bytes = skip(texts, row, from, 1) - from;
-    int code = bytes == 1 ? data[from] : data[from] & (0x7f >> bytes);
-    for (int i = 1; i < bytes; i++) {
-      code = (code << 6) | (data[from + i] & 0x3f);
-    }
-    return code;
+    return CodePoints.of(data(texts), from, skip(texts, row, from, 1));
   }
 
   private static ScalarKernel trimming(boolean isLeft, boolean isRight) {
