@@ -71,4 +71,12 @@ public interface ScalarKernel {
   default ScalarKernel forRow(List<SqlType.Attribute> columns) {
     return this;
   }
+
+  /**
+   * The function as one that gives its record's fields as exactly one row, also for NULL arguments,
+   * so that FROM need not take a record apart. Null when it has no such form.
+   */
+  default @Nullable SetFunction asFields() {
+    return null;
+  }
 }

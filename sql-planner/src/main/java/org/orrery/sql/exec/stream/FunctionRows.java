@@ -30,6 +30,7 @@ final class FunctionRows {
   private final Evaluator @Nullable [] arguments;
   private final SqlType[] argumentTypes;
   private final @Nullable Evaluator scalar;
+  private final @Nullable SetFunction set;
   private final List<SqlType> types;
   private SetFunction.@Nullable Rows rows;
   private @Nullable Batch batch;
@@ -39,23 +40,27 @@ final class FunctionRows {
   /** Whether rows come as records that are to be taken apart. */
   private final boolean hasRecords;
 
+  /** Whether a function of several outputs stands where one value is wanted. */
   private final boolean makesRecords;
 
   FunctionRows(Expr.Call call, Operators factory, List<SqlType> types) {
     this.context = factory.context();
     this.function = call.function();
     this.types = types;
-    this.makesRecords = isComposite();
     this.argumentTypes = call.arguments().stream().map(Expr::type).toArray(SqlType[]::new);
-    if (function.returnsSet()) {
+    this.set =
+        switch (function.implementation()) {
+          case FunctionDef.Implementation.SetReturning(var each) -> each;
+          case FunctionDef.Implementation.Scalar(var kernel)
+              when function.isComposite() && !isWhole() ->
+              kernel.asFields();
+          default -> null;
+        };
+    this.makesRecords = isWhole() && function.isComposite() && set != null && !set.givesRecords();
+    if (set != null || function.returnsSet()) {
       this.arguments = factory.expressions().compileAll(call.arguments()).toArray(Evaluator[]::new);
       this.scalar = null;
-      this.hasRecords =
-          function.isComposite()
-              && function.implementation()
-                  instanceof FunctionDef.Implementation.SetReturning(var set)
-              && set.givesRecords()
-              && !isWhole();
+      this.hasRecords = function.isComposite() && set != null && set.givesRecords() && !isWhole();
     } else {
       this.arguments = null;
       this.hasRecords = false;
@@ -90,11 +95,11 @@ final class FunctionRows {
     var values = new @Nullable Object[arguments.length];
     for (int i = 0; i < values.length; i++) {
       values[i] = arguments[i].evaluate(input, selection, 1).get(position);
-      if (values[i] == null && function.isStrict()) {
+      if (values[i] == null && function.isStrict() && function.returnsSet()) {
         return;
       }
     }
-    if (function.implementation() instanceof FunctionDef.Implementation.SetReturning(var set)) {
+    if (set != null) {
       rows = set.call(context, values, argumentTypes);
       batch = rows.next();
     }
@@ -181,14 +186,6 @@ final class FunctionRows {
         columns[first + i].copyFrom(record.field(i, types.get(i)), 0, row);
       }
     }
-  }
-
-  /** Whether a function of several outputs stands where one value is wanted. */
-  private boolean isComposite() {
-    return isWhole()
-        && function.isComposite()
-        && function.implementation() instanceof FunctionDef.Implementation.SetReturning(var set)
-        && !set.givesRecords();
   }
 
   /** Whether the function's result is wanted as one value, and not as its fields. */

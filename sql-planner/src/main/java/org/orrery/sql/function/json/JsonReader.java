@@ -2,10 +2,8 @@ package org.orrery.sql.function.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -29,113 +27,67 @@ import org.orrery.sql.function.kernel.Errors;
  */
 final class JsonReader {
 
-  /** Up to so many columns are each looked for; for more, an object is read through once. */
-  private static final int SOUGHT_COLUMNS_MAX = 3;
-
   private final FormatSettings settings;
+  private final boolean isCanonical;
 
-  /** For each row type that was met, its columns by their names. */
-  private final IdentityHashMap<List<SqlType.Attribute>, Map<String, Integer>> known =
-      new IdentityHashMap<>(2);
+  /** The columns of the row types that were met inside the objects. */
+  private @Nullable IdentityHashMap<SqlType, JsonColumns> known;
 
-  JsonReader(FormatSettings settings) {
+  /** A reader of jsonb if {@code isCanonical}, else of json. */
+  JsonReader(FormatSettings settings, boolean isCanonical) {
     this.settings = settings;
+    this.isCanonical = isCanonical;
   }
 
   /**
-   * The members of an object as values of columns, each in row 0.
+   * Sets a fresh row of a vector for each column to the members of an object.
    *
    * @param base a record whose fields stand for members that are missing; null for NULLs
    */
-  List<Vector> fields(
-      JsonCursor object, List<SqlType.Attribute> columns, @Nullable RecordValue base) {
+  void fields(
+      JsonCursor object,
+      JsonColumns columns,
+      @Nullable RecordValue base,
+      Vector[] targets,
+      int row) {
     if (!object.isObject()) {
       throw Errors.invalidParameter(
           "cannot call populate_composite on " + (object.isArray() ? "an array" : "a scalar"));
     }
-    int[] places = places(object, columns);
+    int[] places = columns.places(object, isCanonical);
     var member = new JsonCursor();
-    var values = new ArrayList<Vector>(columns.size());
-    for (int i = 0; i < columns.size(); i++) {
-      SqlType.Attribute column = columns.get(i);
+    for (int i = 0; i < targets.length; i++) {
+      SqlType.Attribute column = columns.attributes().get(i);
+      SqlType type = column.type();
       if (places[2 * i + 1] > 0) {
         member.reset(object.data(), places[2 * i], places[2 * i + 1]);
-        Vector value = Vector.allocate(column.type().kind(), 1);
-        SqlType type = column.type();
         if (base != null && type.variety() == SqlType.Variety.COMPOSITE && member.isObject()) {
           // A row inside the base keeps the fields that its object leaves out, too.
           var former = (BytesVector) base.field(i, type);
           RecordValue inner = former.isNull(0) ? null : RecordValue.read(former, 0);
-          store(type.attributes(), fields(member, type.attributes(), inner), value, 0);
+          record(member, columnsOf(type), inner, targets[i], row);
         } else {
-          read(member, type, column.typmod(), value, 0, column.name());
+          read(member, type, column.typmod(), targets[i], row, column.name());
         }
-        values.add(value);
       } else if (base != null) {
-        values.add(base.field(i, column.type()));
+        targets[i].copyFrom(base.field(i, type), 0, row);
       } else {
-        Vector missing = Vector.allocate(column.type().kind(), 1);
-        missing.setNull(0);
-        values.add(missing);
+        targets[i].setNull(row);
       }
     }
-    return values;
   }
 
-  /**
-   * Where each column's value begins and ends; 0 for none. Of members with one key the last counts.
-   */
-  private int[] places(JsonCursor object, List<SqlType.Attribute> columns) {
-    int[] places = new int[2 * columns.size()];
-    var member = new JsonCursor();
-    Map<String, Integer> byName =
-        columns.size() > SOUGHT_COLUMNS_MAX
-            ? known.computeIfAbsent(columns, JsonReader::byName)
-            : Map.of();
-    // An anonymous row may have two fields of one name.
-    if (byName.size() < columns.size()) {
-      for (int i = 0; i < columns.size(); i++) {
-        byte[] key = columns.get(i).name().getBytes(StandardCharsets.UTF_8);
-        member.reset(object);
-        if (member.member(key, 0, key.length)) {
-          places[2 * i] = member.start();
-          places[2 * i + 1] = member.end();
-        }
-      }
-      return places;
-    }
-    member.reset(object);
-    for (boolean has = member.enter(); has; has = member.next()) {
-      Integer column = byName.get(member.key());
-      if (column != null) {
-        places[2 * column] = member.start();
-        places[2 * column + 1] = member.end();
-      }
-    }
-    return places;
+  /** Stores the {@link #fields} as a record. */
+  void record(
+      JsonCursor object, JsonColumns columns, @Nullable RecordValue base, Vector target, int row) {
+    Vector[] values = columns.allocate(1);
+    fields(object, columns, base, values, 0);
+    columns.store(values, target, row);
   }
 
-  private static Map<String, Integer> byName(List<SqlType.Attribute> columns) {
-    Map<String, Integer> byName = HashMap.newHashMap(columns.size());
-    for (int i = 0; i < columns.size(); i++) {
-      byName.put(columns.get(i).name(), i);
-    }
-    return byName;
-  }
-
-  /** Stores a record of one row of values. */
-  static void store(List<SqlType.Attribute> columns, List<Vector> values, Vector target, int row) {
-    var sink = new ByteSink(64);
-    var types = new ArrayList<SqlType>(columns.size());
-    var names = new ArrayList<String>(columns.size());
-    for (SqlType.Attribute column : columns) {
-      types.add(column.type());
-      names.add(column.name());
-    }
-    RecordValue.write(types, values, 0, sink);
-    RecordValue.writeNames(names, sink);
-    target.setNotNull(row);
-    ((BytesVector) target).setBytes(row, sink);
+  private JsonColumns columnsOf(SqlType type) {
+    known = known == null ? new IdentityHashMap<>(2) : known;
+    return known.computeIfAbsent(type, _ -> new JsonColumns(type.attributes()));
   }
 
   /**
@@ -156,7 +108,11 @@ final class JsonReader {
     } else if (type.isArray() && !value.isString()) {
       new ArrayReader(type, typmod, key).read(value, target, row);
     } else if (type.variety() == SqlType.Variety.COMPOSITE && !value.isString()) {
-      store(type.attributes(), fields(value, type.attributes(), null), target, row);
+      record(value, columnsOf(type), null, target, row);
+    } else if (!JsonColumns.hasEscape(value.data(), value.start(), value.end())) {
+      int quotes = value.isString() ? 1 : 0;
+      int length = value.end() - value.start() - 2 * quotes;
+      parse(value.data(), value.start() + quotes, length, type, typmod, target, row);
     } else {
       byte[] text = value.text().getBytes(StandardCharsets.UTF_8);
       parse(text, 0, text.length, type, typmod, target, row);

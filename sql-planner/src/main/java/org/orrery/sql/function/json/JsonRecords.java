@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.json.JsonCursor;
@@ -25,6 +26,8 @@ import org.orrery.sql.function.kernel.Errors;
  * composite type or by the query.
  */
 final class JsonRecords {
+
+  private static final byte[] NO_MEMBERS = {'{', '}'};
 
   private JsonRecords() {}
 
@@ -48,8 +51,19 @@ final class JsonRecords {
                 + " column definition list.");
   }
 
+  private static JsonReader reader(EvaluationContext context, String function) {
+    return new JsonReader(context.format(), function.startsWith("jsonb"));
+  }
+
+  /** The record to begin with, among the arguments of a function in FROM. */
+  private static @Nullable RecordValue base(@Nullable Object[] arguments, int json) {
+    return json > 0 && arguments[0] != null
+        ? RecordValue.read((BytesVector) Vector.of(PhysicalKind.BYTES, arguments[0]), 0)
+        : null;
+  }
+
   /** The columns of a record that no type describes. */
-  private static List<SqlType.Attribute> columnsOf(String function, @Nullable RecordValue base) {
+  private static JsonColumns columnsOf(String function, @Nullable RecordValue base) {
     if (base == null) {
       throw undetermined(function);
     }
@@ -58,13 +72,12 @@ final class JsonRecords {
       String name = base.names().isEmpty() ? "f" + (i + 1) : base.names().get(i);
       columns.add(new SqlType.Attribute(i + 1, name, base.types().get(i), Typmods.NONE, 0));
     }
-    return columns;
+    return new JsonColumns(columns);
   }
 
-  private static void requireListed(@Nullable RecordValue base, List<SqlType.Attribute> columns) {
+  private static void requireListed(@Nullable RecordValue base, JsonColumns columns) {
     if (base != null) {
-      RecordShapes.requireQuerySpecified(
-          base.types(), columns.stream().map(SqlType.Attribute::type).toList());
+      RecordShapes.requireQuerySpecified(base.types(), columns.types());
     }
   }
 
@@ -83,10 +96,9 @@ final class JsonRecords {
    * @param columns null until they are known
    * @param isAnonymous whether the record to begin with is of no type, so may have other fields
    */
-  private record One(
-      String name, int json, @Nullable List<SqlType.Attribute> columns, boolean isAnonymous)
+  private record One(String name, int json, @Nullable JsonColumns columns, boolean isAnonymous)
       implements ScalarKernel {
-    One(String name, int json, @Nullable List<SqlType.Attribute> columns) {
+    One(String name, int json, @Nullable JsonColumns columns) {
       this(name, json, columns, false);
     }
 
@@ -99,7 +111,7 @@ final class JsonRecords {
 
     @Override
     public ScalarKernel forRow(List<SqlType.Attribute> newColumns) {
-      return new One(name, json, newColumns);
+      return new One(name, json, new JsonColumns(newColumns));
     }
 
     @Override
@@ -109,7 +121,7 @@ final class JsonRecords {
         int @Nullable [] selection,
         int count,
         Vector result) {
-      var reader = new JsonReader(context.format());
+      var reader = reader(context, name);
       var cursor = new JsonCursor();
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
@@ -121,23 +133,41 @@ final class JsonRecords {
             json == 0 || arguments[0].isNull(row)
                 ? null
                 : RecordValue.read((BytesVector) arguments[0], row);
-        List<SqlType.Attribute> known = columns == null ? columnsOf(name, base) : columns;
+        JsonColumns known = columns == null ? columnsOf(name, base) : columns;
         if (isAnonymous) {
           requireListed(base, known);
         }
         cursor.reset((BytesVector) arguments[json], row);
-        JsonReader.store(known, reader.fields(cursor, known, base), result, row);
+        reader.record(cursor, known, base, result, row);
       }
+    }
+
+    @Override
+    public @Nullable SetFunction asFields() {
+      return columns == null ? null : (context, a, types) -> fields(context, a, types, columns);
+    }
+
+    private SetFunction.Rows fields(
+        EvaluationContext context, @Nullable Object[] a, SqlType[] types, JsonColumns known) {
+      RecordValue base = base(a, json);
+      if (types[0] == BuiltinTypes.RECORD) {
+        requireListed(base, known);
+      }
+      byte[] text = a[json] instanceof byte[] given ? given : NO_MEMBERS;
+      var cursor = new JsonCursor();
+      cursor.reset(text, 0, text.length);
+      Vector[] values = known.allocate(1);
+      reader(context, name).fields(cursor, known, base, values, 0);
+      return VectorRows.of(context, 1, values);
     }
   }
 
   /** A row for each object of an array. */
-  private record Many(String name, int json, @Nullable List<SqlType.Attribute> columns)
-      implements SetFunction {
+  private record Many(String name, int json, @Nullable JsonColumns columns) implements SetFunction {
 
     @Override
     public SetFunction forRow(List<SqlType.Attribute> newColumns) {
-      return new Many(name, json, newColumns);
+      return new Many(name, json, new JsonColumns(newColumns));
     }
 
     @Override
@@ -147,14 +177,8 @@ final class JsonRecords {
         var _ = columnsOf(name, argumentTypes[0]);
       }
       byte[] text = (byte[]) arguments[json];
-      RecordValue base =
-          json > 0 && arguments[0] instanceof byte[] bytes
-              ? RecordValue.read(vector(bytes), 0)
-              : null;
-      if (columns == null && base == null) {
-        throw undetermined(name);
-      }
-      List<SqlType.Attribute> known = columns == null ? columnsOf(name, base) : columns;
+      RecordValue base = base(arguments, json);
+      JsonColumns known = columns == null ? columnsOf(name, base) : columns;
       if (argumentTypes[0] == BuiltinTypes.RECORD) {
         requireListed(base, known);
       }
@@ -167,34 +191,21 @@ final class JsonRecords {
       }
       // Where nobody has named the columns, a row is one value.
       boolean areRecords = columns == null;
-      var values = new Vector[areRecords ? 1 : known.size()];
-      for (int i = 0; i < values.length; i++) {
-        SqlType type = areRecords ? BuiltinTypes.RECORD : known.get(i).type();
-        values[i] = Vector.allocate(type.kind(), count);
-      }
-      var reader = new JsonReader(context.format());
+      Vector[] values = areRecords ? new Vector[] {new BytesVector(count)} : known.allocate(count);
+      var reader = reader(context, name);
       int row = 0;
       for (boolean has = text != null && cursor.enter(); has; has = cursor.next()) {
         if (!cursor.isObject()) {
           throw Errors.invalidParameter("argument of " + name + " must be an array of objects");
         }
-        List<Vector> fields = reader.fields(cursor, known, base);
         if (areRecords) {
-          JsonReader.store(known, fields, values[0], row);
+          reader.record(cursor, known, base, values[0], row);
         } else {
-          for (int i = 0; i < values.length; i++) {
-            values[i].copyFrom(fields.get(i), 0, row);
-          }
+          reader.fields(cursor, known, base, values, row);
         }
         row++;
       }
       return VectorRows.of(context, count, values);
-    }
-
-    private static BytesVector vector(byte[] bytes) {
-      var vector = new BytesVector(1);
-      vector.setBytes(0, bytes, 0, bytes.length);
-      return vector;
     }
 
     private void checkArray(JsonCursor cursor) {

@@ -1,16 +1,16 @@
 package org.orrery.sql.function.json;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.data.json.JsonCursor;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
-import org.orrery.sql.function.VectorRows;
 import org.orrery.sql.function.kernel.Errors;
 
 /** Functions that give a row for each part of an array or object. */
@@ -52,25 +52,7 @@ final class JsonSets {
               ? "cannot call " + function + " on a non-object"
               : "cannot deconstruct " + (cursor.isArray() ? "an array as an object" : "a scalar"));
     }
-    int count = cursor.count();
-    var keys = new BytesVector(count);
-    var values = new BytesVector(count);
-    int row = 0;
-    for (boolean has = cursor.enter(); has; has = cursor.next()) {
-      keys.setString(row, cursor.key());
-      store(cursor, asText, values, row++);
-    }
-    return VectorRows.of(context, count, keys, values);
-  }
-
-  private static void store(JsonCursor cursor, boolean asText, BytesVector target, int row) {
-    if (!asText) {
-      cursor.store(target, row);
-    } else if (cursor.isNull()) {
-      target.setNull(row);
-    } else {
-      cursor.storeText(target, row);
-    }
+    return new Parts(context, cursor, true, asText ? JsonSets::storeText : JsonCursor::store);
   }
 
   private static SetFunction.Rows elements(
@@ -78,13 +60,15 @@ final class JsonSets {
     if (!cursor.isArray()) {
       throw notAnArray(cursor, function);
     }
-    int count = cursor.count();
-    var values = new BytesVector(count);
-    int row = 0;
-    for (boolean has = cursor.enter(); has; has = cursor.next()) {
-      store(cursor, asText, values, row++);
+    return new Parts(context, cursor, false, asText ? JsonSets::storeText : JsonCursor::store);
+  }
+
+  private static void storeText(JsonCursor cursor, BytesVector target, int row) {
+    if (cursor.isNull()) {
+      target.setNull(row);
+    } else {
+      cursor.storeText(target, row);
     }
-    return VectorRows.of(context, count, values);
   }
 
   private static OrreryException notAnArray(JsonCursor cursor, String function) {
@@ -102,14 +86,56 @@ final class JsonSets {
       throw Errors.invalidParameter(
           "cannot call " + function + " on " + (cursor.isArray() ? "an array" : "a scalar"));
     }
-    var keys = new ArrayList<String>();
-    for (boolean has = cursor.enter(); has; has = cursor.next()) {
-      keys.add(cursor.key());
+    return new Parts(context, cursor, true, null);
+  }
+
+  /** Stores the value that a cursor is at. */
+  private interface Store {
+    void store(JsonCursor cursor, BytesVector target, int row);
+  }
+
+  /** The keys, the values, or both, of the parts of an array or object, in one reading. */
+  private static final class Parts implements SetFunction.Rows {
+
+    /** A batch has room for all parts unless they are shorter than this. */
+    private static final int PART_BYTES = 8;
+
+    private final EvaluationContext context;
+    private final JsonCursor cursor;
+    private final boolean hasKeys;
+    private final @Nullable Store values;
+    private final int rowsMax;
+    private boolean hasPart;
+
+    Parts(EvaluationContext context, JsonCursor cursor, boolean hasKeys, @Nullable Store values) {
+      this.context = context;
+      this.cursor = cursor;
+      this.hasKeys = hasKeys;
+      this.values = values;
+      this.rowsMax = Math.min(Batch.ROWS_MAX, 4 + (cursor.end() - cursor.start()) / PART_BYTES);
+      this.hasPart = cursor.enter();
     }
-    var values = new BytesVector(keys.size());
-    for (int i = 0; i < keys.size(); i++) {
-      values.setString(i, keys.get(i));
+
+    @Override
+    public @Nullable Batch next() {
+      if (!hasPart) {
+        return null;
+      }
+      context.checkCancelled();
+      var first = new BytesVector(rowsMax);
+      BytesVector last = hasKeys && values != null ? new BytesVector(rowsMax) : first;
+      var key = new JsonCursor();
+      int row = 0;
+      for (; hasPart && row < rowsMax; hasPart = cursor.next(), row++) {
+        if (hasKeys) {
+          key.reset(cursor.data(), cursor.keyStart() - 1, cursor.keyEnd() + 1);
+          key.storeText(first, row);
+        }
+        if (values != null) {
+          values.store(cursor, last, row);
+        }
+      }
+      return new Batch(last == first ? new Vector[] {first} : new Vector[] {first, last}, row);
     }
-    return VectorRows.of(context, keys.size(), values);
   }
 }
