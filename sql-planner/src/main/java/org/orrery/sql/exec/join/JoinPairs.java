@@ -158,7 +158,8 @@ public final class JoinPairs {
     Batch left = Objects.requireNonNull(leftRows);
     RowStore right = Objects.requireNonNull(rightRowStore);
     var columns = new Vector[types.size()];
-    boolean isLeftInPlace = isEachLeftRowOnce(left, rows);
+    boolean isLeftInPlace = isInPlace(leftPositions, rows, left.rowCount());
+    boolean isRightInPlace = isInPlace(rightRows, rows, right.rowCount());
     for (int column = 0; column < columns.length; column++) {
       if (copied != null && !copied.get(column)) {
         continue;
@@ -168,6 +169,10 @@ public final class JoinPairs {
             isLeftInPlace
                 ? left.column(column)
                 : VectorCopy.picked(left.column(column), leftPositions, rows);
+        continue;
+      }
+      if (isRightInPlace && rightColumns == null) {
+        columns[column] = right.column(0, column - leftWidth);
         continue;
       }
       columns[column] = Vector.allocate(types.get(column).kind(), rows);
@@ -180,11 +185,11 @@ public final class JoinPairs {
     return new Batch(columns, rows);
   }
 
-  /** Whether the pairs have all rows of the left batch in their places, so that none is copied. */
-  private boolean isEachLeftRowOnce(Batch left, int rows) {
-    boolean isInPlace = rows == left.rowCount();
+  /** Whether the pairs have all rows of one side in their places, so that none is copied. */
+  private static boolean isInPlace(int[] positions, int rows, int rowCount) {
+    boolean isInPlace = rows == rowCount;
     for (int i = 0; isInPlace && i < rows; i++) {
-      isInPlace = leftPositions[i] == i;
+      isInPlace = positions[i] == i;
     }
     return isInPlace;
   }

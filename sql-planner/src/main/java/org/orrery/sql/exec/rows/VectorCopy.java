@@ -63,6 +63,16 @@ public final class VectorCopy {
       case IntervalVector from ->
           intervals(from, selection, first, count, (IntervalVector) target, targetRow);
     }
+    nulls(source, selection, first, count, target, targetRow);
+  }
+
+  private static void nulls(
+      Vector source,
+      int @Nullable [] selection,
+      int first,
+      int count,
+      Vector target,
+      int targetRow) {
     if (source.mayHaveNulls()) {
       for (int i = 0; i < count; i++) {
         if (source.isNull(selection == null ? first + i : selection[first + i])) {
@@ -74,7 +84,7 @@ public final class VectorCopy {
 
   /**
    * A new vector with {@code count} rows of {@code source}, from positions in any order. Strings of
-   * a dictionary stay its codes.
+   * a dictionary stay its codes; others stay where they are, so it is valid as long as the source.
    */
   public static Vector picked(Vector source, int[] positions, int count) {
     Vector target = Vector.allocate(source.kind(), count);
@@ -83,15 +93,27 @@ public final class VectorCopy {
       int[] codes = bytes.codes();
       if (dictionary != null && codes != null) {
         var picked = new int[count];
-        for (int i = 0; i < count; i++) {
-          picked[i] = codes[positions[i]];
-        }
+        pick(codes, positions, count, picked);
         ((BytesVector) target).setCodes(dictionary, picked, count);
         return target;
       }
     }
-    gather(source, positions, 0, count, target, 0);
+    if (source instanceof BytesVector bytes && !bytes.hasPacked()) {
+      var shared = (BytesVector) target;
+      shared.shareData(bytes.data());
+      pick(bytes.offsets(), positions, count, shared.offsets());
+      pick(bytes.lengths(), positions, count, shared.lengths());
+      nulls(source, positions, 0, count, target, 0);
+    } else {
+      gather(source, positions, 0, count, target, 0);
+    }
     return target;
+  }
+
+  private static void pick(int[] source, int[] positions, int count, int[] target) {
+    for (int i = 0; i < count; i++) {
+      target[i] = source[positions[i]];
+    }
   }
 
   private static void longs(
