@@ -52,6 +52,7 @@ final class SubqueryEvaluator implements Evaluator {
   private final ExecutionContext context;
   private final Subplans operators;
   private final Expr.Subquery subquery;
+  private final List<SqlType> types;
   private final Evaluator[] captures;
   private final Evaluator[] operands;
   private final Scratch scratch;
@@ -102,6 +103,7 @@ final class SubqueryEvaluator implements Evaluator {
     this.isListing = subquery.membership() != null && subquery.membership().isListable();
     this.operators = operators;
     this.subquery = subquery;
+    this.types = List.copyOf(subquery.plan().types());
     this.rowsARun =
         subquery.membership() == null
             ? 0
@@ -273,7 +275,7 @@ final class SubqueryEvaluator implements Evaluator {
       int @Nullable [] selection,
       int count,
       Vector result) {
-    PhysicalKind kind = subquery.plan().types().getFirst().kind();
+    PhysicalKind kind = types.getFirst().kind();
     for (int i = 0; i < count; i++) {
       context.checkCancelled();
       int size = 0;
@@ -413,7 +415,7 @@ final class SubqueryEvaluator implements Evaluator {
   private @Nullable Long quantified(Vector values, int count, Vector compared, int row) {
     SqlType operandType = subquery.operands().getFirst().type();
     if (comparison == null) {
-      SqlType type = subquery.plan().types().getFirst();
+      SqlType type = types.getFirst();
       comparison = ExpressionCompiler.kernel(subquery.operators().getFirst(), operandType, type);
     }
     return QuantifiedComparison.quantify(
@@ -429,7 +431,7 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   private void array(Vector values, int count, Vector result, int row) {
-    SqlType type = subquery.plan().types().getFirst();
+    SqlType type = types.getFirst();
     if (type == subquery.type()) {
       ArraysState.store(type, values, count, result, row);
     } else {
@@ -486,7 +488,7 @@ final class SubqueryEvaluator implements Evaluator {
       operator = start();
     }
     lastRun = mayRewind ? operator : null;
-    RowStore rows = read(operator, subquery.plan(), early == null ? this::isDecided : early::isIn);
+    RowStore rows = read(operator, early == null ? this::isDecided : early::isIn);
     context.leaveOuter(subquery.correlation());
     return rows;
   }
@@ -502,9 +504,9 @@ final class SubqueryEvaluator implements Evaluator {
   private RowStore run() {
     PhysicalPlan plan = subquery.plan();
     if (mayRunAgain(plan)) {
-      return read(start(), plan, this::isDecided);
+      return read(start(), this::isDecided);
     }
-    return context.once(plan, () -> read(start(), plan, this::isDecided));
+    return context.once(plan, () -> read(start(), this::isDecided));
   }
 
   private static boolean mayRunAgain(PhysicalPlan plan) {
@@ -517,9 +519,9 @@ final class SubqueryEvaluator implements Evaluator {
         : operators.create(subquery.plan());
   }
 
-  /** Reads the operators of a plan, and closes them. */
-  private RowStore read(Operator operator, PhysicalPlan plan, Predicate<RowStore> areEnough) {
-    var rows = new RowStore(plan.types());
+  /** Reads the operators of the plan, and closes them. */
+  private RowStore read(Operator operator, Predicate<RowStore> areEnough) {
+    var rows = new RowStore(types);
     try (operator;
         QueryMemory.Share memory = context.memory().share(WHAT)) {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {

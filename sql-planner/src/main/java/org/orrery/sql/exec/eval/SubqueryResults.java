@@ -1,7 +1,7 @@
 package org.orrery.sql.exec.eval;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +55,31 @@ public final class SubqueryResults {
   private static Object identity(@Nullable Object value) {
     return switch (value) {
       case null -> Void.class;
-      case byte[] bytes -> ByteBuffer.wrap(bytes);
+      case byte[] bytes -> new Bytes(bytes);
       case Numeric numeric -> numeric.toString();
       default -> value;
     };
+  }
+
+  /** A string in a key. A {@code ByteBuffer} would be hashed byte by byte, for each look-up. */
+  private static final class Bytes {
+    private final byte[] bytes;
+    private final int hash;
+
+    Bytes(byte[] bytes) {
+      this.bytes = bytes;
+      this.hash = Arrays.hashCode(bytes);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Bytes string && Arrays.equals(bytes, string.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+      return hash;
+    }
   }
 
   public @Nullable RowStore get(List<Object> key) {
@@ -68,7 +89,7 @@ public final class SubqueryResults {
   public void put(List<Object> key, RowStore rows) {
     long more = RESULT_BYTES + rows.retainedBytes();
     for (Object value : key) {
-      more += value instanceof ByteBuffer string ? string.capacity() : 0;
+      more += value instanceof Bytes string ? string.bytes.length : 0;
     }
     if (results.size() >= RESULTS_MAX
         || rowCount + rows.rowCount() > ROWS_MAX

@@ -75,13 +75,12 @@ public final class Grouping {
     this.outputTypes = plan.types();
     this.setNumber = setNumber;
     List<SqlType> inputTypes = plan.input().types();
-    var keyTypes = keyIndexes.stream().map(i -> inputTypes.get(plan.keys().get(i))).toList();
     this.table =
         keyIndexes.isEmpty()
             ? null
             : new KeyTable(
-                keyTypes,
-                keyTypes.size() < 2 || context.snapshot().maySeeKeyTwice()
+                keyIndexes.stream().map(i -> inputTypes.get(plan.keys().get(i))).toList(),
+                keyIndexes.size() < 2 || context.snapshot().maySeeKeyTwice()
                     ? null
                     : DecidingKeys.of(
                         plan.input(), keyIndexes.stream().map(plan.keys()::get).toList()));
