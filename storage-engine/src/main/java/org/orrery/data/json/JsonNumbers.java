@@ -1,6 +1,7 @@
 package org.orrery.data.json;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Numeric;
 import org.orrery.data.number.NumericText;
@@ -8,7 +9,28 @@ import org.orrery.data.number.NumericText;
 /** Numbers of JSON as numerics. */
 public final class JsonNumbers {
 
+  /** So many digits fit a long. */
+  private static final int SMALL_DIGITS_MAX = 18;
+
   private JsonNumbers() {}
+
+  /** The number that is {@code text[from … to)} of a jsonb, where it has no exponent. */
+  static Numeric ofJsonb(byte[] text, int from, int to) {
+    if (to - from > SMALL_DIGITS_MAX) {
+      return parse(new String(text, from, to - from, StandardCharsets.US_ASCII));
+    }
+    boolean isNegative = text[from] == '-';
+    long digits = 0;
+    int scale = 0;
+    for (int at = isNegative ? from + 1 : from; at < to; at++) {
+      if (text[at] == '.') {
+        scale = to - at - 1;
+      } else {
+        digits = digits * 10 + (text[at] - '0');
+      }
+    }
+    return Numeric.of(BigDecimal.valueOf(isNegative ? -digits : digits, scale));
+  }
 
   /**
    * The number that a token of JSON or of a path is.

@@ -74,7 +74,8 @@ public final class JsonOrder {
       int longer = (a.end() - a.start()) - (b.end() - b.start());
       return longer != 0 ? longer : written;
     }
-    return new BigDecimal(a.text()).compareTo(new BigDecimal(b.text()));
+    return JsonNumbers.ofJsonb(a.data(), a.start(), a.end())
+        .compareTo(JsonNumbers.ofJsonb(b.data(), b.start(), b.end()));
   }
 
   private static boolean isNatural(JsonCursor number) {

@@ -5,7 +5,6 @@ import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,22 +42,38 @@ public final class LazyJson {
 
   /** An array in an array is parsed whole, so that deep nesting is not read once for each level. */
   private static JsonValue element(byte[] text, int from, int to) {
-    return text[from] == '{'
-        ? new JsonValue.JsonObject(new Members(text, from, to))
-        : parsed(text, from, to);
+    return switch (text[from]) {
+      case '{' -> new JsonValue.JsonObject(new Members(text, from, to));
+      case '[' -> parsed(text, from, to);
+      case '"' -> string(text, from, to);
+      case 't', 'f' -> new JsonValue.JsonBoolean(text[from] == 't');
+      case 'n' -> JsonValue.JsonNull.INSTANCE;
+      default -> new JsonValue.JsonNumber(JsonNumbers.ofJsonb(text, from, to));
+    };
+  }
+
+  private static JsonValue string(byte[] text, int from, int to) {
+    var inner = new String(text, from + 1, to - from - 2, StandardCharsets.UTF_8);
+    return inner.indexOf('\\') < 0 ? new JsonValue.JsonString(inner) : parsed(text, from, to);
   }
 
   private static JsonValue parsed(byte[] text, int from, int to) {
     return JsonParser.parse(new String(text, from, to - from, StandardCharsets.UTF_8));
   }
 
-  /** Gives the same object for a key each time, because paths tell objects apart by identity. */
+  /**
+   * Gives the same array or object for a key each time, because paths tell objects apart by
+   * identity.
+   */
   private static final class Members extends AbstractMap<String, JsonValue>
       implements SequencedMap<String, JsonValue> {
     private final byte[] text;
     private final int from;
     private final int to;
-    private final Map<String, Optional<JsonValue>> asked = new HashMap<>();
+
+    /** The arrays and objects that were asked for; null before the first. */
+    private @Nullable Map<String, JsonValue> asked;
+
     private @Nullable SequencedMap<String, JsonValue> all;
 
     Members(byte[] text, int from, int to) {
@@ -69,25 +84,35 @@ public final class LazyJson {
 
     @Override
     public @Nullable JsonValue get(Object key) {
-      return all == null
-          ? asked.computeIfAbsent((String) key, this::find).orElse(null)
-          : all.get(key);
+      if (all != null) {
+        return all.get(key);
+      }
+      JsonValue known = asked == null ? null : asked.get(key);
+      return known != null ? known : find((String) key);
     }
 
-    private Optional<JsonValue> find(String key) {
+    private @Nullable JsonValue find(String key) {
       byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
       var cursor = new JsonCursor();
       cursor.resetCanonical(text, from, to);
-      return cursor.member(bytes, 0, bytes.length)
-          ? Optional.of(of(text, cursor.start(), cursor.end()))
-          : Optional.empty();
+      if (!cursor.member(bytes, 0, bytes.length)) {
+        return null;
+      }
+      JsonValue value = of(text, cursor.start(), cursor.end());
+      if (cursor.isArray() || cursor.isObject()) {
+        asked = asked == null ? HashMap.newHashMap(2) : asked;
+        asked.put(key, value);
+      }
+      return value;
     }
 
     private SequencedMap<String, JsonValue> all() {
       if (all == null) {
         SequencedMap<String, JsonValue> members =
             ((JsonValue.JsonObject) parsed(text, from, to)).members();
-        asked.forEach((key, value) -> value.ifPresent(known -> members.put(key, known)));
+        if (asked != null) {
+          members.putAll(asked);
+        }
         all = members;
       }
       return all;

@@ -12,6 +12,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.SharedArgument;
 
 /** Looking into json and jsonb: fields, elements, paths, types, keys. */
 final class JsonAccess {
@@ -44,9 +45,10 @@ final class JsonAccess {
       to.scalar(
           extraction(element, isJsonb, true), type + "_array_element_text(" + type + ",int4)");
       to.scalar(
-          extraction(JsonAccess::path, isJsonb, false), type + "_extract_path(" + type + ",_text)");
+          Kernels.forBatch(_ -> extraction(path(), isJsonb, false)),
+          type + "_extract_path(" + type + ",_text)");
       to.scalar(
-          extraction(JsonAccess::path, isJsonb, true),
+          Kernels.forBatch(_ -> extraction(path(), isJsonb, true)),
           type + "_extract_path_text(" + type + ",_text)");
       to.scalar(
           Kernels.toText((_, a, row) -> cursor(a, row).type()), type + "_typeof(" + type + ")");
@@ -147,22 +149,40 @@ final class JsonAccess {
         : !cursor.isObject() && (index == 0 || index == -1);
   }
 
-  private static boolean path(JsonCursor cursor, Vector[] arguments, int row) {
-    for (String step : Jsons.texts(arguments, 1, row)) {
-      if (step == null || !step(cursor, step)) {
-        return false;
-      }
+  /** A text of a path, as a key and as the index that it may be. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record PathText(byte[] key, @Nullable Integer index) {
+
+    static @Nullable PathText of(@Nullable String text) {
+      return text == null
+          ? null
+          : new PathText(text.getBytes(StandardCharsets.UTF_8), Jsons.index(text));
     }
-    return true;
+
+    boolean move(JsonCursor cursor) {
+      return cursor.isArray()
+          ? index != null && cursor.element(index)
+          : cursor.member(key, 0, key.length);
+    }
   }
 
-  private static boolean step(JsonCursor cursor, String step) {
-    if (cursor.isArray()) {
-      Integer index = Jsons.index(step);
-      return index != null && cursor.element(index);
-    }
-    byte[] key = step.getBytes(StandardCharsets.UTF_8);
-    return cursor.member(key, 0, key.length);
+  /** Follows the second argument, for the rows of one call. */
+  private static Step path() {
+    var path =
+        new SharedArgument<List<@Nullable PathText>>(
+            1,
+            (a, row) ->
+                Jsons.texts(a, 1, row).stream().<@Nullable PathText>map(PathText::of).toList());
+    return (cursor, arguments, row) -> {
+      List<@Nullable PathText> texts = path.of(arguments, row);
+      for (int i = 0; i < texts.size(); i++) {
+        PathText text = texts.get(i);
+        if (text == null || !text.move(cursor)) {
+          return false;
+        }
+      }
+      return true;
+    };
   }
 
   private static long arrayLength(JsonCursor cursor) {

@@ -1,18 +1,18 @@
 package org.orrery.sql.function.json;
 
 import org.orrery.base.error.OrreryException;
-import org.orrery.data.Numeric;
-import org.orrery.data.json.JsonValue;
-import org.orrery.data.json.JsonValue.JsonArray;
-import org.orrery.data.json.JsonValue.JsonBoolean;
-import org.orrery.data.json.JsonValue.JsonNull;
-import org.orrery.data.json.JsonValue.JsonNumber;
-import org.orrery.data.json.JsonValue.JsonObject;
-import org.orrery.data.json.JsonValue.JsonString;
+import org.orrery.data.BytesVector;
+import org.orrery.data.NumericVector;
+import org.orrery.data.Vector;
+import org.orrery.data.form.FormatSettings;
+import org.orrery.data.form.Typmods;
+import org.orrery.data.json.JsonCursor;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.kernel.SmallNumerics;
 import org.orrery.sql.function.scalar.Casts;
 
 /** Casts from jsonb to boolean and to numbers. */
@@ -21,52 +21,65 @@ final class JsonbCasts {
   private JsonbCasts() {}
 
   static void bind(Bindings to) {
-    to.scalar(Kernels.test((_, a, row) -> truth(Jsons.at(a, 0, row))), "bool(jsonb)");
+    to.scalar(Kernels.test((_, a, row) -> truth((BytesVector) a[0], row)), "bool(jsonb)");
+    to.scalar(numbers("numeric"), "numeric(jsonb)");
+    to.scalar(converted("smallint", SmallNumerics.toLong(16, "smallint")), "int2(jsonb)");
+    to.scalar(converted("integer", SmallNumerics.toLong(32, "integer")), "int4(jsonb)");
+    to.scalar(converted("bigint", SmallNumerics.toLong(64, "bigint")), "int8(jsonb)");
     to.scalar(
-        Kernels.toNumeric((_, a, row) -> number(Jsons.at(a, 0, row), "numeric")), "numeric(jsonb)");
-    integer(to, "int2", 16, "smallint");
-    integer(to, "int4", 32, "integer");
-    integer(to, "int8", 64, "bigint");
-    to.scalar(
-        Kernels.toDouble((_, a, row) -> Casts.single(number(Jsons.at(a, 0, row), "real"))),
+        converted(
+            "real", Kernels.toDouble((_, a, row) -> Casts.single(Kernels.numericAt(a, 0, row)))),
         "float4(jsonb)");
-    to.scalar(
-        Kernels.toDouble(
-            (_, a, row) -> Numerics.toDouble(number(Jsons.at(a, 0, row), "double precision"))),
-        "float8(jsonb)");
+    to.scalar(converted("double precision", SmallNumerics.toDouble()), "float8(jsonb)");
   }
 
-  private static void integer(Bindings to, String name, int bits, String title) {
-    to.scalar(
-        Kernels.toLong(
-            (_, a, row) -> Numerics.toLong(number(Jsons.at(a, 0, row), title), bits, title)),
-        name + "(jsonb)");
+  /** Reads numerics, and casts these. */
+  private static ScalarKernel converted(String target, ScalarKernel ofNumeric) {
+    ScalarKernel numbers = numbers(target);
+    return (context, arguments, selection, count, result) -> {
+      if (count > 0) {
+        var numerics = new NumericVector(selection == null ? count : selection[count - 1] + 1);
+        numbers.evaluate(context, arguments, selection, count, numerics);
+        ofNumeric.evaluate(context, new Vector[] {numerics}, selection, count, result);
+      }
+    };
   }
 
-  private static boolean truth(JsonValue value) {
-    if (value instanceof JsonBoolean(boolean isTrue)) {
-      return isTrue;
+  private static ScalarKernel numbers(String target) {
+    return (context, arguments, selection, count, result) -> {
+      var values = (BytesVector) arguments[0];
+      var cursor = new JsonCursor();
+      FormatSettings format = context.format();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        cursor.resetCanonical(values, row);
+        if (!cursor.isNumber()) {
+          throw cannotCast(cursor, target);
+        }
+        BuiltinTypes.NUMERIC
+            .codec()
+            .parseText(
+                cursor.data(),
+                cursor.start(),
+                cursor.end() - cursor.start(),
+                Typmods.NONE,
+                format,
+                result,
+                row);
+      }
+    };
+  }
+
+  private static boolean truth(BytesVector values, int row) {
+    byte first = values.data()[values.offsets()[row]];
+    if (first != 't' && first != 'f') {
+      throw cannotCast(Jsons.cursor(values, row), "boolean");
     }
-    throw cannotCast(value, "boolean");
+    return first == 't';
   }
 
-  private static Numeric number(JsonValue value, String target) {
-    if (value instanceof JsonNumber(var number)) {
-      return number;
-    }
-    throw cannotCast(value, target);
-  }
-
-  private static OrreryException cannotCast(JsonValue value, String target) {
-    String kind =
-        switch (value) {
-          case JsonNull _ -> "null";
-          case JsonString _ -> "string";
-          case JsonNumber _ -> "numeric";
-          case JsonBoolean _ -> "boolean";
-          case JsonArray _ -> "array";
-          case JsonObject _ -> "object";
-        };
+  private static OrreryException cannotCast(JsonCursor value, String target) {
+    String kind = value.isNumber() ? "numeric" : value.type();
     return Errors.invalidParameter("cannot cast jsonb " + kind + " to type " + target);
   }
 }

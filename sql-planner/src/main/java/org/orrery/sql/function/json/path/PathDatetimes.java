@@ -30,7 +30,7 @@ final class PathDatetimes {
 
   private final EvaluationContext context;
   private final boolean usesZone;
-  private final IdentityHashMap<JsonValue, ParsedDatetime> known = new IdentityHashMap<>();
+  private final IdentityHashMap<JsonValue, ParsedDatetime> known = new IdentityHashMap<>(1);
 
   PathDatetimes(EvaluationContext context, boolean usesZone) {
     this.context = context;
@@ -38,7 +38,7 @@ final class PathDatetimes {
   }
 
   boolean isDatetime(JsonValue value) {
-    return known.containsKey(value);
+    return !known.isEmpty() && known.containsKey(value);
   }
 
   /** The SQL type of a value that is a datetime. */

@@ -274,8 +274,10 @@ final class PathEvaluator {
       if (member != null) {
         return next(items, index, member, sink);
       }
-      return missing(
-          SqlState.SQL_JSON_MEMBER_NOT_FOUND, "JSON object does not contain key \"" + name + "\"");
+      return !ignoresStructure
+          && missing(
+              SqlState.SQL_JSON_MEMBER_NOT_FOUND,
+              "JSON object does not contain key \"" + name + "\"");
     }
     return missing(
         SqlState.SQL_JSON_MEMBER_NOT_FOUND,
