@@ -21,7 +21,7 @@ public final class TextArrays {
 
   /** Looks at the heap now and then while a list of strings grows. */
   public static void lookAtHeap(int count) {
-    if (count % PARTS_A_LOOK == 0) {
+    if (count > 0 && count % PARTS_A_LOOK == 0) {
       HeapGuard.require(PARTS_A_LOOK * PART_BYTES);
     }
   }
