@@ -10,7 +10,7 @@ import org.orrery.sql.exec.rows.RowStore;
 /**
  * A stable sort of a store's rows without comparing them. All rows are sorted by the ranks of the
  * first key, then each run of equal ranks by the next ones. Rows are compared only from a key on
- * that has no ranks.
+ * that has no ranks, and where they share a rough rank.
  */
 final class RankSort {
 
@@ -98,6 +98,8 @@ final class RankSort {
       }
       if (end - start > 1 && column.continues(ranks[start])) {
         byRanks(start, end, column, key, skipped + RankedColumn.STEP_BYTES, depth + 1);
+      } else if (end - start > 1 && column.isRough(ranks[start])) {
+        byComparing(start, end);
       } else {
         byKey(start, end, key + 1, depth + 1);
       }

@@ -9,6 +9,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
@@ -20,12 +21,14 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
 import org.orrery.sql.function.search.SearchOrder;
 
 /**
  * A sort key of stored rows as ranks: longs that ascend in the key's order. A string has a rank for
  * every {@link #STEP_BYTES} bytes, of which a later one counts where the earlier ones are equal.
+ * Numerics and intervals that do not fit a long have rough ranks, which different values may share.
  */
 final class RankedColumn {
 
@@ -43,7 +46,7 @@ final class RankedColumn {
   private final boolean isTrimmed;
   private final boolean mayHaveNulls;
 
-  /** The scale that all numerics are brought to. */
+  /** The scale that all numerics are brought to; {@link #NO_SCALE} ranks them as doubles. */
   private final int scale;
 
   private RankedColumn(Vector[] pages, SortKey key, SqlType type, int scale) {
@@ -69,14 +72,14 @@ final class RankedColumn {
     if (type == BuiltinTypes.JSONB || type == BuiltinTypes.TSVECTOR || ArrayOrder.suits(type)) {
       return new RankedColumn(sortKeys(type, pages, rows.rowCount()), key, type, 0);
     }
-    int scale =
+    boolean hasRanks =
         switch (type.kind()) {
-          case LONG, DOUBLE -> TypeOrder.isUnsigned(type) ? NO_SCALE : 0;
-          case NUMERIC -> commonScale(pages, rows.rowCount());
-          case BYTES -> (ValueOrder.isBytewise(type) || type == BuiltinTypes.BPCHAR) ? 0 : NO_SCALE;
-          case INTERVAL -> NO_SCALE;
+          case LONG, DOUBLE -> !TypeOrder.isUnsigned(type);
+          case NUMERIC, INTERVAL -> true;
+          case BYTES -> ValueOrder.isBytewise(type) || type == BuiltinTypes.BPCHAR;
         };
-    return scale == NO_SCALE ? null : new RankedColumn(pages, key, type, scale);
+    int scale = type.kind() == PhysicalKind.NUMERIC ? commonScale(pages, rows.rowCount()) : 0;
+    return hasRanks ? new RankedColumn(pages, key, type, scale) : null;
   }
 
   /** Bytes in the order of some jsonb values, documents or arrays. */
@@ -155,16 +158,24 @@ final class RankedColumn {
       if (page instanceof LongVector longs) {
         rank = longs.values()[at];
       } else if (page instanceof DoubleVector doubles) {
-        // One zero; NaN is greatest.
-        long bits = Double.doubleToLongBits(doubles.getDouble(at) + 0.0);
-        rank = bits ^ ((bits >> (Long.SIZE - 1)) & Long.MAX_VALUE);
+        rank = rank(doubles.getDouble(at));
       } else if (page instanceof BytesVector strings) {
         rank = rank(strings, at, skipped);
+      } else if (page instanceof IntervalVector intervals) {
+        rank = intervals.getInterval(at).clampedMicros();
+      } else if (scale == NO_SCALE) {
+        rank = rank(Numerics.nearestDouble(((NumericVector) page).getNumeric(at)));
       } else {
         rank = scaled((NumericVector) page, at, scale);
       }
       ranks[i] = rank ^ flipped;
     }
+  }
+
+  /** There is one zero; NaN is greatest. */
+  private static long rank(double value) {
+    long bits = Double.doubleToLongBits(value + 0.0);
+    return bits ^ ((bits >> (Long.SIZE - 1)) & Long.MAX_VALUE);
   }
 
   private long rank(BytesVector strings, int at, int skipped) {
@@ -182,6 +193,12 @@ final class RankedColumn {
       }
     }
     return rank ^ Long.MIN_VALUE;
+  }
+
+  /** Whether values with this rank may differ although they have no further one. */
+  boolean isRough(long rank) {
+    return scale == NO_SCALE
+        || (kind == PhysicalKind.INTERVAL && (rank == Long.MIN_VALUE || rank == Long.MAX_VALUE));
   }
 
   /** Whether values with this rank have a further one. */

@@ -293,23 +293,25 @@ public final class Numerics {
 
   /** A numeric as double. */
   public static double toDouble(Numeric value) {
+    double result = nearestDouble(value);
+    if (value.isFinite()
+        && (Double.isInfinite(result) || (result == 0 && value.value().signum() != 0))) {
+      throw OrreryException.of(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          "\"%s\" is out of range for type double precision",
+          value.value().toPlainString());
+    }
+    return result;
+  }
+
+  /** The nearest double; an infinity or zero for a number outside their range. */
+  public static double nearestDouble(Numeric value) {
     return switch (value.kind()) {
       case NAN -> Double.NaN;
       case INFINITY -> Double.POSITIVE_INFINITY;
       case NEGATIVE_INFINITY -> Double.NEGATIVE_INFINITY;
-      case FINITE -> finiteToDouble(value.value());
+      case FINITE -> NearestDouble.of(value.value());
     };
-  }
-
-  private static double finiteToDouble(BigDecimal value) {
-    double result = NearestDouble.of(value);
-    if (Double.isInfinite(result) || (result == 0 && value.signum() != 0)) {
-      throw OrreryException.of(
-          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-          "\"%s\" is out of range for type double precision",
-          value.toPlainString());
-    }
-    return result;
   }
 
   /**

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
@@ -76,8 +78,9 @@ class SortsTest {
     assertThat(comparisons[0]).isLessThanOrEqualTo(rows.length);
   }
 
-  @Test
-  void ranksOrderRowsAsComparisonsDo() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ranksOrderRowsAsComparisonsDo(boolean hasLongValues) {
     List<SqlType> types =
         List.of(
             BuiltinTypes.INT8,
@@ -90,7 +93,11 @@ class SortsTest {
     FunctionDef unused = Evaluation.REGISTRY.functions("int8lt").getFirst();
     try (var store = new RowStore(types)) {
       for (int row = 0; row < 1500; row++) {
-        store.appendRow(types.stream().map(this::value).toArray(Vector[]::new), 0);
+        store.appendRow(
+            types.stream()
+                .map(type -> value(type, hasLongValues && random.nextBoolean()))
+                .toArray(Vector[]::new),
+            0);
       }
       for (int round = 0; round < 30; round++) {
         List<SortKey> keys =
@@ -117,7 +124,7 @@ class SortsTest {
   }
 
   /** One of few values, so that later keys decide often. */
-  private Vector value(SqlType type) {
+  private Vector value(SqlType type, boolean isLong) {
     double[] doubles = {Double.NaN, Double.NEGATIVE_INFINITY, -0.0, 0.0, -1.5, Double.MAX_VALUE};
     String[] endings = {"", " ", "é", "b"};
     Object value =
@@ -128,11 +135,29 @@ class SortsTest {
               ("a".repeat(random.nextInt(17)) + endings[random.nextInt(endings.length)])
                   .getBytes(StandardCharsets.UTF_8);
           case NUMERIC ->
-              Numeric.of(BigDecimal.valueOf(random.nextInt(-20, 20), random.nextInt(3)));
-          case INTERVAL -> new Interval(random.nextInt(2), 15 * random.nextInt(3), 0);
+              isLong
+                  ? longNumeric()
+                  : Numeric.of(BigDecimal.valueOf(random.nextInt(-20, 20), random.nextInt(3)));
+          case INTERVAL ->
+              new Interval(
+                  isLong ? random.nextInt(-2, 3) << 29 : random.nextInt(2),
+                  15 * random.nextInt(3),
+                  random.nextInt(-1, 2));
         };
     Vector vector = Vector.allocate(type.kind(), 1);
     vector.set(0, random.nextInt(8) == 0 ? null : value);
     return vector;
+  }
+
+  /** Many of these have the same nearest double, and some are equal to short ones. */
+  private Numeric longNumeric() {
+    List<Numeric> special = List.of(Numeric.NAN, Numeric.INFINITY, Numeric.NEGATIVE_INFINITY);
+    if (random.nextInt(8) == 0) {
+      return special.get(random.nextInt(special.size()));
+    }
+    int[] scales = {-400, 17, 20, 400};
+    return Numeric.of(
+        BigDecimal.valueOf(random.nextInt(-3, 4), 1)
+            .add(BigDecimal.valueOf(random.nextInt(-1, 2), scales[random.nextInt(scales.length)])));
   }
 }
