@@ -195,13 +195,16 @@ public final class DeferredChecks {
       Consumer<RowStore> append) {
     HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
     // A store in which an append has failed may hold a part of a row, and takes no further ones.
-    RowStore store =
-        Objects.requireNonNullElseGet(stores.remove(subject), () -> new RowStore(types.get()));
+    RowStore store = stores.remove(subject);
+    int index = store == null ? -1 : indexOf(store);
+    if (store == null || (index < 0 && !store.isFiled())) {
+      // Rows that wait no more leave the heap, unless a savepoint has them.
+      store = new RowStore(types.get());
+    }
     int from = store.rowCount();
     append.accept(store);
     stores.put(subject, store);
     var pending = new ArrayList<>(state.pending);
-    int index = indexOf(store);
     if (index < 0) {
       pending.add(new Pending(subject, RowRanges.of(null, store, from), isAllNull));
     } else {

@@ -108,6 +108,15 @@ class DeferredChecksTest {
   }
 
   @Test
+  void keysThatWereCheckedDoNotPileUp() {
+    for (int from = 0; from < 5000; from += 500) {
+      addKeys(from, from + 500);
+      assertThat(takeKeys()).isEqualTo(range(from, from + 500));
+    }
+    assertThat(files.created()).isZero();
+  }
+
+  @Test
   void keysSurviveAnAppendThatFails() {
     addKeys(0, 3000);
     files.limit(0);
