@@ -260,10 +260,11 @@ final class ExcludingRows {
     return !conflicts(checked(index), written).isEmpty();
   }
 
-  private List<Pair> conflicts(Checked known, RowStore written) {
+  private List<Pair> conflicts(Checked known, RowStore all) {
     Constraint constraint = known.constraint;
     List<Integer> columns = known.columns;
-    lock(constraint, columns, written);
+    lock(constraint, columns, all);
+    RowStore written = all.rowCount() < RepeatedKeys.WRITTEN_MIN ? all : suspects(known, all);
     KeySet complete = KeySet.complete(written);
     List<Integer> others = new ArrayList<>();
     for (int row = 0; row < written.rowCount(); row++) {
@@ -280,6 +281,24 @@ final class ExcludingRows {
     }
     others.forEach(row -> pairs.addAll(ofOne(constraint, columns, written, row)));
     return pairs;
+  }
+
+  /** Leaves out the rows that are alone with their keys, where hashes can tell. */
+  private RowStore suspects(Checked known, RowStore written) {
+    Constraint constraint = known.constraint;
+    int count = constraint.index.keys().size();
+    var keyColumns = new ArrayList<Integer>();
+    for (int key = 0; key < count; key++) {
+      int column = constraint.equal(key, known.columns);
+      if (column < 0
+          || !isHashed(written.types().get(column).base())
+          || !constraint.collation(key).isDeterministic()) {
+        return written;
+      }
+      keyColumns.add(column);
+    }
+    return new RepeatedKeys(written, keyColumns, constraint.index.nullsNotDistinct())
+        .among(constraint.rows(known.columns), statements, session.transaction()::newest);
   }
 
   /** The rows in the way of written rows that have no NULL in the constraint's columns. */
@@ -625,14 +644,20 @@ final class ExcludingRows {
     session.locks().acquire(tag, mode, Scope.TRANSACTION, true);
   }
 
+  private static boolean isHashed(SqlType type) {
+    return TypeEquality.exists(type) && !element(type).isRow();
+  }
+
+  private static SqlType element(SqlType type) {
+    return Objects.requireNonNullElse(type.isArray() ? type.element() : null, type).base();
+  }
+
   /** A hash that equal values share; 0 where equality is not that of a hash join. */
   private static int hash(Collation collation, RowStore rows, int row, int column) {
     Vector[] values = {rows.columnOf(row, column)};
     int position = RowStore.positionOf(row);
     SqlType type = rows.types().get(column).base();
-    SqlType element =
-        Objects.requireNonNullElse(type.isArray() ? type.element() : null, type).base();
-    if (values[0].isNull(position) || !TypeEquality.exists(type) || element.isRow()) {
+    if (values[0].isNull(position) || !isHashed(type)) {
       return 0;
     }
     if (values[0] instanceof LongVector longs) {
@@ -641,7 +666,7 @@ final class ExcludingRows {
     }
     if (collation.isDeterministic()
         || !SortKeys.isCollatable(type)
-        || element == BuiltinTypes.CITEXT) {
+        || element(type) == BuiltinTypes.CITEXT) {
       return Long.hashCode(new KeyHash(List.of(type), 0).of(values, position));
     }
     byte[] key =
