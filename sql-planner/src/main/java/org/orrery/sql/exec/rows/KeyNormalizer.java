@@ -1,6 +1,8 @@
 package org.orrery.sql.exec.rows;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -87,27 +89,44 @@ final class KeyNormalizer {
   }
 
   /**
-   * An even long with the digits and the scale of a number without trailing zeros, where they fit;
-   * else an odd one with the number of the interned value.
+   * An even long with the digits and the scale of a number without zeros at the end of its
+   * fraction, where they fit; else an odd one with the number of the interned value.
    */
   private long numeric(NumericVector vector, int row, boolean isAdding) {
-    long mantissa = vector.mantissas()[row];
-    int scale = vector.scales()[row];
-    boolean isSmall = !vector.isBig(row);
-    if (!isSmall && vector.getNumeric(row).isFinite()) {
-      BigDecimal trimmed = Numeric.of(vector.getNumeric(row).value().stripTrailingZeros()).value();
-      isSmall = trimmed.unscaledValue().bitLength() < Long.SIZE;
-      mantissa = trimmed.unscaledValue().longValue();
-      scale = trimmed.scale();
+    if (!vector.isBig(row)) {
+      return numeric(vector.mantissas()[row], vector.scales()[row], isAdding);
     }
-    while (isSmall && scale > 0 && mantissa % 10 == 0) {
-      mantissa /= 10;
+    Numeric number = vector.getNumeric(row);
+    if (!number.isFinite()) {
+      return intern(number.toString(), isAdding) << 1 | 1;
+    }
+    // Whole numbers keep their zeros, which spares them all divisions.
+    BigDecimal value = number.value();
+    BigDecimal trimmed =
+        value.scale() == 0 ? value : Numeric.of(value.stripTrailingZeros()).value();
+    BigInteger digits = trimmed.unscaledValue();
+    return digits.bitLength() < Long.SIZE
+        ? numeric(digits.longValue(), trimmed.scale(), isAdding)
+        : interned(digits, trimmed.scale(), isAdding);
+  }
+
+  private long numeric(long allDigits, int fullScale, boolean isAdding) {
+    long digits = allDigits;
+    int scale = fullScale;
+    while (scale > 0 && digits % 10 == 0) {
+      digits /= 10;
       scale--;
     }
-    long shifted = mantissa << (SCALE_BITS + 1);
-    return isSmall && scale < 1 << SCALE_BITS && shifted >> (SCALE_BITS + 1) == mantissa
+    long shifted = digits << (SCALE_BITS + 1);
+    return scale < 1 << SCALE_BITS && shifted >> (SCALE_BITS + 1) == digits
         ? shifted | (long) scale << 1
-        : intern(CanonicalValue.of(vector.getNumeric(row)), isAdding) << 1 | 1;
+        : interned(BigInteger.valueOf(digits), scale, isAdding);
+  }
+
+  private long interned(BigInteger digits, int scale, boolean isAdding) {
+    byte[] bytes = digits.toByteArray();
+    byte[] key = ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(scale).put(bytes).array();
+    return intern(key, isAdding) << 1 | 1;
   }
 
   private void ensureRows(int extent) {
