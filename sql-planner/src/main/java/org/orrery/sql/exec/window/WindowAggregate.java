@@ -29,6 +29,12 @@ final class WindowAggregate implements WindowEvaluator {
   private final ExecutionContext context;
   private final Accumulator growing;
   private final Vector result;
+
+  /**
+   * For one result at a time: clearing a large vector for each row would cost more than the row.
+   */
+  private final Vector single;
+
   private final Vector[] arguments;
   private final int[] selection = new int[Batch.ROWS_MAX];
 
@@ -45,6 +51,7 @@ final class WindowAggregate implements WindowEvaluator {
     this.context = context;
     this.growing = accumulator();
     this.result = Vector.allocate(call.type().kind(), Batch.ROWS_MAX);
+    this.single = Vector.allocate(call.type().kind(), 1);
     this.arguments = new Vector[argumentTypes.size()];
   }
 
@@ -82,15 +89,15 @@ final class WindowAggregate implements WindowEvaluator {
       Vector page = target.of(row);
       int position = RowStore.positionOf(row);
       if (!isCurrent) {
-        result.clear();
-        growing.results(partition, 1, result);
+        single.clear();
+        growing.results(partition, 1, single);
       }
-      if (isCurrent && position > 0 && page instanceof BytesVector values && !result.isNull(0)) {
+      if (isCurrent && position > 0 && page instanceof BytesVector values && !single.isNull(0)) {
         // An array or a document of the whole partition is not copied for each of its rows.
         values.setNotNull(position);
         values.repeat(position - 1, position);
       } else {
-        page.copyFrom(result, 0, position);
+        page.copyFrom(single, 0, position);
       }
       isCurrent = true;
     }
@@ -116,9 +123,9 @@ final class WindowAggregate implements WindowEvaluator {
       add(growing, rows.store(), Math.max(start, to), end, partition);
       from = start;
       to = end;
-      result.clear();
-      growing.results(partition, 1, result);
-      target.of(row).copyFrom(result, 0, RowStore.positionOf(row));
+      single.clear();
+      growing.results(partition, 1, single);
+      target.of(row).copyFrom(single, 0, RowStore.positionOf(row));
     }
     return rows.partitionEnd(partition);
   }
