@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.text.FoldedText;
@@ -161,18 +162,18 @@ final class CiText {
         CITEXT,
         CITEXT,
         INT4);
-    list.pure(
-        "translate",
-        TEXT,
-        Kernels.toText(
-            (_, a, row) -> translated(textAt(a, 0, row), textAt(a, 1, row), textAt(a, 2, row))),
-        CITEXT,
-        CITEXT,
-        TEXT);
+    list.pure("translate", TEXT, Kernels.toBytes(CiText::translate), CITEXT, CITEXT, TEXT);
   }
 
-  private static String translated(String text, String from, String to) {
-    return TextFunctions.translate(text, FoldedText.of(from), to, Character::toLowerCase);
+  private static boolean translate(EvaluationContext context, Vector[] a, int row, ByteSink sink) {
+    TextFunctions.translate(
+        context,
+        Kernels.bytesAt(a, 0, row),
+        FoldedText.bytes((BytesVector) a[1], row),
+        Kernels.bytesAt(a, 2, row),
+        Character::toLowerCase,
+        sink);
+    return true;
   }
 
   private static Pattern literal(Vector[] a, int row) {

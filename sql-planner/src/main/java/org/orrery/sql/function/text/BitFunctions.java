@@ -32,7 +32,12 @@ public final class BitFunctions {
     combination(to, "bitor", (a, b) -> a | b, "OR");
     combination(to, "bitxor", (a, b) -> a ^ b, "XOR");
     to.scalar(
-        Kernels.toText((_, a, row) -> TextFunctions.translate(textAt(a, 0, row), "01", "10")),
+        Kernels.rewriting(
+            (bits, from, end, sink) -> {
+              for (int at = from; at < end; at++) {
+                sink.writeByte(bits[at] == '0' ? '1' : '0');
+              }
+            }),
         "bitnot(bit)");
     to.scalar(
         Kernels.toText((_, a, row) -> shifted(textAt(a, 0, row), intAt(a, 1, row))),

@@ -17,8 +17,8 @@ import org.orrery.sql.function.ScalarKernel;
  */
 public final class LikeMatcher {
 
-  /** Steps back after which a long search looks whether it was cancelled. */
-  private static final int STEPS_PER_CHECK = 1 << 16;
+  /** Bytes gone back after which a long search looks whether it was cancelled. */
+  private static final int BYTES_PER_CHECK = 1 << 18;
 
   /** From so many rows on it pays to take the first row's pattern apart. */
   private static final int ROWS_FOR_PARTS = 8;
@@ -28,7 +28,7 @@ public final class LikeMatcher {
   /** Whether each byte is a character. */
   private final boolean isBinary;
 
-  private int stepsBack;
+  private long bytesBack;
 
   LikeMatcher(EvaluationContext context, boolean isBinary) {
     this.isBinary = isBinary;
@@ -153,10 +153,12 @@ public final class LikeMatcher {
       if (afterPercent < 0) {
         return false;
       }
+      bytesBack += at - taken + 1;
       taken = afterCharacter(text, taken, textEnd);
       at = taken;
       next = afterPercent;
-      if (++stepsBack % STEPS_PER_CHECK == 0) {
+      if (bytesBack >= BYTES_PER_CHECK) {
+        bytesBack = 0;
         context.checkCancelled();
       }
     }

@@ -5,7 +5,6 @@ import static org.orrery.sql.function.kernel.Kernels.intAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
-import java.nio.charset.StandardCharsets;
 import java.util.function.IntUnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -17,6 +16,7 @@ import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.CodePoints;
 import org.orrery.data.text.LetterCase;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 
@@ -25,6 +25,9 @@ public final class TextFunctions {
 
   /** Characters that {@code repeat}, {@code lpad} and the like may make. */
   private static final int LENGTH_MAX = (1 << 30) - 1;
+
+  /** Comparisons after which {@code translate} looks whether it was cancelled. */
+  private static final int COMPARISONS_PER_CHECK = 1 << 20;
 
   private TextFunctions() {}
 
@@ -119,8 +122,9 @@ public final class TextFunctions {
   private static void bindReplacements(Bindings to) {
     to.scalar(
         Kernels.toBytes(
-            (_, a, row, sink) -> {
+            (context, a, row, sink) -> {
               translate(
+                  context,
                   bytesAt(a, 0, row),
                   bytesAt(a, 1, row),
                   bytesAt(a, 2, row),
@@ -144,26 +148,17 @@ public final class TextFunctions {
         "reverse(text)");
   }
 
-  static String translate(String text, String from, String target) {
-    return translate(text, from, target, IntUnaryOperator.identity());
-  }
-
-  /** {@code translate}, which folds each character of the text before it looks for it. */
-  public static String translate(String text, String from, String target, IntUnaryOperator fold) {
-    var sink = new ByteSink(0);
-    translate(
-        text.getBytes(StandardCharsets.UTF_8),
-        from.getBytes(StandardCharsets.UTF_8),
-        target.getBytes(StandardCharsets.UTF_8),
-        fold,
-        sink);
-    return sink.toString();
-  }
-
-  private static void translate(
-      byte[] text, byte[] from, byte[] target, IntUnaryOperator fold, ByteSink sink) {
+  /** Appends {@code translate} of UTF-8, and folds each character before it looks for it. */
+  public static void translate(
+      EvaluationContext context,
+      byte[] text,
+      byte[] from,
+      byte[] target,
+      IntUnaryOperator fold,
+      ByteSink sink) {
     int[] sources = CodePoints.all(from);
     int[] targets = CodePoints.all(target);
+    int compared = 0;
     for (int at = 0; at < text.length; ) {
       int next = CodePoints.after(text, at, text.length);
       int c = CodePoints.of(text, at, next);
@@ -171,6 +166,11 @@ public final class TextFunctions {
       int index = 0;
       while (index < sources.length && sources[index] != folded) {
         index++;
+      }
+      compared += index;
+      if (compared >= COMPARISONS_PER_CHECK) {
+        compared = 0;
+        context.checkCancelled();
       }
       if (index == sources.length) {
         CodePoints.write(c, sink);
