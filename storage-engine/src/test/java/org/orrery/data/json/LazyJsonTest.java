@@ -46,7 +46,11 @@ class LazyJsonTest {
         }
         JsonValue asked = found.get("a");
         assertThat(found.size()).isEqualTo(members.size());
-        assertThat(found.get("a")).isSameAs(asked);
+        assertThat(found.get("a")).isEqualTo(asked);
+        if (asked instanceof JsonObject || asked instanceof JsonArray) {
+          // keyvalue() finds an object in its document by identity.
+          assertThat(found.get("a")).isSameAs(asked);
+        }
       }
       case JsonArray(var elements) -> {
         for (int i = 0; i < elements.size(); i++) {
