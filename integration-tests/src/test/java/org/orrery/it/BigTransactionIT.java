@@ -358,18 +358,21 @@ class BigTransactionIT {
 
   @Test
   @Lengthy
-  void tooManyRowsForADeferredTriggerFailTheStatement() throws SQLException {
+  void aDeferredTriggerGetsMoreRowsThanTheHeapHolds() throws SQLException {
     execute(
-        "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'; CREATE"
-            + " CONSTRAINT TRIGGER t AFTER INSERT ON plain INITIALLY DEFERRED FOR EACH ROW EXECUTE"
-            + " FUNCTION f()");
-    String insert =
+        """
+        CREATE SEQUENCE calls;
+        CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+          ASSERT NEW.id = nextval('calls') AND NEW.note = repeat(md5(NEW.id::text), 100);
+          RETURN NULL;
+        END $$;
+        CREATE CONSTRAINT TRIGGER t AFTER INSERT ON plain INITIALLY DEFERRED
+          FOR EACH ROW EXECUTE FUNCTION f()
+        """);
+    execute(
         "INSERT INTO plain (id, time, note) SELECT g, now(), repeat(md5(g::text), 100) FROM"
-            + " generate_series(1, 90000) g";
-    assertThatThrownBy(() -> execute(insert))
-        .isInstanceOfSatisfying(
-            PSQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("53200"));
-    assertThat(one("SELECT count(*) FROM plain")).isZero();
+            + " generate_series(1, 90000) g");
+    assertThat(one("SELECT last_value FROM calls")).isEqualTo(90_000);
   }
 
   @Test
