@@ -94,7 +94,7 @@ final class StorageSchemas {
     column
         .type()
         .codec()
-        .parseText(bytes, 0, bytes.length, column.typmod(), FormatSettings.DEFAULT, value, 0);
+        .parseText(bytes, 0, bytes.length, column.typmod(), FormatSettings.STORED, value, 0);
     return value.get(0);
   }
 

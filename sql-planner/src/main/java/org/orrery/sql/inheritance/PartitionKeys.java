@@ -210,7 +210,7 @@ public final class PartitionKeys {
             : literal;
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     Vector parsed = Vector.allocate(type.kind(), 1);
-    type.codec().parseText(bytes, 0, bytes.length, Typmods.NONE, FormatSettings.DEFAULT, parsed, 0);
+    type.codec().parseText(bytes, 0, bytes.length, Typmods.NONE, FormatSettings.STORED, parsed, 0);
     Object value = parsed.get(0);
     if (value == null) {
       throw Invariant.broken("a bound of a partition without a value");

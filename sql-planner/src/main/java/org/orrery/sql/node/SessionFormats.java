@@ -67,7 +67,8 @@ final class SessionFormats {
         names,
         new FormatSettings.Xml(
             settings.text("xmloption").equals("document"),
-            settings.text("xmlbinary").equals("hex")));
+            settings.text("xmlbinary").equals("hex")),
+        false);
   }
 
   private static DateStyle style(String dateStyle) {

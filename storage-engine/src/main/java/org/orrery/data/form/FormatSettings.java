@@ -18,6 +18,7 @@ import org.orrery.base.zone.ZoneOffsets;
  * @param arrayNulls whether the word NULL in an array's text is a null
  * @param currentMicros wall time of the transaction, for inputs such as 'now' and 'today'
  * @param names names of catalog objects
+ * @param isStored whether texts are of stored values, which an earlier build may have written
  */
 public record FormatSettings(
     ZoneOffsets timeZone,
@@ -30,7 +31,8 @@ public record FormatSettings(
     boolean arrayNulls,
     long currentMicros,
     ObjectNames names,
-    Xml xml) {
+    Xml xml,
+    boolean isStored) {
 
   /**
    * The settings of XML.
@@ -63,7 +65,8 @@ public record FormatSettings(
         arrayNulls,
         currentMicros,
         names,
-        new Xml(false, false));
+        new Xml(false, false),
+        false);
   }
 
   /** PostgreSQL's defaults in UTC, knowing no names. */
@@ -79,6 +82,9 @@ public record FormatSettings(
           true,
           0,
           ObjectNames.NONE);
+
+  /** For reading the text of a stored value outside any session. */
+  public static final FormatSettings STORED = DEFAULT.forStoredText();
 
   /** These settings in a transaction that began at another time. */
   public FormatSettings at(long micros) {
@@ -96,7 +102,8 @@ public record FormatSettings(
         arrayNulls,
         micros,
         names,
-        xml);
+        xml,
+        isStored);
   }
 
   /**
@@ -114,7 +121,8 @@ public record FormatSettings(
         arrayNulls,
         0,
         ObjectNames.NONE,
-        xml);
+        xml,
+        isStored);
   }
 
   /** These settings with another source of names. */
@@ -130,7 +138,8 @@ public record FormatSettings(
         arrayNulls,
         currentMicros,
         other,
-        xml);
+        xml,
+        isStored);
   }
 
   /** These settings for reading what was written as {@link #DEFAULT} writes it. */
@@ -146,7 +155,8 @@ public record FormatSettings(
         true,
         currentMicros,
         names,
-        new Xml(false, xml.isHex()));
+        new Xml(false, xml.isHex()),
+        true);
   }
 
   /** These settings with dates and times in the style of ISO 8601. */
@@ -162,7 +172,8 @@ public record FormatSettings(
         arrayNulls,
         currentMicros,
         names,
-        xml);
+        xml,
+        isStored);
   }
 
   /**

@@ -238,7 +238,9 @@ final class RangeCodec implements TypeCodec {
       if (!hasUpper && !accept(')')) {
         throw malformed("Too many commas.");
       }
-      return () -> RangeValue.unchanged(subtype, value(lower), hasLower, value(upper), hasUpper);
+      return () ->
+          RangeValue.unchanged(
+              subtype, value(lower), hasLower, value(upper), hasUpper, settings.isStored());
     }
 
     private @Nullable String bound() {

@@ -47,7 +47,7 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
       boolean hasLower,
       @Nullable Object upper,
       boolean hasUpper) {
-    return unchanged(type.boundType(), lower, hasLower, upper, hasUpper)
+    return unchanged(type.boundType(), lower, hasLower, upper, hasUpper, false)
         .canonical(type.boundType(), !type.isDefined());
   }
 
@@ -56,10 +56,13 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
       @Nullable Object lower,
       boolean hasLower,
       @Nullable Object upper,
-      boolean hasUpper) {
-    return between(
-        new RangeBound(lower, hasLower && lower != null, true, subtype),
-        new RangeBound(upper, hasUpper && upper != null, false, subtype));
+      boolean hasUpper,
+      boolean isStored) {
+    var first = new RangeBound(lower, hasLower && lower != null, true, subtype);
+    var last = new RangeBound(upper, hasUpper && upper != null, false, subtype);
+    // Earlier builds ordered unsigned bounds with a sign.
+    boolean isInSignedOrder = lower instanceof Long x && upper instanceof Long y && x < y;
+    return isStored && isInSignedOrder ? new RangeValue(false, first, last) : between(first, last);
   }
 
   /** The same values in the one form that a built-in type has for them; users' types have none. */

@@ -208,7 +208,7 @@ public record RecordValue(
     var text = new ByteSink(32);
     from.codec().formatText(value, row, FormatSettings.DEFAULT, text);
     to.codec()
-        .parseText(text.array(), 0, text.length(), Typmods.NONE, FormatSettings.DEFAULT, target, 0);
+        .parseText(text.array(), 0, text.length(), Typmods.NONE, FormatSettings.STORED, target, 0);
     return target;
   }
 

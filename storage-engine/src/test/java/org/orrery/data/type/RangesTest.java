@@ -3,12 +3,14 @@ package org.orrery.data.type;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.orrery.data.BytesVector;
+import org.orrery.data.form.FormatSettings;
 
 /** Sets of ranges against sets of bits. */
 class RangesTest {
@@ -73,6 +75,24 @@ class RangesTest {
     assertThat(RangeValue.read(subtype, bytes, 0, bytes.length, false).upper().value())
         .isEqualTo(5L);
     assertThatThrownBy(() -> RangeValue.read(subtype, bytes, 0, bytes.length, true))
+        .hasMessageStartingWith("range lower bound must be");
+  }
+
+  @Test
+  void boundsInSignedOrderAreReadFromAFieldAndFromAStoredConstant() {
+    SqlType range = DefinedTypes.range(20_000, "lsns", BuiltinTypes.PG_LSN, 20_001, "_lsns");
+    byte[] text = "[FFFFFFFF/0,0/5)".getBytes(StandardCharsets.UTF_8);
+    var value = new BytesVector(1);
+    value.setBytes(0, text, 0, text.length);
+    var record = new RecordValue(List.of(BuiltinTypes.TEXT), List.of(), List.of(value), List.of());
+
+    assertThat(RangeValue.read(BuiltinTypes.PG_LSN, record.field(0, range), 0).upper().value())
+        .isEqualTo(5L);
+    range.codec().parseText(text, 0, text.length, -1, FormatSettings.STORED, value, 0);
+    assertThat(RangeValue.read(BuiltinTypes.PG_LSN, value, 0).upper().value()).isEqualTo(5L);
+    assertThatThrownBy(
+            () ->
+                range.codec().parseText(text, 0, text.length, -1, FormatSettings.DEFAULT, value, 0))
         .hasMessageStartingWith("range lower bound must be");
   }
 
