@@ -22,6 +22,9 @@ final class BytesDecoder {
   /** The buffer for picking stays with the decoder, so longer frames are unpacked in place. */
   private static final int PICKED_FRAME_BYTES_MAX = 256 << 10;
 
+  /** A decoder that is not in use keeps buffers of this size, enough for a small frame. */
+  private static final int KEPT_BYTES_MAX = 32 << 10;
+
   private final IntegerDecoder integers;
   private final int[] lengths = new int[BlockLimits.BLOCK_ROWS_MAX];
 
@@ -51,15 +54,18 @@ final class BytesDecoder {
   /** Whether values that nobody wanted were left out of the block read last. */
   boolean isPartial;
 
+  /** The length of all values, wanted or not, of the last block that had frames. */
+  long framedBytes;
+
   BytesDecoder(IntegerDecoder integers, boolean isGuarded) {
     this.integers = integers;
     this.isGuarded = isGuarded;
   }
 
-  /** Lets go of all that was decoded. */
+  /** Lets go of what was decoded, except for small buffers. */
   void forget() {
-    compressed = new byte[0];
-    unpacked = new byte[0];
+    compressed = compressed.length <= KEPT_BYTES_MAX ? compressed : new byte[0];
+    unpacked = unpacked.length <= KEPT_BYTES_MAX ? unpacked : new byte[0];
     dictionary = null;
   }
 
@@ -126,6 +132,7 @@ final class BytesDecoder {
       DecodeCursor cursor, int rows, @Nullable RowSelection wanted, BytesVector target) {
     int count = cursor.getCount(rows);
     long total = 0;
+    framedBytes = 0;
     int first = 0;
     for (int frame = 0, next = 0; frame < count; frame++) {
       int end = first + cursor.getCount(rows - first);
@@ -160,6 +167,7 @@ final class BytesDecoder {
         lengths[first] = 0;
       }
       total += isWanted ? bytes : 0;
+      framedBytes += bytes;
       first = end;
     }
     Corruption.check(first == rows && total <= BlockLimits.BLOCK_BYTES_MAX, "string frames");

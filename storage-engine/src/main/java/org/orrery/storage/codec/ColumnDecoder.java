@@ -109,6 +109,11 @@ public final class ColumnDecoder {
     return !isPartial && !bytes.isPartial;
   }
 
+  /** The length of all strings of the block decoded last, if some were left out; else 0. */
+  public long bytesOfPartial() {
+    return bytes.isPartial ? bytes.framedBytes : 0;
+  }
+
   /** Rows of the block opened last. */
   public int rows() {
     return rows;

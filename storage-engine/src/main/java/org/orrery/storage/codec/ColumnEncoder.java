@@ -82,6 +82,14 @@ public final class ColumnEncoder {
   }
 
   /**
+   * Says whether single rows of the next blocks will be read, and not only whole blocks. Their
+   * strings are then compressed in smaller frames.
+   */
+  public void setLookedUp(boolean isWanted) {
+    bytes.isLookedUp = isWanted;
+  }
+
+  /**
    * Appends rows {@code [from, from + rows)} of a vector to {@code target}.
    *
    * @param rows 1 to 1,024

@@ -21,7 +21,7 @@ import org.orrery.data.Vector;
  * first. Any thread; finding a block takes no lock.
  *
  * <p>Of a block of long strings only the values that were looked up are kept, each by itself: one
- * of them costs as much to unpack as its frame's 128 KiB.
+ * of them costs as much to unpack as its whole frame.
  */
 public final class DecodedBlocks {
 
@@ -37,8 +37,14 @@ public final class DecodedBlocks {
    */
   private static final int TAKEN_EVERY = 16;
 
+  /** Of these, one of so many is unpacked whole if one small frame has served the look-up. */
+  private static final int WHOLE_EVERY = 8;
+
   /** What a single string's vector and entry take beside its bytes, roughly. */
   private static final int STRING_ENTRY_BYTES = 256;
+
+  /** What a block's vector takes beside its strings, at most. */
+  private static final int PLACES_BYTES = 16 << 10;
 
   private final long bytesMax;
   private final ReentrantLock lock = new ReentrantLock();
@@ -53,6 +59,7 @@ public final class DecodedBlocks {
   private volatile boolean isFull;
 
   private final AtomicInteger asked = new AtomicInteger();
+  private final AtomicInteger askedWhole = new AtomicInteger();
 
   /** The blocks of a node: all shards share the room, since a plain table lies in one of them. */
   public DecodedBlocks() {
@@ -66,6 +73,12 @@ public final class DecodedBlocks {
   /** Whether the block that is decoded next should be offered. */
   boolean takesNext() {
     return !isFull || asked.incrementAndGet() % TAKEN_EVERY == 0;
+  }
+
+  /** Whether a block that is taken, and of which few strings were unpacked, is wanted whole. */
+  boolean takesWhole(long stringBytes) {
+    return stringBytes + PLACES_BYTES <= Math.min(BLOCK_BYTES_MAX, bytesMax)
+        && (!isFull || askedWhole.incrementAndGet() % WHOLE_EVERY == 0);
   }
 
   /** Equal to itself alone. */

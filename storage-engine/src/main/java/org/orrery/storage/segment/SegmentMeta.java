@@ -36,6 +36,11 @@ public record SegmentMeta(
     sortColumns = List.copyOf(sortColumns);
   }
 
+  /** Whether a column is part of the sort key. */
+  boolean isSortedBy(int columnId) {
+    return sortColumns.stream().anyMatch(each -> each.columnId() == columnId);
+  }
+
   /** This identity with another order and time dimension. */
   SegmentMeta withKey(List<SortColumn> order, int timeColumn) {
     return new SegmentMeta(

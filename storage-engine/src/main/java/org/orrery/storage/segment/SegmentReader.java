@@ -64,8 +64,7 @@ public final class SegmentReader implements AutoCloseable {
     for (int i = 0; i < columnIds.length; i++) {
       int id = columnIds[i];
       isStringKey[i] =
-          columns().get(i).kind() == PhysicalKind.BYTES
-              && (isIndex || meta().sortColumns().stream().anyMatch(each -> each.columnId() == id));
+          columns().get(i).kind() == PhysicalKind.BYTES && (isIndex || meta().isSortedBy(id));
     }
   }
 
@@ -369,6 +368,10 @@ public final class SegmentReader implements AutoCloseable {
     BlockDecoder decoder = decoders.take();
     // Numbers are cheap enough to be decoded whole, which serves the next look-up too.
     decode(column, block, values instanceof DoubleVector ? null : wanted, values, decoder);
+    long wholeBytes = decoder.columns().bytesOfPartial();
+    if (isKept && wholeBytes > 0 && decoders.decoded().takesWhole(wholeBytes)) {
+      decode(column, block, values, decoder);
+    }
     boolean isWhole = decoder.columns().isWhole();
     decoders.giveBack(decoder);
     if (values instanceof DoubleVector doubles) {

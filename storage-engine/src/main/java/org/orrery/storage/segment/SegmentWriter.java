@@ -42,6 +42,12 @@ public final class SegmentWriter implements AutoCloseable {
   private final ColumnEncoder encoder = new ColumnEncoder();
   private final EncodeBuffer[] groupBuffers;
 
+  /**
+   * For each column, whether single values are fetched by their place. That is the use of a plain
+   * table's other columns, while keys are searched and so decoded by the block.
+   */
+  private final boolean[] isLookedUp;
+
   /** No vectors until a row has to wait for its block to be full. */
   private Vector[] pending = {};
 
@@ -63,8 +69,14 @@ public final class SegmentWriter implements AutoCloseable {
     this.columns = List.copyOf(columns);
     directory = new DirectoryBuilder(this.columns);
     groupBuffers = new EncodeBuffer[columns.size()];
+    isLookedUp = new boolean[columns.size()];
+    boolean isPlainTable =
+        meta.timeColumnId() == SegmentMeta.NO_TIME_COLUMN
+            && columns.stream()
+                .noneMatch(each -> each.columnId() == SegmentFormat.ORDINAL_COLUMN_ID);
     for (int c = 0; c < columns.size(); c++) {
       groupBuffers[c] = new EncodeBuffer(1 << 12);
+      isLookedUp[c] = isPlainTable && !meta.isSortedBy(columns.get(c).columnId());
     }
     try {
       file = files.open(path, FileStore.Mode.CREATE);
@@ -171,6 +183,7 @@ public final class SegmentWriter implements AutoCloseable {
       Invariant.check(vectors[c].kind() == columns.get(c).kind(), "kind of a column");
       EncodeBuffer buffer = groupBuffers[c];
       int start = buffer.size();
+      encoder.setLookedUp(isLookedUp[c]);
       BlockCodec codec = encoder.encode(vectors[c], from, count, buffer);
       int length = buffer.size() - start;
       buffer.align(SegmentFormat.BLOCK_ALIGNMENT);
@@ -235,6 +248,7 @@ public final class SegmentWriter implements AutoCloseable {
   }
 
   private void writeSections(EncodeBuffer footer) {
+    encoder.setLookedUp(false);
     var table = new ArrayList<SectionEntry>();
     var section = new EncodeBuffer(1 << 12);
     SegmentCodec.encodeColumns(meta, columns, section);

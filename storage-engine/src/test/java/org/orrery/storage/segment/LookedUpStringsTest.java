@@ -1,0 +1,118 @@
+package org.orrery.storage.segment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.data.BytesVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.RowSelection;
+import org.orrery.data.Vector;
+
+/** Single strings of a plain table are read without the rest of their block. */
+class LookedUpStringsTest {
+  private static final Path PATH = Path.of("1.oseg");
+  private static final int BLOCK_ROWS = 1024;
+  private static final int ROWS = 6 * BLOCK_ROWS;
+  private static final int KEY = 0;
+  private static final int OTHER = 1;
+
+  private final Random random = new Random(Long.getLong("orrery.seed", 20261231L));
+  private final SimFileStore files = new SimFileStore();
+  private final BytesVector values = new BytesVector(ROWS);
+
+  /** Both columns get the same values; each block has longer ones than the block before. */
+  private SegmentReader segment(int timeColumnId) {
+    for (int row = 0; row < ROWS; row++) {
+      int length = row % 1500 == 1499 ? 9000 : random.nextInt(40 << (row / BLOCK_ROWS));
+      var text = new StringBuilder();
+      random.ints(length, 'a', 'q').forEach(text::appendCodePoint);
+      values.setString(row, text.toString());
+      if (row % 13 == 0) {
+        values.setNull(row);
+      }
+    }
+    var key = List.of(new SortColumn(1, false, false));
+    var meta = new SegmentMeta(new UUID(7, 11), 16384, 3, 1, 0, 10, 20, 5, 5, key, timeColumnId);
+    var columns =
+        List.of(new SegmentColumn(1, PhysicalKind.BYTES), new SegmentColumn(2, PhysicalKind.BYTES));
+    try (var writer = new SegmentWriter(files, PATH, meta, columns)) {
+      writer.append(new Vector[] {values, values}, 0, ROWS, 5);
+      writer.finish();
+    }
+    return SegmentReader.open(files, PATH);
+  }
+
+  /** Whether all of a block of some 150 kB is unpacked for one row. */
+  private static boolean isUnpackedWhole(SegmentReader reader, int column) {
+    var decoder = new BlockDecoder();
+    var wanted = new RowSelection(new int[] {500}, 1);
+    reader.decode(column, 3, wanted, new BytesVector(BLOCK_ROWS), decoder);
+    return decoder.columns().isWhole();
+  }
+
+  @Test
+  void onlyTheKeyOfAPlainTableIsUnpackedWhole() {
+    try (SegmentReader reader = segment(SegmentMeta.NO_TIME_COLUMN)) {
+      assertThat(isUnpackedWhole(reader, KEY)).isTrue();
+      assertThat(isUnpackedWhole(reader, OTHER)).isFalse();
+    }
+  }
+
+  @Test
+  void aChunkKeepsTheFramesThatCompressBest() {
+    try (SegmentReader reader = segment(1)) {
+      assertThat(isUnpackedWhole(reader, OTHER)).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 200_000, 64 << 20})
+  void lookUpsGiveTheValuesWhateverRoomThereIs(int roomBytes) {
+    var decoders = new DecoderPool(new DecodedBlocks(roomBytes));
+    try (SegmentReader reader = segment(SegmentMeta.NO_TIME_COLUMN)) {
+      for (int round = 0; round < 3000; round++) {
+        int block = random.nextInt(ROWS / BLOCK_ROWS);
+        int[] rows =
+            random.ints(1 + random.nextInt(3), 0, BLOCK_ROWS).distinct().sorted().toArray();
+        var found = new BytesVector(3);
+
+        reader.copy(
+            OTHER,
+            block,
+            new RowSelection(rows, rows.length),
+            found,
+            new int[] {0, 1, 2},
+            0,
+            decoders);
+
+        for (int i = 0; i < rows.length; i++) {
+          int row = block * BLOCK_ROWS + rows[i];
+          assertThat(found.isNull(i)).isEqualTo(values.isNull(row));
+          if (!values.isNull(row)) {
+            assertThat(found.getString(i)).isEqualTo(values.getString(row));
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void aBlockThatFitsIsKeptWholeWhileThereIsRoom() {
+    var decoders = new DecoderPool(new DecodedBlocks(1 << 20));
+    try (SegmentReader reader = segment(SegmentMeta.NO_TIME_COLUMN)) {
+      var wanted = new RowSelection(new int[] {500}, 1);
+      reader.copy(OTHER, 3, wanted, new BytesVector(1), new int[1], 0, decoders);
+      var withoutRoom = new DecoderPool(new DecodedBlocks(0));
+
+      assertThat(reader.lookUp(OTHER, 3, withoutRoom))
+          .isSameAs(reader.lookUp(OTHER, 3, withoutRoom));
+    }
+  }
+}
