@@ -16,6 +16,9 @@ final class ByteSearch {
   /** Up to this length a loop is faster than a call of the library. */
   private static final int SHORT_BYTES_MAX = 16;
 
+  /** Bytes that false candidates may cost for each byte passed or wanted, in the worst case. */
+  private static final int WASTE_FACTOR = 32;
+
   private ByteSearch() {}
 
   /** Whether the {@code length} bytes from {@code part[start]} on stand at {@code text[at]}. */
@@ -52,6 +55,7 @@ final class ByteSearch {
     long first = (part[start] & 0xff) * LOW_BITS;
     long last = (part[start + length - 1] & 0xff) * LOW_BITS;
     int at = from;
+    long wasted = 0;
     // Words may reach behind the value, into the next one of the same array.
     for (; at <= lastStart && at <= text.length - length - Long.BYTES; at += Long.BYTES) {
       long differences =
@@ -62,6 +66,10 @@ final class ByteSearch {
         int candidate = at + Long.numberOfTrailingZeros(marks) / Byte.SIZE;
         if (candidate <= lastStart && isAt(text, candidate, part, start, length)) {
           return candidate;
+        }
+        wasted += length;
+        if (length > SHORT_BYTES_MAX && wasted / WASTE_FACTOR > (long) at - from + length) {
+          return new TwoWaySearch(part, start, length).find(text, at, end);
         }
       }
     }
