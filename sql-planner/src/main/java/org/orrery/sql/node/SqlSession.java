@@ -458,10 +458,11 @@ public final class SqlSession implements BackendSession {
       counters.deadlocked();
     }
     cancellation.end();
-    if (transaction.isBlock()) {
-      portals.failFrom(transaction.portalMark());
-    } else {
+    if (!transaction.isBlock()) {
       portals.endTransaction();
+    } else if (transaction.state() != State.FAILED) {
+      // What was bound since the first error ends the block, and stays fit to do so.
+      portals.failFrom(transaction.portalMark());
     }
     transaction.fail();
     rest();

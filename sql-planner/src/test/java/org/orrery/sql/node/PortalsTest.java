@@ -85,6 +85,16 @@ class PortalsTest {
   }
 
   @Test
+  void aRollbackThatWasBoundInAFailedBlockOutlastsFurtherErrors() {
+    client.run("SELECT 1 / 0");
+    session.parse("", "ROLLBACK", new int[0]);
+    session.bind("p", "", new short[0], List.of(), new short[0]);
+    assertThat(client.run("SELECT 1")).contains("25P02");
+
+    assertThat(rest("p")).contains("ROLLBACK");
+  }
+
+  @Test
   void aSuspendedExecuteKeepsItsRowsButNotItsTable() {
     client.run("PREPARE q AS SELECT a FROM t");
     open("p", "EXECUTE q");
