@@ -149,7 +149,11 @@ public final class IndexCommands {
     TableEntry table = chunk == null ? locked(create.table(), mode) : chunk.described();
     requireRights(Names.relation(session, create.table()), table);
     checkSupported(create, table);
-    PendingWork.requireNone(session, table, "CREATE INDEX");
+    if (create.only() && TableTree.isPartitioned(session.catalog(), table)) {
+      PendingWork.requireOnlyReads(session, table, "CREATE INDEX");
+    } else {
+      PendingWork.requireNone(session, table, "CREATE INDEX");
+    }
     if (!create.only()) {
       lockPartitions(table, mode);
     }

@@ -69,16 +69,30 @@ final class JsonRecords {
     }
     var columns = new ArrayList<SqlType.Attribute>();
     for (int i = 0; i < base.types().size(); i++) {
-      String name = base.names().isEmpty() ? "f" + (i + 1) : base.names().get(i);
-      columns.add(new SqlType.Attribute(i + 1, name, base.types().get(i), Typmods.NONE, 0));
+      columns.add(
+          new SqlType.Attribute(i + 1, nameOf(base, i), base.types().get(i), Typmods.NONE, 0));
     }
     return new JsonColumns(columns);
   }
 
-  private static void requireListed(@Nullable RecordValue base, JsonColumns columns) {
-    if (base != null) {
-      RecordShapes.requireQuerySpecified(base.types(), columns.types());
+  private static String nameOf(RecordValue base, int field) {
+    return base.names().isEmpty() ? "f" + (field + 1) : base.names().get(field);
+  }
+
+  /** The columns that a query lists. An anonymous record must have them, and gives their keys. */
+  private static JsonColumns listed(@Nullable RecordValue base, JsonColumns columns) {
+    if (base == null) {
+      return columns;
     }
+    RecordShapes.requireQuerySpecified(base.types(), columns.types());
+    var named = new ArrayList<SqlType.Attribute>();
+    for (SqlType.Attribute each : columns.attributes()) {
+      String name = nameOf(base, named.size());
+      named.add(
+          new SqlType.Attribute(
+              each.number(), name, each.type(), each.typmod(), each.declaredOid()));
+    }
+    return named.equals(columns.attributes()) ? columns : new JsonColumns(named);
   }
 
   private static List<SqlType.Attribute> columnsOf(String function, SqlType type) {
@@ -134,8 +148,8 @@ final class JsonRecords {
                 ? null
                 : RecordValue.read((BytesVector) arguments[0], row);
         JsonColumns known = columns == null ? columnsOf(name, base) : columns;
-        if (isAnonymous) {
-          requireListed(base, known);
+        if (isAnonymous && columns != null) {
+          known = listed(base, known);
         }
         cursor.reset((BytesVector) arguments[json], row);
         reader.record(cursor, known, base, result, row);
@@ -148,12 +162,10 @@ final class JsonRecords {
     }
 
     private SetFunction.Rows fields(
-        EvaluationContext context, @Nullable Object[] a, SqlType[] types, JsonColumns known) {
+        EvaluationContext context, @Nullable Object[] a, SqlType[] types, JsonColumns given) {
       RecordValue base = base(a, json);
-      if (types[0] == BuiltinTypes.RECORD) {
-        requireListed(base, known);
-      }
-      byte[] text = a[json] instanceof byte[] given ? given : NO_MEMBERS;
+      JsonColumns known = types[0] == BuiltinTypes.RECORD ? listed(base, given) : given;
+      byte[] text = a[json] instanceof byte[] object ? object : NO_MEMBERS;
       var cursor = new JsonCursor();
       cursor.reset(text, 0, text.length);
       Vector[] values = known.allocate(1);
@@ -180,7 +192,7 @@ final class JsonRecords {
       RecordValue base = base(arguments, json);
       JsonColumns known = columns == null ? columnsOf(name, base) : columns;
       if (argumentTypes[0] == BuiltinTypes.RECORD) {
-        requireListed(base, known);
+        known = listed(base, known);
       }
       var cursor = new JsonCursor();
       int count = 0;
