@@ -16,6 +16,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.text.SimilarityLimit;
 
@@ -33,20 +34,20 @@ final class PgTrgm {
   /** How much alike two texts are. */
   @FunctionalInterface
   private interface Likeness {
-    float of(TrigramSimilarity texts);
+    float of(TrigramSimilarity texts, EvaluationContext context);
   }
 
   /** The likeness of a row's arguments, in their order or exchanged, for the rows of one batch. */
   private static Kernels.RowToDouble ofRows(Likeness likeness, boolean isExchanged) {
     var texts = new TrigramSimilarity();
     int first = isExchanged ? 1 : 0;
-    return (_, a, row) -> likeness.of(texts.of(a[first], a[1 - first], row));
+    return (context, a, row) -> likeness.of(texts.of(a[first], a[1 - first], row), context);
   }
 
   static void declare(FunctionList list) {
-    Likeness similarity = TrigramSimilarity::ofWhole;
-    Likeness word = texts -> texts.ofPart(false);
-    Likeness strict = texts -> texts.ofPart(true);
+    Likeness similarity = (texts, _) -> texts.ofWhole();
+    Likeness word = (texts, context) -> texts.ofPart(false, new CancelCheck(context));
+    Likeness strict = (texts, context) -> texts.ofPart(true, new CancelCheck(context));
     operators(list, "similarity", similarity, SimilarityLimit.WHOLE);
     operators(list, "word_similarity", word, SimilarityLimit.WORD);
     operators(list, "strict_word_similarity", strict, SimilarityLimit.STRICT_WORD);

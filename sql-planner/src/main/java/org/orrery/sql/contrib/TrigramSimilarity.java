@@ -2,6 +2,7 @@ package org.orrery.sql.contrib;
 
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
+import org.orrery.sql.function.kernel.CancelCheck;
 
 /**
  * How much alike the two texts of a row are by their {@link TextTrigrams}. Serves the rows of one
@@ -44,7 +45,7 @@ final class TrigramSimilarity {
    *
    * @param isStrict whether the part consists of whole words
    */
-  float ofPart(boolean isStrict) {
+  float ofPart(boolean isStrict, CancelCheck cancel) {
     if (first.countCommon(second) == 0) {
       return 0;
     }
@@ -56,6 +57,7 @@ final class TrigramSimilarity {
       if (isStrict ? !second.isBorder(from) : !isWanted[from]) {
         continue;
       }
+      cancel.after(second.count() - from);
       int seen = 0;
       int common = 0;
       for (int to = from; to < second.count(); to++) {

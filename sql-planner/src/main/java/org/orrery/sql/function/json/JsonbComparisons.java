@@ -7,6 +7,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.json.JsonOrder;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** The order and equality of jsonb, and containment. */
@@ -27,9 +28,9 @@ final class JsonbComparisons {
   }
 
   private static ScalarKernel containment(int wholeAt, int partAt) {
-    return (_, a, selection, count, result) -> {
+    return (context, a, selection, count, result) -> {
       long[] target = ((LongVector) result).values();
-      var containment = new JsonbContainment();
+      var containment = new JsonbContainment(new CancelCheck(context));
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         target[row] =

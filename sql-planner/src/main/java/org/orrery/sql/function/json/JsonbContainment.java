@@ -4,6 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.json.JsonCursor;
+import org.orrery.sql.function.kernel.CancelCheck;
 
 /**
  * Tells whether one jsonb contains another, from their texts and without trees. Serves one call of
@@ -11,11 +12,16 @@ import org.orrery.data.json.JsonCursor;
  */
 final class JsonbContainment {
 
+  private final CancelCheck cancel;
   private final JsonCursor value = new JsonCursor();
   private final JsonCursor wanted = new JsonCursor();
 
   /** Looks at the parts of this level's two values; made when they first have parts. */
   private @Nullable JsonbContainment inner;
+
+  JsonbContainment(CancelCheck cancel) {
+    this.cancel = cancel;
+  }
 
   /** Whether the jsonb of a row in {@code values} contains that row's in {@code parts}. */
   boolean contains(BytesVector values, BytesVector parts, int row) {
@@ -44,7 +50,7 @@ final class JsonbContainment {
 
   private JsonbContainment inner() {
     if (inner == null) {
-      inner = new JsonbContainment();
+      inner = new JsonbContainment(cancel);
     }
     return inner;
   }
@@ -87,6 +93,7 @@ final class JsonbContainment {
   private boolean hasElement(JsonCursor array, JsonCursor element) {
     value.reset(array);
     for (boolean has = value.enter(); has; has = value.next()) {
+      cancel.after(1);
       if (contains(value, element)) {
         return true;
       }

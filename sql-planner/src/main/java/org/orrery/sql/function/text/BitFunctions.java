@@ -94,8 +94,11 @@ public final class BitFunctions {
     to.scalar(
         Kernels.toLong(
             (_, a, row) -> {
-              String bits = textAt(a, 0, row);
-              return bits.isEmpty() ? 0 : bits.indexOf(textAt(a, 1, row)) + 1L;
+              byte[] bits = Kernels.bytesAt(a, 0, row);
+              byte[] part = Kernels.bytesAt(a, 1, row);
+              return bits.length == 0
+                  ? 0
+                  : ByteSearch.find(bits, 0, bits.length, part, 0, part.length) + 1L;
             }),
         "position(bit,bit)");
   }

@@ -6,6 +6,7 @@ import static org.orrery.sql.function.kernel.Kernels.longAt;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
@@ -123,24 +124,19 @@ public final class ByteFunctions {
   }
 
   private static byte[] trimmed(byte[] bytes, byte[] set, boolean atStart, boolean atEnd) {
+    var listed = new BitSet(1 << Byte.SIZE);
+    for (byte each : set) {
+      listed.set(each & 0xff);
+    }
     int start = 0;
     int end = bytes.length;
-    while (atStart && start < end && contains(set, bytes[start])) {
+    while (atStart && start < end && listed.get(bytes[start] & 0xff)) {
       start++;
     }
-    while (atEnd && end > start && contains(set, bytes[end - 1])) {
+    while (atEnd && end > start && listed.get(bytes[end - 1] & 0xff)) {
       end--;
     }
     return Arrays.copyOfRange(bytes, start, end);
-  }
-
-  private static boolean contains(byte[] set, byte wanted) {
-    for (byte b : set) {
-      if (b == wanted) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static void bindBits(Bindings to) {

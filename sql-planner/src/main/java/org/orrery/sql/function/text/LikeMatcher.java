@@ -9,6 +9,7 @@ import org.orrery.data.text.CodePoints;
 import org.orrery.data.text.LetterCase;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.CancelCheck;
 
 /**
  * LIKE over UTF-8 as it is in memory: {@code %} any characters, {@code _} one, a backslash takes
@@ -17,22 +18,17 @@ import org.orrery.sql.function.ScalarKernel;
  */
 public final class LikeMatcher {
 
-  /** Bytes gone back after which a long search looks whether it was cancelled. */
-  private static final int BYTES_PER_CHECK = 1 << 18;
-
   /** From so many rows on it pays to take the first row's pattern apart. */
   private static final int ROWS_FOR_PARTS = 8;
 
-  private final EvaluationContext context;
+  private final CancelCheck cancel;
 
   /** Whether each byte is a character. */
   private final boolean isBinary;
 
-  private long bytesBack;
-
   LikeMatcher(EvaluationContext context, boolean isBinary) {
     this.isBinary = isBinary;
-    this.context = context;
+    this.cancel = new CancelCheck(context);
   }
 
   /** Tests texts with patterns; true where the result is {@code expected}. */
@@ -153,14 +149,10 @@ public final class LikeMatcher {
       if (afterPercent < 0) {
         return false;
       }
-      bytesBack += at - taken + 1;
+      cancel.after(at - taken + 1L);
       taken = afterCharacter(text, taken, textEnd);
       at = taken;
       next = afterPercent;
-      if (bytesBack >= BYTES_PER_CHECK) {
-        bytesBack = 0;
-        context.checkCancelled();
-      }
     }
     while (next < patternEnd && pattern[next] == '%') {
       next++;

@@ -18,6 +18,7 @@ import org.orrery.data.text.LetterCase;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** String functions that work on characters; positions count code points from 1. */
@@ -25,9 +26,6 @@ public final class TextFunctions {
 
   /** Characters that {@code repeat}, {@code lpad} and the like may make. */
   private static final int LENGTH_MAX = (1 << 30) - 1;
-
-  /** Comparisons after which {@code translate} looks whether it was cancelled. */
-  private static final int COMPARISONS_PER_CHECK = 1 << 20;
 
   private TextFunctions() {}
 
@@ -158,7 +156,7 @@ public final class TextFunctions {
       ByteSink sink) {
     int[] sources = CodePoints.all(from);
     int[] targets = CodePoints.all(target);
-    int compared = 0;
+    var cancel = new CancelCheck(context);
     for (int at = 0; at < text.length; ) {
       int next = CodePoints.after(text, at, text.length);
       int c = CodePoints.of(text, at, next);
@@ -167,11 +165,7 @@ public final class TextFunctions {
       while (index < sources.length && sources[index] != folded) {
         index++;
       }
-      compared += index;
-      if (compared >= COMPARISONS_PER_CHECK) {
-        compared = 0;
-        context.checkCancelled();
-      }
+      cancel.after(index);
       if (index == sources.length) {
         CodePoints.write(c, sink);
       } else if (index < targets.length) {

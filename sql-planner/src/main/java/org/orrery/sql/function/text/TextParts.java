@@ -9,6 +9,7 @@ import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.CodePoints;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
@@ -208,7 +209,9 @@ final class TextParts {
 
   private static ScalarKernel trimming(boolean isLeft, boolean isRight) {
     return Kernels.rows(
-        (_, a, row, result) -> {
+        (context, a, row, result) -> {
+          var cancel = new CancelCheck(context);
+          int listed = a.length == 1 ? 1 : length(a[1], row);
           int from = begin(a[0], row);
           int to = end(a[0], row);
           while (isLeft && from < to) {
@@ -217,6 +220,7 @@ final class TextParts {
               break;
             }
             from = next;
+            cancel.after(listed);
           }
           while (isRight && from < to) {
             int last = characterBefore(data(a[0]), from, to);
@@ -224,6 +228,7 @@ final class TextParts {
               break;
             }
             to = last;
+            cancel.after(listed);
           }
           copy(a[0], from, to, result, row);
         });
