@@ -116,6 +116,11 @@ public final class Removal {
       if (comment != null && object.part() == 0) {
         change.remove(comment);
       }
+      // An extension's member has no entry that could take its privileges along.
+      AclEntry lists = catalog.authorizations().acl(object.classOid(), object.oid());
+      if (lists != null && object.part() == 0 && isBuiltIn(object)) {
+        change.remove(lists);
+      }
     }
     return change;
   }
