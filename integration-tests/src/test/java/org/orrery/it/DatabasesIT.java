@@ -123,6 +123,22 @@ class DatabasesIT extends SideBySide {
   }
 
   @Test
+  void aLocaleThatOrdersByCodePointsIsShownAndInherited() throws SQLException {
+    same(
+        "CREATE DATABASE it_locale_c TEMPLATE template0 LOCALE 'POSIX'",
+        "CREATE DATABASE it_locale_copy TEMPLATE it_locale_c",
+        "CREATE DATABASE it_locale_mixed TEMPLATE template0 LC_CTYPE 'C.utf8' LOCALE 'C'",
+        "ALTER DATABASE it_locale_copy CONNECTION LIMIT 5",
+        "SELECT datname, datcollate, datctype FROM pg_database WHERE datname ~ '^it_locale' ORDER"
+            + " BY 1");
+    sameIn("it_locale_mixed", "DISCARD ALL", "SHOW lc_collate", "SHOW lc_ctype");
+    same(
+        "DROP DATABASE it_locale_c",
+        "DROP DATABASE it_locale_copy",
+        "DROP DATABASE it_locale_mixed");
+  }
+
+  @Test
   void sessionsBeginWithTheSettingsOfTheirDatabase() throws SQLException {
     same(
         "CREATE DATABASE it_set",

@@ -3,6 +3,7 @@ package org.orrery.sql.catalog;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.codec.StoredIfSet;
 
 /**
  * A database.
@@ -12,6 +13,7 @@ import org.orrery.base.error.SqlState;
  * @param allowsConnections whether sessions may use it
  * @param connectionLimit sessions it may have at once; -1 for any number
  * @param tablespaceOid where its relations are listed unless they are placed elsewhere
+ * @param locale the names that it was created with; null for {@link Locales#USUAL}
  */
 public record DatabaseEntry(
     int oid,
@@ -21,8 +23,13 @@ public record DatabaseEntry(
     boolean isTemplate,
     boolean allowsConnections,
     int connectionLimit,
-    int tablespaceOid)
+    int tablespaceOid,
+    @StoredIfSet @Nullable Locales locale)
     implements CatalogEntry {
+  /** Names of the locales for order and for case. All of them order by code points. */
+  public record Locales(String collate, String ctype) {
+    public static final Locales USUAL = new Locales("C.UTF-8", "C.UTF-8");
+  }
 
   /** The greatest {@link #number}. */
   public static final int NUMBER_MAX = 0x7fff;
@@ -37,19 +44,27 @@ public record DatabaseEntry(
           false,
           true,
           -1,
-          0);
+          0,
+          null);
 
   /** What new databases are copies of. */
   static final DatabaseEntry TEMPLATE1 =
-      new DatabaseEntry(1, "template1", SystemSchemas.POSTGRES_ROLE, 1, true, true, -1, 0);
+      new DatabaseEntry(1, "template1", SystemSchemas.POSTGRES_ROLE, 1, true, true, -1, 0, null);
 
   /** The template that stays as a new database was at the beginning. */
   static final DatabaseEntry TEMPLATE0 =
-      new DatabaseEntry(4, "template0", SystemSchemas.POSTGRES_ROLE, 2, true, false, -1, 0);
+      new DatabaseEntry(4, "template0", SystemSchemas.POSTGRES_ROLE, 2, true, false, -1, 0, null);
 
   public DatabaseEntry {
     // Former releases kept none.
     tablespaceOid = tablespaceOid == 0 ? TablespaceEntry.DEFAULT.oid() : tablespaceOid;
+    // Older nodes can read an entry without it.
+    locale = Locales.USUAL.equals(locale) ? null : locale;
+  }
+
+  /** What {@code pg_database} and the settings {@code lc_collate} and {@code lc_ctype} show. */
+  public Locales shownLocale() {
+    return locale == null ? Locales.USUAL : locale;
   }
 
   /** {@code 3D000 database "x" does not exist}. */
@@ -68,17 +83,27 @@ public record DatabaseEntry(
         isTemplate,
         allowsConnections,
         connectionLimit,
-        tablespaceOid);
+        tablespaceOid,
+        locale);
   }
 
   /** A copy with another owner. */
   public DatabaseEntry withOwner(int newOwner) {
     return new DatabaseEntry(
-        oid, name, newOwner, number, isTemplate, allowsConnections, connectionLimit, tablespaceOid);
+        oid,
+        name,
+        newOwner,
+        number,
+        isTemplate,
+        allowsConnections,
+        connectionLimit,
+        tablespaceOid,
+        locale);
   }
 
   /** A copy with other options. */
   public DatabaseEntry with(boolean template, boolean connections, int limit, int tablespace) {
-    return new DatabaseEntry(oid, name, ownerOid, number, template, connections, limit, tablespace);
+    return new DatabaseEntry(
+        oid, name, ownerOid, number, template, connections, limit, tablespace, locale);
   }
 }

@@ -91,6 +91,10 @@ public final class SqlSession implements BackendSession {
     this.userOid = role.oid();
     this.settings = new SessionSettings(node.settings(), role.isSuperuser());
     settings.setFact("is_superuser", role.isSuperuser() ? "on" : "off");
+    if (database.locale() != null) {
+      settings.setFact("lc_collate", database.shownLocale().collate());
+      settings.setFact("lc_ctype", database.shownLocale().ctype());
+    }
     settings.setIdentity(RoleSwitch.SESSION, role.name(), role.oid(), SettingSource.CLIENT);
     var initial =
         new InitialSettings(settings, node.catalog().current(database), role, parameters, client);

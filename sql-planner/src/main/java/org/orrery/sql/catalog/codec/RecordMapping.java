@@ -49,7 +49,11 @@ public final class RecordMapping {
     Map<String, @Nullable Object> components =
         LinkedHashMap.newLinkedHashMap(shape.components().size());
     for (int i = 0; i < shape.components().size(); i++) {
-      components.put(shape.components().get(i).name(), storeValue(shape.get(record, i)));
+      RecordShape.Component component = shape.components().get(i);
+      Object value = shape.get(record, i);
+      if (value != null || !component.declaration().isAnnotationPresent(StoredIfSet.class)) {
+        components.put(component.name(), storeValue(value));
+      }
     }
     return new StoredRecord(shape.tag(), components);
   }

@@ -89,7 +89,8 @@ public final class DatabaseCommands {
             Boolean.TRUE.equals(options.isTemplate()),
             !Boolean.FALSE.equals(options.allowsConnections()),
             options.connectionLimit() == null ? -1 : options.connectionLimit(),
-            tablespace(options, template));
+            tablespace(options, template),
+            options.localeAfter(template.shownLocale()));
     CatalogValue source = session.catalogOf(template);
     var copy = DatabaseCopy.of(source, database, () -> session.tables().catalog().allocateOids(1));
     try (Transaction transaction = session.tables().begin(Transaction.Isolation.READ_COMMITTED)) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.DatabaseEntry.Locales;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.session.PlanningAccess;
@@ -24,7 +25,18 @@ record DatabaseOptions(
     @Nullable Boolean isTemplate,
     @Nullable Boolean allowsConnections,
     @Nullable Integer connectionLimit,
-    @Nullable String tablespace) {
+    @Nullable String tablespace,
+    @Nullable String collate,
+    @Nullable String ctype) {
+  /** The locales that order as the server does, in lower case. */
+  private static final List<String> BY_CODE_POINTS =
+      List.of("c", "posix", "c.utf-8", "c.utf8", "ucs_basic");
+
+  /** The locale of a new database, whose template has {@code inherited}. */
+  Locales localeAfter(Locales inherited) {
+    return new Locales(
+        collate == null ? inherited.collate() : collate, ctype == null ? inherited.ctype() : ctype);
+  }
 
   /** Reads options. Options that the record lacks have no effect, or allow one value only. */
   static DatabaseOptions read(PlanningAccess session, List<Option> options) {
@@ -34,6 +46,9 @@ record DatabaseOptions(
     Boolean allowsConnections = null;
     Integer limit = null;
     String tablespace = null;
+    String locale = null;
+    String collate = null;
+    String ctype = null;
     var seen = new HashSet<String>();
     for (Option option : options) {
       String text = option.text();
@@ -47,7 +62,12 @@ record DatabaseOptions(
         case "allow_connections" -> allowsConnections = isTrue(option);
         case "connection_limit" -> limit = limit(String.valueOf(text));
         case "encoding" -> checkEncoding(text);
-        case "locale", "lc_collate", "lc_ctype", "icu_locale" -> checkLocale(session, text);
+        case "locale" -> locale = locale(session, text);
+        case "lc_collate" -> collate = locale(session, text);
+        case "lc_ctype" -> ctype = locale(session, text);
+        case "icu_locale" -> {
+          var _ = locale(session, text);
+        }
         case "locale_provider", "strategy", "collation_version", "oid", "location" -> {
           // There is one way to do it here.
         }
@@ -58,7 +78,15 @@ record DatabaseOptions(
                 .at(option.position());
       }
     }
-    return new DatabaseOptions(owner, template, isTemplate, allowsConnections, limit, tablespace);
+    return new DatabaseOptions(
+        owner,
+        template,
+        isTemplate,
+        allowsConnections,
+        limit,
+        tablespace,
+        collate == null ? locale : collate,
+        ctype == null ? locale : ctype);
   }
 
   private static boolean isTrue(Option option) {
@@ -95,13 +123,16 @@ record DatabaseOptions(
     }
   }
 
-  /** Others are taken, so that scripts run, but do not sort. */
-  private static void checkLocale(PlanningAccess session, @Nullable String name) {
-    if (name != null
-        && !List.of("c", "posix", "c.utf-8", "c.utf8", "ucs_basic")
-            .contains(name.toLowerCase(Locale.ROOT))) {
-      session.notice(
-          Notice.notice("locale \"" + name + "\" is not used: text compares by code points"));
+  /**
+   * The name to keep for a locale. That of a language is taken, so that scripts run, but is not
+   * shown, because it does not sort.
+   */
+  private static @Nullable String locale(PlanningAccess session, @Nullable String name) {
+    if (name == null || BY_CODE_POINTS.contains(name.toLowerCase(Locale.ROOT))) {
+      return "POSIX".equals(name) ? "C" : name;
     }
+    session.notice(
+        Notice.notice("locale \"" + name + "\" is not used: text compares by code points"));
+    return Locales.USUAL.collate();
   }
 }

@@ -30,8 +30,6 @@ final class DatabaseRows {
   /** How {@code pg_encoding_to_char} knows the encoding. */
   private static final int UTF8 = 6;
 
-  private static final String LOCALE = "C.UTF-8";
-
   private DatabaseRows() {}
 
   static void addTo(Fillers to) {
@@ -54,8 +52,8 @@ final class DatabaseRows {
           .set("datallowconn", database.allowsConnections())
           .set("datconnlimit", database.connectionLimit())
           .set("dattablespace", database.tablespaceOid())
-          .set("datcollate", LOCALE)
-          .set("datctype", LOCALE)
+          .set("datcollate", database.shownLocale().collate())
+          .set("datctype", database.shownLocale().ctype())
           .set("datacl", AclColumns.of(catalog, SecuredObject.of(database)));
     }
   }
