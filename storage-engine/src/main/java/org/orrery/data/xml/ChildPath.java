@@ -3,29 +3,38 @@ package org.orrery.data.xml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.namespace.NamespaceContext;
 import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Attr;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.Text;
 
 /**
- * An expression of XPath that goes down child by child, after any steps up, such as {@code
- * ../item[2]/@id} or {@code /a/b/text()}. It is followed in the tree itself. The JDK reads the
- * document from its beginning for each evaluation, so a search from each row of a document would
- * take their number squared.
+ * An expression of XPath that goes down, after any steps up, such as {@code ../item[2]/@id} or
+ * {@code //b[@c='1']/text()}. It is followed in the tree itself. The JDK copies the document from
+ * its beginning for each evaluation, which costs several times as much as parsing a short one, and
+ * a search from each row of a document would take their number squared.
  */
 final class ChildPath {
 
-  private static final String NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
+  private static final String NAME = "[A-Za-z_][A-Za-z0-9_.-]*+";
 
+  private static final String NUMBER = "-?(?:[0-9]++\\.?+[0-9]*+|\\.[0-9]++)";
+
+  private static final Pattern NUMERIC_TEXT = Pattern.compile("\\s*+" + NUMBER + "\\s*+");
+
+  /** A step with the slashes before it; between brackets a place, or a test of one more step. */
   private static final Pattern STEP =
       Pattern.compile(
-          "\\.|text\\(\\)|(?<at>@)?(?:(?<prefix>%s):)?(?<name>%s|\\*)(?:\\[(?<nth>[1-9][0-9]{0,8})])?"
-              .formatted(NAME, NAME));
+          ("(?<slashes>/{0,2})(?:(?<self>\\.)|(?<text>text\\(\\))|(?<at>@)?(?:(?<prefix>%s):)?(?<name>%s|\\*)(?:\\[(?:(?<nth>[1-9][0-9]{0,8})|(?<part>[\\w@.:()-]++)(?:"
+               + " *(?<is>!?=) *(?<quoted>'[^']*'|\"[^\"]*\")| *(?<order>[<>!]?=|[<>])"
+               + " *(?<number>%s))?)])?)")
+              .formatted(NAME, NAME, NUMBER));
 
   /** Adds the nodes to which a step leads from an element or the root. */
   @FunctionalInterface
@@ -33,42 +42,87 @@ final class ChildPath {
     void follow(Node from, List<Node> found);
   }
 
-  private final boolean isAbsolute;
-  private final List<Step> steps;
+  /** A step from a node, or with {@code //} also from all elements below it. */
+  private record Move(Step step, boolean isDeep) {}
 
-  private ChildPath(boolean isAbsolute, List<Step> steps) {
+  private final boolean isAbsolute;
+  private final List<Move> moves;
+
+  private ChildPath(boolean isAbsolute, List<Move> moves) {
     this.isAbsolute = isAbsolute;
-    this.steps = steps;
+    this.moves = moves;
   }
 
   /** The steps of a valid expression; null when it is of another form. */
   static @Nullable ChildPath of(String path, NamespaceContext namespaces) {
-    boolean isAbsolute = path.startsWith("/");
-    var steps = new ArrayList<Step>();
-    int start = isAbsolute ? 1 : 0;
+    var moves = new ArrayList<Move>();
+    int start = 0;
     for (; path.startsWith("../", start); start += "../".length()) {
-      steps.add(ChildPath::parent);
+      moves.add(new Move(ChildPath::parent, false));
     }
-    for (String text : path.substring(start).split("/", -1)) {
-      Matcher step = STEP.matcher(text);
-      if (!step.matches()) {
+    start = Math.max(0, start - 1);
+    Matcher written = STEP.matcher(path);
+    for (int at = start; at < path.length(); at = written.end()) {
+      if (!written.region(at, path.length()).lookingAt() || (at > 0 && path.charAt(at) != '/')) {
         return null;
       }
-      if (text.equals("text()")) {
-        steps.add(ChildPath::texts);
-      } else if (!text.equals(".")) {
-        String name = step.group("name");
-        String prefix = step.group("prefix");
-        String uri = prefix == null ? null : namespaces.getNamespaceURI(prefix);
-        int nth = step.group("nth") == null ? 0 : Integer.parseInt(step.group("nth"));
-        boolean isAttribute = step.group("at") != null;
-        if (isAttribute && (name.equals("*") || nth > 0)) {
-          return null;
-        }
-        steps.add(isAttribute ? attribute(uri, name) : elements(uri, name, nth));
+      boolean isDeep = written.group("slashes").length() == 2;
+      Step step = step(written, namespaces);
+      if (step != null) {
+        moves.add(new Move(step, isDeep));
+      } else if (isDeep || written.group("self") == null) {
+        return null;
       }
     }
-    return new ChildPath(isAbsolute, steps);
+    return new ChildPath(path.startsWith("/"), moves);
+  }
+
+  /** Null for a dot, and for what is left to the JDK. */
+  private static @Nullable Step step(Matcher written, NamespaceContext namespaces) {
+    String name = written.group("name");
+    if (name == null) {
+      return written.group("text") == null ? null : ChildPath::texts;
+    }
+    String prefix = written.group("prefix");
+    String uri = prefix == null ? null : namespaces.getNamespaceURI(prefix);
+    if (written.group("at") != null) {
+      return name.equals("*") || written.group().endsWith("]") ? null : attribute(uri, name);
+    } else if (written.group("part") == null) {
+      String nth = written.group("nth");
+      return elements(uri, name, nth == null ? 0 : Integer.parseInt(nth), _ -> true);
+    }
+    ChildPath part = of(written.group("part"), namespaces);
+    Predicate<Node> fits = comparison(written);
+    return part == null
+        ? null
+        : elements(
+            uri, name, 0, node -> Objects.requireNonNull(part.find(node)).stream().anyMatch(fits));
+  }
+
+  /** What the comparison between brackets, if any, asks of a node. */
+  private static Predicate<Node> comparison(Matcher written) {
+    String quoted = written.group("quoted");
+    if (quoted != null) {
+      String text = quoted.substring(1, quoted.length() - 1);
+      boolean isEqual = written.group("is").equals("=");
+      return node -> node.getTextContent().equals(text) == isEqual;
+    } else if (written.group("number") == null) {
+      return _ -> true;
+    }
+    double number = Double.parseDouble(written.group("number"));
+    return switch (written.group("order")) {
+      case "=" -> node -> numberOf(node) == number;
+      case "!=" -> node -> numberOf(node) != number;
+      case "<" -> node -> numberOf(node) < number;
+      case "<=" -> node -> numberOf(node) <= number;
+      case ">" -> node -> numberOf(node) > number;
+      default -> node -> numberOf(node) >= number;
+    };
+  }
+
+  private static double numberOf(Node node) {
+    String text = node.getTextContent();
+    return NUMERIC_TEXT.matcher(text).matches() ? Double.parseDouble(text) : Double.NaN;
   }
 
   private static void parent(Node from, List<Node> found) {
@@ -93,8 +147,8 @@ final class ChildPath {
     };
   }
 
-  /** The children of a name, or only the one at a place from 1. */
-  private static Step elements(@Nullable String uri, String name, int nth) {
+  /** The children of a name that pass a test, or only the one at a place from 1. */
+  private static Step elements(@Nullable String uri, String name, int nth, Predicate<Node> test) {
     boolean isAnyName = name.equals("*");
     return (from, found) -> {
       int count = 0;
@@ -104,6 +158,7 @@ final class ChildPath {
         if (child instanceof Element
             && (isAnyName || name.equals(child.getLocalName()))
             && ((isAnyName && uri == null) || Objects.equals(uri, child.getNamespaceURI()))
+            && test.test(child)
             && (nth == 0 || ++count == nth)) {
           found.add(child);
         }
@@ -116,19 +171,49 @@ final class ChildPath {
     return node instanceof Element || node instanceof Document;
   }
 
-  /** The nodes that are found from an element or the root, in the document's order. */
-  List<Node> find(Node start) {
+  /**
+   * The nodes that are found from an element or the root, in the document's order. Null if the path
+   * goes on from nodes that lie within each other, which would break that order.
+   */
+  @Nullable List<Node> find(Node start) {
     List<Node> found =
         List.of(isAbsolute && start instanceof Element ? start.getOwnerDocument() : start);
-    for (Step step : steps) {
+    boolean areNested = false;
+    for (Move move : moves) {
+      if (areNested) {
+        return null;
+      }
       var next = new ArrayList<Node>();
       for (Node node : found) {
-        if (isParent(node)) {
-          step.follow(node, next);
+        if (isParent(node) && move.isDeep) {
+          areNested |= descend(move.step, node, next);
+        } else if (isParent(node)) {
+          move.step.follow(node, next);
         }
       }
       found = next;
     }
     return found;
+  }
+
+  /** Takes a step from a node and all below it, and tells whether one find lies within another. */
+  private static boolean descend(Step step, Node from, List<Node> found) {
+    var own = new ArrayList<Node>();
+    step.follow(from, own);
+    int next = 0;
+    if (!own.isEmpty() && own.getFirst() instanceof Attr) {
+      found.add(own.get(next++));
+    }
+    boolean areNested = false;
+    for (Node child = from.getFirstChild(); child != null; child = child.getNextSibling()) {
+      boolean isFound = next < own.size() && own.get(next).isSameNode(child);
+      if (isFound) {
+        found.add(own.get(next++));
+      }
+      int before = found.size();
+      areNested |= child instanceof Element && descend(step, child, found);
+      areNested |= isFound && found.size() > before;
+    }
+    return areNested;
   }
 }

@@ -2,9 +2,14 @@ package org.orrery.data.xml;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.namespace.NamespaceContext;
 import javax.xml.parsers.SAXParser;
@@ -27,7 +32,13 @@ import org.w3c.dom.Text;
 /** Expressions of XPath 1.0 over a document. */
 public final class XmlPath {
 
+  private static final Pattern CALL = Pattern.compile("(count|string)\\((.+)\\)");
+
   private final XPathExpression compiled;
+
+  /** The function that is applied to what {@link #direct} finds; empty for none. */
+  private final String function;
+
   private final @Nullable ChildPath direct;
   private final boolean isDownward;
 
@@ -36,7 +47,7 @@ public final class XmlPath {
    *
    * @param namespaces by the prefixes that the expression has
    */
-  public XmlPath(String path, Map<String, String> namespaces) {
+  private XmlPath(String path, Map<String, String> namespaces) {
     XPath evaluator = XPathFactory.newDefaultInstance().newXPath();
     evaluator.setNamespaceContext(new Prefixes(namespaces));
     try {
@@ -44,8 +55,11 @@ public final class XmlPath {
     } catch (XPathExpressionException e) {
       throw invalid(e);
     }
-    this.direct = ChildPath.of(path, evaluator.getNamespaceContext());
-    this.isDownward = direct == null && DownwardPath.is(path);
+    Matcher call = CALL.matcher(path);
+    this.function = call.matches() ? call.group(1) : "";
+    this.direct =
+        ChildPath.of(function.isEmpty() ? path : call.group(2), evaluator.getNamespaceContext());
+    this.isDownward = DownwardPath.is(path);
   }
 
   private static OrreryException invalid(XPathExpressionException e) {
@@ -60,15 +74,6 @@ public final class XmlPath {
 
     private Item(Object value) {
       this.value = value;
-    }
-
-    /**
-     * The root of a document.
-     *
-     * @throws OrreryException {@code 2200M} when the text is no document
-     */
-    public static Item document(String text) {
-      return new Item(XmlTree.parse(text, XmlTree.parser()));
     }
 
     /** Whether it is a part of the document. */
@@ -99,8 +104,17 @@ public final class XmlPath {
 
   /** What the expression finds from a node. */
   public List<Item> find(Item start) {
-    if (direct != null && start.value instanceof Node from && ChildPath.isParent(from)) {
-      return direct.find(from).stream().map(Item::new).toList();
+    List<Node> found =
+        direct != null && start.value instanceof Node from && ChildPath.isParent(from)
+            ? direct.find(from)
+            : null;
+    if (found != null) {
+      return switch (function) {
+        case "count" -> List.of(new Item((double) found.size()));
+        case "string" ->
+            List.of(new Item(found.isEmpty() ? "" : new Item(found.getFirst()).text()));
+        default -> found.stream().map(Item::new).toList();
+      };
     }
     if (!isDownward || !(start.value instanceof Element element)) {
       return evaluate(start);
@@ -138,12 +152,60 @@ public final class XmlPath {
     }
   }
 
-  /** Searches documents with one parser, and compiles an expression when it changes. One thread. */
+  /**
+   * Searches documents with one parser, and compiles each expression once. Making either costs far
+   * more than a search in a short document. One thread at a time.
+   */
   public static final class Search {
+
+    /** A parser keeps its last tree and all names that it has met, so it is not used for ever. */
+    private static final int KEPT_CHARACTERS_MAX = 1 << 16;
+
+    private static final int PATHS_MAX = 128;
+    private static final int SPARE_MAX = 8;
+    private static final Queue<Search> SPARE = new ArrayBlockingQueue<>(SPARE_MAX);
+
+    private record Source(String path, Map<String, String> namespaces) {}
+
     private final SAXParser parser = XmlTree.parser();
-    private String lastPath = "";
-    private Map<String, String> lastNamespaces = Map.of();
-    private @Nullable XmlPath compiled;
+    private final Map<Source, XmlPath> paths = new HashMap<>();
+    private long charactersRead;
+
+    /** One that was given back, or a new one. */
+    public static Search borrow() {
+      Search spare = SPARE.poll();
+      return spare == null ? new Search() : spare;
+    }
+
+    /** Offers it to others; the caller uses neither it nor its expressions afterwards. */
+    public void giveBack() {
+      if (charactersRead < KEPT_CHARACTERS_MAX) {
+        var _ = SPARE.offer(this);
+      }
+    }
+
+    /**
+     * The root of a document.
+     *
+     * @throws OrreryException {@code 2200M} when the text is no document
+     */
+    public Item document(String text) {
+      charactersRead += text.length();
+      return new Item(XmlTree.parse(text, parser));
+    }
+
+    /** An expression, with namespaces by its prefixes that the caller does not change. */
+    public XmlPath path(String path, Map<String, String> namespaces) {
+      if (paths.size() > PATHS_MAX) {
+        paths.clear();
+      }
+      return paths.computeIfAbsent(
+          new Source(path, namespaces),
+          source -> {
+            charactersRead += source.toString().length();
+            return new XmlPath(path, namespaces);
+          });
+    }
 
     /**
      * What an expression finds in a document, each as XML.
@@ -154,13 +216,8 @@ public final class XmlPath {
       if (path.isEmpty()) {
         throw OrreryException.of(SqlState.DATA_EXCEPTION, "empty XPath expression");
       }
-      var document = new Item(XmlTree.parse(text, parser));
-      if (compiled == null || !path.equals(lastPath) || !namespaces.equals(lastNamespaces)) {
-        compiled = new XmlPath(path, namespaces);
-        lastPath = path;
-        lastNamespaces = namespaces;
-      }
-      return compiled.find(document).stream().map(Item::xml).toList();
+      Item document = document(text);
+      return path(path, namespaces).find(document).stream().map(Item::xml).toList();
     }
   }
 

@@ -92,6 +92,57 @@ class XmlTextTest {
         .isInstanceOf(OrreryException.class);
   }
 
+  private static String any(SplittableRandom random, String choices) {
+    String[] all = choices.split("\\|", -1);
+    return all[random.nextInt(all.length)];
+  }
+
+  private static String element(SplittableRandom random, int depth) {
+    String name = any(random, "a|a|b|n:b");
+    var text = new StringBuilder("<" + name + (depth == 0 ? " xmlns:n='u'" : ""));
+    text.append(any(random, "| x='1'| x=' 2.0 '| x='/]'| x='' n:x='-.5'")).append('>');
+    for (int i = depth < 4 ? random.nextInt(4) : 0; i > 0; i--) {
+      text.append(
+          random.nextInt(3) > 0 ? element(random, depth + 1) : any(random, "1|2|t|<!--1-->"));
+    }
+    return text + "</" + name + ">";
+  }
+
+  /** The JDK follows a path in parentheses. */
+  @Test
+  void pathsThatAreFollowedInTheTreeFindWhatTheJdkFinds() {
+    var random = new SplittableRandom(2);
+    var search = new XmlPath.Search();
+    Map<String, String> namespaces = Map.of("n", "u");
+    for (int i = 0; i < 1_500; i++) {
+      var path = new StringBuilder(any(random, "/|//|//|.//|../|..//|"));
+      for (int steps = random.nextInt(3); steps >= 0; steps--) {
+        String test =
+            any(random, "@x|@n:x|b|.|text()")
+                + any(random, "|='1'|!=\"/]\"| = 2|>1|<=1.|!=1|<-.1|>=2");
+        path.append(any(random, "a|a|b|*|n:b"))
+            .append(any(random, "||[1]|[2]|[" + test + "]|[" + test + "]"));
+        path.append(
+            steps > 0 ? any(random, "/|//") : any(random, "||/@x|//@x|/text()|//text()|/."));
+      }
+      if (i % 4 == 0) {
+        path.insert(0, any(random, "count(|string(")).append(')');
+      }
+      String text = element(random, 0);
+      XmlPath.Item root = search.path("/*", namespaces).find(search.document(text)).getFirst();
+
+      assertThat(
+              search.path(path.toString(), namespaces).find(root).stream()
+                  .map(XmlPath.Item::xml)
+                  .toList())
+          .as("%s in %s", path, text)
+          .isEqualTo(
+              search.path("(" + path + ")", namespaces).find(root).stream()
+                  .map(XmlPath.Item::xml)
+                  .toList());
+    }
+  }
+
   @Test
   void deepElementsAreFound() {
     int depth = 250;

@@ -79,7 +79,7 @@ public final class XmlFunctions {
 
   private static ScalarKernel search(Finding finding) {
     return (context, arguments, selection, count, result) -> {
-      var search = new XmlPath.Search();
+      var search = XmlPath.Search.borrow();
       Kernels.rows(
               (_, a, row, _) -> {
                 Map<String, String> namespaces =
@@ -88,6 +88,7 @@ public final class XmlFunctions {
                     search.find(textAt(a, 0, row), textAt(a, 1, row), namespaces), row, result);
               })
           .evaluate(context, arguments, selection, count, result);
+      search.giveBack();
     };
   }
 

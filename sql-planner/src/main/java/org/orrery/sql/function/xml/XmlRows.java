@@ -49,9 +49,10 @@ public record XmlRows(List<SqlType.Attribute> columns) implements SetFunction {
     if (arguments[0] == null) {
       return () -> null;
     }
-    Item document = Item.document(text(arguments[0], ""));
+    var search = XmlPath.Search.borrow();
+    Item document = search.document(text(arguments[0], ""));
     Map<String, String> namespaces = namespaces(arguments);
-    XmlPath ofRows = path(text(arguments[1], "row filter expression"), "row", namespaces);
+    XmlPath ofRows = path(search, text(arguments[1], "row filter expression"), "row", namespaces);
     var paths = new ArrayList<XmlPath>();
     for (int i = 0; i < columns.size(); i++) {
       Object path = arguments[FIRST_COLUMN + PER_COLUMN * i + 1];
@@ -60,12 +61,18 @@ public record XmlRows(List<SqlType.Attribute> columns) implements SetFunction {
                 SqlState.NULL_VALUE_NOT_ALLOWED, "column filter expression must not be null")
             .withDetail("Filter for column \"" + columns.get(i).name() + "\" is null.");
       }
-      paths.add(path(text(path, ""), "column", namespaces));
+      paths.add(path(search, text(path, ""), "column", namespaces));
     }
     List<Item> rows = ofRows.find(document).stream().filter(Item::isNode).toList();
+    if (rows.isEmpty()) {
+      search.giveBack();
+    }
     int[] next = {0};
     return () -> {
       int count = Math.min(Batch.ROWS_MAX, rows.size() - next[0]);
+      if (count == 0) {
+        return null;
+      }
       var vectors = new Vector[columns.size()];
       Arrays.setAll(vectors, i -> Vector.allocate(columns.get(i).type().kind(), count));
       for (int row = 0; row < count; row++) {
@@ -92,7 +99,10 @@ public record XmlRows(List<SqlType.Attribute> columns) implements SetFunction {
           }
         }
       }
-      return count == 0 ? null : new Batch(vectors, count);
+      if (next[0] == rows.size()) {
+        search.giveBack();
+      }
+      return new Batch(vectors, count);
     };
   }
 
@@ -147,12 +157,13 @@ public record XmlRows(List<SqlType.Attribute> columns) implements SetFunction {
     return namespaces;
   }
 
-  private static XmlPath path(String text, String of, Map<String, String> namespaces) {
+  private static XmlPath path(
+      XmlPath.Search search, String text, String of, Map<String, String> namespaces) {
     if (text.isEmpty()) {
       throw OrreryException.of(
           SqlState.DATA_EXCEPTION, "%s path filter must not be empty string", of);
     }
-    return new XmlPath(text, namespaces);
+    return search.path(text, namespaces);
   }
 
   private static String text(@Nullable Object value, String what) {
