@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.search.Lexeme;
 import org.orrery.data.search.Lexeme.Position;
 import org.orrery.data.search.TsQuery;
@@ -38,12 +39,27 @@ final class Ranking {
   /** Where a word stands whose places are not known. */
   private static final List<Position> NOWHERE = List.of(new Position(Lexeme.POSITION_MAX, 0));
 
+  /**
+   * A query, with what all documents need of it.
+   *
+   * @param distinct its words in order, one for each text
+   */
+  record Query(TsQuery.@Nullable Node root, List<Word> words, List<Word> distinct) {
+
+    static Query of(TsQuery query) {
+      List<Word> words = query.words();
+      Map<String, Word> byText = new TreeMap<>(Lexeme::compare);
+      words.forEach(word -> byText.putIfAbsent(word.word(), word));
+      return new Query(query.root(), words, List.copyOf(byText.values()));
+    }
+  }
+
   private final TsVector document;
-  private final TsQuery query;
+  private final Query query;
   private final float[] weights;
   private final Matcher matcher;
 
-  Ranking(float[] weights, TsVector document, TsQuery query) {
+  Ranking(float[] weights, TsVector document, Query query) {
     this.weights = weights;
     this.document = document;
     this.query = query;
@@ -64,9 +80,7 @@ final class Ranking {
     if (query.root() == null || document.size() == 0) {
       return 0;
     }
-    Map<String, Word> byText = new TreeMap<>(Lexeme::compare);
-    query.words().forEach(word -> byText.putIfAbsent(word.word(), word));
-    List<Word> words = List.copyOf(byText.values());
+    List<Word> words = query.distinct();
     boolean isTogether =
         query.root() instanceof Binary(var operator, _, _, _) && operator != Operator.OR;
     float rank = isTogether && words.size() > 1 ? together(words) : apart(words);
@@ -133,6 +147,9 @@ final class Ranking {
 
   /** {@code ts_rank} rounds after each step; {@code ts_rank_cd} takes the length's natural log. */
   private float normalized(double rank, int normalization, boolean isCover, double nearness) {
+    if (normalization == 0) {
+      return (float) rank;
+    }
     int length = 0;
     int unique = document.size();
     for (int word = 0; word < unique; word++) {

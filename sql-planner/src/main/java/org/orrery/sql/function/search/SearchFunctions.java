@@ -25,6 +25,7 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.SharedArgument;
 
 /**
  * Binds the functions that make, match and rank documents. Functions of single values are in {@code
@@ -201,12 +202,22 @@ public final class SearchFunctions {
 
   private static ScalarKernel rank(boolean isCover, boolean hasWeights) {
     int first = hasWeights ? 1 : 0;
-    return Kernels.toDouble(
-        (_, a, row) -> {
-          float[] weights = hasWeights ? weights(a[0], row) : Ranking.WEIGHTS;
-          var ranking = new Ranking(weights, vectorAt(a, first, row), queryAt(a, first + 1, row));
-          int normalization = a.length > first + 2 ? intAt(a, first + 2, row) : 0;
-          return isCover ? ranking.coverDensity(normalization) : ranking.rank(normalization);
+    return Kernels.forBatch(
+        _ -> {
+          var weights = new SharedArgument<>(0, (a, row) -> weights(a[0], row));
+          var query =
+              new SharedArgument<>(
+                  first + 1, (a, row) -> Ranking.Query.of(queryAt(a, first + 1, row)));
+          return Kernels.toDouble(
+              (_, a, row) -> {
+                var ranking =
+                    new Ranking(
+                        hasWeights ? weights.of(a, row) : Ranking.WEIGHTS,
+                        vectorAt(a, first, row),
+                        query.of(a, row));
+                int normalization = a.length > first + 2 ? intAt(a, first + 2, row) : 0;
+                return isCover ? ranking.coverDensity(normalization) : ranking.rank(normalization);
+              });
         });
   }
 
