@@ -32,7 +32,7 @@ public final class RowsOf {
    * RowWriter#set}.
    */
   public RowsOf add(@Nullable Object... values) {
-    Vector[] row = VectorCopy.allocate(types);
+    Vector[] row = VectorCopy.allocate(types, 1);
     for (int i = 0; i < types.size(); i++) {
       RowWriter.put(types.get(i), i < values.length ? values[i] : null, row[i], 0);
     }
