@@ -11,24 +11,21 @@ import static org.orrery.data.type.BuiltinTypes.TEXT_ARRAY;
 import static org.orrery.sql.function.FunctionList.required;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.Batch;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.hstore.Hstore;
+import org.orrery.data.hstore.HstoreCursor;
+import org.orrery.data.hstore.HstoreCursor.Merge;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -37,11 +34,12 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.array.TextArrays;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.SharedArgument;
 import org.orrery.sql.function.scalar.HstoreSubscripts;
-import org.orrery.sql.pgcatalog.RowsOf;
 
 /**
  * {@code hstore}: texts by keys. The functions of its operators and casts come first: {@code
@@ -58,27 +56,19 @@ final class HstoreFunctions {
     list.pure(
         "slice_array",
         TEXT_ARRAY,
-        Kernels.rows(
-            (_, a, row, result) -> {
-              Hstore value = at(a, row);
-              ArrayValue keys = ArrayValue.read(TEXT, (BytesVector) a[1], row);
-              List<@Nullable String> texts = new ArrayList<>();
-              TextArrays.texts(a, 1, row).forEach(key -> texts.add(get(value, key)));
-              new ArrayValue(TEXT, keys.sizes(), keys.lowerBounds(), elements(texts))
-                  .store((BytesVector) result, row);
-            }),
+        Kernels.rows((_, a, row, to) -> valuesOf(a, row, to)),
         HSTORE,
         TEXT_ARRAY);
     list.pure("exist", BOOL, HstoreSearches.hasKey(false), HSTORE, TEXT);
     list.pure("exists_any", BOOL, HstoreSearches.hasKeys(false), HSTORE, TEXT_ARRAY);
     list.pure("exists_all", BOOL, HstoreSearches.hasKeys(true), HSTORE, TEXT_ARRAY);
-    changed(list, "delete", TEXT, (value, a) -> value.pairs().remove(textAt(a.vectors, 1, a.row)));
-    changed(list, "delete", TEXT_ARRAY, (value, a) -> keys(a).forEach(value.pairs()::remove));
-    changed(list, "delete", HSTORE, (value, a) -> value.pairs().entrySet().removeAll(entries(a)));
-    changed(list, "hs_concat", HSTORE, (value, a) -> value.pairs().putAll(hstore(a, 1).pairs()));
+    merged(list, "delete", TEXT, Merge.OTHER_KEYS);
+    merged(list, "delete", TEXT_ARRAY, Merge.OTHER_KEYS);
+    merged(list, "delete", HSTORE, Merge.OTHER_PAIRS);
+    merged(list, "hs_concat", HSTORE, Merge.UNION);
     list.pure("hs_contains", BOOL, HstoreSearches.contains(0, 1), HSTORE, HSTORE);
     list.pure("hs_contained", BOOL, HstoreSearches.contains(1, 0), HSTORE, HSTORE);
-    texts(list, "hstore_to_array", HstoreFunctions::flat);
+    texts(list, "hstore_to_array", Part.KEY, Part.VALUE);
     list.pure(
         "hstore_to_matrix",
         TEXT_ARRAY,
@@ -157,32 +147,36 @@ final class HstoreFunctions {
   }
 
   private static void parts(FunctionList list) {
-    texts(list, "akeys", value -> List.copyOf(value.pairs().keySet()));
-    texts(list, "avals", value -> new ArrayList<>(value.pairs().values()));
-    set(list, "skeys", value -> value.pairs().keySet());
-    set(list, "svals", value -> value.pairs().values());
+    texts(list, "akeys", Part.KEY);
+    texts(list, "avals", Part.VALUE);
+    List<FunctionList.Parameter> unnamed = List.of(required("", HSTORE));
+    list.strictly().set("skeys", unnamed, TEXT, Volatility.IMMUTABLE, rows(Part.KEY));
+    list.strictly().set("svals", unnamed, TEXT, Volatility.IMMUTABLE, rows(Part.VALUE));
     list.strictly()
         .pureTable(
             "each",
             List.of(required("hs", HSTORE)),
             List.of(new OutputColumn("key", TEXT), new OutputColumn("value", TEXT)),
-            (_, a, _) -> {
-              var rows = new RowsOf(List.of(TEXT, TEXT));
-              of(a[0]).pairs().forEach((key, value) -> rows.add(bytes(key), bytes(value)));
-              return rows.rows();
-            });
+            rows(Part.KEY, Part.VALUE));
     list.pure("isexists", BOOL, HstoreSearches.hasKey(false), HSTORE, TEXT);
     list.pure("defined", BOOL, HstoreSearches.hasKey(true), HSTORE, TEXT);
     list.pure("isdefined", BOOL, HstoreSearches.hasKey(true), HSTORE, TEXT);
-    changed(
-        list,
-        "slice",
-        TEXT_ARRAY,
-        (value, a) -> value.pairs().keySet().retainAll(keys(a).toList()));
+    merged(list, "slice", TEXT_ARRAY, Merge.SAME_KEYS);
   }
 
-  /** The arguments of a call for one row. */
-  private record Arguments(Vector[] vectors, int row) {}
+  /** One of the two texts of a pair. */
+  private enum Part {
+    KEY,
+    VALUE;
+
+    void store(HstoreCursor pair, Vector target, int row) {
+      if (this == KEY) {
+        pair.storeKey((BytesVector) target, row);
+      } else {
+        pair.storeValue((BytesVector) target, row);
+      }
+    }
+  }
 
   private static void comparison(FunctionList list, String name, IntPredicate holds) {
     ScalarKernel kernel =
@@ -190,41 +184,65 @@ final class HstoreFunctions {
     list.pure(name, BOOL, kernel, HSTORE, HSTORE);
   }
 
-  /** Declares a function that gives its first argument with a change. */
-  private static void changed(
-      FunctionList list, String name, SqlType second, BiConsumer<Hstore, Arguments> change) {
-    list.pure(
-        name,
-        HSTORE,
-        Kernels.rows(
-            (_, a, row, to) -> {
-              Hstore value = at(a, row);
-              change.accept(value, new Arguments(a, row));
-              Hstore.store(value, to, row);
-            }),
-        HSTORE,
-        second);
+  /** Declares a function of an hstore and a second one, or keys that stand for one. */
+  private static void merged(FunctionList list, String name, SqlType second, Merge how) {
+    ScalarKernel kernel =
+        Kernels.forBatch(
+            _ -> {
+              var keys = new SharedArgument<>(1, (a, row) -> ofKeys(second, a, row));
+              return Kernels.toBytes(
+                  (_, a, row, sink) -> {
+                    HstoreCursor other =
+                        second == HSTORE
+                            ? HstoreCursor.of((BytesVector) a[1], row)
+                            : HstoreCursor.of(keys.of(a, row), 0);
+                    pairsAt(a, row).merge(how, other, sink);
+                    return true;
+                  });
+            });
+    list.pure(name, HSTORE, kernel, HSTORE, second);
   }
 
-  private static void texts(
-      FunctionList list, String name, Function<Hstore, List<@Nullable String>> texts) {
-    ScalarKernel kernel = Kernels.rows((_, a, row, to) -> store(texts.apply(at(a, row)), to, row));
+  /** One hstore with the keys that the second argument names. */
+  private static BytesVector ofKeys(SqlType type, Vector[] a, int row) {
+    var value = new Hstore();
+    for (String key : type == TEXT ? List.of(textAt(a, 1, row)) : TextArrays.texts(a, 1, row)) {
+      if (key != null) {
+        value.pairs().put(key, null);
+      }
+    }
+    var keys = new BytesVector(1);
+    Hstore.store(value, keys, 0);
+    return keys;
+  }
+
+  private static void texts(FunctionList list, String name, Part... parts) {
+    ScalarKernel kernel =
+        Kernels.rows(
+            (_, a, row, to) -> {
+              int count = parts.length * pairsAt(a, row).pairCount();
+              ArrayValue.of(TEXT, elements(a, row, parts), count).store((BytesVector) to, row);
+            });
     list.pure(name, TEXT_ARRAY, kernel, HSTORE);
   }
 
-  private static void set(
-      FunctionList list, String name, Function<Hstore, Collection<@Nullable String>> texts) {
-    list.strictly()
-        .set(
-            name,
-            List.of(required("", HSTORE)),
-            TEXT,
-            Volatility.IMMUTABLE,
-            (_, a, _) -> {
-              var rows = new RowsOf(List.of(TEXT));
-              texts.apply(of(a[0])).forEach(text -> rows.add(bytes(text)));
-              return rows.rows();
-            });
+  /** A row for each pair, with a column for each part. */
+  private static SetFunction rows(Part... parts) {
+    return (_, a, _) -> {
+      var pairs = HstoreCursor.of((BytesVector) Vector.of(HSTORE.kind(), a[0]), 0);
+      int capacity = Math.min(Batch.ROWS_MAX, pairs.pairCount());
+      return () -> {
+        var columns = new Vector[parts.length];
+        Arrays.setAll(columns, _ -> new BytesVector(capacity));
+        int count = 0;
+        for (; count < capacity && pairs.next(); count++) {
+          for (int i = 0; i < parts.length; i++) {
+            parts[i].store(pairs, columns[i], count);
+          }
+        }
+        return count == 0 ? null : new Batch(columns, count);
+      };
+    };
   }
 
   private static void json(FunctionList list, String name, SqlType type, boolean isLoose) {
@@ -233,8 +251,15 @@ final class HstoreFunctions {
         type,
         Kernels.rows(
             (context, a, row, to) -> {
-              byte[] text = at(a, row).toJson(isLoose).getBytes(StandardCharsets.UTF_8);
-              type.codec().parseText(text, 0, text.length, Typmods.NONE, context.format(), to, row);
+              var text = new ByteSink(256);
+              pairsAt(a, row).writeJson(isLoose, text);
+              if (type == JSON) {
+                ((BytesVector) to).setBytes(row, text);
+              } else {
+                type.codec()
+                    .parseText(
+                        text.array(), 0, text.length(), Typmods.NONE, context.format(), to, row);
+              }
             }),
         HSTORE);
   }
@@ -279,22 +304,9 @@ final class HstoreFunctions {
     }
   }
 
-  private static List<@Nullable String> flat(Hstore value) {
-    var texts = new ArrayList<@Nullable String>();
-    value
-        .pairs()
-        .forEach(
-            (key, text) -> {
-              texts.add(key);
-              texts.add(text);
-            });
-    return texts;
-  }
-
   private static void matrix(Vector[] a, int row, Vector to) {
-    List<@Nullable String> texts = flat(at(a, row));
-    Vector elements = elements(texts);
-    int count = texts.size() / 2;
+    Vector elements = elements(a, row, Part.KEY, Part.VALUE);
+    int count = pairsAt(a, row).pairCount();
     ArrayValue matrix =
         count == 0
             ? ArrayValue.of(TEXT, elements, 0)
@@ -302,46 +314,38 @@ final class HstoreFunctions {
     matrix.store((BytesVector) to, row);
   }
 
-  private static Vector elements(List<@Nullable String> texts) {
-    var elements = new BytesVector(Math.max(1, texts.size()));
-    for (int i = 0; i < texts.size(); i++) {
-      elements.set(i, bytes(texts.get(i)));
+  /** The parts of one pair after the other. */
+  private static Vector elements(Vector[] a, int row, Part... parts) {
+    HstoreCursor pairs = pairsAt(a, row);
+    var elements = new BytesVector(parts.length * pairs.pairCount());
+    elements.expect(((BytesVector) a[0]).lengths()[row]);
+    int count = 0;
+    while (pairs.next()) {
+      for (Part part : parts) {
+        part.store(pairs, elements, count++);
+      }
     }
     return elements;
   }
 
-  private static byte @Nullable [] bytes(@Nullable String text) {
-    return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+  /** The values of an array of keys, in its shape. */
+  private static void valuesOf(Vector[] a, int row, Vector to) {
+    ArrayValue array = ArrayValue.read(TEXT, (BytesVector) a[1], row);
+    var keys = (BytesVector) array.elements();
+    var values = new BytesVector(array.count());
+    var pairs = new HstoreCursor();
+    for (int i = 0; i < array.count(); i++) {
+      pairs.reset((BytesVector) a[0], row);
+      if (!keys.isNull(i) && pairs.find(keys, i)) {
+        pairs.storeValue(values, i);
+      } else {
+        values.setNull(i);
+      }
+    }
+    new ArrayValue(TEXT, array.sizes(), array.lowerBounds(), values).store((BytesVector) to, row);
   }
 
-  private static @Nullable String get(Hstore value, @Nullable String key) {
-    return key == null ? null : value.pairs().get(key);
-  }
-
-  private static Hstore of(@Nullable Object value) {
-    byte[] bytes = (byte[]) Objects.requireNonNull(value);
-    return Hstore.read(bytes, 0, bytes.length);
-  }
-
-  private static Hstore at(Vector[] a, int row) {
-    return hstore(new Arguments(a, row), 0);
-  }
-
-  private static Hstore hstore(Arguments a, int index) {
-    return HstoreSubscripts.read((BytesVector) a.vectors[index], a.row);
-  }
-
-  private static Collection<Map.Entry<String, @Nullable String>> entries(Arguments a) {
-    return hstore(a, 1).pairs().entrySet();
-  }
-
-  private static Stream<String> keys(Arguments a) {
-    return TextArrays.texts(a.vectors, 1, a.row).stream()
-        .filter(Objects::nonNull)
-        .map(Objects::requireNonNull);
-  }
-
-  private static void store(List<? extends @Nullable String> texts, Vector to, int row) {
-    TextArrays.storeTexts(texts, (BytesVector) to, row);
+  private static HstoreCursor pairsAt(Vector[] a, int row) {
+    return HstoreCursor.of((BytesVector) a[0], row);
   }
 }

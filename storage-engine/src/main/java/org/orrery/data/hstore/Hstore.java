@@ -2,14 +2,9 @@ package org.orrery.data.hstore;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -17,7 +12,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
-import org.orrery.data.json.JsonWriter;
+import org.orrery.data.json.JsonParser;
 import org.orrery.data.text.CharacterTypes;
 
 /**
@@ -28,50 +23,11 @@ import org.orrery.data.text.CharacterTypes;
  * @param pairs in that order
  * @see <a href="https://www.postgresql.org/docs/15/hstore.html">PostgreSQL, F.18</a>
  */
-public record Hstore(TreeMap<String, @Nullable String> pairs) implements Comparable<Hstore> {
-
-  private static final Pattern NUMBER =
-      Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
-
-  private static final Comparator<String> ORDER =
-      (a, b) -> {
-        byte[] left = a.getBytes(StandardCharsets.UTF_8);
-        byte[] right = b.getBytes(StandardCharsets.UTF_8);
-        return left.length == right.length
-            ? Arrays.compareUnsigned(left, right)
-            : Integer.compare(left.length, right.length);
-      };
+public record Hstore(TreeMap<String, @Nullable String> pairs) {
 
   /** Without pairs. */
   public Hstore() {
-    this(new TreeMap<>(ORDER));
-  }
-
-  /**
-   * PostgreSQL's order, which has no meaning: by all keys and values written in a row, then by the
-   * number of pairs, then by the lengths of the texts.
-   */
-  @Override
-  public int compareTo(Hstore other) {
-    int order = Arrays.compareUnsigned(joined(), other.joined());
-    order = order == 0 ? Integer.compare(pairs.size(), other.pairs.size()) : order;
-    return Integer.signum(order == 0 ? Arrays.compare(lengths(), other.lengths()) : order);
-  }
-
-  private Stream<@Nullable String> texts() {
-    return pairs.entrySet().stream().flatMap(pair -> Stream.of(pair.getKey(), pair.getValue()));
-  }
-
-  private byte[] joined() {
-    return texts()
-        .filter(Objects::nonNull)
-        .collect(Collectors.joining())
-        .getBytes(StandardCharsets.UTF_8);
-  }
-
-  /** NULL comes between the empty text and all others. */
-  private int[] lengths() {
-    return texts().mapToInt(text -> text == null ? 1 : 2 * text.length()).toArray();
+    this(new TreeMap<>(JsonParser::compareKeys));
   }
 
   /** Takes the bytes of a value apart. */
@@ -135,30 +91,10 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
     return new Parser(text).parse();
   }
 
-  /** The text form: {@code "a"=>"1", "b"=>NULL}. */
-  @Override
-  public String toString() {
-    var text = new StringBuilder();
-    for (Map.Entry<String, @Nullable String> pair : pairs.entrySet()) {
-      text.append(text.isEmpty() ? "" : ", ");
-      quote(pair.getKey(), text);
-      text.append("=>");
-      String value = pair.getValue();
-      if (value == null) {
-        text.append("NULL");
-      } else {
-        quote(value, text);
-      }
-    }
-    return text.toString();
-  }
-
-  private static void quote(String value, StringBuilder text) {
-    text.append('"').append(value.replace("\\", "\\\\").replace("\"", "\\\"")).append('"');
-  }
-
   /** Reads the text form. */
   private static final class Parser {
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+
     private final String text;
     private int at;
     private boolean wasQuoted;
@@ -200,20 +136,20 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
     }
 
     private String word(boolean isKey) {
-      var word = new StringBuilder();
       wasQuoted = at < text.length() && text.charAt(at) == '"';
       at += wasQuoted ? 1 : 0;
-      while (at < text.length() && !isEnd(text.charAt(at), isKey, word.isEmpty())) {
+      int start = at;
+      for (; at < text.length() && !isEnd(text.charAt(at), isKey, at == start); at++) {
         if (text.charAt(at) == '\\' && ++at == text.length()) {
           throw unexpected();
         }
-        word.append(text.charAt(at++));
       }
-      if (wasQuoted ? at == text.length() : word.isEmpty()) {
+      if (at == (wasQuoted ? text.length() : start)) {
         throw unexpected();
       }
+      String word = text.substring(start, at);
       at += wasQuoted ? 1 : 0;
-      return word.toString();
+      return word.indexOf('\\') < 0 ? word : ESCAPE.matcher(word).replaceAll("$1");
     }
 
     /** Without quotes, a key may hold commas, and a value arrows and a leading comma. */
@@ -234,38 +170,9 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
     }
   }
 
-  /**
-   * The pairs as a JSON object.
-   *
-   * @param isLoose whether texts that look like numbers or booleans become such
-   */
-  public String toJson(boolean isLoose) {
-    var sink = new ByteSink(64);
-    sink.writeByte('{');
-    String separator = "";
-    for (Map.Entry<String, @Nullable String> pair : pairs.entrySet()) {
-      sink.writeString(separator);
-      JsonWriter.writeString(pair.getKey(), sink);
-      sink.writeString(": ");
-      String text = pair.getValue();
-      if (text == null) {
-        sink.writeString("null");
-      } else if (isLoose && (text.equals("t") || text.equals("f"))) {
-        sink.writeString(text.equals("t") ? "true" : "false");
-      } else if (isLoose && NUMBER.matcher(text).matches()) {
-        sink.writeString(text);
-      } else {
-        JsonWriter.writeString(text, sink);
-      }
-      separator = ", ";
-    }
-    sink.writeByte('}');
-    return sink.toString();
-  }
-
   /** Stores a value in a row, which becomes not NULL. */
   public static void store(Hstore value, Vector target, int row) {
-    var sink = new ByteSink(64);
+    var sink = new ByteSink(256);
     value.write(sink);
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, sink);

@@ -24,9 +24,7 @@ public final class HstoreCodec implements TypeCodec {
 
   @Override
   public void formatText(Vector source, int row, FormatSettings settings, ByteSink sink) {
-    var vector = (BytesVector) source;
-    sink.writeString(
-        Hstore.read(vector.data(), vector.offsets()[row], vector.lengths()[row]).toString());
+    HstoreCursor.of((BytesVector) source, row).writeText(sink);
   }
 
   @Override

@@ -3,14 +3,18 @@ package org.orrery.data.hstore;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
+import org.orrery.data.json.JsonWriter;
 
 /**
- * Finds pairs in the bytes of an {@link Hstore}, without taking it apart. One thread; made once and
- * moved from row to row.
+ * Finds, copies and prints pairs in the bytes of an {@link Hstore}, without taking it apart. One
+ * thread; made once and moved from row to row.
  */
 public final class HstoreCursor {
 
@@ -22,6 +26,9 @@ public final class HstoreCursor {
 
   /** Listing the pairs costs as much as a few look-ups. */
   private static final int REPEATS_BEFORE_LISTING = 3;
+
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
 
   private byte[] data = new byte[0];
   private int end;
@@ -39,6 +46,13 @@ public final class HstoreCursor {
 
   /** Where each pair of that value begins, once it has been repeated. */
   private int @Nullable [] places;
+
+  /** A cursor before the first pair of a row that is not NULL. */
+  public static HstoreCursor of(BytesVector source, int row) {
+    var cursor = new HstoreCursor();
+    cursor.reset(source, row);
+    return cursor;
+  }
 
   /**
    * Moves to before the first pair of a row that is not NULL. All rows are of one unchanged vector.
@@ -58,7 +72,8 @@ public final class HstoreCursor {
     nextAt = offset + Integer.BYTES;
   }
 
-  private int pairCount() {
+  /** How many pairs the row has. */
+  public int pairCount() {
     return (int) INTS.get(data, start);
   }
 
@@ -71,7 +86,8 @@ public final class HstoreCursor {
     return all;
   }
 
-  private boolean next() {
+  /** Moves to the next pair; false behind the last. */
+  public boolean next() {
     if (nextAt == end) {
       return false;
     }
@@ -105,6 +121,11 @@ public final class HstoreCursor {
   }
 
   /** Short keys come first, keys of one length by their bytes. */
+  private int compareKey(byte[] key, int from, int to) {
+    int longer = (keyEnd - keyStart) - (to - from);
+    return longer == 0 ? Arrays.compareUnsigned(data, keyStart, keyEnd, key, from, to) : longer;
+  }
+
   private boolean search(int[] pairs, byte[] key, int from, int to) {
     int low = 0;
     int high = pairs.length;
@@ -112,9 +133,7 @@ public final class HstoreCursor {
       int middle = (low + high) >>> 1;
       nextAt = pairs[middle];
       var _ = next();
-      int longer = (keyEnd - keyStart) - (to - from);
-      int order =
-          longer == 0 ? Arrays.compareUnsigned(data, keyStart, keyEnd, key, from, to) : longer;
+      int order = compareKey(key, from, to);
       if (order == 0) {
         return true;
       }
@@ -132,20 +151,175 @@ public final class HstoreCursor {
     return valueLength >= 0;
   }
 
-  /** Stores the current pair's value, which is not NULL, in a row. */
+  /** Stores the current pair's key in a row. */
+  public void storeKey(BytesVector target, int row) {
+    target.setBytes(row, data, keyStart, keyEnd - keyStart);
+  }
+
+  /** Stores the current pair's value in a row. */
   public void storeValue(BytesVector target, int row) {
-    target.setBytes(row, data, valueStart(), valueLength);
+    if (hasValue()) {
+      target.setBytes(row, data, valueStart(), valueLength);
+    } else {
+      target.setNull(row);
+    }
   }
 
   /** Whether all pairs that lie ahead of another cursor lie ahead of this one. Moves both. */
   public boolean containsAll(HstoreCursor wanted) {
     while (wanted.next()) {
-      // The bytes behind a key are the value with its length, which tells NULL from the empty text.
-      if (!find(wanted.data, wanted.keyStart, wanted.keyEnd)
-          || !Arrays.equals(data, keyEnd, nextAt, wanted.data, wanted.keyEnd, wanted.nextAt)) {
+      if (!find(wanted.data, wanted.keyStart, wanted.keyEnd) || !hasValueOf(wanted)) {
         return false;
       }
     }
     return true;
+  }
+
+  /** The bytes behind a key are the value with its length, which tells NULL from the empty text. */
+  private boolean hasValueOf(HstoreCursor other) {
+    return Arrays.equals(data, keyEnd, nextAt, other.data, other.keyEnd, other.nextAt);
+  }
+
+  /** Gives -1, 0 or 1 for two rows that are not NULL. */
+  public static int compare(BytesVector a, int rowA, BytesVector b, int rowB) {
+    var first = new ByteSink(a.lengths()[rowA] + 1);
+    var second = new ByteSink(b.lengths()[rowB] + 1);
+    writeSortKey(a, rowA, first);
+    writeSortKey(b, rowB, second);
+    return Integer.signum(
+        Arrays.compareUnsigned(
+            first.array(), 0, first.length(), second.array(), 0, second.length()));
+  }
+
+  /**
+   * Writes bytes in PostgreSQL's order of the values, which has no meaning: by all keys and values
+   * written in a row, then by the number of pairs, then by the lengths of the texts.
+   */
+  public static void writeSortKey(BytesVector values, int row, ByteSink key) {
+    HstoreCursor pair = of(values, row);
+    while (pair.next()) {
+      key.writeBytes(pair.data, pair.keyStart, pair.keyEnd - pair.keyStart);
+      key.writeBytes(pair.data, pair.valueStart(), pair.nextAt - pair.valueStart());
+    }
+    key.writeByte(0);
+    key.writeInt(pair.pairCount());
+    pair.reset(values, row);
+    while (pair.next()) {
+      key.writeInt(pair.keyEnd - pair.keyStart);
+      // NULL comes between the empty text and all others.
+      key.writeInt(pair.hasValue() ? 2 * pair.valueLength : 1);
+    }
+  }
+
+  /** Which pairs of two values make a third. */
+  public enum Merge {
+    /** All; the second value's where both have a key. */
+    UNION,
+    /** The first value's whose keys the second has. */
+    SAME_KEYS,
+    /** The first value's whose keys the second lacks. */
+    OTHER_KEYS,
+    /** The first value's that the second lacks. */
+    OTHER_PAIRS
+  }
+
+  /** Writes a value made of the pairs ahead of this cursor and of a second one. Moves both. */
+  public void merge(Merge how, HstoreCursor second, ByteSink sink) {
+    int countAt = sink.skipInt();
+    int count = 0;
+    boolean hasFirst = next();
+    boolean hasSecond = second.next();
+    while (hasFirst || (hasSecond && how == Merge.UNION)) {
+      int order =
+          !hasFirst ? 1 : !hasSecond ? -1 : compareKey(second.data, second.keyStart, second.keyEnd);
+      boolean isKept =
+          switch (how) {
+            case UNION -> true;
+            case SAME_KEYS -> order == 0;
+            case OTHER_KEYS -> order < 0;
+            case OTHER_PAIRS -> order < 0 || (order == 0 && !hasValueOf(second));
+          };
+      if (isKept) {
+        (how == Merge.UNION && order >= 0 ? second : this).writePair(sink);
+        count++;
+      }
+      hasFirst = order <= 0 ? next() : hasFirst;
+      hasSecond = order >= 0 ? second.next() : hasSecond;
+    }
+    sink.putInt(countAt, count);
+  }
+
+  private void writePair(ByteSink sink) {
+    int from = keyStart - Integer.BYTES;
+    sink.writeBytes(data, from, nextAt - from);
+  }
+
+  /** Writes the pairs ahead in the text form: {@code "a"=>"1", "b"=>NULL}. */
+  void writeText(ByteSink sink) {
+    for (boolean isFirst = true; next(); isFirst = false) {
+      if (!isFirst) {
+        sink.writeShort(',' << 8 | ' ');
+      }
+      quote(keyStart, keyEnd, sink);
+      sink.writeShort('=' << 8 | '>');
+      if (hasValue()) {
+        quote(valueStart(), nextAt, sink);
+      } else {
+        sink.writeString("NULL");
+      }
+    }
+  }
+
+  private void quote(int from, int to, ByteSink sink) {
+    sink.writeByte('"');
+    int written = from;
+    for (int at = from; at < to; at++) {
+      if (data[at] == '"' || data[at] == '\\') {
+        sink.writeBytes(data, written, at - written);
+        sink.writeByte('\\');
+        written = at;
+      }
+    }
+    sink.writeBytes(data, written, to - written);
+    sink.writeByte('"');
+  }
+
+  /**
+   * Writes the pairs ahead as a JSON object.
+   *
+   * @param isLoose whether texts that look like numbers or booleans become such
+   */
+  public void writeJson(boolean isLoose, ByteSink sink) {
+    sink.writeByte('{');
+    for (boolean isFirst = true; next(); isFirst = false) {
+      if (!isFirst) {
+        sink.writeShort(',' << 8 | ' ');
+      }
+      writeJsonString(keyStart, keyEnd, sink);
+      sink.writeShort(':' << 8 | ' ');
+      String loose = isLoose && hasValue() ? text(valueStart(), nextAt) : "";
+      if (!hasValue()) {
+        sink.writeString("null");
+      } else if (loose.equals("t") || loose.equals("f")) {
+        sink.writeString(loose.equals("t") ? "true" : "false");
+      } else if (isLoose && NUMBER.matcher(loose).matches()) {
+        sink.writeString(loose);
+      } else {
+        writeJsonString(valueStart(), nextAt, sink);
+      }
+    }
+    sink.writeByte('}');
+  }
+
+  private void writeJsonString(int from, int to, ByteSink sink) {
+    if (JsonWriter.isPlain(data, from, to)) {
+      quote(from, to, sink);
+    } else {
+      JsonWriter.writeString(text(from, to), sink);
+    }
+  }
+
+  private String text(int from, int to) {
+    return new String(data, from, to - from, StandardCharsets.UTF_8);
   }
 }

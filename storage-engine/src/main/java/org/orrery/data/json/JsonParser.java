@@ -172,8 +172,8 @@ public final class JsonParser {
     }
   }
 
-  /** jsonb's order of keys: by length in bytes, then by bytes. */
-  static int compareKeys(String a, String b) {
+  /** The order of keys in jsonb and hstore: by length in bytes, then by bytes. */
+  public static int compareKeys(String a, String b) {
     int order = Integer.compare(utf8Length(a), utf8Length(b));
     for (int i = 0; order == 0 && i < a.length() && i < b.length(); i++) {
       // UTF-8 is in the order of code points, UTF-16 is not.

@@ -11,7 +11,7 @@ import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.cube.Cube;
 import org.orrery.data.form.Ascii;
-import org.orrery.data.hstore.Hstore;
+import org.orrery.data.hstore.HstoreCursor;
 import org.orrery.data.json.JsonOrder;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.FoldedText;
@@ -65,7 +65,7 @@ public final class TypeOrder {
       return JsonOrder.compare(left, rowA, right, rowB);
     }
     if (type == BuiltinTypes.HSTORE) {
-      return hstore(left, rowA).compareTo(hstore(right, rowB));
+      return HstoreCursor.compare(left, rowA, right, rowB);
     }
     if (type == GeometricTypes.CUBE) {
       return Cube.read(a, rowA).compareTo(Cube.read(b, rowB));
@@ -83,10 +83,6 @@ public final class TypeOrder {
       case DOMAIN -> compare(type.base(), a, rowA, b, rowB);
       case BASE, ENUM -> PlainOrder.compare(a, rowA, b, rowB);
     };
-  }
-
-  private static Hstore hstore(BytesVector values, int row) {
-    return Hstore.read(values.data(), values.offsets()[row], values.lengths()[row]);
   }
 
   /** An array says itself of which built-in type its elements are. */

@@ -14,7 +14,6 @@ import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
-import org.orrery.data.json.JsonOrder;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -23,7 +22,6 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
-import org.orrery.sql.function.search.SearchOrder;
 
 /**
  * A sort key of stored rows as ranks: longs that ascend in the key's order. A string has a rank for
@@ -69,7 +67,7 @@ final class RankedColumn {
     for (int page = 0; page < pages.length; page++) {
       pages[page] = rows.column(page, key.column());
     }
-    if (type == BuiltinTypes.JSONB || type == BuiltinTypes.TSVECTOR || ArrayOrder.suits(type)) {
+    if (OrderedBytes.suits(type)) {
       return new RankedColumn(sortKeys(type, pages, rows.rowCount()), key, type, 0);
     }
     boolean hasRanks =
@@ -82,7 +80,7 @@ final class RankedColumn {
     return hasRanks ? new RankedColumn(pages, key, type, scale) : null;
   }
 
-  /** Bytes in the order of some jsonb values, documents or arrays. */
+  /** Bytes in the order of some values. */
   private static Vector[] sortKeys(SqlType type, Vector[] pages, int rowCount) {
     var keys = new Vector[pages.length];
     var key = new ByteSink(64);
@@ -95,13 +93,7 @@ final class RankedColumn {
           ofPage.setNull(at);
         } else {
           key.truncate(0);
-          if (type.isArray()) {
-            ArrayOrder.writeSortKey(type, (BytesVector) pages[page], at, key);
-          } else if (type == BuiltinTypes.TSVECTOR) {
-            SearchOrder.writeSortKey(pages[page], at, key);
-          } else {
-            JsonOrder.writeSortKey((BytesVector) pages[page], at, key);
-          }
+          OrderedBytes.write(type, pages[page], at, key);
           ofPage.setBytes(at, key.array(), 0, key.length());
         }
       }
@@ -173,7 +165,7 @@ final class RankedColumn {
   }
 
   /** There is one zero; NaN is greatest. */
-  private static long rank(double value) {
+  static long rank(double value) {
     long bits = Double.doubleToLongBits(value + 0.0);
     return bits ^ ((bits >> (Long.SIZE - 1)) & Long.MAX_VALUE);
   }

@@ -27,7 +27,10 @@ public interface ValueOrder {
 
   /** The order of a type, by its physical kind where that decides, else by its {@code <}. */
   static ValueOrder of(SqlType type, FunctionDef lessThan) {
-    if (TypeOrder.isUnsigned(type) || type == BuiltinTypes.JSONB || ArrayOrder.suits(type)) {
+    if (type == BuiltinTypes.TSVECTOR) {
+      return SearchOrder::compareDocuments;
+    }
+    if (TypeOrder.isUnsigned(type) || OrderedBytes.suits(type)) {
       return (a, i, b, j) -> TypeOrder.compare(type, a, i, b, j);
     }
     return switch (type.kind()) {
@@ -53,9 +56,6 @@ public interface ValueOrder {
     if (type.variety() == SqlType.Variety.RANGE && !type.isDefined()) {
       return (a, i, b, j) -> TypeOrder.compare(type, a, i, b, j);
     }
-    if (type == BuiltinTypes.TSVECTOR) {
-      return SearchOrder::compareDocuments;
-    }
     if (type == BuiltinTypes.BPCHAR) {
       return (a, i, b, j) -> CharacterTypes.comparePadded((BytesVector) a, i, (BytesVector) b, j);
     }
@@ -70,6 +70,8 @@ public interface ValueOrder {
         || type == BuiltinTypes.PG_NODE_TREE
         || type == BuiltinTypes.LTREE
         || type == BuiltinTypes.BYTEA
+        || type == BuiltinTypes.BIT
+        || type == BuiltinTypes.VARBIT
         || type == BuiltinTypes.UUID
         || type == BuiltinTypes.INET
         || type == BuiltinTypes.CIDR

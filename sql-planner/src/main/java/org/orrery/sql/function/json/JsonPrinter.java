@@ -11,6 +11,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.hstore.HstoreCursor;
 import org.orrery.data.json.JsonWriter;
 import org.orrery.data.json.JsonbText;
 import org.orrery.data.type.ArrayValue;
@@ -18,7 +19,6 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.scalar.HstoreSubscripts;
 
 /** Writes SQL values as JSON, as {@code to_json} does. */
 final class JsonPrinter {
@@ -74,7 +74,7 @@ final class JsonPrinter {
       type.codec().formatText(vector, row, settings, sink);
     } else if (type == BuiltinTypes.HSTORE) {
       // As its cast to json makes it.
-      sink.writeString(HstoreSubscripts.read((BytesVector) vector, row).toJson(false));
+      HstoreCursor.of((BytesVector) vector, row).writeJson(false, sink);
     } else if (type.variety() == SqlType.Variety.DOMAIN) {
       write(type.base(), vector, row, sink);
     } else if (isArray(type)) {
