@@ -2,10 +2,12 @@ package org.orrery.sql.plan;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
@@ -191,7 +193,7 @@ final class LimitedWindows {
       case PhysicalPlan.Project(PhysicalPlan below, List<Expr> outputs)
           when outputs.stream().noneMatch(Exprs::hasEffects) -> {
         PhysicalPlan input =
-            limited(below, order.stream().map(key -> moved(key, outputs)).toList());
+            limited(below, order.stream().map(key -> moved(key, outputs, below)).toList());
         yield input == null ? null : new PhysicalPlan.Project(input, outputs);
       }
       case PhysicalPlan.Window window when suits(window, order) -> first(window, order);
@@ -279,13 +281,29 @@ final class LimitedWindows {
     return more == 0 ? count : call(Kernels.longs(rows -> sum(more, rows)), List.of(count));
   }
 
-  /** A key as a column of a projection's input; -1 when it is computed. */
-  private static SortKey moved(SortKey key, List<Expr> outputs) {
-    int column =
-        key.column() >= 0 && outputs.get(key.column()) instanceof Expr.Input(int index, var _)
-            ? index
-            : -1;
+  /** A key as a column of a projection's input; -1 when that has no such column. */
+  private static SortKey moved(SortKey key, List<Expr> outputs, PhysicalPlan input) {
+    int column = key.column() < 0 ? -1 : column(outputs.get(key.column()), input);
     return new SortKey(column, key.lessThan(), key.isDescending(), key.nullsFirst());
+  }
+
+  /** The column that an expression is, or a window's key that is computed in the same way. */
+  private static int column(Expr value, PhysicalPlan plan) {
+    if (value instanceof Expr.Input(int index, var _)) {
+      return index;
+    }
+    if (plan instanceof PhysicalPlan.Window window
+        && window.input() instanceof PhysicalPlan.Project(var _, List<Expr> outputs)
+        && !Exprs.isVolatile(value)) {
+      IntUnaryOperator below =
+          i -> i < outputs.size() && outputs.get(i) instanceof Expr.Input(int at, var _) ? at : -1;
+      for (SortKey key : window.order()) {
+        if (KeptExpression.isSame(value, outputs.get(key.column()), below)) {
+          return key.column();
+        }
+      }
+    }
+    return -1;
   }
 
   private static boolean suits(PhysicalPlan.Window window, List<SortKey> order) {

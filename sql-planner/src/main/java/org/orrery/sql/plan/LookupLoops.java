@@ -12,6 +12,7 @@ import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FewOuterRows;
+import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
@@ -200,6 +201,11 @@ final class LookupLoops {
     }
     var compared = new HashSet<Integer>();
     for (Expr conjunct : ofOuter) {
+      int kept = keptColumn(conjunct, scan);
+      if (kept >= 0) {
+        compared.add(kept);
+        continue;
+      }
       for (int input : Exprs.inputs(conjunct)) {
         if (input >= scan.columns().size()
             || !(conjunct instanceof Expr.Call || isListed(conjunct, scan))
@@ -218,6 +224,21 @@ final class LookupLoops {
     }
     return !compared.isEmpty()
         && indexes.stream().anyMatch(index -> answered(scan, index).containsAll(compared));
+  }
+
+  /** The column with an index's expression that a condition compares with a bound; else -1. */
+  private static int keptColumn(Expr condition, PhysicalPlan.TableScan scan) {
+    List<Expr> read =
+        Exprs.children(condition).stream().filter(each -> !Exprs.inputs(each).isEmpty()).toList();
+    if (read.size() != 1 || !(condition instanceof Expr.Call || isListed(condition, scan))) {
+      return -1;
+    }
+    for (KeptExpression kept : scan.indexes().kept()) {
+      if (kept.is(read.getFirst(), i -> i < scan.columns().size() ? scan.columns().get(i) : -1)) {
+        return kept.column();
+      }
+    }
+    return -1;
   }
 
   /** Whether a condition is the ANY that has given a scan a list of values. */

@@ -49,7 +49,7 @@ public record FewRows(
     return new FewRows(tables, isRare, isShort.or(test));
   }
 
-  /** The same guesses, but the own equalities of some scans or joins do not count. */
+  /** The same guesses, but the own equalities of some scans, partitions or joins do not count. */
   public FewRows ignoring(List<PhysicalPlan> plans) {
     return new FewRows(tables, plan -> !plans.contains(plan) && isRare.test(plan), isShort);
   }
@@ -79,8 +79,10 @@ public record FewRows(
           of(window.input(), KeyFilter.moved(filters, i -> KeySources.key(window, i)));
       case PhysicalPlan.DistinctOn first ->
           of(first.input(), KeyFilter.moved(filters, i -> KeySources.key(first, i)));
-      case PhysicalPlan.Append append ->
-          append.inputs().stream().allMatch(input -> within(append).of(input, filters));
+      case PhysicalPlan.Append append -> {
+        FewRows within = within(append);
+        yield append.inputs().stream().allMatch(input -> within.of(input, filters));
+      }
       case PhysicalPlan.NestedLoop join ->
           join.correlation() >= 0
               && of(join.left(), KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i)));
@@ -91,7 +93,11 @@ public record FewRows(
 
   /** Partitions are too many to be counted, and most may be left out. */
   private FewRows within(PhysicalPlan.Append append) {
-    return append.choice() == null ? this : new FewRows(tables);
+    if (append.choice() == null) {
+      return this;
+    }
+    boolean areRare = isRare.test(append);
+    return new FewRows(tables, _ -> areRare, _ -> false);
   }
 
   private boolean of(PhysicalPlan.HashJoin join, JoinFilters filters) {

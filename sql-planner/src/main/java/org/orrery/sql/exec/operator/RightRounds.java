@@ -61,8 +61,7 @@ final class RightRounds implements Operator {
     return JoinInRounds.belowProjections(plan) instanceof HashJoin join
         && join.kind() == JoinKind.INNER
         && join.left() instanceof PhysicalPlan.TableScan left
-        && left.filter() == null
-        && left.bounds().isEmpty()
+        && isReadWhole(left)
         && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY
         // Rounds of left rows suit better unless a condition takes most of their partners.
         && !(JoinInRounds.isRead(join.right(), false) && JoinInRounds.suits(join, factory))
@@ -74,11 +73,20 @@ final class RightRounds implements Operator {
   private static boolean suitsRuns(HashJoin join, OperatorFactory factory) {
     return join.kind() == JoinKind.INNER
         && join.left() instanceof PhysicalPlan.TableScan left
-        && left.indexes().ofBounds() == 0
-        && left.indexes().asked().equals(ScanIndexes.NONE.asked())
+        && isReadWhole(left)
         && Plans.readsAround(join.right())
         && Plans.isClosed(left)
         && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY;
+  }
+
+  /** Whether a scan names no values to an index. {@code deleted_at IS NULL} leaves most rows. */
+  private static boolean isReadWhole(PhysicalPlan.TableScan scan) {
+    ScanIndexes.Asked asked = scan.indexes().asked();
+    return scan.indexes().ofBounds() == 0
+        && scan.indexes().ofPartial() == 0
+        && asked.terms().isEmpty()
+        && asked.oneOf().isEmpty()
+        && asked.tids() == null;
   }
 
   /** The rows of the left table, if an index finds the partners in it; else 0. */

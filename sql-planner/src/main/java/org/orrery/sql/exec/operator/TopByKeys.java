@@ -13,6 +13,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
@@ -115,17 +116,14 @@ final class TopByKeys implements Operator {
     if (rows == 0 || !isMade(input)) {
       return null;
     }
-    IndexedKey computed = IndexedKey.of(input, column);
+    IndexedKey computed = IndexedKey.of(input, column, factory.context().isParallelSafe());
     List<KeySources.Source> sources =
         computed != null
-            ? List.of(new KeySources.Source(computed.values(), 0))
-            // A subquery would keep the sorts of all its runs.
-            : factory.context().isParallelSafe()
-                ? KeySources.ofWholeTables(input, column)
-                : KeySources.of(input, column);
+            ? computed.sources()
+            : sources(input, column, factory.context().isParallelSafe());
     List<PhysicalPlan> ordered =
         computed != null
-            ? List.of(computed.scan())
+            ? computed.scans()
             : sources.stream().map(KeySources.Source::scan).toList();
     FewRows few = FewRows.counted(factory).ignoring(ordered);
     // Each run of a subquery would read the keys anew.
@@ -137,7 +135,7 @@ final class TopByKeys implements Operator {
             ? JoinedKeys.of(input, scan)
             : null;
     if (sources.isEmpty()
-        || (computed == null && !sources.stream().allMatch(each -> isOrdered(each, sort, few)))
+        || !sources.stream().allMatch(each -> isOrdered(each, sort, few))
         || (joined == null ? few : few.ignoring(List.of(joined.join()))).of(input, List.of())
         || !Plans.isRepeatable(input)) {
       return null;
@@ -169,6 +167,11 @@ final class TopByKeys implements Operator {
     return top;
   }
 
+  /** Partitions are one source, except in a subquery, which would keep the sorts of all runs. */
+  private static List<KeySources.Source> sources(PhysicalPlan plan, int column, boolean runsOnce) {
+    return runsOnce ? KeySources.ofWholeTables(plan, column) : KeySources.of(plan, column);
+  }
+
   /** Whether a plan does more than read the rows of tables. */
   private static boolean isMade(PhysicalPlan plan) {
     return switch (plan) {
@@ -191,10 +194,14 @@ final class TopByKeys implements Operator {
     SqlType type = sort.types().get(key.column());
     if (source.scan() instanceof PhysicalPlan.Append union) {
       TopOfParts parts = TopOfParts.of(sorted(source, key), 1);
-      return ScanOrder.isKept(type)
+      return OrderedScanOperator.mayOrder(type)
           && ScanOrder.isSame(union.types().get(source.column()), type)
           && parts != null
           && parts.areOrdered();
+    }
+    if (source.scan() instanceof PhysicalPlan.Project) {
+      // The expression of an index.
+      return true;
     }
     if (!(source.scan() instanceof PhysicalPlan.TableScan scan)
         || !OrderedScanOperator.mayOrder(type)
@@ -281,7 +288,7 @@ final class TopByKeys implements Operator {
   private @Nullable RowStore byFurtherKeys(long firstCount) {
     PhysicalPlan.Sort ofTable = byKeysOfTable();
     long count = firstCount;
-    for (int round = 0; ofTable != null && round < ROUNDS_MAX && count <= keysMax; round++) {
+    for (int round = 0; ofTable != null && round <= ROUNDS_MAX && count <= keysMax; round++) {
       RowStore first = firstRows(ofTable, (int) count);
       if (first == null || first.rowCount() < count) {
         return null;
@@ -305,28 +312,66 @@ final class TopByKeys implements Operator {
           && endsWithin(rows, first, ofTable.keys().subList(0, filters.size()))) {
         return rows;
       }
-      count *= GROWTH_MIN * GROWTH_MIN;
+      if (round + 1 < ROUNDS_MAX) {
+        count *= GROWTH_MIN * GROWTH_MIN;
+      } else if (rows.rowCount() > 0 && rows.rowCount() < rowsWanted) {
+        // One more round where the last one tells how large the groups are.
+        count = 2 * count * rowsWanted / rows.rowCount();
+      } else {
+        return null;
+      }
     }
     return null;
   }
 
-  /** A sort of the first key's table by all leading keys that it has; null for fewer than two. */
-  @SuppressWarnings("ReferenceEquality") // A table that is joined with itself has equal scans.
+  /**
+   * A sort of the first key's tables by all leading keys that they have; null for fewer than two.
+   */
   private PhysicalPlan.@Nullable Sort byKeysOfTable() {
-    PhysicalPlan scan = sources.getFirst().scan();
-    var keys = new ArrayList<SortKey>();
+    var leading = new ArrayList<List<KeySources.Source>>();
     for (SortKey each : sort.keys()) {
-      List<KeySources.Source> of = KeySources.of(sort.input(), each.column());
-      SqlType type = sort.types().get(each.column());
-      if (of.size() != 1
-          || of.getFirst().scan() != scan
-          || !ScanOrder.isKept(type)
-          || scan.types().get(of.getFirst().column()) != type) {
+      List<KeySources.Source> of = sources(sort.input(), each.column(), runsOnce);
+      if (!areBesideFirstKey(of, sort.types().get(each.column()))) {
         break;
       }
-      keys.addAll(sorted(of.getFirst(), each).keys());
+      leading.add(of);
     }
-    return keys.size() < 2 ? null : new PhysicalPlan.Sort(scan, keys);
+    if (leading.size() < 2 || (sources.size() > 1 && !runsOnce)) {
+      return null;
+    }
+    PhysicalPlan table = sources.size() == 1 ? sources.getFirst().scan() : union(leading);
+    var keys = new ArrayList<SortKey>();
+    for (int i = 0; i < leading.size(); i++) {
+      int column = sources.size() == 1 ? leading.get(i).getFirst().column() : i;
+      keys.addAll(sorted(new KeySources.Source(table, column), sort.keys().get(i)).keys());
+    }
+    return new PhysicalPlan.Sort(table, keys);
+  }
+
+  /** Whether a key's sources are columns of its type in the tables of the first key. */
+  @SuppressWarnings("ReferenceEquality") // A table that is joined with itself has equal scans.
+  private boolean areBesideFirstKey(List<KeySources.Source> of, SqlType type) {
+    boolean areBeside = of.size() == sources.size() && ScanOrder.isKept(type);
+    for (int i = 0; areBeside && i < of.size(); i++) {
+      PhysicalPlan scan = of.get(i).scan();
+      areBeside = scan == sources.get(i).scan() && scan.types().get(of.get(i).column()) == type;
+    }
+    return areBeside;
+  }
+
+  /** The values of some keys in all their sources. */
+  private PhysicalPlan union(List<List<KeySources.Source>> keys) {
+    var parts = new ArrayList<PhysicalPlan>();
+    for (int i = 0; i < sources.size(); i++) {
+      PhysicalPlan scan = sources.get(i).scan();
+      var outputs = new ArrayList<Expr>();
+      for (List<KeySources.Source> each : keys) {
+        int column = each.get(i).column();
+        outputs.add(new Expr.Input(column, scan.types().get(column)));
+      }
+      parts.add(new PhysicalPlan.Project(scan, outputs));
+    }
+    return new PhysicalPlan.Append(parts, parts.getFirst().types(), null);
   }
 
   /** Whether the last of the sort's rows does not come behind the last of a table's rows. */

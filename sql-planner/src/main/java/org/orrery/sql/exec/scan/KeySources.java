@@ -13,24 +13,32 @@ public final class KeySources {
   /** More partitions than these are not asked one by one. */
   private static final int SOURCES_MAX = 16;
 
-  /** A scan or a union of partitions, and its output column. */
+  /** A scan, a union of partitions or a projection, and its output column. */
   public record Source(PhysicalPlan scan, int column) {}
 
   private final List<Source> sources = new ArrayList<>(1);
   private final boolean keepsPartitions;
 
-  private KeySources(boolean keepsPartitions) {
+  private final boolean keepsComputed;
+
+  private KeySources(boolean keepsPartitions, boolean keepsComputed) {
+    this.keepsComputed = keepsComputed;
     this.keepsPartitions = keepsPartitions;
   }
 
   /** The sources of a column; none when some of its values are made otherwise. */
   public static List<Source> of(PhysicalPlan plan, int column) {
-    return new KeySources(false).find(plan, column);
+    return new KeySources(false, false).find(plan, column);
   }
 
   /** As {@link #of}, but the union of a table's partitions is one source. */
   public static List<Source> ofWholeTables(PhysicalPlan plan, int column) {
-    return new KeySources(true).find(plan, column);
+    return new KeySources(true, false).find(plan, column);
+  }
+
+  /** As either of these, but a projection that computes the column is a source too. */
+  public static List<Source> orComputed(PhysicalPlan plan, int column, boolean keepsPartitions) {
+    return new KeySources(keepsPartitions, true).find(plan, column);
   }
 
   private List<Source> find(PhysicalPlan plan, int column) {
@@ -47,8 +55,12 @@ public final class KeySources {
       case PhysicalPlan.SystemScan scan -> sources.add(new Source(scan, column));
       case PhysicalPlan.Filter filter -> add(filter.input(), column);
       case PhysicalPlan.Sort sort -> add(sort.input(), column);
-      case PhysicalPlan.Project project ->
-          add(project.input(), Pipelines.input(project.expressions().get(column)));
+      case PhysicalPlan.Project project -> {
+        int input = Pipelines.input(project.expressions().get(column));
+        yield (input < 0 && keepsComputed)
+            ? sources.add(new Source(project, column))
+            : add(project.input(), input);
+      }
       case PhysicalPlan.HashAggregate groups -> add(groups.input(), key(groups, column));
       case PhysicalPlan.Window window -> add(window.input(), key(window, column));
       case GapFill filling -> add(filling.input(), key(filling, column));

@@ -12,7 +12,6 @@ import org.orrery.data.PlainOrder;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -80,16 +79,20 @@ public final class TopOfParts {
     return append;
   }
 
-  /** Whether all parts are scans that have the first key as a column and may be read again. */
+  /**
+   * Whether all parts are scans that may be read again, and keep the first key's values. One of
+   * several need not, as a parent lacks the indexes of its children.
+   */
   public boolean areScans() {
+    int computing = 0;
     for (PhysicalPlan input : append.inputs()) {
       PhysicalPlan part = Pipelines.with(sort.input(), input);
-      if (!Pipelines.mayReadAgain(part)
-          || Pipelines.scanColumn(part, sort.keys().getFirst().column()) < 0) {
+      if (!Pipelines.mayReadAgain(part)) {
         return false;
       }
+      computing += storedKey(part) < 0 ? 1 : 0;
     }
-    return true;
+    return computing <= (parts.length > 1 ? 1 : 0);
   }
 
   /** Whether the first rows are found soon: by the bounds of partitions, or by indexes. */
@@ -100,12 +103,20 @@ public final class TopOfParts {
     int unordered = 0;
     for (int i = 0; i < parts.length; i++) {
       PhysicalPlan part = Pipelines.with(sort.input(), append.inputs().get(i));
-      PhysicalPlan.TableScan scan = Objects.requireNonNull(Pipelines.scan(part));
-      int column = scan.columns().get(Pipelines.scanColumn(part, sort.keys().getFirst().column()));
-      unordered += range(part, i) != null || FewRows.isIndexed(scan.table(), column) ? 0 : 1;
+      unordered += range(part, i) != null || isIndexed(part) ? 0 : 1;
     }
     // A default partition has no bounds.
     return unordered <= 1;
+  }
+
+  private boolean isIndexed(PhysicalPlan part) {
+    int column = storedKey(part);
+    return column >= 0 && IndexOrders.mayHave(Objects.requireNonNull(Pipelines.scan(part)), column);
+  }
+
+  private int storedKey(PhysicalPlan part) {
+    PhysicalPlan.TableScan scan = Objects.requireNonNull(Pipelines.scan(part));
+    return IndexOrders.column(part, scan, sort.keys().getFirst());
   }
 
   private Part part(int position) {
