@@ -286,8 +286,7 @@ public final class LocalNode implements AutoCloseable {
     }
 
     private Scrubbing scrubbing(LocalLog log, MetaShard meta, Maintenance maintenance) {
-      return new Scrubbing(
-          log, meta, sealers.values(), manifests.values(), openSegments, maintenance, scheduler);
+      return new Scrubbing(log, meta, sealers.values(), openSegments, maintenance, scheduler);
     }
 
     private BulkContext bulk(Maintenance maintenance) {

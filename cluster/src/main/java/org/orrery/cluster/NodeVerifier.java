@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.cluster.log.LogVerifier;
 import org.orrery.cluster.meta.MetaShard;
@@ -91,24 +91,27 @@ public final class NodeVerifier {
    */
   static Set<String> damageOfStartFiles(FileStore files) {
     var verifier = new NodeVerifier(files, _ -> {}, _ -> {});
-    // Read first: older marks are true as well.
-    Watermarks marks = Watermarks.read(files);
     Set<String> found = new TreeSet<>();
-    noteDamage(() -> verifier.log.verify(), found);
-    noteDamage(() -> verifier.verifyCatalog(marks), found);
-    for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
-      int number = shard;
-      noteDamage(() -> verifier.verifyMaps(number, marks), found);
-    }
+    // Read first: older marks are true as well.
+    noteDamage("marks", () -> verifier.noteDamage(Watermarks.read(files), found), found);
     return found;
   }
 
-  private static void noteDamage(Runnable verify, Set<String> found) {
+  private void noteDamage(Watermarks marks, Set<String> found) {
+    noteDamage("log", () -> log.verify(), found);
+    noteDamage("catalog", () -> verifyCatalog(marks), found);
+    for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
+      int number = shard;
+      noteDamage("shard " + shard, () -> verifyMaps(number, marks), found);
+    }
+  }
+
+  private static void noteDamage(String part, Runnable verify, Set<String> found) {
     try {
       verify.run();
     } catch (OrreryException e) {
-      if (e.state() == SqlState.DATA_CORRUPTED) {
-        found.add(e.message());
+      if (DiskErrors.isDamage(e)) {
+        found.add(part + ": " + e.message());
       } else if (!(e.getCause() instanceof NoSuchFileException)) {
         throw e;
       }

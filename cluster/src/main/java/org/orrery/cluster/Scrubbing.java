@@ -8,8 +8,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.LocalLog;
 import org.orrery.cluster.meta.MetaShard;
@@ -24,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Looks for damage that nobody has met yet: reads all segment files, a little in each round, and
  * has blocks verified again that were sound when they were read first. It also reads the catalog's
- * snapshot, the manifests, the checkpoints and the log, which else only a start would: too late to
- * write them anew from memory, and after other nodes may have copied them.
+ * snapshot, the manifests, the checkpoints, the maps and the log, which else only a start would:
+ * too late to write them anew from memory, and after other nodes may have copied them.
  */
 final class Scrubbing implements AutoCloseable {
 
@@ -36,13 +38,12 @@ final class Scrubbing implements AutoCloseable {
   /** About a megabyte a second: a terabyte takes eleven days. */
   private static final long ROUND_BYTES = 64L << 20;
 
-  /** Of each manifest and of the log in a round. */
+  /** Of each manifest, of the maps and of the log in a round. */
   private static final long START_FILE_BYTES = 4L << 20;
 
   private final LocalLog log;
   private final MetaShard meta;
   private final List<ShardSealer> sealers;
-  private final List<ShardManifest> manifests;
   private final OpenSegments openSegments;
   private final Maintenance maintenance;
   private final Scheduler scheduler;
@@ -60,15 +61,22 @@ final class Scrubbing implements AutoCloseable {
   @GuardedBy("round")
   private final Deque<Candidate> candidates = new ArrayDeque<>();
 
-  /** A file that is to be read. */
-  private record Candidate(ShardManifest manifest, long chunkId, SegmentFile file) {}
+  /** The segments whose maps come next. */
+  @GuardedBy("round")
+  private final Deque<Candidate> mapped = new ArrayDeque<>();
+
+  /** A segment that is to be read. */
+  private record Candidate(ShardSealer sealer, long chunkId, SegmentFile file) {
+    ShardManifest manifest() {
+      return sealer.manifest();
+    }
+  }
 
   /** A scrubbing that begins with {@link #start}. */
   Scrubbing(
       LocalLog log,
       MetaShard meta,
       Collection<ShardSealer> sealers,
-      Collection<ShardManifest> manifests,
       OpenSegments openSegments,
       Maintenance maintenance,
       Scheduler scheduler) {
@@ -76,7 +84,6 @@ final class Scrubbing implements AutoCloseable {
     this.meta = meta;
     this.sealers = List.copyOf(sealers);
     this.scheduler = scheduler;
-    this.manifests = List.copyOf(manifests);
     this.openSegments = openSegments;
     this.maintenance = maintenance;
     this.rounds = new Rounds(scheduler, "scrubbing", round, this::run);
@@ -93,7 +100,7 @@ final class Scrubbing implements AutoCloseable {
       mayHurry.set(true);
       mendStartFiles();
       if (candidates.isEmpty()) {
-        candidates.addAll(maintenance.exclusively(this::all));
+        candidates.addAll(maintenance.exclusively(() -> all(_ -> true)));
       }
       long bytes = 0;
       while (!candidates.isEmpty() && bytes < ROUND_BYTES && !rounds.isClosed()) {
@@ -131,14 +138,32 @@ final class Scrubbing implements AutoCloseable {
     }
   }
 
+  @GuardedBy("round")
   private void mendStartFiles() {
     long bytes = isAllWanted.getAndSet(false) ? Long.MAX_VALUE : START_FILE_BYTES;
     mend(meta::verifySnapshot, meta::writeSnapshotAnew);
-    manifests.forEach(each -> mend(() -> each.verify(bytes), each::writeAnew));
+    sealers.forEach(each -> mend(() -> each.manifest().verify(bytes), each.manifest()::writeAnew));
     sealers.forEach(each -> mend(each::verifyCheckpoint, () -> each.writeCheckpointAnew(log)));
+    mendMaps(bytes);
     // Housekeeping goes on meanwhile: an open transaction may have kept gigabytes.
-    if (isDamaged(() -> log.verify(bytes, rounds::isClosed))) {
+    if (isDamaged(() -> log.verify(bytes, rounds::isClosed), Scrubbing::isCorruption)) {
       boolean _ = maintenance.exclusively(this::doWithoutLog);
+    }
+  }
+
+  @GuardedBy("round")
+  private void mendMaps(long bytesMax) {
+    if (mapped.isEmpty() || bytesMax == Long.MAX_VALUE) {
+      mapped.clear();
+      mapped.addAll(maintenance.exclusively(() -> all(ChunkState.Segment::hasMap)));
+    }
+    for (long bytes = 0; bytes < bytesMax && !mapped.isEmpty(); ) {
+      // It stays if its repair fails.
+      Candidate next = mapped.getFirst();
+      mend(
+          () -> next.manifest().verifyMap(next.chunkId(), next.file()),
+          () -> next.sealer().writeMapAnew(next.chunkId(), next.file()));
+      bytes += (long) Integer.BYTES * mapped.removeFirst().file().rowCount();
     }
   }
 
@@ -156,7 +181,7 @@ final class Scrubbing implements AutoCloseable {
     boolean _ =
         maintenance.exclusively(
             () -> {
-              boolean isDamaged = isDamaged(verify);
+              boolean isDamaged = isDamaged(verify, DiskErrors::isDamage);
               if (isDamaged) {
                 writeAnew.run();
               }
@@ -164,13 +189,17 @@ final class Scrubbing implements AutoCloseable {
             });
   }
 
-  /** A file that cannot be read just now is no reason to end the node. */
-  private static boolean isDamaged(Runnable verify) {
+  private static boolean isCorruption(OrreryException error) {
+    return error.state() == SqlState.DATA_CORRUPTED;
+  }
+
+  /** Other errors are no reason to end the node. */
+  private static boolean isDamaged(Runnable verify, Predicate<OrreryException> isDamage) {
     try {
       verify.run();
       return false;
     } catch (OrreryException e) {
-      if (e.state() != SqlState.DATA_CORRUPTED) {
+      if (!isDamage.test(e)) {
         LOG.warn("scrubbing.failed state={}", e.state(), e);
         return false;
       }
@@ -179,12 +208,14 @@ final class Scrubbing implements AutoCloseable {
     }
   }
 
-  private List<Candidate> all() {
+  private List<Candidate> all(Predicate<ChunkState.Segment> isWanted) {
     var all = new ArrayList<Candidate>();
-    for (ShardManifest manifest : manifests) {
-      for (ChunkState chunk : manifest.chunks()) {
+    for (ShardSealer sealer : sealers) {
+      for (ChunkState chunk : sealer.manifest().chunks()) {
         for (ChunkState.Segment segment : chunk.segments()) {
-          all.add(new Candidate(manifest, chunk.info().chunkId(), segment.file()));
+          if (isWanted.test(segment)) {
+            all.add(new Candidate(sealer, chunk.info().chunkId(), segment.file()));
+          }
         }
       }
     }
@@ -197,7 +228,7 @@ final class Scrubbing implements AutoCloseable {
       manifest.segments().verify(candidate.file());
     } catch (OrreryException e) {
       // A segment that was merged or dropped meanwhile may be gone.
-      if (e.state() == SqlState.DATA_CORRUPTED
+      if (isCorruption(e)
           && maintenance.exclusively(() -> manifest.names(candidate.chunkId(), candidate.file()))
           && !manifest.segments().repair(candidate.file())) {
         manifest.segments().quarantine().add(candidate.chunkId(), candidate.file().fileName(), e);

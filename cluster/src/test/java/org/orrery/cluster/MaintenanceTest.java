@@ -28,9 +28,11 @@ import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.owner.KeyFormatter;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.DamagedSegment;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
 import org.orrery.storage.api.cluster.Workshops;
+import org.orrery.storage.manifest.AtomicFiles;
 
 /** What a node does by itself. */
 class MaintenanceTest {
@@ -166,6 +168,54 @@ class MaintenanceTest {
           }
           try (LocalNode node = TestTables.node(killed, scheduler, clock, NodeOptions.DEFAULT)) {
             assertThat(rows(node.tables(), SERIES)).hasSize(2 * chunks);
+            return true;
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+  void aDamagedMapIsWrittenAnew(boolean isMerged, boolean isLost) {
+    var disk = new SimFileStore();
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          SimFileStore killed;
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
+            insert(node.tables(), SERIES, range(0, 300, "a"));
+            node.sealAll();
+            insert(node.tables(), SERIES, range(300, 600, "a"));
+            node.sealAll();
+            try (Transaction old = node.tables().begin(Isolation.REPEATABLE_READ)) {
+              var names = new ArrayList<TestTables.Name>();
+              insert(node.tables(), SERIES, range(600, 900, "a"));
+              TestTables.forEach(node.tables(), SERIES, old.snapshot(), (id, _) -> names.add(id));
+              node.sealAll();
+              long chunkId = names.getFirst().chunkId();
+              pass(clock);
+              assertThat(
+                      !isMerged || node.tables().compact(SERIES, chunkId, MergeScope.ALL, () -> {}))
+                  .isTrue();
+              assertThat(segmentFiles(disk, ".oseg")).hasSize(isMerged ? 1 : 3);
+              Path map = LocalNode.segmentsOf(1).resolve(segmentFiles(disk, ".map").getLast());
+              if (isLost) {
+                AtomicFiles.delete(disk, map);
+              } else {
+                disk.flipBit(map, 8 * 20);
+              }
+
+              node.scrubSoon();
+              pass(clock);
+
+              // The replay needs the map for these.
+              long[] rowIds = {names.getFirst().rowId(), names.getLast().rowId()};
+              assertThat(old.delete(SERIES, old.snapshot(), chunkId, rowIds, 2)).isEqualTo(2);
+              old.commit();
+              killed = disk.crash(1);
+            }
+          }
+          try (LocalNode node = TestTables.node(killed, scheduler, clock, NodeOptions.DEFAULT)) {
+            assertThat(rows(node.tables(), SERIES)).hasSize(898);
             return true;
           }
         });

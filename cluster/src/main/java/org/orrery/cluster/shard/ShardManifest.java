@@ -3,6 +3,7 @@ package org.orrery.cluster.shard;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.container.SegmentFiles;
@@ -42,6 +43,32 @@ public final class ShardManifest implements AutoCloseable {
     ChunkState state = manifest.chunk(chunkId);
     return state != null
         && state.segments().stream().anyMatch(segment -> segment.file().equals(file));
+  }
+
+  /** A segment as it is now, if it has a file of old row ids; else null. */
+  private ChunkState.@Nullable Segment withMap(long chunkId, SegmentFile file) {
+    ChunkState state = manifest.chunk(chunkId);
+    return state == null
+        ? null
+        : state.segments().stream()
+            .filter(segment -> segment.hasMap() && segment.file().equals(file))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** Reads a segment's map if it still has one; {@code XX001} when that is damaged or lost. */
+  public void verifyMap(long chunkId, SegmentFile file) {
+    ChunkState.Segment segment = withMap(chunkId, file);
+    if (segment != null) {
+      var _ = segments.formerIds(segment);
+    }
+  }
+
+  /** Replaces a segment's map if it still has one. */
+  void writeMapAnew(Chunk chunk, SegmentFile file) {
+    if (withMap(chunk.info().chunkId(), file) != null) {
+      segments.complete(file, chunk.upkeep().formerIds(file));
+    }
   }
 
   /** The files. */

@@ -35,6 +35,7 @@ import org.orrery.storage.chunk.seal.SealedStaged;
 import org.orrery.storage.chunk.seal.ToSeal;
 import org.orrery.storage.manifest.AtomicFiles;
 import org.orrery.storage.manifest.ChunkState;
+import org.orrery.storage.manifest.SegmentFile;
 
 /**
  * Moves a shard's hot rows to segments and its log's start forward. Used by one thread at a time.
@@ -632,5 +633,25 @@ public final class ShardSealer {
   /** A {@link #purge} even if nothing has changed, which replaces a damaged checkpoint. */
   public void writeCheckpointAnew(ReplicatedLog log) {
     purge(log, shard.checkpoint());
+  }
+
+  /** The manifest that this sealer writes. */
+  public ShardManifest manifest() {
+    return manifest;
+  }
+
+  /**
+   * Replaces a segment's damaged map. Memory may have fewer old ids than the file had, so the chunk
+   * is written down first: then a replay needs no others.
+   */
+  public void writeMapAnew(long chunkId, SegmentFile file) {
+    ShardChunk entry = shard.entry(chunkId);
+    if (entry != null) {
+      checkpoint(List.of(entry));
+    }
+    Chunk chunk = shard.chunkOrRetired(chunkId);
+    if (chunk != null) {
+      manifest.writeMapAnew(chunk, file);
+    }
   }
 }

@@ -151,6 +151,27 @@ class EngineSimulationTest {
   }
 
   @Test
+  void aFollowerCopiesWhatItsDiskCannotRead() {
+    simulate(
+        SEED,
+        (cluster, _, time) -> {
+          cluster.rest();
+          time.sleep(500 * MILLI);
+          Node follower = followers(cluster).getFirst();
+          Runnable badSector =
+              () -> {
+                throw AtomicFiles.error("read", new IOException("Input/output error"));
+              };
+          var failing = new SlowFiles(follower.disk(), () -> {}, badSector);
+          var scrubbing = new FollowerScrubbing(failing, follower.member(), time.clock());
+
+          assertThat(copiesAfterRounds(scrubbing, follower, time)).isTrue();
+          cluster.await("the copy's end", () -> !follower.view().isCopying() && cluster.isWhole());
+          assertThat(copiesAfterRounds(scrubbing, follower, time)).isFalse();
+        });
+  }
+
+  @Test
   void aFollowerTakesNoChangeForDamage() {
     simulate(
         SEED,

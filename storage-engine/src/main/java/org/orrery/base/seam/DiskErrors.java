@@ -64,6 +64,19 @@ public final class DiskErrors {
   }
 
   /**
+   * Whether a read has failed so that writing the file anew may help: its content is wrong, or the
+   * disk cannot give it, as with a bad sector. A file that may not be opened is neither.
+   */
+  public static boolean isDamage(OrreryException error) {
+    return error.state() == SqlState.DATA_CORRUPTED
+        || (error.state() == SqlState.IO_ERROR
+            && error.getCause() instanceof IOException cause
+            // The JDK has subclasses for rights, handles and interrupts, and none for EIO.
+            && cause.getClass() == IOException.class
+            && !isTakenOver(cause));
+  }
+
+  /**
    * What clients are told of a failed file operation: {@code 53100} or {@code 58030}.
    *
    * @param failure what could not be done, such as "could not open segment file"

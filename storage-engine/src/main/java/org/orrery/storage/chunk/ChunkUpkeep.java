@@ -28,6 +28,7 @@ import org.orrery.storage.chunk.seal.SealedHot;
 import org.orrery.storage.chunk.seal.Sealing;
 import org.orrery.storage.chunk.seal.ToSeal;
 import org.orrery.storage.manifest.ChunkState;
+import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.mvcc.GcHorizon;
 
 /**
@@ -204,6 +205,11 @@ public final class ChunkUpkeep {
   /** Whether there are old row ids, or files of undone transactions, to get rid of. */
   public boolean hasFormerIds() {
     return hasRecoveredMaps || chunk.version().translations().length > 0 || pending.hasDropped();
+  }
+
+  /** The old ids of a segment's rows that are still in use. */
+  public List<Translation> formerIds(SegmentFile file) {
+    return Translation.into(file.container(), List.of(chunk.version().translations()));
   }
 
   /** Called once the log was replayed: row ids from before the restart are not used any more. */

@@ -1,5 +1,8 @@
 package org.orrery.storage.chunk.row;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Where rows went when their hot table was sealed or their segment was merged with others.
  *
@@ -35,6 +38,21 @@ public record Translation(long firstRowId, int[] ordinals, int container, long r
       moved[i] = moved[i] < 0 ? -1 : later.ordinals[moved[i]];
     }
     return new Translation(firstRowId, moved, later.container, retiredAfter);
+  }
+
+  /** All old ids of a segment's rows, from translations in the order in which rows moved. */
+  public static List<Translation> into(int container, List<Translation> known) {
+    var names = new ArrayList<Translation>();
+    for (int i = 0; i < known.size(); i++) {
+      Translation name = known.get(i);
+      for (Translation later : known.subList(i + 1, known.size())) {
+        name = name.andThen(later);
+      }
+      if (name.container() == container) {
+        names.add(name);
+      }
+    }
+    return names;
   }
 
   public Translation dated(long timestamp) {

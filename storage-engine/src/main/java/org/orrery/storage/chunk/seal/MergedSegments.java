@@ -58,16 +58,6 @@ public record MergedSegments(
   public static List<Translation> allTranslations(MergeInput input, List<int[]> ordinals) {
     var known = new ArrayList<>(input.names());
     known.addAll(List.of(translations(input, ordinals, Long.MAX_VALUE)));
-    var names = new ArrayList<Translation>();
-    for (int i = 0; i < known.size(); i++) {
-      Translation name = known.get(i);
-      for (Translation later : known.subList(i + 1, known.size())) {
-        name = name.andThen(later);
-      }
-      if (name.container() == input.container()) {
-        names.add(name);
-      }
-    }
-    return names;
+    return Translation.into(input.container(), known);
   }
 }
