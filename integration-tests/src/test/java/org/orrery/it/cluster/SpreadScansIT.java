@@ -105,7 +105,12 @@ class SpreadScansIT {
               .as(query)
               .noneMatch(
                   line -> line.contains("Read by Leader") && !line.endsWith("no answer in time"));
-          return lines.stream().filter(line -> line.contains("Bytes Sent")).count() == 2;
+          return lines.stream()
+                  .filter(line -> line.contains("Bytes Sent"))
+                  .map(line -> line.split(" ", -1)[1])
+                  .distinct()
+                  .count()
+              == 2;
         });
   }
 

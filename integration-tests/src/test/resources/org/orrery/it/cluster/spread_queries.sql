@@ -61,3 +61,23 @@ SELECT count(*) FROM readings WHERE ('now' || left(id::text, 0))::timestamptz = 
 
 -- Calls whose numbers differ only in scale have different values.
 SELECT device, max(concat(1.0) || device), max(concat(1.00) || device), min(value) FROM readings GROUP BY 1 ORDER BY 1;
+
+-- Subqueries that read no outer row travel as their results.
+SELECT count(*), sum(value) FROM readings WHERE value > (SELECT avg(factor)::float8 FROM devices);
+SELECT count(*), sum(price - (SELECT min(factor) + 1 FROM devices)) FROM readings WHERE id > (SELECT max(id) FROM devices);
+SELECT count(*), sum(value) FROM readings WHERE name = ANY (ARRAY(SELECT 'Name ' || id FROM devices));
+SELECT value > 90 OR device IN (SELECT nullif(id, 3) FROM devices WHERE id < 9), count(*) FROM readings GROUP BY 1 ORDER BY 1;
+SELECT name IN (SELECT 'Name ' || id FROM devices), device IN (SELECT id FROM devices WHERE site = ''), count(*) FROM readings GROUP BY 1, 2 ORDER BY 1, 2;
+SELECT id FROM readings ORDER BY abs(value - (SELECT avg(factor)::float8 FROM devices)), id LIMIT 5;
+
+-- Rows of a small table that have a partner on one node only, or on none.
+SELECT site, count(time) FROM readings FULL JOIN devices ON devices.id = device + 40 GROUP BY 1 ORDER BY 1;
+SELECT d.id, count(r.id), max(r.value) FROM devices d LEFT JOIN readings r ON r.id / 9000 = d.id AND r.value > d.factor GROUP BY 1 ORDER BY 1;
+SELECT d.id, r.id FROM devices d LEFT JOIN readings r ON r.id / 9000 = d.id AND r.value > d.factor ORDER BY r.id DESC, 1 LIMIT 20;
+SELECT d.id FROM devices d WHERE NOT EXISTS (SELECT FROM readings r WHERE r.id / 9000 = d.id AND r.value > 9 * d.factor) ORDER BY 1;
+
+-- Joins without keys, and joins that pass few rows on.
+SELECT d.id, count(*) FROM readings r JOIN devices d ON r.price BETWEEN d.factor AND d.factor + 1 GROUP BY 1 ORDER BY 1;
+SELECT sum(price * most) FROM readings, (SELECT max(factor) AS most FROM devices) d;
+SELECT r.id FROM readings r, (SELECT max(factor) AS most FROM devices) d WHERE abs(r.price - most) > 68.17 ORDER BY 1;
+SELECT r.id, site FROM readings r JOIN devices d ON d.id = device WHERE r.price + d.factor > 90 ORDER BY 1;

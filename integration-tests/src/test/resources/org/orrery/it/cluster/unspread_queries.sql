@@ -5,7 +5,6 @@ SELECT count(CASE WHEN id < 0 THEN current_setting('no.such') END) FROM readings
 SELECT count(CASE WHEN id = 7 THEN current_setting('no.such') END) FROM readings;
 SELECT max((1259 + device * 0)::regclass::text) FROM readings WHERE id % 1000 = 1;
 SELECT count(DISTINCT name), percentile_disc(0.5) WITHIN GROUP (ORDER BY value) FROM readings;
-SELECT site, count(time) FROM readings FULL JOIN devices ON devices.id = device + 40 GROUP BY 1 ORDER BY 1;
 SELECT sum(1 / (id - 299990)) FROM readings;
 SELECT sum(1 / (id - 150001)) FROM readings;
 SELECT tableoid::regclass, count(ctid) FROM readings GROUP BY 1 ORDER BY 1;
@@ -17,3 +16,9 @@ SELECT max(length(setweight(name::tsvector, (CASE id WHEN 299990 THEN 'x' ELSE '
 
 -- Summaries of neighbouring rows cannot be made in parts.
 SELECT lttb(time, id % 1000, 10), delta(counter_agg(time, id % 1000)) FROM readings WHERE id % 50 = 1 AND id < 300000;
+
+-- A subquery runs only when a row reaches it; a large result stays on the leader.
+SELECT count(CASE WHEN value < 0 THEN (SELECT id FROM devices) END) FROM readings;
+SELECT count(CASE WHEN id = 299990 THEN (SELECT id FROM devices) END) FROM readings;
+SELECT sum(CASE WHEN id > 150000 THEN (SELECT max(id) FROM devices) END) FROM readings;
+SELECT count(*) FROM readings WHERE value > 99 OR id IN (SELECT id * 2 FROM readings);

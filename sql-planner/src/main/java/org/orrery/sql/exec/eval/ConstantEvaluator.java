@@ -67,6 +67,10 @@ final class ConstantEvaluator implements Evaluator {
     return true;
   }
 
+  @Nullable Object value() {
+    return value;
+  }
+
   /** Whether its value is this one in every respect, such as the scale of a number. */
   boolean is(@Nullable Object other) {
     return (value instanceof Numeric || value instanceof Interval)

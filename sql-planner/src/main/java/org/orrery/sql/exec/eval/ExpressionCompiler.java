@@ -43,6 +43,8 @@ public final class ExpressionCompiler {
 
   private @Nullable KeptValues kept;
 
+  private final SettledSubqueries settled;
+
   /**
    * A compiler for one execution.
    *
@@ -50,14 +52,16 @@ public final class ExpressionCompiler {
    * @param operators makes the operators of subqueries
    */
   public ExpressionCompiler(ExecutionContext context, Subplans operators) {
-    this(context, operators, null, -1);
+    this(context, operators, null, -1, new SettledSubqueries());
   }
 
   private ExpressionCompiler(
       ExecutionContext context,
       Subplans operators,
       @Nullable RoutineVariables variables,
-      int outerInput) {
+      int outerInput,
+      SettledSubqueries settled) {
+    this.settled = settled;
     this.outerInput = outerInput;
     this.context = context;
     this.operators = operators;
@@ -66,12 +70,12 @@ public final class ExpressionCompiler {
 
   /** A compiler of expressions whose parameters are a routine's variables. */
   public ExpressionCompiler over(RoutineVariables routine) {
-    return new ExpressionCompiler(context, operators, routine, outerInput);
+    return new ExpressionCompiler(context, operators, routine, outerInput, settled);
   }
 
   /** A compiler of expressions for which the rows of a correlation are the input, not bound. */
   public ExpressionCompiler overOuter(int correlation) {
-    return new ExpressionCompiler(context, operators, variables, correlation);
+    return new ExpressionCompiler(context, operators, variables, correlation, settled);
   }
 
   /** A compiler of expressions that find the values of a {@link Expr.Let} in an array. */
@@ -79,6 +83,11 @@ public final class ExpressionCompiler {
     ExpressionCompiler inner = overOuter(outerInput);
     inner.held = values;
     return inner;
+  }
+
+  /** The subqueries that are compiled as constants. */
+  public SettledSubqueries settled() {
+    return settled;
   }
 
   /** Whether it shows in which order the calls of a function are made. */
@@ -181,15 +190,22 @@ public final class ExpressionCompiler {
   }
 
   private Evaluator subquery(Expr.Subquery subquery) {
+    Expr known = settled.of(subquery);
+    if (known != null) {
+      return compile(known);
+    }
     Expr.Subquery.Membership membership = subquery.membership();
     Expr residual = membership == null ? null : membership.residual();
-    return new SubqueryEvaluator(
-        context,
-        operators,
-        subquery,
-        compileAll(subquery.captures()),
-        compileAll(membership == null ? subquery.operands() : membership.operands()),
-        residual == null ? null : new ExpressionCompiler(context, operators).compile(residual));
+    var evaluator =
+        new SubqueryEvaluator(
+            context,
+            operators,
+            subquery,
+            compileAll(subquery.captures()),
+            compileAll(membership == null ? subquery.operands() : membership.operands()),
+            residual == null ? null : new ExpressionCompiler(context, operators).compile(residual));
+    settled.note(subquery, evaluator);
+    return evaluator;
   }
 
   /** Whether a call is compiled for an outer row, and has the same value for all outer rows. */

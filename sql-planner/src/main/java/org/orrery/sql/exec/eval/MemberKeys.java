@@ -56,6 +56,10 @@ abstract sealed class MemberKeys {
 
   abstract long retainedBytes();
 
+  boolean isInMemory() {
+    return this instanceof InMemory;
+  }
+
   private static final class InMemory extends MemberKeys {
     private final KeyTable table;
 

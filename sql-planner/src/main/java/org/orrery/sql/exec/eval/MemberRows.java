@@ -13,6 +13,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.Expr;
 
 /**
  * Says whether a row is IN the rows of a subquery, by three-valued logic: unknown when only NULLs
@@ -59,6 +60,24 @@ final class MemberRows {
 
   long retainedBytes() {
     return keys.retainedBytes();
+  }
+
+  /** The same test by a list, for rows of one column; null when they are many. */
+  @Nullable Expr listed(Expr operand) {
+    if (!keys.isInMemory() || retainedBytes() > SettledSubqueries.BYTES_MAX) {
+      return null;
+    }
+    var values = new ArrayList<Object>();
+    Supplier<@Nullable Batch> all = keys.reader();
+    for (Batch batch = all.get(); batch != null; batch = all.get()) {
+      for (int i = 0; i < batch.size(); i++) {
+        Object value = batch.column(0).get(batch.position(i));
+        if (value != null) {
+          values.add(value);
+        }
+      }
+    }
+    return new Expr.In(operand, values, nullsOfKeys.contains(1L));
   }
 
   static long nulls(Vector[] row, int position) {

@@ -61,7 +61,7 @@ final class SubqueryEvaluator implements Evaluator {
   private final Subplans.@Nullable Keyed byKey;
 
   private @Nullable SubqueryResults results;
-  private @Nullable Evaluator value;
+  private @Nullable ConstantEvaluator value;
   private @Nullable ScalarKernel comparison;
   private @Nullable RowStore kept;
   private @Nullable MemberRows members;
@@ -251,6 +251,21 @@ final class SubqueryEvaluator implements Evaluator {
       value = new ConstantEvaluator(subquery.type(), one.get(0));
     }
     return value;
+  }
+
+  /** Whether the result of a subquery that {@link SettledSubqueries#maySettle} is known. */
+  boolean hasRun() {
+    return value != null || members != null;
+  }
+
+  /** That result as an expression; null when it is too large. */
+  @Nullable Expr settled() {
+    if (value == null) {
+      return Objects.requireNonNull(members).listed(subquery.operands().getFirst());
+    }
+    return value.value() instanceof byte[] bytes && bytes.length > SettledSubqueries.BYTES_MAX
+        ? null
+        : new Expr.Constant(value.value(), subquery.type());
   }
 
   private static void scalars(

@@ -210,13 +210,33 @@ public final class JoinBuild implements AutoCloseable {
   }
 
   /** One more operator probes the tables. It must say so before it reads a left row. */
-  void beginProbe() {
+  public void beginProbe() {
     lock.lock();
     try {
       probeCount++;
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Takes back a {@link #beginProbe} that stood for other nodes. */
+  public void cancelProbe() {
+    lock.lock();
+    try {
+      probeCount--;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** The right rows that have found partners; while no operator probes, and none was the last. */
+  public BitSet matched() {
+    return matched;
+  }
+
+  /** Adds to {@link #matched}, at such a time. */
+  public void addMatched(BitSet elsewhere) {
+    matched.or(elsewhere);
   }
 
   /**

@@ -60,7 +60,7 @@ public final class FragmentRunner {
   private final Clock clock;
 
   /**
-   * The head of an answer; the result follows.
+   * The head of an answer; {@link UnfinishedJoins} and the result follow.
    *
    * @param rows the rows that the scan read
    * @param counts for each operator down to the scan; none unless the fragment is measured
@@ -127,9 +127,12 @@ public final class FragmentRunner {
       var factory = new OperatorFactory(context);
       var counters = new ReadCounters();
       List<?> pieces = new PortableReader(request, builtins).read(List.class);
-      factory.readPieces(bound -> splits(fragment.plan(), run, pieces, files, bound, counters));
+      var joins = new UnfinishedJoins();
+      factory.readPieces(
+          bound -> splits(fragment.plan(), run, pieces, files, bound, counters), joins);
       try (Operator top = top(fragment.plan(), factory)) {
-        return answer((PartReader<?>) top, fragment.plan(), run.bytesMax(), context, counters);
+        return answer(
+            (PartReader<?>) top, fragment.plan(), joins, run.bytesMax(), context, counters);
       }
     }
   }
@@ -145,7 +148,8 @@ public final class FragmentRunner {
               (PhysicalPlan.Sort) limit.input(),
               (int) LimitOperator.rowsNeeded(limit, factory.expressions()),
               factory);
-      case PhysicalPlan.TableScan scan -> new SpreadScanOperator(scan, factory);
+      case PhysicalPlan.TableScan _, PhysicalPlan.HashJoin _, PhysicalPlan.NestedLoop _ ->
+          new SpreadScanOperator(plan, factory);
       default -> throw Invariant.broken("not a fragment");
     };
   }
@@ -175,20 +179,30 @@ public final class FragmentRunner {
   private <T> byte[] answer(
       PartReader<T> reader,
       PhysicalPlan plan,
+      UnfinishedJoins joins,
       long bytesMax,
       ExecutionContext context,
       ReadCounters counters) {
     long start = clock.nanos();
     T result = reader.readAll();
+    if (joins.count()
+        != Pipelines.links(plan).stream().filter(FragmentRunner::keepsRight).count()) {
+      throw new NotPortable("a joined table is too large");
+    }
     var sink = new ByteSink(4096);
     var writer = new PortableWriter(sink, builtins, UnaryOperator.identity());
     writer.write(
         new Work(counters.rows(), clock.nanos() - start, counts(plan, context.measures())));
+    joins.write(writer);
     reader.write(result, writer);
     if (sink.length() > bytesMax) {
       throw new NotPortable("the result is too large");
     }
     return sink.toByteArray();
+  }
+
+  private static boolean keepsRight(PhysicalPlan link) {
+    return link instanceof PhysicalPlan.HashJoin join && join.kind().keepsRight();
   }
 
   private static List<PlanMeasures.Counts> counts(
@@ -201,7 +215,8 @@ public final class FragmentRunner {
                     !(link instanceof PhysicalPlan.TableScan
                         || link instanceof PhysicalPlan.Filter
                         || link instanceof PhysicalPlan.Project
-                        || link instanceof PhysicalPlan.HashJoin))
+                        || link instanceof PhysicalPlan.HashJoin
+                        || link instanceof PhysicalPlan.NestedLoop))
             .map(link -> measures.of(link).counts())
             .toList();
   }

@@ -103,24 +103,19 @@ final class FragmentWriter {
       case PhysicalPlan.Project project ->
           new PhysicalPlan.Project(
               withWorkTables(project.input(), nextTable), project.expressions());
-      case PhysicalPlan.HashJoin join -> {
-        if (!isByLeftRows(join.kind())) {
-          throw new NotPortable("a join needs all rows in one place");
-        }
-        yield join.with(
-            withWorkTables(join.left(), nextTable + 1),
-            new PhysicalPlan.WorkTable(nextTable, join.right().types()));
-      }
+      case PhysicalPlan.HashJoin join ->
+          join.with(
+              withWorkTables(join.left(), nextTable + 1),
+              new PhysicalPlan.WorkTable(nextTable, join.right().types()));
+      case PhysicalPlan.NestedLoop join ->
+          new PhysicalPlan.NestedLoop(
+              join.kind(),
+              withWorkTables(join.left(), nextTable + 1),
+              new PhysicalPlan.WorkTable(nextTable, join.right().types()),
+              join.correlation(),
+              join.condition());
       case PhysicalPlan.TableScan _ -> plan;
       default -> throw new NotPortable("an operator needs all rows in one place");
-    };
-  }
-
-  /** Whether what a left row adds to a join does not depend on the other left rows. */
-  private static boolean isByLeftRows(PhysicalPlan.JoinKind kind) {
-    return switch (kind) {
-      case INNER, LEFT, SEMI, ANTI -> true;
-      case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> false;
     };
   }
 
@@ -144,6 +139,12 @@ final class FragmentWriter {
    * parameter, for a scan must still see that a bound says what a condition says.
    */
   private Expr known(Expr expression) {
+    Expr settled = expression instanceof Expr.Subquery each ? expressions.settled().of(each) : null;
+    if (settled != null) {
+      return settled instanceof Expr.Constant
+          ? parameterOf.computeIfAbsent(expression, this::parameter)
+          : settled;
+    }
     boolean isOfSession =
         expression instanceof Expr.Parameter
             || (expression instanceof Expr.Call call

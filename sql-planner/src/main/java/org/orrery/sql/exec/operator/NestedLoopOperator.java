@@ -34,6 +34,7 @@ final class NestedLoopOperator implements Operator {
   private final PhysicalPlan.NestedLoop join;
   private final OperatorFactory factory;
   private final Operator left;
+  private final @Nullable SharedLoop shared;
   private final JoinPairs pairs;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
   private final List<SqlType> rightTypes;
@@ -50,7 +51,7 @@ final class NestedLoopOperator implements Operator {
 
   private boolean hasLookedForClue;
 
-  /** Whether {@link #right} serves all runs of the join, and belongs to the execution. */
+  /** Whether {@link #right} belongs to others: it serves all runs of the join, or all readers. */
   private boolean isRightKept;
 
   /** Whether the {@link #candidates} hold nothing of an outer row. */
@@ -84,6 +85,16 @@ final class NestedLoopOperator implements Operator {
 
   /** A join of the left rows of {@code left}, which it closes. */
   NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
+    this(join, factory, left, null);
+  }
+
+  /** The same for one of several readers, if they have the right rows in common. */
+  NestedLoopOperator(
+      PhysicalPlan.NestedLoop join,
+      OperatorFactory factory,
+      Operator left,
+      @Nullable SharedLoop shared) {
+    this.shared = shared;
     this.join = join;
     this.factory = factory;
     this.left = left;
@@ -148,7 +159,7 @@ final class NestedLoopOperator implements Operator {
 
   private RowStore independentRight() {
     if (right == null) {
-      RowStore kept = factory.builds().rightRows(join);
+      RowStore kept = shared != null ? shared.rows() : factory.builds().rightRows(join);
       isRightKept = kept != null;
       right = kept != null ? kept : SpoolOperator.readAll(factory, join.right(), memory);
     }

@@ -1,5 +1,7 @@
 package org.orrery.sql.exec.operator;
 
+import static org.orrery.sql.exec.scan.Pipelines.isOverSort;
+
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -119,6 +121,7 @@ public final class OperatorFactory implements Operators {
   private @Nullable Boolean keepsSettings;
 
   private @Nullable Function<@Nullable ScanBound, ScanSplits> pieces;
+  private @Nullable UnfinishedJoins unfinished;
 
   /** A factory for one execution. */
   public OperatorFactory(ExecutionContext context) {
@@ -126,12 +129,15 @@ public final class OperatorFactory implements Operators {
     this.expressions = new ExpressionCompiler(context, this);
   }
 
-  /**
-   * Has the one scan of a fragment read what the leader has dealt; the function takes a top-N's
-   * bound.
-   */
-  void readPieces(Function<@Nullable ScanBound, ScanSplits> dealt) {
+  /** Has a fragment's one scan read what the leader has dealt, which takes a top-N's bound. */
+  void readPieces(Function<@Nullable ScanBound, ScanSplits> dealt, UnfinishedJoins joins) {
     pieces = dealt;
+    unfinished = joins;
+  }
+
+  /** The joins of a fragment that the leader finishes; null for other plans. */
+  @Nullable UnfinishedJoins unfinished() {
+    return unfinished;
   }
 
   /** Whether a plan reads a table of about so many rows or more. A fragment's table counts. */
@@ -216,8 +222,8 @@ public final class OperatorFactory implements Operators {
     if (RowTurns.matter(plan, context)) {
       return RowTurns.inBatches(plan, this);
     }
-    if (plan instanceof PhysicalPlan.TableScan scan && SpreadScanOperator.suits(scan, context)) {
-      return new SpreadScanOperator(scan, this);
+    if (SpreadScanOperator.suits(plan, this)) {
+      return new SpreadScanOperator(plan, this);
     }
     Operator operator = operator(plan);
     // The operators of a join measure themselves, with the time that their right inputs take.
@@ -257,7 +263,6 @@ public final class OperatorFactory implements Operators {
       case PhysicalPlan.WorkTable table -> new WorkTableOperator(table, context);
       case PhysicalPlan.WithRows with -> new WithRowsOperator(with, this);
       case PhysicalPlan.WithWrites with -> new WithWritesOperator(with, this);
-
       case Modify modify -> new ModifyOperator(modify, this);
       case GapFill gapFill -> new GapFillOperator(gapFill, this);
     };
@@ -555,15 +560,6 @@ public final class OperatorFactory implements Operators {
             ? overSort(lock.input(), sort -> inOrder(sort, rowsNeeded))
             : create(lock.input());
     return new LockRowsOperator(lock, _ -> input, context, rowsNeeded);
-  }
-
-  /** Whether a plan is a sort, maybe below projections, which keep the number of rows. */
-  private static boolean isOverSort(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.Sort _ -> true;
-      case PhysicalPlan.Project project -> isOverSort(project.input());
-      default -> false;
-    };
   }
 
   private Operator overSort(

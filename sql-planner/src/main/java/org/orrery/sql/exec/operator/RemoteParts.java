@@ -58,6 +58,7 @@ final class RemoteParts<T> implements AutoCloseable {
   private final List<HeldScan> held = new ArrayList<>();
 
   private final List<Sent> sent = new ArrayList<>();
+  private final UnfinishedJoins unfinished = new UnfinishedJoins();
   private long sentNanos;
   private @Nullable Deal deal;
 
@@ -120,6 +121,10 @@ final class RemoteParts<T> implements AutoCloseable {
     for (Sent each = awaitNext(true); each != null; each = awaitNext(true)) {
       parts.addAll(partsOf(each));
     }
+    Operator rest = heldBack();
+    if (rest != null) {
+      parts.add(reader.read(rest));
+    }
     // Looking first rows up shows no speed.
     if (speeds.size() > 1 && Objects.requireNonNull(splits.request()).firstOf() == null) {
       nodes.paces().learn(speeds);
@@ -131,6 +136,15 @@ final class RemoteParts<T> implements AutoCloseable {
       nodes.paces().learnTail(deal.planHash(), tail);
     }
     return result;
+  }
+
+  /** What joins give once all nodes' parts are read; null for nothing, and the second time. */
+  private @Nullable Operator heldBack() {
+    if (!unfinished.release()) {
+      return null;
+    }
+    splits.reopen(List.of());
+    return input.start();
   }
 
   private void noteSpeed(String node, long rows, long nanos) {
@@ -146,7 +160,7 @@ final class RemoteParts<T> implements AutoCloseable {
   @Nullable Operator next(Function<T, Operator> rowsOf) {
     Sent part = awaitNext(false);
     if (part == null) {
-      return null;
+      return heldBack();
     }
     if (isGivenUp(part)) {
       splits.reopen(part.share().openers());
@@ -220,6 +234,7 @@ final class RemoteParts<T> implements AutoCloseable {
         });
     shares.finish();
     deal = new Deal(fragment.planHash(), shares, Math.max(1, request.columns().length));
+    input.holdBack(unfinished);
     sentNanos = context.clock().nanos();
     for (String node : shares.others()) {
       NodeShares.Share share = shares.of(node);
@@ -307,6 +322,7 @@ final class RemoteParts<T> implements AutoCloseable {
           new NodeWork(
               part.node(), part.share().chunks(), work.rows(), work.nanos(), answer.length, null));
     }
+    unfinished.read(source);
     return reader.decode(source);
   }
 

@@ -12,6 +12,7 @@ import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.eval.SettledSubqueries;
 import org.orrery.sql.exec.gapfill.GapFillOperator;
 import org.orrery.sql.exec.group.DistinctOnOperator;
 import org.orrery.sql.exec.join.FewRows;
@@ -48,15 +49,25 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
  * A plan that is ready to be read, where possible by several threads that share the splits of one
- * scan. Between the scan and the readers there may be filters, projections and hash joins.
+ * scan. Between the scan and the readers there may be filters, projections and joins.
  *
  * <p>Preparing goes from the top down. Each join reads its right input, then hands its keys to the
  * plan below as {@link KeyFilter}s.
  */
 final class SharedInput implements AutoCloseable {
 
+  /** A smaller table is read before further readers could help. */
+  private static final int LARGE_ROWS_MIN = 1 << 17;
+
   private final OperatorFactory factory;
-  private final List<JoinBuild> builds = new ArrayList<>(0);
+
+  /** The right rows of the joins, from the top down. */
+  private final List<Supplier<RowStore>> rightRows = new ArrayList<>(0);
+
+  /** The builds of joins that give right rows after all left ones, in that order. */
+  private final List<JoinBuild> keepingRight = new ArrayList<>(0);
+
+  private final List<SharedLoop> loops = new ArrayList<>(0);
 
   /** The builds that no later run will use. */
   private final List<JoinBuild> owned = new ArrayList<>(0);
@@ -64,6 +75,7 @@ final class SharedInput implements AutoCloseable {
   private final PhysicalPlan plan;
   private final @Nullable TopBound bound;
   private final Chain top;
+  private SettledSubqueries.@Nullable Awaited awaited;
 
   /** The rows that take the place of the right input of the join at the top. */
   private final @Nullable Operator givenRight;
@@ -115,12 +127,29 @@ final class SharedInput implements AutoCloseable {
     boolean isPrepared = false;
     try {
       this.top = chain(plan, filters, null);
+      if ((awaited != null || !loops.isEmpty()) && top.splits != null) {
+        top.splits.shareOnce(this::mayShare);
+      }
       isPrepared = true;
     } finally {
       if (!isPrepared) {
         close();
       }
     }
+  }
+
+  private boolean mayShare() {
+    return loops.stream().allMatch(SharedLoop::isReady) && (awaited == null || awaited.settle());
+  }
+
+  /** Whether a plan is joins of a large table, for no outer row and no round of a recursion. */
+  static boolean isOverLargeScan(PhysicalPlan plan, OperatorFactory factory) {
+    PhysicalPlan.TableScan scan =
+        factory.context().isParallelSafe() ? Pipelines.joinedScan(plan) : null;
+    return scan != null
+        && scan.indexes().ofBounds() == 0
+        && factory.readsTableOf(LARGE_ROWS_MIN, scan)
+        && (factory.unfinished() != null || Plans.isClosed(plan));
   }
 
   /** Prepares the join of a table with these rows in the place of its right input. */
@@ -191,7 +220,12 @@ final class SharedInput implements AutoCloseable {
 
   /** The right inputs of the joins among the {@link #links}, in their order. */
   List<RowStore> tables() {
-    return builds.stream().map(JoinBuild::rows).toList();
+    return rightRows.stream().map(Supplier::get).toList();
+  }
+
+  /** Holds back the right rows of the joins among the {@link #links} that keep them. */
+  void holdBack(UnfinishedJoins joins) {
+    keepingRight.forEach(joins::hold);
   }
 
   /**
@@ -243,7 +277,7 @@ final class SharedInput implements AutoCloseable {
             factory.splits(KeyTuples.asked(scan, filters, factory.context()), ranges, bound);
         yield new Chain(
             () -> new TableScanOperator(scan, factory, splits, filters),
-            Pipelines.parallelScan(scan) == null ? null : splits);
+            Pipelines.hasSafeFilter(scan, this::isSafe) ? splits : null);
       }
       case PhysicalPlan.SystemScan scan ->
           new Chain(
@@ -255,7 +289,7 @@ final class SharedInput implements AutoCloseable {
           when !Exprs.mayWrite(condition) ->
           chain(input, filters, null, kept)
               .below(
-                  Pipelines.isParallelSafe(condition),
+                  isSafe(condition),
                   rows -> new FilterOperator(rows, condition, factory.expressions()));
       case PhysicalPlan.Project project
           when project.expressions().stream().allMatch(Pipelines::isStable) ->
@@ -288,6 +322,7 @@ final class SharedInput implements AutoCloseable {
             null);
       }
       case PhysicalPlan.DistinctOn first when !filters.isEmpty() -> distinctOn(first, filters);
+      case PhysicalPlan.NestedLoop join when SharedLoop.suits(join, factory) -> loop(join, filters);
       case PhysicalPlan.NestedLoop join when !filters.isEmpty() -> {
         List<KeyFilter> ofLeft = KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i));
         yield new Chain(
@@ -295,6 +330,30 @@ final class SharedInput implements AutoCloseable {
       }
       default -> null;
     };
+  }
+
+  /** Whether several readers may compute an expression, be it only after its subqueries ran. */
+  private boolean isSafe(Expr expression) {
+    if (Pipelines.isParallelSafe(expression)) {
+      return true;
+    }
+    if (!Pipelines.isSafeOnceSettled(expression)) {
+      return false;
+    }
+    awaited = awaited == null ? factory.expressions().settled().await() : awaited;
+    awaited.addAllOf(expression);
+    return true;
+  }
+
+  private Chain loop(PhysicalPlan.NestedLoop join, List<KeyFilter> filters) {
+    var right = new SharedLoop(join, factory);
+    loops.add(right);
+    rightRows.add(right::rows);
+    hasFreshJoin = true;
+    return chain(join.left(), KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i)), null)
+        .below(
+            join.condition() == null || isSafe(join.condition()),
+            left -> new NestedLoopOperator(join, factory, left, right));
   }
 
   private Chain filled(GapFill filling, List<KeyFilter> filters) {
@@ -334,7 +393,9 @@ final class SharedInput implements AutoCloseable {
     List<ColumnRange> kept =
         filters.isEmpty() || !above.isEmpty() ? above : KeyFilter.keptRanges(filters, project);
     return chain(project.input(), KeyFilter.below(filters, outputs), wanted, kept)
-        .below(isParallelSafe, rows -> new ProjectOperator(rows, outputs, factory.expressions()));
+        .below(
+            isParallelSafe || outputs.stream().allMatch(this::isSafe),
+            rows -> new ProjectOperator(rows, outputs, factory.expressions()));
   }
 
   /**
@@ -389,7 +450,7 @@ final class SharedInput implements AutoCloseable {
       return tested(join, join.left(), first, few);
     }
     JoinBuild build = kept != null ? kept : build(join, ofRight);
-    builds.add(build);
+    note(join, build);
     PartitionedJoin files = build.partitioned();
     if (join.ifFew() instanceof FewOuterRows.Crowded(PhysicalPlan.NestedLoop loop, long rowsMax)
         && (files != null || build.rows().rowCount() > rowsMax)) {
@@ -417,6 +478,17 @@ final class SharedInput implements AutoCloseable {
     return first != null
         ? new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null)
         : probed(join, build, handed, kept != null, wanted);
+  }
+
+  private void note(HashJoin join, JoinBuild build) {
+    rightRows.add(build::rows);
+    if (join.kind().keepsRight() && build.partitioned() == null) {
+      keepingRight.add(build);
+      UnfinishedJoins ofFragment = factory.unfinished();
+      if (ofFragment != null) {
+        ofFragment.hold(build);
+      }
+    }
   }
 
   private LeftRowsFirst leftFirst(HashJoin join, JoinFilters handed) {
@@ -458,7 +530,7 @@ final class SharedInput implements AutoCloseable {
     Chain left = chain(join.left(), ofLeft, null);
     return new Chain(
         () -> new HashJoinOperator(build, factory, _ -> left.start.get(), false, wanted),
-        join.residual() == null || Pipelines.isParallelSafe(join.residual()) ? left.splits : null);
+        join.residual() == null || isSafe(join.residual()) ? left.splits : null);
   }
 
   private void noteSubstitute(HashJoin join, PhysicalPlan other) {
@@ -500,6 +572,10 @@ final class SharedInput implements AutoCloseable {
     if (lookedUp != null) {
       lookedUp.close();
     }
+    if (awaited != null) {
+      awaited.close();
+    }
+    loops.forEach(SharedLoop::close);
     owned.forEach(JoinBuild::close);
   }
 }

@@ -20,46 +20,73 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 
 /**
- * A table scan on a cluster whose rows are passed on. When its filter has kept few of many rows,
- * other nodes search the rest with it. Their rows come after this node's.
+ * A table scan on a cluster whose rows are passed on, maybe through joins. When few of many rows
+ * have come out, other nodes search the rest. Their rows come after this node's.
  */
 final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   /** Sending a value costs about as much as reading this many. */
   private static final int SENT_VALUE_COST = 16;
 
-  private final PhysicalPlan.TableScan scan;
+  private final PhysicalPlan plan;
+  private final OperatorFactory factory;
   private final ExecutionContext context;
-  private final SharedInput input;
   private final Queue<QueryMemory.Share> memories = new ConcurrentLinkedQueue<>();
+  private @Nullable SharedInput input;
   private @Nullable RemoteParts<RowStore> remote;
   private @Nullable Operator rows;
+  private boolean hasBegun;
   private long kept;
 
-  SpreadScanOperator(PhysicalPlan.TableScan scan, OperatorFactory factory) {
-    this.scan = scan;
+  SpreadScanOperator(PhysicalPlan plan, OperatorFactory factory) {
+    this.plan = plan;
+    this.factory = factory;
     this.context = factory.context();
-    this.input = new SharedInput(scan, factory, List.of(), null);
+    // A join reads its right input only when a row is asked for.
+    this.input = plan instanceof PhysicalPlan.TableScan ? prepare() : null;
   }
 
-  /** Whether other nodes might help with a scan. A scan that looks its rows up needs no help. */
-  static boolean suits(PhysicalPlan.TableScan scan, ExecutionContext context) {
-    return scan.filter() != null
-        && scan.indexes().ofBounds() == 0
-        && context.isParallelSafe()
-        && context.session(ScanSpread.class).nodes() != null
-        && Pipelines.parallelScan(scan) != null;
+  private SharedInput prepare() {
+    return new SharedInput(plan, factory, List.of(), null);
+  }
+
+  /** Whether other nodes might help with a plan. A scan that looks its rows up needs no help. */
+  static boolean suits(PhysicalPlan plan, OperatorFactory factory) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan ->
+          scan.filter() != null
+              && scan.indexes().ofBounds() == 0
+              && hasNodes(factory.context())
+              && Pipelines.hasSafeFilter(scan, Pipelines::isSafeOnceSettled);
+      case PhysicalPlan.HashJoin join ->
+          hasNodes(factory.context()) && SharedInput.isOverLargeScan(join, factory);
+      case PhysicalPlan.NestedLoop join ->
+          hasNodes(factory.context()) && SharedLoop.suits(join, factory);
+      default -> false;
+    };
+  }
+
+  private static boolean hasNodes(ExecutionContext context) {
+    return context.isParallelSafe()
+        && context.hasTables()
+        && context.session(ScanSpread.class).nodes() != null;
+  }
+
+  private Operator start() {
+    input = input == null ? prepare() : input;
+    if (input.splits() != null) {
+      ScanSpread spread = context.session(ScanSpread.class);
+      int width = plan.types().size();
+      remote = new RemoteParts<>(input, this, spread, Objects.requireNonNull(spread.nodes()));
+      remote.watch(() -> kept * width * SENT_VALUE_COST <= spread.blocksMin() * Batch.ROWS_MAX);
+    }
+    return input.start();
   }
 
   @Override
   public @Nullable Batch next() {
-    if (remote == null) {
-      ScanSpread spread = context.session(ScanSpread.class);
-      remote = new RemoteParts<>(input, this, spread, Objects.requireNonNull(spread.nodes()));
-      remote.watch(
-          () ->
-              kept * scan.columns().size() * SENT_VALUE_COST
-                  <= spread.blocksMin() * Batch.ROWS_MAX);
-      rows = input.start();
+    if (!hasBegun) {
+      hasBegun = true;
+      rows = start();
     }
     while (rows != null) {
       Batch batch = rows.next();
@@ -68,7 +95,7 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
         return batch;
       }
       rows.close();
-      rows = remote.next(StoredRowsOperator::new);
+      rows = remote == null ? null : remote.next(StoredRowsOperator::new);
     }
     return null;
   }
@@ -80,6 +107,7 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
 
   @Override
   public RowStore readAll() {
+    input = input == null ? prepare() : input;
     return ParallelParts.read(input, this);
   }
 
@@ -87,7 +115,7 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   public RowStore read(Operator part) {
     QueryMemory.Share memory = context.memory().hashShare("A scan");
     memories.add(memory);
-    var found = new RowStore(scan.types());
+    var found = new RowStore(plan.types());
     try (part) {
       for (Batch batch = part.next(); batch != null; batch = part.next()) {
         found.append(batch);
@@ -112,7 +140,7 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
 
   @Override
   public RowStore decode(PortableReader source) {
-    return BatchBytes.readAll(scan.types(), source.source());
+    return BatchBytes.readAll(plan.types(), source.source());
   }
 
   @Override
@@ -123,7 +151,9 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
     if (remote != null) {
       remote.close();
     }
-    input.close();
+    if (input != null) {
+      input.close();
+    }
     memories.forEach(QueryMemory.Share::close);
   }
 }

@@ -3,12 +3,14 @@ package org.orrery.sql.exec.scan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.eval.SettledSubqueries;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
@@ -30,7 +32,7 @@ public final class Pipelines {
   /** The scan at the bottom of such a chain; null when the plan is something else. */
   public static PhysicalPlan.@Nullable TableScan parallelScan(PhysicalPlan plan) {
     return switch (plan) {
-      case PhysicalPlan.TableScan scan -> hasSafeFilter(scan) ? scan : null;
+      case PhysicalPlan.TableScan scan -> hasSafeFilter(scan, _ -> false) ? scan : null;
       case PhysicalPlan.Filter filter ->
           isParallelSafe(filter.condition()) ? parallelScan(filter.input()) : null;
       case PhysicalPlan.Project project ->
@@ -41,12 +43,19 @@ public final class Pipelines {
     };
   }
 
-  /** A condition that a bound says is computed once, before any thread reads. */
-  private static boolean hasSafeFilter(PhysicalPlan.TableScan scan) {
+  /**
+   * Whether threads may share a scan. A condition that a bound says is computed once, before any
+   * thread reads.
+   *
+   * @param isSafeLater is asked about the other conjuncts that are not {@link #isParallelSafe}
+   */
+  public static boolean hasSafeFilter(PhysicalPlan.TableScan scan, Predicate<Expr> isSafeLater) {
     Expr filter = scan.filter();
     if (filter != null) {
       for (Expr conjunct : Exprs.conjuncts(filter)) {
-        if (!isParallelSafe(conjunct) && LongBounds.saying(conjunct, scan) == null) {
+        if (!isParallelSafe(conjunct)
+            && LongBounds.saying(conjunct, scan) == null
+            && !isSafeLater.test(conjunct)) {
           return false;
         }
       }
@@ -60,6 +69,27 @@ public final class Pipelines {
       case PhysicalPlan.TableScan scan -> scan;
       case PhysicalPlan.Filter filter -> scan(filter.input());
       case PhysicalPlan.Project project -> scan(project.input());
+      default -> null;
+    };
+  }
+
+  /** Whether a plan is a sort, maybe below projections, which keep the number of rows. */
+  public static boolean isOverSort(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Sort _ -> true;
+      case PhysicalPlan.Project project -> isOverSort(project.input());
+      default -> false;
+    };
+  }
+
+  /** The scan below filters, projections and the left inputs of joins; else null. */
+  public static PhysicalPlan.@Nullable TableScan joinedScan(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> scan;
+      case PhysicalPlan.Filter filter -> joinedScan(filter.input());
+      case PhysicalPlan.Project project -> joinedScan(project.input());
+      case PhysicalPlan.HashJoin join -> joinedScan(join.left());
+      case PhysicalPlan.NestedLoop join -> join.correlation() < 0 ? joinedScan(join.left()) : null;
       default -> null;
     };
   }
@@ -155,13 +185,23 @@ public final class Pipelines {
 
   /** Whether threads of the compute pool may compute an expression. */
   public static boolean isParallelSafe(Expr expression) {
+    return !Exprs.has(expression, node -> node instanceof Expr.Subquery || isOfOneThread(node));
+  }
+
+  /** Whether they may do so once its subqueries are {@link SettledSubqueries settled}. */
+  public static boolean isSafeOnceSettled(Expr expression) {
     return !Exprs.has(
         expression,
         node ->
-            node instanceof Expr.Subquery
-                || node instanceof Expr.Outer
-                || (node instanceof Expr.Call call
-                    && (call.function().isVolatile() || call.function().runsStatements())));
+            node instanceof Expr.Subquery subquery
+                ? !SettledSubqueries.maySettle(subquery)
+                : isOfOneThread(node));
+  }
+
+  private static boolean isOfOneThread(Expr node) {
+    return node instanceof Expr.Outer
+        || (node instanceof Expr.Call call
+            && (call.function().isVolatile() || call.function().runsStatements()));
   }
 
   /** Operators of a chain over shared splits. */

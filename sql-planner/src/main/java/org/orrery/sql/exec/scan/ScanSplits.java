@@ -60,7 +60,11 @@ public final class ScanSplits {
   private long givenEnd = Long.MIN_VALUE;
   private @Nullable BooleanSupplier isEnough;
   private @Nullable Function<Split, ScanCursor> firstRows;
-  private Runnable help = () -> {};
+  private @Nullable Runnable help;
+
+  /** What must hold before there is a second reader; null once it has held. */
+  private @Nullable BooleanSupplier mayShare;
+
   private @Nullable Runnable spread;
 
   /** Several threads count without a lock: it only has to be about right. */
@@ -182,10 +186,26 @@ public final class ScanSplits {
     help = action;
   }
 
+  /** Holds back other threads and nodes until a condition holds, which the only reader tests. */
+  public void shareOnce(BooleanSupplier condition) {
+    mayShare = condition;
+  }
+
+  private boolean mayShare() {
+    if (mayShare != null && mayShare.getAsBoolean()) {
+      mayShare = null;
+    }
+    return mayShare == null;
+  }
+
   /** The only reader there is has decoded a block of a column; readers who help may say so too. */
   void hasLoaded() {
-    if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP) {
-      help.run();
+    if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP && help != null) {
+      if (mayShare()) {
+        help.run();
+      } else {
+        loaded = 0;
+      }
     }
     if (spread != null && ++loadedForSpread >= loadedBeforeLook && isVeryMuch()) {
       spread();
@@ -223,6 +243,9 @@ public final class ScanSplits {
   }
 
   private void spread() {
+    if (!mayShare()) {
+      return;
+    }
     Runnable action;
     synchronized (this) {
       action = spread;
