@@ -265,6 +265,26 @@ class ClientsIT {
   }
 
   @Test
+  void aPortalKeepsOnlyTheTablesThatItsPlanReads() throws SQLException {
+    try (Connection connection = connect();
+        Statement query = connection.createStatement();
+        Statement change = connection.createStatement()) {
+      connection.setAutoCommit(false);
+      change.execute("CREATE TABLE kept AS SELECT generate_series(1, 5) AS a");
+      change.execute("CREATE TABLE left_out (b int PRIMARY KEY)");
+      query.setFetchSize(1);
+      try (ResultSet rows = query.executeQuery("SELECT a FROM kept LEFT JOIN left_out ON a = b")) {
+        assertThat(rows.next()).isTrue();
+        change.execute("DROP TABLE left_out");
+
+        assertThat(rows.next()).isTrue();
+        assertThatThrownBy(() -> change.execute("DROP TABLE kept"))
+            .hasMessageContaining("active queries");
+      }
+    }
+  }
+
+  @Test
   void aPortalMakesNoCallsForRowsThatAreNotFetched() throws SQLException {
     requireNonNull(subject).execute("CREATE SEQUENCE fetched");
     try (Connection connection = connect();

@@ -6,9 +6,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.CursorPositions;
 import org.orrery.sql.exec.RowMoves;
 import org.orrery.sql.exec.RowMoves.Place;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.node.portal.CursorRows;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.transaction.SessionTransaction;
@@ -74,11 +77,19 @@ final class CursorPlaces implements CursorPositions {
     Predicate<IntPredicate> isItself =
         reads -> reads.test(relationOid) && ancestorOids.stream().noneMatch(reads::test);
     for (Portal portal : portals.all()) {
-      if (isItself.test(portal::reads)) {
+      if (isItself.test(portal::reads) && !isLeftOut(relationOid, portal)) {
         return true;
       }
     }
     return portals.running().stream().anyMatch(plan -> isItself.test(plan::uses));
+  }
+
+  /** A plan may name a table and not read it, as in an outer join that changes nothing. */
+  private boolean isLeftOut(int relationOid, Portal portal) {
+    Catalog catalog = transaction.catalog().current();
+    return catalog.relation(relationOid) instanceof TableEntry table
+        && !TableTree.isPartitioned(catalog, table)
+        && portal.leavesOut(table.storageId());
   }
 
   @Override

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -12,11 +11,14 @@ import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.pgcatalog.SessionStatement;
+import org.orrery.sql.session.PlannedStatement;
 
 /**
  * A statement bound to its parameters, or a cursor. Gives its rows in pieces. Thread: the
@@ -35,8 +37,10 @@ public final class Portal implements AutoCloseable {
   private @Nullable CursorRows rows;
   private @Nullable Batch batch;
 
-  /** Which relations its query uses, if it is a started portal of the protocol. */
-  private IntPredicate uses = _ -> false;
+  /**
+   * Its query, if it is a started portal of the protocol that computes rows as they are fetched.
+   */
+  private @Nullable PlannedStatement reading;
 
   /** The error that comes after the kept rows; see {@link #materialize}. */
   private @Nullable OrreryException pending;
@@ -172,8 +176,19 @@ public final class Portal implements AutoCloseable {
     if (started instanceof QueryExecution query
         && !query.planned().isWriting()
         && !(statement instanceof UtilityStatement.Execute)) {
-      uses = query.planned()::uses;
+      reading = query.planned();
     }
+  }
+
+  /** Whether it is a portal of the protocol whose plan does without the rows of a storage. */
+  public boolean leavesOut(long storageId) {
+    return rows == null
+        && reading != null
+        && !Plans.has(
+            reading.plan(),
+            node ->
+                node instanceof PhysicalPlan.TableScan scan
+                    && scan.table().storageId() == storageId);
   }
 
   /** Whether it is a cursor over a relation, or a query of it that has more rows to give. */
@@ -182,7 +197,7 @@ public final class Portal implements AutoCloseable {
       return false;
     }
     return rows == null
-        ? !isDone && uses.test(relationOid)
+        ? !isDone && reading != null && reading.uses(relationOid)
         : !hasLeftTables() && rows.reads(relationOid);
   }
 
