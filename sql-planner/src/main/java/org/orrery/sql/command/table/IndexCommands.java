@@ -149,11 +149,7 @@ public final class IndexCommands {
     TableEntry table = chunk == null ? locked(create.table(), mode) : chunk.described();
     requireRights(Names.relation(session, create.table()), table);
     checkSupported(create, table);
-    if (create.only() && TableTree.isPartitioned(session.catalog(), table)) {
-      PendingWork.requireOnlyReads(session, table, "CREATE INDEX");
-    } else {
-      PendingWork.requireNone(session, table, "CREATE INDEX");
-    }
+    requireNoWork(table, create.only());
     if (!create.only()) {
       lockPartitions(table, mode);
     }
@@ -201,6 +197,15 @@ public final class IndexCommands {
       inherited.passOn(table, former);
     }
     return "CREATE INDEX";
+  }
+
+  /** An index on a partitioned table alone changes nothing that a query reads. */
+  private void requireNoWork(TableEntry table, boolean isOnly) {
+    if (isOnly && TableTree.isPartitioned(session.catalog(), table)) {
+      PendingWork.requireOnlyReads(session, table, "CREATE INDEX");
+    } else {
+      PendingWork.requireNone(session, table, "CREATE INDEX");
+    }
   }
 
   private List<String> parameters(CreateIndex create, String method) {
