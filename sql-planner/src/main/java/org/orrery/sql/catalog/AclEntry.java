@@ -66,6 +66,11 @@ public record AclEntry(int classOid, int oid, Map<Integer, Acl> lists)
     return true;
   }
 
+  private int givenTo(Catalog catalog) {
+    int owner = ExtensionEntry.ownerOfBuiltIn(catalog, classOid, oid);
+    return owner == SystemSchemas.POSTGRES_ROLE ? 0 : owner;
+  }
+
   /** The owner of the object; 0 where the catalog does not know it. */
   public int ownerOid(Catalog catalog) {
     Object object =
@@ -90,7 +95,7 @@ public record AclEntry(int classOid, int oid, Map<Integer, Acl> lists)
       case ChunkRelation chunk -> chunk.table().ownerOid();
       case ViewEntry view -> view.ownerOid();
       case SequenceEntry sequence -> sequence.ownerOid();
-      case null, default -> 0;
+      case null, default -> givenTo(catalog);
     };
   }
 }

@@ -435,6 +435,7 @@ final class EntryEdges {
       }
     }
     members.forEach(each -> edges.from(each).on(ObjectAddress.of(extension), Kind.EXTENSION));
+    extension.givenMembers().forEach(each -> edges.from(each.member()).ownedBy(each.ownerOid()));
   }
 
   private void aggregate(ContinuousAggregateEntry aggregate) {

@@ -108,7 +108,7 @@ public record SecuredObject(
         kind,
         SystemClasses.PG_CLASS,
         relation.oid(),
-        owner(relation),
+        owner(catalog, relation),
         noun(catalog, relation),
         relation.name());
   }
@@ -126,13 +126,14 @@ public record SecuredObject(
   }
 
   /** The role that owns a relation. */
-  public static int owner(Relation relation) {
+  public static int owner(Catalog catalog, Relation relation) {
     return switch (relation) {
       case TableEntry table -> table.ownerOid();
       case ChunkRelation chunk -> chunk.table().ownerOid();
       case ViewEntry view -> view.ownerOid();
       case SequenceEntry sequence -> sequence.ownerOid();
-      case SystemRelation _ -> SystemSchemas.POSTGRES_ROLE;
+      case SystemRelation _ ->
+          ExtensionEntry.ownerOfBuiltIn(catalog, SystemClasses.PG_CLASS, relation.oid());
     };
   }
 
@@ -143,7 +144,7 @@ public record SecuredObject(
         Grantable.TABLE,
         SystemClasses.PG_CLASS,
         index.oid(),
-        table == null ? SystemSchemas.POSTGRES_ROLE : owner(table),
+        table == null ? SystemSchemas.POSTGRES_ROLE : owner(catalog, table),
         "index",
         index.name());
   }
@@ -167,7 +168,7 @@ public record SecuredObject(
             Grantable.FUNCTION,
             SystemClasses.PG_PROC,
             function.oid(),
-            SystemSchemas.POSTGRES_ROLE,
+            ExtensionEntry.ownerOfBuiltIn(catalog, SystemClasses.PG_PROC, function.oid()),
             function.kind() == 'a' ? "aggregate" : "function",
             function.name())
         : of(routine);

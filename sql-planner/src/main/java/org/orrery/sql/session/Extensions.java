@@ -50,7 +50,8 @@ public record Extensions(SessionAccess session) {
             uuid(context.rng()),
             // Whoever makes the first hypertable must not own what all hypertables need.
             extension == AvailableExtension.TIMESCALEDB ? 0 : session.currentRole().oid(),
-            Map.of());
+            Map.of(),
+            null);
     for (var view : ExtensionViews.of(entry, session.catalog().systemRelations())) {
       if (session.catalog().relation(schema, view.name()) != null) {
         throw Names.duplicate(view.name());

@@ -283,7 +283,7 @@ final class SampleCatalog extends CatalogDouble {
   @Override
   public Collection<ExtensionEntry> extensions() {
     return List.of(
-        new ExtensionEntry(16385, "timescaledb", PUBLIC, "2.28.3", 0, "", "", 0, Map.of()));
+        new ExtensionEntry(16385, "timescaledb", PUBLIC, "2.28.3", 0, "", "", 0, Map.of(), null));
   }
 
   @Override

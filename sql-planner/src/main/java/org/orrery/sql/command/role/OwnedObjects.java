@@ -108,6 +108,8 @@ final class OwnedObjects {
                   .toList()));
     } else if (holder != null) {
       Ownership.give(catalog, change, holder, owner);
+    } else {
+      boolean _ = Ownership.giveMember(change, object, owner);
     }
     session.apply(change);
   }

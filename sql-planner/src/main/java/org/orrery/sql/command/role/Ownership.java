@@ -5,7 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.AclEntry;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
@@ -13,7 +15,9 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.DatabaseEntry;
+import org.orrery.sql.catalog.Dependency;
 import org.orrery.sql.catalog.ExtensionEntry;
+import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.ObjectEntry;
 import org.orrery.sql.catalog.OperatorEntry;
 import org.orrery.sql.catalog.Relation;
@@ -25,6 +29,7 @@ import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.ViewEntry;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterTableCommand;
@@ -68,12 +73,14 @@ public final class Ownership {
     if (alter.kind() != ObjectKind.TABLE && !alter.kind().display().equals(noun)) {
       throw Names.wrongType(relation, "a " + alter.kind().display());
     }
-    if (!(relation instanceof CatalogEntry entry)) {
-      throw OrreryException.notSupported("operation not supported on chunk tables");
-    }
     for (AlterTableCommand command : alter.commands()) {
       if (command instanceof AlterTableCommand.OwnerTo owner) {
-        give(entry, object, owner.owner());
+        if (relation instanceof CatalogEntry entry) {
+          give(entry, object, owner.owner());
+        } else if (AvailableExtension.ofBuiltIn(relation.oid()) == null
+            || !giveMember(object, relation.schemaOid(), owner.owner())) {
+          throw OrreryException.notSupported("operation not supported on chunk tables");
+        }
       }
     }
     return tag;
@@ -114,6 +121,45 @@ public final class Ownership {
   /** ALTER OPERATOR … OWNER TO. */
   public void give(OperatorEntry operator, RoleName owner) {
     give(operator, SecuredObject.of(operator), owner);
+  }
+
+  /** OWNER TO of a built-in function; false if it is a routine's entry, or no extension has it. */
+  public boolean giveMember(FunctionDef function, RoleName name) {
+    CatalogValue catalog = session.catalog();
+    SchemaEntry schema = catalog.schema(AvailableExtension.schemaOf(catalog, function));
+    return schema != null
+        && catalog.routine(function.oid()) == null
+        && giveMember(SecuredObject.of(catalog, function), schema.oid(), name);
+  }
+
+  private boolean giveMember(SecuredObject object, int schemaOid, RoleName name) {
+    RoleEntry owner = Roles.find(session, name);
+    if (owner.oid() == object.owner()) {
+      return true;
+    }
+    checkGiven(object, owner, schemaOid);
+    var change = new CatalogChange(session.catalog());
+    if (!giveMember(change, ObjectAddress.of(object.classOid(), object.oid()), owner.oid())) {
+      return false;
+    }
+    session.apply(change);
+    return true;
+  }
+
+  /** Gives an extension's built-in member away; false if the object is none. */
+  static boolean giveMember(CatalogChange change, ObjectAddress member, int to) {
+    CatalogValue catalog = change.base();
+    for (Dependency edge : catalog.dependencies().needs(member)) {
+      if (edge.kind() == Dependency.Kind.EXTENSION
+          && Oids.isBuiltIn(member.oid())
+          && catalog.dependencies().holder(edge.referenced()) instanceof ExtensionEntry extension) {
+        int from = ExtensionEntry.ownerOfBuiltIn(catalog, member.classOid(), member.oid());
+        change.put(extension.withOwnerOf(member, to));
+        AclEntry.give(catalog, change, member.classOid(), member.oid(), from, to);
+        return true;
+      }
+    }
+    return false;
   }
 
   private void give(CatalogEntry entry, SecuredObject object, RoleName name) {

@@ -406,10 +406,8 @@ public final class RoutineCommands {
   /** OWNER TO; its tag. */
   public String changeOwner(AlterStatement.ChangeOwner change) {
     FunctionDef builtIn = names.builtIn(change.object());
-    if (builtIn != null
-        && SecuredObject.of(session.catalog(), builtIn).owner()
-            == Roles.find(session, change.newOwner()).oid()) {
-      // Old dumps name the owner that an extension's function has.
+    if (builtIn != null && new Ownership(session).giveMember(builtIn, change.newOwner())) {
+
       return change.tag();
     }
     RoutineEntry routine = existing(change.kind(), change.object());

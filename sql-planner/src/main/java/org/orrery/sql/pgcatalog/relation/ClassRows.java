@@ -77,7 +77,7 @@ final class ClassRows {
           .set("reltype", RowTypes.oid(relation))
           .set("relfilenode", RelationStorageEntry.fileNode(catalog, relation))
           .set("reloftype", TypedTableEntry.typeOf(catalog, relation.oid()))
-          .set("relowner", SecuredObject.owner(relation))
+          .set("relowner", SecuredObject.owner(catalog, relation))
           .set("relacl", AclColumns.of(catalog, SecuredObject.of(catalog, relation)))
           .set("relnatts", numbers(relation))
           .set("relpages", kind == 'S' ? 1 : analysis(catalog, relation.oid()).pages())
@@ -140,7 +140,7 @@ final class ClassRows {
                 SystemSchemas.PG_TOAST,
                 "pg_toast_" + settings.name(),
                 't')
-            .set("relowner", SecuredObject.owner(table))
+            .set("relowner", SecuredObject.owner(catalog, table))
             .set("reloptions", settings.toastParameters())
             .set("relreplident", 'n');
       }
@@ -199,7 +199,7 @@ final class ClassRows {
 
   private static int owner(Catalog catalog, IndexEntry index) {
     Relation table = catalog.relation(index.tableOid());
-    return table == null ? SYSTEM_OWNER : SecuredObject.owner(table);
+    return table == null ? SYSTEM_OWNER : SecuredObject.owner(catalog, table);
   }
 
   private static @Nullable List<String> options(Catalog catalog, Relation relation) {

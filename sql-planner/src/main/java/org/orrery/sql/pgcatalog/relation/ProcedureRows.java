@@ -60,8 +60,10 @@ final class ProcedureRows {
       if (schema == null || catalog.routine(function.oid()) != null) {
         continue;
       }
+      SecuredObject secured = SecuredObject.of(catalog, function);
       procedure(rows, function.oid(), schema.oid(), function.name())
-          .set("proacl", AclColumns.of(catalog, SecuredObject.of(catalog, function)))
+          .set("proowner", secured.owner())
+          .set("proacl", AclColumns.of(catalog, secured))
           .set("prokind", function.kind())
           .set("proleakproof", function.isLeakproof())
           .set("proisstrict", function.isStrict())

@@ -160,7 +160,7 @@ final class TypeRows {
       SqlType type = isWanted ? catalog.type(oid) : null;
       if (type != null) {
         int schema = relation.schemaOid();
-        int owner = SecuredObject.owner(relation);
+        int owner = SecuredObject.owner(catalog, relation);
         row(rows, type, schema, owner).set("typrelid", relation.oid()).set("typtypmod", -1);
         int arrayOid = catalog.isChunk(relation.oid()) ? 0 : RowTypes.arrayOid(oid);
         if (arrayOid != 0) {

@@ -59,7 +59,7 @@ final class ViewRows {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("tablename", relation.name())
-            .set("tableowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
+            .set("tableowner", SqlNames.role(catalog, SecuredObject.owner(catalog, relation)))
             .set("tablespace", TablespaceEntry.nameOf(catalog, relation.oid()))
             .set("hasindexes", !SystemIndexes.listed(catalog, relation.oid()).isEmpty())
             .set("hasrules", !catalog.all(RuleEntry.class, relation.oid()).isEmpty())
@@ -81,7 +81,7 @@ final class ViewRows {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("viewname", relation.name())
-            .set("viewowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
+            .set("viewowner", SqlNames.role(catalog, SecuredObject.owner(catalog, relation)))
             .set("definition", definition(context, rows, relation));
       }
     }
@@ -95,7 +95,7 @@ final class ViewRows {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("matviewname", relation.name())
-            .set("matviewowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
+            .set("matviewowner", SqlNames.role(catalog, SecuredObject.owner(catalog, relation)))
             .set("tablespace", TablespaceEntry.nameOf(catalog, relation.oid()))
             .set("hasindexes", !catalog.allIndexes(relation.oid()).isEmpty())
             .set("ispopulated", view.isPopulated())
