@@ -185,7 +185,7 @@ UPDATE written SET a = 3 WHERE a = 2;
 DROP INDEX by_function;
 DELETE FROM written WHERE a > 1;
 --> 1 row
-ALTER TABLE written ADD EXCLUDE USING btree (indexed(a) WITH =);
+ALTER TABLE written ADD EXCLUDE USING btree (b WITH =) WHERE (indexed(a) > 0);
 --> NOTICE | 00000 | an index runs as whose_ann of postgres
 --> NOTICE | 00000 | SET ROLE postgres: 42501 cannot set parameter "role" within security-restricted operation
 --> NOTICE | 00000 | RESET ROLE: 42501 cannot set parameter "role" within security-restricted operation
@@ -200,7 +200,7 @@ ALTER TABLE written ADD EXCLUDE USING btree (indexed(a) WITH =);
 --> NOTICE | 00000 | SET SESSION AUTHORIZATION postgres: 42501 cannot set parameter "session_authorization" within security-restricted operation
 --> NOTICE | 00000 | SELECT set_config('role', 'none', true): 42501 cannot set parameter "role" within security-restricted operation
 --> NOTICE | 00000 | CREATE TEMPORARY TABLE whose_own (a int): 42501 cannot create temporary table within security-restricted operation
-ALTER TABLE written DROP CONSTRAINT written_indexed_excl;
+ALTER TABLE written DROP CONSTRAINT written_b_excl;
 
 -- Changes of a table that look at all rows, or write them anew.
 ALTER TABLE written ADD CONSTRAINT c CHECK (checked(a, 'a new constraint'));

@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.SqlType;
@@ -8,6 +9,7 @@ import org.orrery.sql.function.collation.CollatedFunctions;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.parser.deparse.Deparser;
 
 /** The collations that columns and domains are declared with: OIDs, with 0 for the default one. */
 public final class ColumnCollations {
@@ -78,5 +80,14 @@ public final class ColumnCollations {
             .mapToInt(TypeEntry.Field::collationOid)
             .sum()
         : 0;
+  }
+
+  /** The clause COLLATE as stored text has it; nothing for 0. */
+  public static String clause(Catalog catalog, int collationOid) {
+    return collationOid == 0
+        ? ""
+        : TextObjects.COLLATIONS.storedName(entry(catalog, collationOid)).stream()
+            .map(Deparser::identifier)
+            .collect(Collectors.joining(".", " COLLATE ", ""));
   }
 }

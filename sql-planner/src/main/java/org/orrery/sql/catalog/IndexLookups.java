@@ -91,7 +91,7 @@ public final class IndexLookups {
     RowExclusion exclusion = index.exclusion();
     var columns = new ArrayList<Integer>();
     for (int i = 0; exclusion != null && i < index.keys().size(); i++) {
-      int column = index.keys().get(i).column();
+      int column = index.storedColumns().get(i);
       if (column != 0 && exclusion.operators().get(i).equals(RowExclusion.EQUALITY)) {
         columns.add(column);
       }

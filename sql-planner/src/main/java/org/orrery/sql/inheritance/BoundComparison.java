@@ -13,6 +13,7 @@ import org.orrery.data.form.Typmods;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.TableEntry;
@@ -37,7 +38,7 @@ public final class BoundComparison {
     return new BoundComparison(
         parts.stream().map(PartitionKey.Part::type).toList(),
         parts.stream()
-            .map(part -> Partitions.collate(catalog, part.collationOid(parent)))
+            .map(part -> ColumnCollations.clause(catalog, part.collationOid(parent)))
             .toList());
   }
 

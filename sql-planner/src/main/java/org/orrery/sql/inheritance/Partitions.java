@@ -16,8 +16,6 @@ import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.PartitionKey.Part;
 import org.orrery.sql.catalog.TableEntry;
-import org.orrery.sql.catalog.TextObjects;
-import org.orrery.sql.parser.deparse.Deparser;
 
 /**
  * What the rows of partitions meet, as SQL over their columns, which have the names that they have
@@ -57,7 +55,9 @@ public final class Partitions {
     PartitionKey key = catalog.partitionKey(parent.oid());
     List<Part> columns = key == null ? List.of() : key.parts(parent);
     List<String> collations =
-        columns.stream().map(part -> collate(catalog, part.collationOid(parent))).toList();
+        columns.stream()
+            .map(part -> ColumnCollations.clause(catalog, part.collationOid(parent)))
+            .toList();
     return switch (bound) {
       case PartitionBound.Default _ ->
           rest(columns, collations, PartitionOrder.bounds(catalog, parent));
@@ -174,15 +174,6 @@ public final class Partitions {
 
   private static String compared(Part column, String operator, String literal, String collate) {
     return "(%s %s %s%s)".formatted(operand(column), operator, typed(column, literal), collate);
-  }
-
-  /** The clause COLLATE; nothing for 0. */
-  static String collate(Catalog catalog, int collationOid) {
-    return collationOid == 0
-        ? ""
-        : TextObjects.COLLATIONS.storedName(ColumnCollations.entry(catalog, collationOid)).stream()
-            .map(Deparser::identifier)
-            .collect(Collectors.joining(".", " COLLATE ", ""));
   }
 
   private static String operand(Part column) {

@@ -1,19 +1,15 @@
 package org.orrery.sql.reference;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.orrery.sql.reference.ComparedRows.list;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.Invariant;
@@ -26,8 +22,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
-import org.orrery.sql.catalog.ColumnCollations;
-import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
@@ -38,8 +32,6 @@ import org.orrery.sql.exec.rows.KeyHash;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
-import org.orrery.sql.parser.deparse.Deparser;
-import org.orrery.sql.pgcatalog.text.ExpressionText;
 import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.session.SessionAccess;
@@ -60,6 +52,9 @@ final class ExcludingRows {
   /** Keys with a NULL that are looked for one by one; for more all rows are compared. */
   private static final int SINGLE_MAX = 64;
 
+  /** Pairs of which an error names the first. Many equal rows make their square of pairs. */
+  private static final int PAIRS_MAX = 1 << 20;
+
   /** Tell these locks from applications' advisory locks. */
   private static final int KEY_LOCK_FORM = 5;
 
@@ -69,153 +64,42 @@ final class ExcludingRows {
   private final ReferencingRows statements;
 
   /** The constraint that was checked last: most often the next statement needs it again. */
-  private @Nullable Checked checked;
+  private @Nullable ComparedRows checked;
 
   ExcludingRows(SessionAccess session, ReferencingRows statements) {
     this.session = session;
     this.statements = statements;
   }
 
-  /** Numbers of the columns that decide whether a row is in the way of others. */
-  static List<Integer> columns(TableEntry table, IndexEntry index) {
-    Set<Integer> columns = new LinkedHashSet<>();
-    for (IndexEntry.Key key : index.keys()) {
-      String sql = key.expressionSql();
-      columns.addAll(
-          sql == null ? List.of(key.column()) : ExpressionText.columnsAndRow(sql, table));
-    }
-    if (index.predicateSql() != null) {
-      columns.addAll(ExpressionText.columnsAndRow(index.predicateSql(), table));
-    }
-    // Under keys that are constants any column will do to find a written row again.
-    return columns.isEmpty() || columns.contains(0)
-        ? table.columns().stream().map(ColumnEntry::number).toList()
-        : List.copyOf(columns);
-  }
-
-  /** The constraint of an index with all there is to know about it. */
-  private record Constraint(
-      CatalogValue catalog, TableEntry table, IndexEntry index, RowExclusion exclusion) {
-
-    /** Its rows alone: rows of tables that inherit from it are not compared with them. */
-    String ownRows() {
-      return (table.hypertable() == null ? "ONLY " : "") + tableName();
-    }
-
-    private String tableName() {
-      return Deparser.qualifiedName(
-          List.of(catalog.storageSchema(table).schemaName(), table.name()));
-    }
-
-    /** The rows it is about as a relation: {@code id}, keys {@code k…}, columns {@code w…}. */
-    String rows(List<Integer> columns) {
-      return rows("ctid", ownRows(), columns);
-    }
-
-    String rows(String id, String from, List<Integer> columns) {
-      String predicate = index.predicateSql();
-      return "(SELECT "
-          + id
-          + " AS id, "
-          + list(
-              index.keys().size(),
-              ", ",
-              i -> IndexText.compared(catalog, index, index.keys().get(i)) + " AS k" + i)
-          + ", "
-          + list(
-              columns.size(),
-              ", ",
-              i -> Deparser.identifier(table.column(columns.get(i)).name()) + " AS w" + i)
-          + " FROM "
-          + from
-          + (predicate == null ? "" : " WHERE " + predicate)
-          + ")";
-    }
-
-    String comparison(int key) {
-      String operator = exclusion.operators().get(key);
-      return "a.k"
-          + key
-          + (index.nullsNotDistinct() ? " IS NOT DISTINCT FROM " : " " + operator + " ")
-          + "b.k"
-          + key;
-    }
-
-    Collation collation(int key) {
-      return ColumnCollations.of(catalog, index.keys().get(key).collationOid(catalog, table));
-    }
-
-    /**
-     * Whether a join finds pairs faster than a look-up for each row: all keys must be equal, or no
-     * index has the values of one, so that each look-up would compute them anew.
-     */
-    boolean isForJoin() {
-      return exclusion.operators().stream().allMatch(RowExclusion.EQUALITY::equals)
-          || index.storedColumns().contains(0);
-    }
-
-    /** The position among {@code columns} of a key that is a column and must be equal, or -1. */
-    int equal(int key, List<Integer> columns) {
-      boolean isEqual = exclusion.operators().get(key).equals(RowExclusion.EQUALITY);
-      return isEqual ? columns.indexOf(index.keys().get(key).column()) : -1;
-    }
-  }
-
-  /**
-   * What each check of a constraint needs.
-   *
-   * @param overlapSql finds the rows that a written row meets; null where no such query exists
-   * @param obstaclesSql finds the rows in the way of one that is not written yet
-   */
-  private record Checked(
-      Constraint constraint,
-      List<Integer> columns,
-      @Nullable String overlapSql,
-      String obstaclesSql) {}
-
   /** Two rows in each other's way: texts of their keys, and their ctids. */
-  private record Pair(List<String> later, List<String> earlier, long laterId, long earlierId) {}
-
-  private static String list(int count, String separator, IntFunction<String> each) {
-    return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
+  private record Pair(List<String> later, List<String> earlier, long laterId, long earlierId) {
+    boolean blamesLater() {
+      return laterId > earlierId;
+    }
   }
 
-  private Constraint constraint(IndexEntry index) {
+  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
+  private ComparedRows constraint(IndexEntry index) {
     CatalogValue catalog = session.catalog();
+    if (checked != null && checked.catalog == catalog && checked.index == index) {
+      return checked;
+    }
     RowExclusion exclusion = index.exclusion();
     Relation relation = catalog.relation(index.tableOid());
     if (exclusion != null
         && (relation instanceof ChunkRelation chunk ? chunk.described() : relation)
             instanceof TableEntry table) {
-      return new Constraint(catalog, table, index, exclusion);
+      checked = new ComparedRows(catalog, table, index, exclusion);
+      return checked;
     }
     throw Invariant.broken("not a constraint over rows: " + index.name());
-  }
-
-  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
-  private Checked checked(IndexEntry index) {
-    Checked known = checked;
-    if (known == null
-        || known.constraint.catalog != session.catalog()
-        || known.constraint.index != index) {
-      Constraint constraint = constraint(index);
-      List<Integer> columns = columns(constraint.table, index);
-      known =
-          new Checked(
-              constraint,
-              columns,
-              overlapSql("1", constraint, columns),
-              obstaclesSql(constraint, columns));
-      checked = known;
-    }
-    return known;
   }
 
   /** Refuses a new constraint that rows break. */
   void validate(IndexEntry index) {
     // The search reads ids of rows, so an altered table's rows move; its snapshot must follow that.
     session.settle(Objects.requireNonNull(session.catalog().relation(index.tableOid())));
-    Constraint constraint = constraint(index);
+    ComparedRows constraint = constraint(index);
     Pair pair;
     try {
       pair = find(constraint, "", List.of(), List.of());
@@ -251,24 +135,22 @@ final class ExcludingRows {
    * @param written values of the constraint's columns in the rows to look at
    */
   void check(IndexEntry index, RowStore written) {
-    Checked known = checked(index);
-    refuse(known.constraint, conflicts(known, written));
+    ComparedRows constraint = constraint(index);
+    refuse(constraint, conflicts(constraint, written));
   }
 
   /** Whether {@link #check} would throw. */
   boolean hasConflict(IndexEntry index, RowStore written) {
-    return !conflicts(checked(index), written).isEmpty();
+    return !conflicts(constraint(index), written).isEmpty();
   }
 
-  private List<Pair> conflicts(Checked known, RowStore all) {
-    Constraint constraint = known.constraint;
-    List<Integer> columns = known.columns;
-    lock(constraint, columns, all);
-    RowStore written = all.rowCount() < RepeatedKeys.WRITTEN_MIN ? all : suspects(known, all);
+  private List<Pair> conflicts(ComparedRows constraint, RowStore all) {
+    lock(constraint, all);
+    RowStore written = new SuspectRows(constraint, session, statements).among(all);
     KeySet complete = KeySet.complete(written);
     List<Integer> others = new ArrayList<>();
     for (int row = 0; row < written.rowCount(); row++) {
-      if (KeySet.nullCount(written, row) > 0 && mayConflict(constraint, columns, written, row)) {
+      if (KeySet.nullCount(written, row) > 0 && constraint.mayConflict(written, row)) {
         others.add(row);
       }
     }
@@ -277,41 +159,22 @@ final class ExcludingRows {
     }
     var pairs = new ArrayList<Pair>();
     for (KeySet part : complete.parts(KeyPieces.pairsCountMax(written))) {
-      pairs.addAll(ofComplete(known, part));
+      pairs.addAll(ofComplete(constraint, part));
+      if (!pairs.isEmpty() && pairs.getLast().blamesLater()) {
+        return pairs;
+      }
     }
-    others.forEach(row -> pairs.addAll(ofOne(constraint, columns, written, row)));
+    others.forEach(row -> pairs.addAll(ofOne(constraint, written, row)));
     return pairs;
   }
 
-  /** Leaves out the rows that are alone with their keys, where hashes can tell. */
-  private RowStore suspects(Checked known, RowStore written) {
-    Constraint constraint = known.constraint;
-    int count = constraint.index.keys().size();
-    var keyColumns = new ArrayList<Integer>();
-    for (int key = 0; key < count; key++) {
-      int column = constraint.equal(key, known.columns);
-      if (column < 0
-          || !isHashed(written.types().get(column).base())
-          || !constraint.collation(key).isDeterministic()) {
-        return written;
-      }
-      keyColumns.add(column);
-    }
-    return new RepeatedKeys(written, keyColumns, constraint.index.nullsNotDistinct())
-        .among(constraint.rows(known.columns), statements, session.transaction()::newest);
-  }
-
   /** The rows in the way of written rows that have no NULL in the constraint's columns. */
-  private List<Pair> ofComplete(Checked known, KeySet keys) {
-    Constraint constraint = known.constraint;
-    List<Integer> columns = known.columns;
+  private List<Pair> ofComplete(ComparedRows constraint, KeySet keys) {
     RowStore written = keys.store();
     if (keys.size() == 1) {
-      return known.overlapSql != null && isAlone(known.overlapSql, written, keys.row(0))
-          ? List.of()
-          : ofOne(constraint, columns, written, keys.row(0));
+      return ofOne(constraint, written, keys.row(0));
     }
-    int count = columns.size();
+    int count = constraint.columns.size();
     String among =
         "(%s) IN (SELECT %s FROM %s(%s))"
             .formatted(
@@ -331,51 +194,21 @@ final class ExcludingRows {
   /**
    * Throws for one of the pairs, if any. When both rows are new, the message blames the later row.
    */
-  private void refuse(Constraint constraint, List<Pair> pairs) {
+  private void refuse(ComparedRows constraint, List<Pair> pairs) {
     if (!pairs.isEmpty()) {
       throw violation(
           constraint,
-          pairs.stream()
-              .filter(each -> each.laterId > each.earlierId)
-              .findFirst()
-              .orElse(pairs.getFirst()));
+          pairs.stream().filter(Pair::blamesLater).findFirst().orElse(pairs.getFirst()));
     }
   }
 
   /** Whether a stored row is in the way of one that is not written yet. */
   boolean isExcluded(IndexEntry index, RowStore row) {
-    Checked known = checked(index);
-    Constraint constraint = known.constraint;
+    ComparedRows constraint = constraint(index);
     // A partition's own constraint is refused only when a row comes to it.
     RowExclusion.requireImmediate(session.catalog(), constraint.table, index);
-    List<Integer> columns = known.columns;
-    lock(constraint, columns, row);
-    return ids(known.obstaclesSql, row).stream().anyMatch(id -> isThere(constraint, id));
-  }
-
-  /** Finds the stored rows in the way of one whose values are parameters. */
-  private static String obstaclesSql(Constraint constraint, List<Integer> columns) {
-    IndexEntry index = constraint.index;
-    String overlapping = overlapSql("ctid", constraint, columns);
-    if (overlapping != null && index.predicateSql() == null && !index.nullsNotDistinct()) {
-      return overlapping;
-    }
-    String values =
-        list(
-            columns.size(),
-            ", ",
-            i ->
-                "$"
-                    + (i + 1)
-                    + " AS "
-                    + Deparser.identifier(constraint.table.column(columns.get(i)).name()));
-    return "SELECT b.id FROM "
-        + constraint.rows(
-            "0",
-            "(SELECT " + values + ") AS " + Deparser.identifier(constraint.table.name()),
-            columns)
-        + " AS a, "
-        + looked(constraint, constraint.rows(columns));
+    lock(constraint, row);
+    return ids(constraint.obstaclesSql, row).stream().anyMatch(id -> isThere(constraint, id));
   }
 
   /** The ctids that a query finds for the values of a row. */
@@ -394,66 +227,9 @@ final class ExcludingRows {
     return ids;
   }
 
-  /** Whether a row is compared at all: a NULL is equal to nothing. */
-  private static boolean mayConflict(
-      Constraint constraint, List<Integer> columns, RowStore written, int row) {
-    for (int key = 0; key < constraint.index.keys().size(); key++) {
-      int column = columns.indexOf(constraint.index.keys().get(key).column());
-      if (column >= 0
-          && !constraint.index.nullsNotDistinct()
-          && written.columnOf(row, column).isNull(RowStore.positionOf(row))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Null where the keys are not plain columns, or a row need not meet itself. */
-  private static @Nullable String overlapSql(
-      String target, Constraint constraint, List<Integer> columns) {
-    IndexEntry index = constraint.index;
-    if (index.columns().contains(0)
-        || !Set.of(RowExclusion.EQUALITY, "&&").containsAll(constraint.exclusion.operators())) {
-      return null;
-    }
-    var sql =
-        new StringJoiner(
-            " AND ", "SELECT " + target + " FROM " + constraint.ownRows() + " WHERE ", "");
-    for (int key = 0; key < index.keys().size(); key++) {
-      int column = index.keys().get(key).column();
-      sql.add(
-          IndexText.compared(constraint.catalog, index, index.keys().get(key))
-              + " "
-              + constraint.exclusion.operators().get(key)
-              + " $"
-              + (columns.indexOf(column) + 1));
-    }
-    if (index.predicateSql() != null) {
-      sql.add("(" + index.predicateSql() + ")");
-    }
-    return sql.toString();
-  }
-
-  /**
-   * Whether one look-up shows that a written row meets no row but itself. Where more rows are
-   * found, they are compared in pairs.
-   */
-  private boolean isAlone(String overlapSql, RowStore written, int row) {
-    int[] found = {0};
-    statements.run(
-        overlapSql,
-        new ArrayList<>(written.types()),
-        KeySet.values(written, row),
-        session.transaction()::newest,
-        batch -> found[0] += batch.size());
-    // A row that overlaps another one overlaps itself, so a conflict shows as two rows.
-    return found[0] < 2;
-  }
-
-  private List<Pair> ofOne(
-      Constraint constraint, List<Integer> columns, RowStore written, int row) {
+  private List<Pair> ofOne(ComparedRows constraint, RowStore written, int row) {
     var conditions = new ArrayList<String>();
-    for (int i = 0; i < columns.size(); i++) {
+    for (int i = 0; i < constraint.columns.size(); i++) {
       boolean isNull = written.columnOf(row, i).isNull(RowStore.positionOf(row));
       SqlType type = written.types().get(i);
       conditions.add(
@@ -462,7 +238,7 @@ final class ExcludingRows {
               : comparable("a.w" + i, type) + " = " + comparable("$" + (i + 1), type));
     }
     for (int key = 0; key < constraint.index.keys().size(); key++) {
-      int column = columns.indexOf(constraint.index.keys().get(key).column());
+      int column = constraint.columns.indexOf(constraint.index.keys().get(key).column());
       if (column >= 0 && !written.columnOf(row, column).isNull(RowStore.positionOf(row))) {
         // Says at once by what to look the other row up.
         String operator = constraint.exclusion.operators().get(key);
@@ -475,7 +251,7 @@ final class ExcludingRows {
 
   /** The first pair of which no transaction is about to delete a row; empty for none. */
   private List<Pair> lasting(
-      Constraint constraint, String condition, List<SqlType> types, List<Object> values) {
+      ComparedRows constraint, String condition, List<SqlType> types, List<Object> values) {
     for (Pair pair = find(constraint, condition, types, values);
         pair != null;
         pair = find(constraint, condition, types, values)) {
@@ -487,24 +263,32 @@ final class ExcludingRows {
   }
 
   private @Nullable Pair find(
-      Constraint constraint, String condition, List<SqlType> types, List<Object> values) {
+      ComparedRows constraint, String condition, List<SqlType> types, List<Object> values) {
     int keys = constraint.index.keys().size();
-    String rows = constraint.rows(columns(constraint.table, constraint.index));
+    String rows = constraint.rows();
+    // A join without equal keys cannot be divided when it does not fit into memory.
+    boolean isJoined =
+        constraint.exclusion.operators().contains(RowExclusion.EQUALITY)
+            || !constraint.isLookedUp();
     String sql =
-        "SELECT a.id, b.id, "
-            + list(keys, ", ", i -> "a.k" + i + "::text")
+        "SELECT later, earlier, "
+            + list(keys, ", ", i -> "a" + i + "::text")
             + ", "
-            + list(keys, ", ", i -> "b.k" + i + "::text")
+            + list(keys, ", ", i -> "b" + i + "::text")
+            + " FROM (SELECT a.id AS later, b.id AS earlier, "
+            + list(keys, ", ", i -> "a.k%d AS a%d, b.k%d AS b%d".formatted(i, i, i, i))
             + " FROM "
             + rows
             + " AS a, "
-            + (constraint.isForJoin() ? rows + " AS b" : looked(constraint, rows))
+            + (isJoined ? rows + " AS b" : constraint.looked())
             + " WHERE "
             + (condition.isEmpty() ? "" : condition + " AND ")
-            + list(keys, " AND ", constraint::comparison)
+            + constraint.comparisons()
             // A written row is mostly the later one, but the other may have been updated since.
             + (condition.isEmpty() ? " AND a.id > b.id" : " AND a.id <> b.id")
-            + " ORDER BY a.id < b.id, a.id LIMIT 1";
+            + " LIMIT "
+            + PAIRS_MAX
+            + ") AS pairs ORDER BY later < earlier, later LIMIT 1";
     var found = new ArrayList<Pair>();
     statements.run(
         sql,
@@ -529,17 +313,8 @@ final class ExcludingRows {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /** The rows in the way of each row, to be looked up by an index instead of comparing all. */
-  private static String looked(Constraint constraint, String rows) {
-    return "LATERAL (SELECT * FROM "
-        + rows
-        + " AS b WHERE "
-        + list(constraint.index.keys().size(), " AND ", constraint::comparison)
-        + ") AS b";
-  }
-
   /** Whether a row stays, once the transactions that hold it have decided. */
-  private boolean isThere(Constraint constraint, long id) {
+  private boolean isThere(ComparedRows constraint, long id) {
     boolean[] isThere = {false};
     statements.run(
         "SELECT 1 FROM " + constraint.ownRows() + " WHERE ctid = $1 FOR KEY SHARE",
@@ -550,7 +325,7 @@ final class ExcludingRows {
     return isThere[0];
   }
 
-  private String shown(Constraint constraint, List<String> values) {
+  private String shown(ComparedRows constraint, List<String> values) {
     return IndexText.shownColumns(constraint.catalog, session.searchPath(), constraint.index)
         + "=("
         + String.join(", ", values)
@@ -558,7 +333,7 @@ final class ExcludingRows {
   }
 
   /** The constraint as errors name it: for a hypertable, on the chunk that holds a row. */
-  private ErrorSubject subject(Constraint constraint, long id) {
+  private ErrorSubject subject(ComparedRows constraint, long id) {
     @Nullable ChunkRelation[] holder = {null};
     if (constraint.table.hypertable() != null) {
       statements.run(
@@ -584,7 +359,7 @@ final class ExcludingRows {
     return Objects.requireNonNull(subject.constraint());
   }
 
-  private OrreryException violation(Constraint constraint, Pair pair) {
+  private OrreryException violation(ComparedRows constraint, Pair pair) {
     ErrorSubject subject = subject(constraint, pair.laterId);
     boolean isReadable =
         session
@@ -615,13 +390,14 @@ final class ExcludingRows {
   // ---- locks
 
   /** Locks the values in which other rows would have to be equal to be in the way. */
-  private void lock(Constraint constraint, List<Integer> columns, RowStore written) {
+  private void lock(ComparedRows constraint, RowStore written) {
     Set<Integer> hashes = new TreeSet<>();
+    int[] hashed = constraint.hashedColumns;
     for (int row = 0; row < written.rowCount() && hashes.size() <= LOCKED_MAX; row++) {
-      if (mayConflict(constraint, columns, written, row)) {
+      if (constraint.mayConflict(written, row)) {
         int hash = 1;
-        for (int key = 0; key < constraint.index.keys().size(); key++) {
-          int column = constraint.equal(key, columns);
+        for (int key = 0; key < hashed.length; key++) {
+          int column = hashed[key];
           hash =
               31 * hash + (column < 0 ? 0 : hash(constraint.collation(key), written, row, column));
         }
@@ -638,26 +414,18 @@ final class ExcludingRows {
     }
   }
 
-  private void acquire(Constraint constraint, int hash, int form, LockMode mode) {
+  private void acquire(ComparedRows constraint, int hash, int form, LockMode mode) {
     int database = constraint.catalog.database().oid();
     var tag = new LockTag.Advisory(database, constraint.index.oid(), hash, form);
     session.locks().acquire(tag, mode, Scope.TRANSACTION, true);
   }
 
-  private static boolean isHashed(SqlType type) {
-    return TypeEquality.exists(type) && !element(type).isRow();
-  }
-
-  private static SqlType element(SqlType type) {
-    return Objects.requireNonNullElse(type.isArray() ? type.element() : null, type).base();
-  }
-
-  /** A hash that equal values share; 0 where equality is not that of a hash join. */
+  /** A hash that equal values share. */
   private static int hash(Collation collation, RowStore rows, int row, int column) {
     Vector[] values = {rows.columnOf(row, column)};
     int position = RowStore.positionOf(row);
     SqlType type = rows.types().get(column).base();
-    if (values[0].isNull(position) || !isHashed(type)) {
+    if (values[0].isNull(position)) {
       return 0;
     }
     if (values[0] instanceof LongVector longs) {
@@ -666,7 +434,7 @@ final class ExcludingRows {
     }
     if (collation.isDeterministic()
         || !SortKeys.isCollatable(type)
-        || element(type) == BuiltinTypes.CITEXT) {
+        || ComparedRows.element(type) == BuiltinTypes.CITEXT) {
       return Long.hashCode(new KeyHash(List.of(type), 0).of(values, position));
     }
     byte[] key =

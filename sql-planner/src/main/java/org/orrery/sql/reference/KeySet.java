@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
@@ -25,6 +26,10 @@ final class KeySet {
   private KeySet(RowStore keys, int[] rows) {
     this.keys = keys;
     this.rows = rows;
+  }
+
+  static KeySet all(RowStore keys) {
+    return new KeySet(keys, IntStream.range(0, keys.rowCount()).toArray());
   }
 
   /** The keys without a NULL. */
@@ -72,10 +77,15 @@ final class KeySet {
 
   /** As {@link #parts()}, each of at most so many keys; none if there is no key. */
   List<KeySet> parts(int countMax) {
+    return cut(countMax).stream().flatMap(each -> each.parts().stream()).toList();
+  }
+
+  /** Consecutive sets of at most so many keys. */
+  List<KeySet> cut(int countMax) {
     var parts = new ArrayList<KeySet>();
     for (long from = 0; from < rows.length; from += countMax) {
       int to = (int) Math.min(rows.length, from + countMax);
-      parts.addAll(new KeySet(keys, Arrays.copyOfRange(rows, (int) from, to)).parts());
+      parts.add(new KeySet(keys, Arrays.copyOfRange(rows, (int) from, to)));
     }
     return parts;
   }

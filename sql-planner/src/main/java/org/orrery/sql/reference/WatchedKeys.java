@@ -35,7 +35,7 @@ public final class WatchedKeys {
       List<Integer> columns =
           index.exclusion() == null
               ? List.of()
-              : positions(table, ExcludingRows.columns(table, index));
+              : positions(table, ComparedRows.columns(table, index));
       if (kind == Kind.INSERT
           || kind == Kind.MERGE
           || columns.stream().anyMatch(changed::contains)) {

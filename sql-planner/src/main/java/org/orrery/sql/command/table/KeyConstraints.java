@@ -17,6 +17,7 @@ import org.orrery.sql.reference.ReferentialIntegrity;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.Placement;
+import org.orrery.sql.table.TableRewrite;
 import org.orrery.storage.api.lock.LockMode;
 
 /** Adds PRIMARY KEY, UNIQUE and EXCLUDE constraints to a table that is there. */
@@ -57,7 +58,13 @@ final class KeyConstraints {
     var inherited = new InheritedKeys(session);
     Set<Integer> former = inherited.of(table);
     if (index.isOfExclude()) {
-      session.apply(new CatalogChange(session.catalog()).put(index).put(table.nextVersion()));
+      index = new StoredKeyChoice(session).stored(table, index, true);
+      var change = new CatalogChange(session.catalog()).put(index);
+      if (index.hasStoredValues()) {
+        session.maintain(table, () -> new TableRewrite(session).copy(table, change));
+      } else {
+        session.apply(change.put(table.nextVersion()));
+      }
       ReferentialIntegrity.of(session).validate(index);
     } else {
       new IndexCommands(session).build(table, index, false);

@@ -144,14 +144,13 @@ final class StoredKeyChoice {
   }
 
   private boolean lacksKeys(TableEntry table, IndexEntry index) {
-    return !index.isOfExclude()
-        && index.keys().stream()
-            .anyMatch(
-                key ->
-                    key.storedAs() == 0
-                        && (key.column() == 0
-                            ? isForLookups(table, index, key)
-                            : isForOrder(table, index, key)));
+    return index.keys().stream()
+        .anyMatch(
+            key ->
+                key.storedAs() == 0
+                    && (key.column() == 0
+                        ? isForLookups(table, index, key)
+                        : isForOrder(table, index, key)));
   }
 
   private IndexEntry withColumns(TableEntry table, IndexEntry index, boolean mayRewrite) {
@@ -258,10 +257,11 @@ final class StoredKeyChoice {
   /** Whether rows are to be found by an expression. */
   private static boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     SqlType type = key.type();
-    return type != null
-        && (Set.of(IndexEntry.BTREE, "hash").contains(index.method())
-            ? ScanOrder.isRanged(type) || type == BuiltinTypes.JSONB
-            : IndexLookups.termsOf(table, index, key) != null);
+    boolean hasTerms = IndexLookups.termsOf(table, index, key) != null;
+    boolean isByValues =
+        index.isOfExclude() || Set.of(IndexEntry.BTREE, "hash").contains(index.method());
+    return hasTerms
+        || (type != null && isByValues && (ScanOrder.isRanged(type) || type == BuiltinTypes.JSONB));
   }
 
   /** Whether an index needs keys to give a column's texts in order. */

@@ -177,7 +177,8 @@ public final class TableCommands {
       }
       IndexEntry index = new IndexCommands(session).ofKey(table, key, oids, taken);
       taken.add(index.name());
-      entries.add(index);
+      entries.add(
+          index.isOfExclude() ? new StoredKeyChoice(session).keyedAnew(table, index) : index);
     }
     var change = new CatalogChange(session.catalog()).dependOn(schema);
     entries.forEach(change::put);
