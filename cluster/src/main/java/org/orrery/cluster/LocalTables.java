@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Scheduler;
@@ -534,6 +535,15 @@ final class LocalTables implements TableAccess {
 
   @Override
   public double rowsEstimate(long storageId) {
+    return estimate(storageId, Chunk::rowCount);
+  }
+
+  @Override
+  public double stagedRowsEstimate(long storageId) {
+    return estimate(storageId, Chunk::allStagedRows);
+  }
+
+  private double estimate(long storageId, ToLongFunction<Chunk> rowsOf) {
     ChunkIndex index = context.meta().index(storageId);
     if (index == null) {
       return 0;
@@ -546,7 +556,7 @@ final class LocalTables implements TableAccess {
       }
       Chunk chunk = context.shard(place.shard()).shard().chunk(place.info().chunkId());
       if (chunk != null) {
-        rows += chunk.rowCount();
+        rows += rowsOf.applyAsLong(chunk);
         counted++;
       }
     }

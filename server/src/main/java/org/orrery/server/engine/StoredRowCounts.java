@@ -12,6 +12,12 @@ import org.orrery.storage.api.schema.TableSchema;
 /** Table sizes as storage counts them, and the values of columns as samples show them. */
 public final class StoredRowCounts implements TableStatistics {
 
+  /**
+   * Uncommitted rows count from here on: a join must not keep a table in memory that its own
+   * transaction has loaded. Fewer do no harm, and would make plans depend on other sessions.
+   */
+  private static final int STAGED_ROWS_MIN = 10_000;
+
   private final TableAccess tables;
   private final DistinctValues values;
 
@@ -22,7 +28,8 @@ public final class StoredRowCounts implements TableStatistics {
 
   @Override
   public double rowCount(TableEntry table) {
-    return tables.rowsEstimate(table.storageId());
+    double staged = tables.stagedRowsEstimate(table.storageId());
+    return tables.rowsEstimate(table.storageId()) + (staged < STAGED_ROWS_MIN ? 0 : staged);
   }
 
   @Override

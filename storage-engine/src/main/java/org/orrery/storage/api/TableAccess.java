@@ -146,6 +146,11 @@ public interface TableAccess extends ChunkLookup {
   /** About how many rows a storage has. Looks at a few chunks, however many there are. */
   double rowsEstimate(long storageId);
 
+  /** The same for the rows that open transactions have added. */
+  default double stagedRowsEstimate(long storageId) {
+    return 0;
+  }
+
   /**
    * How big a chunk is.
    *

@@ -407,6 +407,11 @@ public final class Chunk implements AutoCloseable {
     return version.stagedBytes();
   }
 
+  /** Rows of open transactions, in memory or in files. */
+  public long allStagedRows() {
+    return Arrays.stream(version.staged()).mapToLong(StagedRows::rowCount).sum();
+  }
+
   /** Rows of open transactions that are in memory. */
   public long stagedRows() {
     return Arrays.stream(version.staged()).mapToLong(StagedRows::rowsInMemory).sum();
