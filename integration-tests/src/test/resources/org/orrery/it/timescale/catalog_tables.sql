@@ -125,6 +125,11 @@ ALTER EXTENSION timescaledb UPDATE;
 --> NOTICE | 00000 | version "2.28.3" of extension "timescaledb" is already installed
 ALTER EXTENSION timescaledb UPDATE TO '2.28.3';
 --> NOTICE | 00000 | version "2.28.3" of extension "timescaledb" is already installed
+ALTER EXTENSION timescaledb UPDATE TO '2.9.3';
+--> NOTICE | 00000 | version "2.28.3" of extension "timescaledb" stands in for version "2.9.3"
+--> NOTICE | 00000 | version "2.28.3" of extension "timescaledb" is already installed
+ALTER EXTENSION timescaledb UPDATE TO '1.7.5';
+--> ERROR | 22023 | extension "timescaledb" has no installation script nor update path for version "1.7.5"
 ALTER EXTENSION timescaledb UPDATE TO '9.0.0';
 --> ERROR | 22023 | extension "timescaledb" has no installation script nor update path for version "9.0.0"
 ALTER EXTENSION timescaledb_toolkit UPDATE;

@@ -1,5 +1,6 @@
 package org.orrery.sql.command;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -187,14 +188,36 @@ final class ExtensionCommands {
         .anyMatch(option -> option.name().equals("schema") && option.text() != null);
   }
 
-  private static void checkVersion(AvailableExtension extension, @Nullable String version) {
-    if (version != null && !version.equals(extension.version())) {
+  /** There is one version. It also stands in for earlier ones, which migrations often name. */
+  private void checkVersion(AvailableExtension extension, @Nullable String version) {
+    if (version == null || version.equals(extension.version())) {
+      return;
+    }
+    if (!isEarlier(version, extension.version())) {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE,
           "extension \"%s\" has no installation script nor update path for version \"%s\"",
           extension.sqlName(),
           version);
     }
+    notice(
+        SqlState.SUCCESSFUL_COMPLETION,
+        "version \"%s\" of extension \"%s\" stands in for version \"%s\""
+            .formatted(extension.version(), extension.sqlName(), version));
+  }
+
+  /** Whether a version has the major number of another, and comes before it. */
+  private static boolean isEarlier(String version, String other) {
+    if (!version.matches("[0-9]{1,4}(\\.[0-9]{1,4}){1,2}")) {
+      return false;
+    }
+    int[] numbers = numbers(version);
+    int[] others = numbers(other);
+    return numbers[0] == others[0] && Arrays.compare(numbers, others) < 0;
+  }
+
+  private static int[] numbers(String version) {
+    return Arrays.stream(version.split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
   }
 
   String alter(AlterExtension alter) {
