@@ -81,3 +81,6 @@ SELECT d.id, count(*) FROM readings r JOIN devices d ON r.price BETWEEN d.factor
 SELECT sum(price * most) FROM readings, (SELECT max(factor) AS most FROM devices) d;
 SELECT r.id FROM readings r, (SELECT max(factor) AS most FROM devices) d WHERE abs(r.price - most) > 68.17 ORDER BY 1;
 SELECT r.id, site FROM readings r JOIN devices d ON d.id = device WHERE r.price + d.factor > 90 ORDER BY 1;
+
+-- Ties of the first rows are found by top-Ns of growing size.
+SELECT id FROM (SELECT id FROM readings ORDER BY price * 2 DESC FETCH FIRST 3 ROWS WITH TIES) best ORDER BY 1;

@@ -5,7 +5,9 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.TimeRounds;
@@ -13,8 +15,8 @@ import org.orrery.sql.exec.top.TopOfParts;
 
 /**
  * All rows of a sort over joins, groups or partitions, of which the first ones may be enough, as
- * for a cursor or for locks under LIMIT. These come from indexes; all rows are sorted only when the
- * reader goes on behind them.
+ * for a cursor or for locks under LIMIT. These come from indexes or from a top-N; all rows are
+ * sorted only when the reader goes on behind them.
  */
 final class EarlyRows implements Operator {
 
@@ -35,6 +37,9 @@ final class EarlyRows implements Operator {
   private int rowCount;
 
   private boolean isRoundOver;
+
+  /** Whether a round has found all rows. */
+  private boolean isComplete;
 
   /** Null when the rows are the first ones of partitions. */
   private @Nullable TopByKeys byKeys;
@@ -81,23 +86,42 @@ final class EarlyRows implements Operator {
   private static Operator withoutIndex(
       PhysicalPlan.Sort sort, long rowCount, OperatorFactory factory) {
     Operator rounds = TimeRounds.of(sort, rowCount, factory, factory::topOfAll);
-    return rounds == null ? OrderedScanOperator.sorted(sort, factory) : rounds;
+    if (rounds != null) {
+      return rounds;
+    }
+    return rowCount <= Batch.ROWS_MAX - SPARE_ROWS && isWorthTop(sort.input(), factory)
+        ? new EarlyRows(sort, (int) rowCount, false, factory, null)
+        : OrderedScanOperator.sorted(sort, factory);
+  }
+
+  /** Finding the first rows of a large table costs far less than sorting it, even a few times. */
+  private static boolean isWorthTop(PhysicalPlan input, OperatorFactory factory) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(input);
+    return scan != null
+        && !scan.withRowIds()
+        && SharedInput.isOverLargeScan(input, factory)
+        && Plans.isRepeatable(input)
+        && !Plans.hasEffects(input);
   }
 
   @Override
   public @Nullable Batch next() {
-    while (rest == null && (!isRoundOver || beginRound())) {
+    while (rest == null && !isComplete && (!isRoundOver || beginRound())) {
       isRoundOver = true;
       RowStore rows = byKeys == null ? ofParts() : byKeys.byKeys();
       if (rows == null) {
         break;
       }
-      int end = endOfUntied(rows);
+      isComplete = byKeys == null && rows.rowCount() < rowCount;
+      int end = isComplete ? rows.rowCount() : endOfUntied(rows);
       if (end > rowsGiven) {
         Batch more = new Batch(rows.pageOf(0), end).range(rowsGiven, end);
         rowsGiven = end;
         return more;
       }
+    }
+    if (isComplete) {
+      return null;
     }
     if (rest == null) {
       if (isCursor) {
