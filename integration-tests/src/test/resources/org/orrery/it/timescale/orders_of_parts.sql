@@ -1,7 +1,8 @@
 -- The first rows by an expression, or by a later column of an index, come from the indexes of partitions and of a union's parts.
+CREATE EXTENSION IF NOT EXISTS citext;
 CREATE TABLE plain AS
 SELECT g AS id, g % 7 AS shop, CASE WHEN g % 500 > 0 THEN 'N' || (g * 7919 % 6007) END AS name, g % 3001 AS a, g % 2 AS b,
-  (g * 7919 % 6007)::text::char(5) AS code
+  (g * 7919 % 6007)::text::char(5) AS code, (CASE WHEN g % 9 > 0 THEN chr(65 + g % 2 * 32) || g END)::citext AS mail
 FROM generate_series(1, 12000) g;
 --> 12000 rows
 CREATE TABLE parted (LIKE plain) PARTITION BY LIST (shop);
@@ -14,6 +15,7 @@ CREATE INDEX ON parted (lower(name));
 CREATE INDEX ON parted ((a - b));
 CREATE INDEX ON parted (b, a);
 CREATE INDEX ON parted (code);
+CREATE INDEX ON parted (mail);
 CREATE VIEW united AS SELECT * FROM low UNION ALL SELECT * FROM mid UNION ALL SELECT * FROM high;
 CREATE TABLE shops AS SELECT g AS id FROM generate_series(0, 5) g;
 --> 6 rows
@@ -37,6 +39,7 @@ END $$;
 
 SELECT tried(q, 'parted') AS parted, tried(q, 'united') AS united, q FROM unnest(ARRAY[
   'SELECT min(lower(name)), max(a - b) FROM @',
+  'SELECT min(mail), max(mail) FROM @',
   'SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop ORDER BY lower(name), p.id LIMIT 5',
   'SELECT p.id, s.id AS known FROM @ p LEFT JOIN shops s ON s.id = p.shop WHERE shop IN (1, 6) ORDER BY a - b DESC, p.id LIMIT 5',
   'SELECT DISTINCT lower(name) FROM @ ORDER BY 1 LIMIT 5',
@@ -52,6 +55,7 @@ SELECT tried(q, 'parted') AS parted, tried(q, 'united') AS united, q FROM unnest
 ]) q;
 --> (parted text, united text, q text)
 --> few | few | SELECT min(lower(name)), max(a - b) FROM @
+--> few | few | SELECT min(mail), max(mail) FROM @
 --> few | few | SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop ORDER BY lower(name), p.id LIMIT 5
 --> few | few | SELECT p.id, s.id AS known FROM @ p LEFT JOIN shops s ON s.id = p.shop WHERE shop IN (1, 6) ORDER BY a - b DESC, p.id LIMIT 5
 --> few | few | SELECT DISTINCT lower(name) FROM @ ORDER BY 1 LIMIT 5

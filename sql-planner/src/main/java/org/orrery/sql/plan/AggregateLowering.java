@@ -25,6 +25,7 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.OuterValues;
@@ -102,7 +103,7 @@ final class AggregateLowering {
    */
   private PhysicalPlan.HashAggregate overFoldedEdges(PhysicalPlan.HashAggregate plan) {
     PhysicalPlan input = plan.input();
-    if (!plan.keys().isEmpty() || plan.calls().isEmpty() || !Pipelines.mayReadAgain(input)) {
+    if (!plan.keys().isEmpty() || plan.calls().isEmpty()) {
       return plan;
     }
     var edges = new ArrayList<PhysicalPlan>();
@@ -113,12 +114,18 @@ final class AggregateLowering {
       Expr folded = context.compared(new Expr.Input(call.arguments().getFirst(), call.type()));
       KeyColumns keyed = KeyColumns.of(input, List.of(folded));
       int key = keyed.keys().getFirst();
-      if (Pipelines.keptColumn(keyed.plan(), key) < 0) {
-        return plan;
-      }
       FunctionDef lessThan = context.comparison("<", folded.type(), folded.type());
       var order = new SortKey(key, lessThan, call.function().name().equals("max"), false);
-      edges.add(Plans.first(new PhysicalPlan.Sort(keyed.plan(), List.of(order)), 1));
+      var sort = new PhysicalPlan.Sort(keyed.plan(), List.of(order));
+      TopOfParts parts = TopOfParts.of(sort, 1);
+      boolean isIndexed =
+          parts == null
+              ? Pipelines.mayReadAgain(input) && Pipelines.keptColumn(keyed.plan(), key) >= 0
+              : parts.areOrdered();
+      if (!isIndexed) {
+        return plan;
+      }
+      edges.add(Plans.first(sort, 1));
     }
     var rows = new PhysicalPlan.Append(edges, edges.getFirst().types(), null);
     return new PhysicalPlan.HashAggregate(rows, plan.keys(), plan.groupingSets(), plan.calls());
