@@ -49,6 +49,7 @@ SELECT tried(q, 'parted') AS parted, tried(q, 'united') AS united, q FROM unnest
   'SELECT count(*) FROM (SELECT id FROM @ ORDER BY a - b FETCH FIRST 5 ROWS WITH TIES) t',
   'SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop ORDER BY code, p.id LIMIT 5',
   'SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop WHERE b = 1 ORDER BY a DESC, p.id LIMIT 5',
+  'SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop WHERE b = 1 ORDER BY b, a, p.id LIMIT 5',
   'SELECT a, count(*) FROM @ WHERE b = 1 GROUP BY a ORDER BY a LIMIT 5',
   'SELECT count(*) FROM (SELECT id FROM @ WHERE b = 0 ORDER BY a FETCH FIRST 5 ROWS WITH TIES) t',
   'SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop ORDER BY b DESC, a DESC, p.id LIMIT 5'
@@ -65,6 +66,7 @@ SELECT tried(q, 'parted') AS parted, tried(q, 'united') AS united, q FROM unnest
 --> few | few | SELECT count(*) FROM (SELECT id FROM @ ORDER BY a - b FETCH FIRST 5 ROWS WITH TIES) t
 --> few | few | SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop ORDER BY code, p.id LIMIT 5
 --> few | few | SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop WHERE b = 1 ORDER BY a DESC, p.id LIMIT 5
+--> few | few | SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop WHERE b = 1 ORDER BY b, a, p.id LIMIT 5
 --> few | few | SELECT a, count(*) FROM @ WHERE b = 1 GROUP BY a ORDER BY a LIMIT 5
 --> few | few | SELECT count(*) FROM (SELECT id FROM @ WHERE b = 0 ORDER BY a FETCH FIRST 5 ROWS WITH TIES) t
 --> few | few | SELECT p.id FROM @ p JOIN shops s ON s.id = p.shop ORDER BY b DESC, a DESC, p.id LIMIT 5
@@ -75,6 +77,7 @@ SELECT tried(q, 'parted') <> 'wrong' AS parted, tried(q, 'united') <> 'wrong' AS
   'SELECT p.id FROM shops s LEFT JOIN @ p ON s.id = p.shop AND s.id > 0 ORDER BY lower(name) NULLS FIRST, p.id DESC LIMIT 5',
   'SELECT max(lower(name)) FROM @ WHERE shop = 9',
   'SELECT x, y, count(*) FROM (SELECT b, a FROM @ UNION ALL SELECT b, -id FROM @) t (x, y) GROUP BY 1, 2 ORDER BY 1, 2 LIMIT 5',
+  'SELECT b, a FROM (SELECT * FROM @ WHERE b = 1 UNION ALL SELECT * FROM @ WHERE b = 0) t GROUP BY 1, 2 ORDER BY 1, 2 LIMIT 5',
   'SELECT b - a, count(*) FROM @ GROUP BY 1 ORDER BY 1 LIMIT 5',
   'SELECT x - y, count(*) FROM (SELECT a, b FROM @ UNION ALL SELECT b, a FROM @) t (x, y) GROUP BY 1 ORDER BY 1 LIMIT 5',
   'SELECT k, count(*) FROM (SELECT a - b FROM @ UNION ALL SELECT -a FROM @) t (k) GROUP BY 1 ORDER BY 1 LIMIT 5',
@@ -89,6 +92,7 @@ SELECT tried(q, 'parted') <> 'wrong' AS parted, tried(q, 'united') <> 'wrong' AS
 --> t | t | SELECT p.id FROM shops s LEFT JOIN @ p ON s.id = p.shop AND s.id > 0 ORDER BY lower(name) NULLS FIRST, p.id DESC LIMIT 5
 --> t | t | SELECT max(lower(name)) FROM @ WHERE shop = 9
 --> t | t | SELECT x, y, count(*) FROM (SELECT b, a FROM @ UNION ALL SELECT b, -id FROM @) t (x, y) GROUP BY 1, 2 ORDER BY 1, 2 LIMIT 5
+--> t | t | SELECT b, a FROM (SELECT * FROM @ WHERE b = 1 UNION ALL SELECT * FROM @ WHERE b = 0) t GROUP BY 1, 2 ORDER BY 1, 2 LIMIT 5
 --> t | t | SELECT b - a, count(*) FROM @ GROUP BY 1 ORDER BY 1 LIMIT 5
 --> t | t | SELECT x - y, count(*) FROM (SELECT a, b FROM @ UNION ALL SELECT b, a FROM @) t (x, y) GROUP BY 1 ORDER BY 1 LIMIT 5
 --> t | t | SELECT k, count(*) FROM (SELECT a - b FROM @ UNION ALL SELECT -a FROM @) t (k) GROUP BY 1 ORDER BY 1 LIMIT 5
@@ -119,3 +123,19 @@ SELECT count(*) FROM (SELECT FROM visits JOIN people ON id = person WHERE delete
 SELECT count(*) FROM (SELECT FROM visits JOIN people ON id = person WHERE deleted + 0 > 11900 AND kind = 1 LIMIT 9000) t;
 --> (count int8)
 --> 5
+
+-- A tenant's page over a join whose indexes all begin with the tenant.
+CREATE TABLE notes AS SELECT 1 AS tenant, g AS id, -g AS at FROM generate_series(1, 12000) g;
+--> 12000 rows
+ALTER TABLE notes ADD PRIMARY KEY (tenant, id);
+CREATE INDEX ON notes (tenant, at);
+ANALYZE notes;
+BEGIN;
+SELECT p.id FROM notes p JOIN notes o ON o.tenant = p.tenant AND o.id = p.id + 2 WHERE p.tenant = 1 ORDER BY p.at DESC LIMIT 2;
+--> (id int4)
+--> 1
+--> 2
+SELECT seq_tup_read + idx_tup_fetch < 500 AS few FROM pg_stat_xact_user_tables WHERE relid = 'notes'::regclass;
+--> (few bool)
+--> t
+COMMIT;

@@ -1,8 +1,11 @@
 package org.orrery.sql.exec.join;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import org.orrery.data.Batch;
+import org.orrery.data.term.TermKind;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
@@ -150,12 +153,12 @@ public record FewRows(
   boolean isKept(PhysicalPlan plan, int column) {
     int kept = Pipelines.keptColumn(plan, column);
     PhysicalPlan.TableScan scan = kept < 0 ? null : Pipelines.scan(plan);
-    return scan != null && isIndexed(scan.table(), kept) && !isSmall(scan);
+    return scan != null && isIndexed(scan, kept) && !isSmall(scan);
   }
 
   private boolean finds(PhysicalPlan.TableScan scan, int column) {
     return column < scan.columns().size()
-        && (isIndexed(scan.table(), scan.columns().get(column)) || isSmall(scan));
+        && (isIndexed(scan, scan.columns().get(column)) || isSmall(scan));
   }
 
   /** Whether the blocks that a scan's ranges leave have at most so many rows. Decodes none. */
@@ -183,6 +186,43 @@ public record FewRows(
     return table.partitioning() == null
         ? SearchCosts.leadsOrder(table, column)
         : table.partitioning().timeColumnId() == table.columns().get(column).columnId();
+  }
+
+  /**
+   * Whether a column leads an index, or follows columns of which a scan wants one value.
+   *
+   * @param column its position in the schema
+   */
+  public static boolean isIndexed(PhysicalPlan.TableScan scan, int column) {
+    TableSchema table = scan.table();
+    boolean isFirst = isIndexed(table, column);
+    if (isFirst || table.partitioning() != null) {
+      return isFirst;
+    }
+    var fixed = new HashSet<>(scan.indexes().asked().nullColumns());
+    for (Bound bound : scan.bounds()) {
+      if (bound.comparison() == Comparison.EQUAL) {
+        fixed.add(bound.column());
+      }
+    }
+    for (List<Integer> index : orders(table)) {
+      int next = 0;
+      while (next < index.size() && fixed.contains(table.indexOf(index.get(next)))) {
+        next++;
+      }
+      if (next < index.size() && table.indexOf(index.get(next)) == column) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The ids of the columns of each order that storage has a table's rows in. */
+  public static List<List<Integer>> orders(TableSchema table) {
+    List<List<Integer>> indexes = new ArrayList<>(table.indexes());
+    indexes.add(table.sortColumnIds());
+    indexes.removeIf(index -> index.isEmpty() || TermKind.of(index) != null);
+    return indexes;
   }
 
   public boolean isSmall(PhysicalPlan scan) {

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -116,6 +117,10 @@ final class TopByKeys implements Operator {
     if (rows == 0 || !isMade(input)) {
       return null;
     }
+    List<SortKey> later = sort.keys().subList(1, sort.keys().size());
+    if (!later.isEmpty() && factory.context().isParallelSafe() && hasOneValue(input, column)) {
+      return ifLikely(new PhysicalPlan.Sort(input, later), rows, factory);
+    }
     IndexedKey computed = IndexedKey.of(input, column, factory.context().isParallelSafe());
     List<KeySources.Source> sources =
         computed != null
@@ -165,6 +170,28 @@ final class TopByKeys implements Operator {
     top.joined = joined;
     top.repeatingMax = repeatingMax;
     return top;
+  }
+
+  /** Whether all scans of a column ask for the same value of it. */
+  private static boolean hasOneValue(PhysicalPlan plan, int column) {
+    var values = new HashSet<Expr>();
+    for (KeySources.Source source : KeySources.of(plan, column)) {
+      if (!(source.scan() instanceof PhysicalPlan.TableScan scan)) {
+        return false;
+      }
+      List<Expr> asked =
+          scan.bounds().stream()
+              .filter(each -> each.comparison() == PhysicalPlan.TableScan.Comparison.EQUAL)
+              .filter(each -> each.column() == scan.columns().get(source.column()))
+              .map(PhysicalPlan.TableScan.Bound::value)
+              .filter(each -> each instanceof Expr.Constant || each instanceof Expr.Parameter)
+              .toList();
+      if (asked.isEmpty()) {
+        return false;
+      }
+      values.add(asked.getFirst());
+    }
+    return values.size() == 1 && ScanOrder.isKept(plan.types().get(column));
   }
 
   /** Partitions are one source, except in a subquery, which would keep the sorts of all runs. */

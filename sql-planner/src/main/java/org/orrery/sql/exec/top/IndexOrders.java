@@ -1,12 +1,10 @@
 package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
-import org.orrery.data.term.TermKind;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.join.FewRows;
@@ -63,50 +61,13 @@ final class IndexOrders {
       PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request, long rowsNeeded) {
     var orders = new IndexOrders(sort, scan, request, rowsNeeded);
     Match best = null;
-    for (List<Integer> index : ordered(request.schema())) {
+    for (List<Integer> index : FewRows.orders(request.schema())) {
       Match match = orders.match(index);
       if (match != null && (best == null || isBetter(match, best))) {
         best = match;
       }
     }
     return best;
-  }
-
-  /**
-   * Whether an index may have a scan's rows in the order of a column, as far as the plan tells.
-   *
-   * @param column its position in the schema
-   */
-  static boolean mayHave(PhysicalPlan.TableScan scan, int column) {
-    TableSchema table = scan.table();
-    boolean isFirst = FewRows.isIndexed(table, column);
-    if (isFirst || table.partitioning() != null) {
-      return isFirst;
-    }
-    var fixed = new HashSet<>(scan.indexes().asked().nullColumns());
-    for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
-      if (bound.comparison() == PhysicalPlan.TableScan.Comparison.EQUAL) {
-        fixed.add(bound.column());
-      }
-    }
-    for (List<Integer> index : ordered(table)) {
-      int next = 0;
-      while (next < index.size() && fixed.contains(table.indexOf(index.get(next)))) {
-        next++;
-      }
-      if (next < index.size() && table.indexOf(index.get(next)) == column) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** The ids of the columns of each order that storage has a table's rows in. */
-  private static List<List<Integer>> ordered(TableSchema table) {
-    List<List<Integer>> indexes = new ArrayList<>(table.indexes());
-    indexes.add(table.sortColumnIds());
-    indexes.removeIf(index -> index.isEmpty() || TermKind.of(index) != null);
-    return indexes;
   }
 
   /**

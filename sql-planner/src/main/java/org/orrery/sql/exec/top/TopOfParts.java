@@ -12,6 +12,7 @@ import org.orrery.data.PlainOrder;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -111,7 +112,7 @@ public final class TopOfParts {
 
   private boolean isIndexed(PhysicalPlan part) {
     int column = storedKey(part);
-    return column >= 0 && IndexOrders.mayHave(Objects.requireNonNull(Pipelines.scan(part)), column);
+    return column >= 0 && FewRows.isIndexed(Objects.requireNonNull(Pipelines.scan(part)), column);
   }
 
   private int storedKey(PhysicalPlan part) {
