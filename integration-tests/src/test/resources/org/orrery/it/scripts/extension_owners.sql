@@ -14,6 +14,10 @@ BEGIN
     EXECUTE format('ALTER ROUTINE %s OWNER TO extension_owners_a', f);
   END LOOP;
 END $$;
+ALTER PROCEDURE citext_ne(citext, citext) OWNER TO extension_owners_b;
+--> ERROR | 42809 | citext_ne(citext, citext) is not a procedure
+ALTER AGGREGATE citext_ne(citext, citext) OWNER TO extension_owners_b;
+--> ERROR | 42809 | function citext_ne(citext, citext) is not an aggregate
 ALTER VIEW pg_stat_statements OWNER TO extension_owners_a;
 CREATE VIEW owners AS
   SELECT proname::text AS name, proowner::regrole AS owner, proacl::text AS acl FROM pg_proc

@@ -139,25 +139,37 @@ public final class RoutineNames {
               name.display())
           .withHint("Specify the argument list to select the " + shownKind + " unambiguously.");
     }
-    return ofKind(kind, reference, found.getFirst());
+    RoutineEntry routine = found.getFirst();
+    requireKind(
+        kind, reference, routine.inputTypes(), routine.aggregate() != null, routine.isProcedure());
+    return routine;
   }
 
-  /** Refuses a routine of another kind than a command says. */
-  private RoutineEntry ofKind(ObjectKind kind, ObjectReference reference, RoutineEntry routine) {
-    if (kind == ObjectKind.AGGREGATE && routine.aggregate() == null) {
+  /** Refuses with {@code 42809} a built-in function of another kind than a command says. */
+  public void requireKind(ObjectKind kind, ObjectReference reference, FunctionDef function) {
+    List<SqlType> types = session.catalog().signature(function);
+    requireKind(kind, reference, types, function.kind() == 'a', function.kind() == 'p');
+  }
+
+  private void requireKind(
+      ObjectKind kind,
+      ObjectReference reference,
+      List<SqlType> types,
+      boolean isAggregate,
+      boolean isProcedure) {
+    if (kind == ObjectKind.AGGREGATE && !isAggregate) {
       throw OrreryException.of(
           SqlState.WRONG_OBJECT_TYPE,
           "function %s is not an aggregate",
-          call(reference.name().display(), routine.inputTypes()));
+          call(reference.name().display(), types));
     }
-    if (kind != ObjectKind.ROUTINE && routine.isProcedure() != isProcedure(kind)) {
+    if (kind != ObjectKind.ROUTINE && isProcedure != isProcedure(kind)) {
       throw OrreryException.of(
           SqlState.WRONG_OBJECT_TYPE,
           "%s is not a %s",
-          call(reference.name().display(), routine.inputTypes()),
+          call(reference.name().display(), types),
           kind.display());
     }
-    return routine;
   }
 
   /** The types as the parser has them. */

@@ -406,9 +406,11 @@ public final class RoutineCommands {
   /** OWNER TO; its tag. */
   public String changeOwner(AlterStatement.ChangeOwner change) {
     FunctionDef builtIn = names.builtIn(change.object());
-    if (builtIn != null && new Ownership(session).giveMember(builtIn, change.newOwner())) {
-
-      return change.tag();
+    if (builtIn != null) {
+      names.requireKind(change.kind(), change.object(), builtIn);
+      if (new Ownership(session).giveMember(builtIn, change.newOwner())) {
+        return change.tag();
+      }
     }
     RoutineEntry routine = existing(change.kind(), change.object());
     new Ownership(session).give(routine, change.newOwner());
