@@ -141,6 +141,27 @@ class TransactionsIT {
     assertThat(results.get("b")).singleElement(STRING).contains("0A000");
   }
 
+  @Test
+  void aRoleStaysThatGotATableInAnotherDatabaseWhileItsDropWaited() throws SQLException {
+    var steps =
+        List.of(
+            new Scenario.Step("a", "CREATE TABLE t (id int); CREATE ROLE owner_elsewhere"),
+            new Scenario.Step("a", "BEGIN"),
+            new Scenario.Step("a", "ALTER TABLE t OWNER TO owner_elsewhere"),
+            new Scenario.Step("b", "DROP ROLE owner_elsewhere"),
+            new Scenario.Step("a", "COMMIT"),
+            new Scenario.Step("a", "DROP TABLE t; DROP ROLE owner_elsewhere"));
+    Subject server = requireNonNull(subject);
+    // For the runner itself, for a, and for b.
+    var urls = List.of(server.url(), server.url(), server.url("postgres")).iterator();
+
+    Map<String, List<String>> results =
+        ScenarioRunner.play(
+            new Scenario("", steps), () -> DriverManager.getConnection(urls.next()));
+
+    assertThat(results.get("b")).singleElement(STRING).contains("2BP01");
+  }
+
   private void check(Scenario scenario) throws SQLException {
     CompletableFuture<Map<String, List<String>>> expected =
         Meanwhile.ask(

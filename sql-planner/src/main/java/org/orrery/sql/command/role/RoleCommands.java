@@ -308,14 +308,8 @@ public final class RoleCommands {
     if (role.oid() < Oids.FIRST_OF_USERS && role.oid() > 0) {
       throw Cascade.builtIn("role " + role.name());
     }
-    List<String> dependents = new RoleDependencies(session).describe(role.oid());
-    if (!dependents.isEmpty()) {
-      throw OrreryException.of(
-              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-              "role \"%s\" cannot be dropped because some objects depend on it",
-              role.name())
-          .withDetail(String.join("\n", dependents));
-    }
+    var dependencies = new RoleDependencies(session);
+    requireNone(role, dependencies.describe(role.oid()));
     var change = new CatalogChange(session.catalog()).remove(role);
     for (MembershipEntry each : session.catalog().authorizations().memberships()) {
       if (each.roleOid() == role.oid() || each.memberOid() == role.oid()) {
@@ -328,5 +322,17 @@ public final class RoleCommands {
       }
     }
     session.apply(change);
+    // Only now is the role locked, and a command runs again only for commits in its own database.
+    requireNone(role, dependencies.inOtherDatabases(role.oid()));
+  }
+
+  private static void requireNone(RoleEntry role, List<String> dependents) {
+    if (!dependents.isEmpty()) {
+      throw OrreryException.of(
+              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+              "role \"%s\" cannot be dropped because some objects depend on it",
+              role.name())
+          .withDetail(String.join("\n", dependents));
+    }
   }
 }

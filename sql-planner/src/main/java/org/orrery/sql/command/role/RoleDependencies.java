@@ -55,6 +55,14 @@ final class RoleDependencies {
       }
     }
     var all = new ArrayList<>(lines.values());
+    all.addAll(inOtherDatabases(role));
+    return all;
+  }
+
+  /** The lines for what other databases have committed. */
+  List<String> inOtherDatabases(int role) {
+    CatalogValue catalog = session.catalog();
+    var all = new ArrayList<String>();
     for (DatabaseEntry other : catalog.databases()) {
       long count = other.oid() == catalog.database().oid() ? 0 : count(other, role);
       if (count > 0) {

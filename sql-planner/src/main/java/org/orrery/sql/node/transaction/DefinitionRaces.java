@@ -166,8 +166,7 @@ public final class DefinitionRaces {
     }
     CatalogValue newest = committed.newest();
     CatalogValue own = catalog.current();
-    // Another transaction may have made something that needs what is removed; for a role, in any
-    // database.
+    // Another transaction may have made something that needs what is removed.
     if (change.isOutdatedIn(newest, own)
         || (newest != seen && (hasWaitedToRemove || change.removesWhatIsNeededAnew(before, own)))) {
       throw concurrentUpdate();
