@@ -189,6 +189,11 @@ select * from written;
 SELECT xpath('//text()', '<a><b><![CDATA[<]]></b>x<![CDATA[y]]></a>');
 --> (xpath _xml)
 --> {<![CDATA[<]]>,x,<![CDATA[y]]>}
+-- Sections that follow one another are one text, which is how "]]>" is written.
+SELECT t, x, a FROM XMLTABLE('/a' PASSING '<a><b><![CDATA[x]]]]><![CDATA[>y]]></b>s<![CDATA[]]><![CDATA[z]]>t<![CDATA[]]><?p?></a>'
+  COLUMNS t text PATH 'b/text()', x xml PATH 'b/text()', a xml PATH '.');
+--> (t text, x xml, a xml)
+--> x]]>y | <![CDATA[x]]]]><![CDATA[>y]]> | <a><b><![CDATA[x]]]]><![CDATA[>y]]></b>s<![CDATA[z]]>t<![CDATA[]]><?p?></a>
 -- Paths that only go down, from the root and from a row.
 SELECT p, xpath(p, '<r id="0">t<a id="1" n:id="5" xmlns:n="urn:u">x<b>1</b>y<n:b>2</n:b><!--c--><b>3<c/>4</b></a><a xmlns="urn:u"><b>5</b></a><a><b><![CDATA[<6>]]></b><text>7</text></a></r>', '{{p, urn:u}}')::text
 FROM unnest('{/r/a/b, /r/a/b/text(), /r/*/b[2], /r/a[2]/text, /r/p:a/p:b, /r/a/p:*, /r/a/@id, /r/a/@p:id, /r/a/@id/text(), /r/a/text()/b, /r/./a[1]/text(), /r/a[3], /r/a/@xmlns, /a, /@id, ../r, /../r}'::text[]) p;

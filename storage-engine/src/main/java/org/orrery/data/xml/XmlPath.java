@@ -190,7 +190,9 @@ public final class XmlPath {
      * @throws OrreryException {@code 2200M} when the text is no document
      */
     public Item document(String text) {
-      charactersRead += text.length();
+      // Entities and default attributes make a large tree of a short text.
+      boolean mayGrow = text.contains("<!ENTITY") || text.contains("<!ATTLIST");
+      charactersRead += mayGrow ? KEPT_CHARACTERS_MAX : text.length();
       return new Item(XmlTree.parse(text, parser));
     }
 

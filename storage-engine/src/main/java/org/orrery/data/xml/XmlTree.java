@@ -40,6 +40,10 @@ final class XmlTree extends DefaultHandler2 {
   private final StringBuilder text = new StringBuilder();
   private Node current;
   private boolean isInDtd;
+  private boolean isInCdata;
+
+  /** Whether {@link #text} is of CDATA sections. Those that follow one another make one node. */
+  private boolean isCdataText;
 
   private XmlTree(Document document) {
     this.document = document;
@@ -137,6 +141,9 @@ final class XmlTree extends DefaultHandler2 {
 
   @Override
   public void characters(char[] characters, int start, int length) {
+    if (isCdataText && !isInCdata) {
+      endText();
+    }
     text.append(characters, start, length);
   }
 
@@ -147,16 +154,16 @@ final class XmlTree extends DefaultHandler2 {
 
   @Override
   public void startCDATA() {
-    endText();
+    if (!isCdataText) {
+      endText();
+    }
+    isInCdata = true;
+    isCdataText = true;
   }
 
   @Override
   public void endCDATA() {
-    // As a node of its own kind, a section would be missed by the JDK's //text().
-    Node data = document.createTextNode(text.toString());
-    data.setUserData(CDATA, true, null);
-    text.setLength(0);
-    add(data);
+    isInCdata = false;
   }
 
   @Override
@@ -187,9 +194,14 @@ final class XmlTree extends DefaultHandler2 {
   }
 
   private void endText() {
-    if (!text.isEmpty()) {
-      current.appendChild(document.createTextNode(text.toString()));
+    if (isCdataText || !text.isEmpty()) {
+      Node node = current.appendChild(document.createTextNode(text.toString()));
+      if (isCdataText) {
+        // As a node of its own kind, a section would be missed by the JDK's //text().
+        node.setUserData(CDATA, true, null);
+      }
       text.setLength(0);
+      isCdataText = false;
     }
   }
 }

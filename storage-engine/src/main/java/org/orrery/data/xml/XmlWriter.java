@@ -26,11 +26,15 @@ final class XmlWriter {
       case Node.TEXT_NODE ->
           out.append(
               XmlTree.isCdata(node)
-                  ? "<![CDATA[" + value(node) + "]]>"
+                  ? "<![CDATA[" + value(node).replace("]]>", "]]]]><![CDATA[>") + "]]>"
                   : XmlText.escaped(value(node)));
       case Node.COMMENT_NODE -> out.append("<!--").append(value(node)).append("-->");
       case Node.PROCESSING_INSTRUCTION_NODE ->
-          out.append("<?").append(node.getNodeName()).append(' ').append(value(node)).append("?>");
+          out.append("<?")
+              .append(node.getNodeName())
+              .append(value(node).isEmpty() ? "" : " ")
+              .append(value(node))
+              .append("?>");
       default -> {
         for (@Nullable Node child = node.getFirstChild();
             child != null;

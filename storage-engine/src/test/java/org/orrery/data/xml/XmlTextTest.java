@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import javax.xml.parsers.SAXParser;
@@ -140,6 +141,20 @@ class XmlTextTest {
               search.path("(" + path + ")", namespaces).find(root).stream()
                   .map(XmlPath.Item::xml)
                   .toList());
+    }
+  }
+
+  @Test
+  void aParserIsNotKeptWithATreeThatDeclarationsMayHaveMadeLarge() {
+    for (String declaration : List.of("<!ENTITY e 'v'>", "<!ATTLIST r k CDATA 'v'>")) {
+      var search = XmlPath.Search.borrow();
+      var _ = search.document("<!DOCTYPE r [" + declaration + "]><r/>");
+
+      search.giveBack();
+
+      for (int i = 0; i < 8; i++) {
+        assertThat(XmlPath.Search.borrow()).isNotSameAs(search);
+      }
     }
   }
 
