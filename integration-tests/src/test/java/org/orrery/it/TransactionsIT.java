@@ -151,15 +151,42 @@ class TransactionsIT {
             new Scenario.Step("b", "DROP ROLE owner_elsewhere"),
             new Scenario.Step("a", "COMMIT"),
             new Scenario.Step("a", "DROP TABLE t; DROP ROLE owner_elsewhere"));
+
+    assertThat(playInTwoDatabases(steps).get("b")).singleElement(STRING).contains("2BP01");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT lo_create(0)",
+        "SELECT public.add_job('work', '1 day', scheduled => false)"
+      })
+  void aRoleStaysThatOwnsALargeObjectOrAJobInAnotherDatabase(String create) throws SQLException {
+    var steps =
+        List.of(
+            new Scenario.Step(
+                "a",
+                "CREATE ROLE keeps_rows LOGIN SUPERUSER;"
+                    + " CREATE PROCEDURE work(id int, config jsonb) LANGUAGE sql AS ''"),
+            new Scenario.Step("a", "SET ROLE keeps_rows; " + create + "; RESET ROLE"),
+            new Scenario.Step("b", "DROP ROLE keeps_rows"),
+            new Scenario.Step("a", "DROP OWNED BY keeps_rows"),
+            new Scenario.Step("b", "DROP ROLE keeps_rows"));
+
+    assertThat(playInTwoDatabases(steps).get("b"))
+        .satisfiesExactly(
+            first -> assertThat(first).contains("2BP01"),
+            second -> assertThat(second).doesNotContain("2BP01"));
+  }
+
+  /** The session that begins second is in another database. */
+  private Map<String, List<String>> playInTwoDatabases(List<Scenario.Step> steps)
+      throws SQLException {
     Subject server = requireNonNull(subject);
-    // For the runner itself, for a, and for b.
+    // The runner takes the first connection for itself.
     var urls = List.of(server.url(), server.url(), server.url("postgres")).iterator();
-
-    Map<String, List<String>> results =
-        ScenarioRunner.play(
-            new Scenario("", steps), () -> DriverManager.getConnection(urls.next()));
-
-    assertThat(results.get("b")).singleElement(STRING).contains("2BP01");
+    return ScenarioRunner.play(
+        new Scenario("", steps), () -> DriverManager.getConnection(urls.next()));
   }
 
   private void check(Scenario scenario) throws SQLException {

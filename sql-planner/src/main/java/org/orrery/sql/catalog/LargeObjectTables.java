@@ -14,6 +14,9 @@ public final class LargeObjectTables {
   /** Each object and who owns it. */
   public static final int OBJECT = 14_160;
 
+  /** The place of the owner among the columns of {@link #OBJECT}. */
+  public static final int OWNER_POSITION = 1;
+
   private static final int OBJECT_KEY = 14_161;
 
   /** Pieces of the objects' contents. */

@@ -16,6 +16,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
+import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.JobTables;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -47,7 +48,17 @@ public final class JobStore {
 
   /** The jobs that a snapshot sees, by number. */
   public List<Job> jobs(Snapshot snapshot) {
-    return table(JobTables.JOB).rows(snapshot).stream()
+    return jobs(table(JobTables.JOB), snapshot);
+  }
+
+  /** The jobs that another database has committed. */
+  public List<Job> jobsIn(CatalogValue other) {
+    var table = new SystemTable(session, other, JobTables.JOB);
+    return jobs(table, table.newest());
+  }
+
+  private static List<Job> jobs(SystemTable table, Snapshot snapshot) {
+    return table.rows(snapshot).stream()
         .map(row -> new Job(new Fields<>(row.values())))
         .sorted((a, b) -> Integer.compare(a.id(), b.id()))
         .toList();

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
+import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -27,12 +28,17 @@ public final class SystemTable {
 
   /** The table with an OID, which must exist. */
   public SystemTable(TransactionAccess session, int oid) {
+    this(session, session.catalog(), oid);
+  }
+
+  /** The same in the database of a catalog, which need not be the session's. */
+  public SystemTable(TransactionAccess session, CatalogValue catalog, int oid) {
     this.session = session;
-    if (!(session.catalog().relation(oid) instanceof TableEntry entry)) {
+    if (!(catalog.relation(oid) instanceof TableEntry entry)) {
       throw Invariant.broken("no system table " + oid);
     }
     this.table = entry;
-    this.schema = session.catalog().storageSchema(entry);
+    this.schema = catalog.storageSchema(entry);
   }
 
   /** A row with its name. */

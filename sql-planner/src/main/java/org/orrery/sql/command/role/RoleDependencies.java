@@ -3,9 +3,12 @@ package org.orrery.sql.command.role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.Dependency;
+import org.orrery.sql.catalog.LargeObjectTables;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.job.Job;
@@ -13,6 +16,8 @@ import org.orrery.sql.job.JobStore;
 import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.session.SystemTable;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
  * The objects that keep a role from being dropped: objects that it owns, and privileges that it has
@@ -73,8 +78,27 @@ final class RoleDependencies {
   }
 
   private long count(DatabaseEntry database, int role) {
-    return session.catalogOf(database).dependencies().dependents(ObjectAddress.role(role)).stream()
-        .filter(edge -> !SystemClasses.isShared(edge.dependent().classOid()))
-        .count();
+    try {
+      return count(session.catalogOf(database), role);
+    } catch (OrreryException e) {
+      if (e.state() != SqlState.INVALID_CATALOG_NAME) {
+        throw e;
+      }
+      // It has just been dropped, with all that it had.
+      return 0;
+    }
+  }
+
+  private long count(CatalogValue other, int role) {
+    long entries =
+        other.dependencies().dependents(ObjectAddress.role(role)).stream()
+            .filter(edge -> !SystemClasses.isShared(edge.dependent().classOid()))
+            .count();
+    long jobs =
+        new JobStore(session).jobsIn(other).stream().filter(job -> job.ownerOid() == role).count();
+    var largeObjects = new SystemTable(session, other, LargeObjectTables.OBJECT);
+    long owner = Integer.toUnsignedLong(role);
+    var owned = List.of(new ColumnRange(LargeObjectTables.OWNER_POSITION, owner, owner));
+    return entries + jobs + largeObjects.within(owned, largeObjects.newest()).size();
   }
 }
