@@ -63,6 +63,7 @@ SELECT count(*) FROM readings WHERE ('now' || left(id::text, 0))::timestamptz = 
 SELECT device, max(concat(1.0) || device), max(concat(1.00) || device), min(value) FROM readings GROUP BY 1 ORDER BY 1;
 
 -- Subqueries that read no outer row travel as their results.
+SELECT count(*) FROM readings WHERE value + (SELECT random()) = value + (SELECT random());
 SELECT count(*), sum(value) FROM readings WHERE value > (SELECT avg(factor)::float8 FROM devices);
 SELECT count(*), sum(price - (SELECT min(factor) + 1 FROM devices)) FROM readings WHERE id > (SELECT max(id) FROM devices);
 SELECT count(*), sum(value) FROM readings WHERE name = ANY (ARRAY(SELECT 'Name ' || id FROM devices));

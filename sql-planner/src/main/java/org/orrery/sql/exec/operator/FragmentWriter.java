@@ -3,6 +3,7 @@ package org.orrery.sql.exec.operator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -44,6 +45,10 @@ final class FragmentWriter {
   private final FunctionRegistry builtins;
   private final List<@Nullable Object> parameters = new ArrayList<>();
   private final Map<Expr, Expr> parameterOf = new HashMap<>();
+
+  /** By the results of subqueries: equal subqueries with volatile calls have each their own. */
+  private final IdentityHashMap<Expr, Expr> parameterOfResult = new IdentityHashMap<>();
+
   private final byte[] head;
   private final int planHash;
 
@@ -142,7 +147,7 @@ final class FragmentWriter {
     Expr settled = expression instanceof Expr.Subquery each ? expressions.settled().of(each) : null;
     if (settled != null) {
       return settled instanceof Expr.Constant
-          ? parameterOf.computeIfAbsent(expression, this::parameter)
+          ? parameterOfResult.computeIfAbsent(settled, this::parameter)
           : settled;
     }
     boolean isOfSession =
