@@ -156,3 +156,32 @@ INSERT INTO equals SELECT 1, '[1,2)' FROM generate_series(1, 60000);
 --> schema: excluding_many_rows
 --> table: equals
 --> constraint: equals_r_excl
+-- A few rows are looked up, also among rows that are not committed: only the load reads the table.
+CREATE TABLE slots (during int4range, EXCLUDE USING gist (during WITH &&));
+CREATE TABLE booked (room int4range, during int4range, EXCLUDE USING gist (room WITH =, during WITH &&));
+BEGIN;
+INSERT INTO slots SELECT int4range(g, g + 1) FROM generate_series(1, 3000) g;
+--> 3000 rows
+INSERT INTO slots SELECT int4range(g, g + 1) FROM generate_series(3001, 3020) g;
+--> 20 rows
+INSERT INTO booked SELECT int4range(g % 5, g % 5 + 1), int4range(g, g + 1) FROM generate_series(1, 3000) g;
+--> 3000 rows
+INSERT INTO booked VALUES ('[1,2)', '[2,3)'), ('[2,3)', '[1,2)'), (NULL, '[1,2)');
+--> 3 rows
+SELECT relname, seq_tup_read <= 3000 AS is_read_once FROM pg_stat_xact_user_tables WHERE relid IN ('slots'::regclass, 'booked'::regclass) ORDER BY 1;
+--> (relname name, is_read_once bool)
+--> booked | t
+--> slots | t
+COMMIT;
+INSERT INTO booked VALUES ('[1,2)', '[3,4)'), ('[2,3)', '[7,8)');
+--> ERROR | 23P01 | conflicting key value violates exclusion constraint "booked_room_during_excl"
+--> detail: Key (room, during)=([2,3), [7,8)) conflicts with existing key (room, during)=([2,3), [7,8)).
+--> schema: excluding_many_rows
+--> table: booked
+--> constraint: booked_room_during_excl
+INSERT INTO booked VALUES ('[9,10)', '[3,4)'), ('[9,10)', '[3,4)');
+--> ERROR | 23P01 | conflicting key value violates exclusion constraint "booked_room_during_excl"
+--> detail: Key (room, during)=([9,10), [3,4)) conflicts with existing key (room, during)=([9,10), [3,4)).
+--> schema: excluding_many_rows
+--> table: booked
+--> constraint: booked_room_during_excl

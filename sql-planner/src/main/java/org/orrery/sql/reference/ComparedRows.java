@@ -204,8 +204,12 @@ final class ComparedRows {
    * computes a key that storage does not keep just once.
    */
   boolean isLookedUp() {
-    return IntStream.range(0, index.keys().size()).allMatch(key -> equal(key) < 0)
-        && !IndexLookups.of(table, index).stream().allMatch(each -> each.contains(0));
+    return IntStream.range(0, index.keys().size()).allMatch(key -> equal(key) < 0) && isIndexed();
+  }
+
+  /** Whether storage finds rows by some key. */
+  boolean isIndexed() {
+    return !IndexLookups.of(table, index).stream().allMatch(each -> each.contains(0));
   }
 
   /** The position of a key among {@link #columns}; -1 for an expression. */

@@ -10,9 +10,11 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.storage.api.TableAccess;
 
 /**
  * Leaves out the written rows that meet no row but themselves. It joins their values with the
@@ -23,6 +25,9 @@ final class SuspectRows {
 
   /** How many rows a join reads in the time of one look-up. */
   private static final int LOOKUP_ROWS = 128;
+
+  /** Rows that are looked up one by one even if each look-up reads all rows of an equal key. */
+  private static final int FEW_MAX = 8;
 
   /** How many rows a written one may meet on average before all are taken for suspects. */
   private static final int MET_FACTOR = 4;
@@ -44,13 +49,12 @@ final class SuspectRows {
     }
     RowStore written = repeated(distinct(all));
     var suspects = new BitSet();
-    if (written.types().stream().anyMatch(type -> type.base().isArray())) {
-      // There are no arrays of arrays to pass them in.
+    // There are no arrays of arrays to pass them in.
+    if (areFew(written.rowCount())
+        || written.types().stream().anyMatch(type -> type.base().isArray())) {
       for (int row = 0; row < written.rowCount(); row++) {
         suspects.set(row, isSuspect(written, row));
       }
-    } else if (written.rowCount() == 1) {
-      suspects.set(0, isSuspect(written, 0));
     } else {
       for (KeySet part : KeySet.all(written).cut(KeyPieces.pairsCountMax(written))) {
         join(part, suspects);
@@ -148,10 +152,25 @@ final class SuspectRows {
     }
   }
 
+  /** A join finds rows by their equal keys alone, and a look-up by the other keys too. */
+  private boolean areFew(int count) {
+    return count <= 1
+        || (count <= FEW_MAX
+            && !constraint.exclusion.operators().stream().allMatch(RowExclusion.EQUALITY::equals)
+            && isSmallShare(count)
+            && constraint.isIndexed());
+  }
+
   private boolean areLookedUp(KeySet part) {
-    return constraint.isLookedUp()
-        && (double) LOOKUP_ROWS * part.size()
-            < session.execution().access().rowsEstimate(constraint.table.storageId());
+    return constraint.isLookedUp() && isSmallShare(part.size());
+  }
+
+  /** Whether so many look-ups take less time than reading the table with its uncommitted rows. */
+  private boolean isSmallShare(int count) {
+    TableAccess tables = session.execution().access();
+    long storage = constraint.table.storageId();
+    return (double) LOOKUP_ROWS * count
+        < tables.rowsEstimate(storage) + tables.stagedRowsEstimate(storage);
   }
 
   private void run(String sql, List<SqlType> types, List<Object> values, Consumer<Batch> output) {
