@@ -129,7 +129,10 @@ public final class Ownership {
     SchemaEntry schema = catalog.schema(AvailableExtension.schemaOf(catalog, function));
     return schema != null
         && catalog.routine(function.oid()) == null
-        && giveMember(SecuredObject.of(catalog, function), schema.oid(), name);
+        && giveMember(
+            SecuredObject.of(catalog, function).as(ObjectKind.FUNCTION, function.name()),
+            schema.oid(),
+            name);
   }
 
   private boolean giveMember(SecuredObject object, int schemaOid, RoleName name) {
