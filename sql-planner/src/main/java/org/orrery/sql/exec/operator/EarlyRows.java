@@ -134,10 +134,11 @@ final class EarlyRows implements Operator {
 
   /** Turns to more rows; false when all are to be sorted. */
   private boolean beginRound() {
-    if (isCursor || rowCount * GROWTH > Batch.ROWS_MAX) {
+    // A top-N ends with a full batch, if that at least doubles its rows.
+    if (isCursor || rowCount * (byKeys == null ? 2 : GROWTH) > Batch.ROWS_MAX) {
       return false;
     }
-    rowCount *= GROWTH;
+    rowCount = Math.min(rowCount * GROWTH, Batch.ROWS_MAX);
     if (byKeys == null) {
       return true;
     }
