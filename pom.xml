@@ -50,11 +50,11 @@
     <it.flights.step>6</it.flights.step>
     <!-- Whether PostgreSQL checks again the recorded scripts that it has confirmed. -->
     <it.confirm>false</it.confirm>
-    <!-- The tag of the integration tests that are left out. -->
-    <it.omitted>lengthy</it.omitted>
+    <!-- The tag of the tests that are left out. -->
+    <test.omitted>lengthy</test.omitted>
     <!-- The integration tests that run a second time, through a follower. -->
     <it.follower>${it.follower.short}</it.follower>
-    <it.follower.short>CatalogIT,CopyTargetsIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,BadInputIT,ChunkRelationsIT,ColumnstoreIT,CommandRightsIT,DimensionsIT,ErrorsIT,ExplainIT,GrafanaIT,HypertableIT,JobsIT,JoinPlansIT,LogInSettingsIT,NumbersIT,SerializableIT</it.follower.short>
+    <it.follower.short>CatalogIT,CopyTargetsIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,ErrorsIT,HypertableIT,LogInSettingsIT,SerializableIT</it.follower.short>
     <!-- How often model checks run; each has a default of its own. -->
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->
@@ -433,6 +433,7 @@
           <configuration>
             <!-- The opened package is for the simulated scheduler only: production code runs without. -->
             <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC -Xms1g -Xmx2g --add-opens java.base/java.lang=ALL-UNNAMED ${model.flags}</argLine>
+            <excludedGroups>${test.omitted}</excludedGroups>
             <forkCount>${test.jvms}</forkCount>
             <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
             <runOrder>alphabetical</runOrder>
@@ -666,8 +667,8 @@
         </property>
       </activation>
       <properties>
-        <it.omitted/>
-        <it.follower>${it.follower.short},ApplicationsIT,DumpIT,TransactionsIT</it.follower>
+        <test.omitted/>
+        <it.follower>${it.follower.short},ApplicationsIT,BadInputIT,ChunkRelationsIT,ColumnstoreIT,CommandRightsIT,DimensionsIT,DumpIT,ExplainIT,GrafanaIT,JobsIT,JoinPlansIT,NumbersIT,SequencesIT,TransactionsIT</it.follower>
       </properties>
     </profile>
     <!-- `./mvnw -Psoak verify`: every test, with far more crash points, I/O faults, kills,
@@ -687,7 +688,7 @@
         <it.queries>20000</it.queries>
         <it.flights.step>1</it.flights.step>
         <it.confirm>true</it.confirm>
-        <it.omitted/>
+        <test.omitted/>
         <it.follower>*IT</it.follower>
         <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000 -Dorrery.keeping.seeds=200 -Dorrery.replica.points=2000 -Dorrery.chunk.seeds=50 -Dorrery.it.histories=20 -Dorrery.it.rest.millis=20 -Dorrery.it.psql.step=1 -Dorrery.it.endless.seconds=20</model.flags>
       </properties>

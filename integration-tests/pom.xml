@@ -113,7 +113,7 @@
         </executions>
         <configuration>
           <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC ${model.flags}</argLine>
-          <excludedGroups>${it.omitted}</excludedGroups>
+          <excludedGroups>${test.omitted}</excludedGroups>
           <forkCount>${test.jvms}</forkCount>
           <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>

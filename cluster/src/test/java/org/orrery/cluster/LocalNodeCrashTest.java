@@ -18,6 +18,7 @@ import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.NegligentFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.base.tier.Lengthy;
 
 /**
  * Stops a node at the calls that change its files, cuts the power, and looks at what is left; then
@@ -87,6 +88,7 @@ class LocalNodeCrashTest {
   }
 
   @Test
+  @Lengthy
   void aNodeThatForgetsToSyncIsFound() {
     for (String forgotten : List.of("log", ".oseg", ".manifest", ".checkpoint", ".snapshot")) {
       assertThatThrownBy(() -> sweep(below -> NegligentFileStore.withoutSyncOf(below, forgotten)))
@@ -97,6 +99,7 @@ class LocalNodeCrashTest {
   }
 
   @Test
+  @Lengthy
   void aNodeThatForgetsToSyncDirectoriesIsFound() {
     for (String forgotten : List.of("log", "segments", "manifest")) {
       assertThatThrownBy(

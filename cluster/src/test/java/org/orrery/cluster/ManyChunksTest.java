@@ -13,6 +13,7 @@ import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemScheduler;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.cluster.meta.SyntheticCatalog;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.data.PhysicalKind;
@@ -32,6 +33,7 @@ import org.orrery.storage.mvcc.DeleteSet;
  * A node with the metadata of 100,000 chunks of 10 MB, whose files are not there: neither a start
  * nor a scan's planning may look at the files of chunks that nobody reads.
  */
+@Lengthy
 class ManyChunksTest {
 
   private static final int CHUNKS = 100_000;

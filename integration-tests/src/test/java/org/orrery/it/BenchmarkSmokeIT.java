@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.bench.report.Measurement;
 import org.orrery.bench.report.Repetition;
@@ -26,10 +27,10 @@ import org.orrery.bench.tpch.TpchWorkload;
 import org.orrery.bench.tsbs.CpuData;
 import org.orrery.bench.tsbs.CpuWorkload;
 import org.orrery.bench.tsbs.MixedLoad;
-import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.Oracle;
 
 /** The workload driver on a few rows: every kind of query, answers compared with PostgreSQL's. */
+@Lengthy
 class BenchmarkSmokeIT {
 
   @Test
@@ -55,7 +56,6 @@ class BenchmarkSmokeIT {
   }
 
   @Test
-  @Lengthy
   void orreryAnswersTheTwentyTwoJoiningQueriesAsPostgresDoes() throws SQLException, IOException {
     Oracle oracle = Oracle.require();
     try (OrreryServer server = OrreryServer.start("1g")) {
@@ -76,7 +76,6 @@ class BenchmarkSmokeIT {
   }
 
   @Test
-  @Lengthy
   void theMixedLoadKeepsASteadyAmountOfData() throws SQLException, IOException {
     try (OrreryServer server = OrreryServer.start("512m");
         var load = new MixedLoad(server.url(), new CpuData(3, Duration.ofMinutes(30), 1));

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
-import org.orrery.it.harness.Lengthy;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.util.PSQLException;
@@ -31,6 +31,7 @@ import org.postgresql.util.PSQLException;
  * -Dorrery.it.big.rows}.
  */
 @Timeout(1800)
+@Lengthy
 class BigTransactionIT {
 
   /** A quarter of the heap is for rows that wait to be sealed. */
@@ -142,7 +143,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void statementsJoinAndLockMoreRowsThanAQueryMayHold() throws SQLException {
     try (Connection connection = connect()) {
       execute(connection, "CREATE TABLE wide (id int PRIMARY KEY, note text)");
@@ -210,7 +210,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void anUpsertKeepsNoLocksOfTheRowsThatItHasReplaced() throws SQLException {
     int rows = ROWS / 4;
     String insert = "INSERT INTO counted SELECT g, 1 FROM generate_series(1, %d) g".formatted(rows);
@@ -221,7 +220,6 @@ class BigTransactionIT {
 
   /** The keys are too many for one statement. */
   @Test
-  @Lengthy
   void foreignKeysAreCheckedAndCascadeInPieces() throws SQLException {
     String keys = "SELECT repeat('x', 300) || g AS name FROM generate_series(1, 50000) g";
     String add =
@@ -247,7 +245,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void moreKeysThanAQueryMayHoldWaitForTheCommitOrTheNextCascade() throws SQLException {
     execute(
         """
@@ -273,7 +270,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void longDeferrableKeysAreComparedInPieces() throws SQLException {
     execute("CREATE EXTENSION citext; CREATE TABLE named (name citext UNIQUE DEFERRABLE)");
     String insert =
@@ -284,7 +280,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void triggersSeeMoreRowsThanTheHeapHolds() throws SQLException {
     try (Connection connection = connect()) {
       execute(
@@ -304,7 +299,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void aMergeSortsAndIndexesMoreTextThanTheHeapHolds() throws SQLException {
     execute("CREATE INDEX ON series USING hash (note)");
     execute(
@@ -332,7 +326,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void aMergeWritesMoreRandomBytesThanTheHeapHolds() throws SQLException {
     execute("CREATE EXTENSION pgcrypto; ALTER TABLE series ADD bytes bytea");
     execute(
@@ -344,7 +337,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void rowsWithManyTermsAreIndexedInRunsThatFit() throws SQLException {
     execute("CREATE TABLE lists (a int[]); CREATE INDEX ON lists USING gin (a)");
     execute(
@@ -357,7 +349,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void aDeferredTriggerGetsMoreRowsThanTheHeapHolds() throws SQLException {
     execute(
         """
@@ -420,7 +411,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void othersFindNoneOfItsRowsForTheirForeignKeys() throws SQLException {
     execute("CREATE TABLE child (parent int REFERENCES plain)");
     try (Connection connection = connect()) {
@@ -438,7 +428,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void savepointsKeysAndChangesReachRowsInFiles() throws SQLException {
     try (Connection connection = connect()) {
       connection.setAutoCommit(false);
@@ -497,7 +486,6 @@ class BigTransactionIT {
   }
 
   @Test
-  @Lengthy
   void statementsChangeAndCopyMoreRowsThanMemoryHolds() throws SQLException {
     try (Connection connection = connect()) {
       copy(connection, "series", 0, ROWS);
@@ -514,7 +502,6 @@ class BigTransactionIT {
 
   /** In the log they take next to nothing, in memory 168 bytes each until they are sealed. */
   @Test
-  @Lengthy
   void rowsThatCompressWellTakeNoMoreMemoryThanOthers() throws SQLException {
     var definitions = new StringBuilder("time timestamptz NOT NULL");
     for (int column = 0; column < 20; column++) {

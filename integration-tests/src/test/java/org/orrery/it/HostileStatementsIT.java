@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
-import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.RawConnection;
 
 /**
@@ -29,6 +29,7 @@ import org.orrery.it.harness.RawConnection;
  */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Lengthy
 class HostileStatementsIT {
 
   private static final String HEAP = "256m";
@@ -161,7 +162,6 @@ class HostileStatementsIT {
   }
 
   @Test
-  @Lengthy
   void manyRowsOfHalfAMegabyte() throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
@@ -199,7 +199,6 @@ class HostileStatementsIT {
   }
 
   @Test
-  @Lengthy
   void clientsThatLeaveLargeSortedAnswersUnread() throws Exception {
     List<RawConnection> clients = new ArrayList<>();
     try {

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
-import org.orrery.it.harness.Lengthy;
 
 /**
  * Honest statements at many times their usual size, on a server with a small heap: they are

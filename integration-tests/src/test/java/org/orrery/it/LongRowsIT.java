@@ -14,8 +14,8 @@ import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
-import org.orrery.it.harness.Lengthy;
 import org.postgresql.PGConnection;
 import org.postgresql.util.PSQLException;
 

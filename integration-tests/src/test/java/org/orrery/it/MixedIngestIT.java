@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
@@ -39,6 +40,7 @@ import org.postgresql.copy.CopyManager;
  * acknowledged. For {@code -Dorrery.it.mixed.seconds}.
  */
 @Timeout(1200)
+@Lengthy
 class MixedIngestIT {
 
   private static final int SECONDS = Integer.getInteger("orrery.it.mixed.seconds", 8);

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.orrery.it.harness.Lengthy;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.postgresql.PGConnection;
 

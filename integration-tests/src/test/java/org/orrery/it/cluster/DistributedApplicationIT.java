@@ -9,9 +9,9 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.it.harness.DumpPrograms;
-import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.RowSet;
 

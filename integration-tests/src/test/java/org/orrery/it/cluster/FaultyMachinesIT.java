@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.orrery.it.harness.Lengthy;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.it.harness.NativeLibrary;
 import org.orrery.it.harness.OrreryCluster;
 

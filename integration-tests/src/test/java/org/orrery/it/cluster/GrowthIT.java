@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.cluster.LocalNode;
-import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 
 /** The life of a cluster as an operator sees it: one server becomes three, and nodes change. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.base.seam.system.SystemRng;
-import org.orrery.it.harness.Lengthy;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.RowSet;
 import org.orrery.pgwire.tls.PemPair;

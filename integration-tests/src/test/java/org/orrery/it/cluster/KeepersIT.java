@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.Commands;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.cluster.LocalNode;
@@ -28,6 +29,7 @@ import org.orrery.it.harness.RowSet;
 
 /** A fourth node takes its share of the chunks, and the cluster lives with files that are away. */
 @Timeout(1800)
+@Lengthy
 class KeepersIT {
 
   private static final List<String> FOUR = List.of("a", "b", "c", "d");

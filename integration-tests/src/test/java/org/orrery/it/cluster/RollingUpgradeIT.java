@@ -20,9 +20,9 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.cluster.replica.NodeDescription.Version;
-import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 
 /**

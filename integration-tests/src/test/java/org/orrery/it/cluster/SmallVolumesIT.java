@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.orrery.it.harness.Lengthy;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.SmallVolume;
 

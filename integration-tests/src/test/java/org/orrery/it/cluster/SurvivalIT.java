@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
-import org.orrery.it.harness.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 
 /** Three nodes lose nothing, whichever of them is killed, frozen, emptied or damaged. */

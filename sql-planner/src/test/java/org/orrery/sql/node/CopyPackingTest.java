@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
 import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.copy.RowPacker;
@@ -150,6 +151,7 @@ class CopyPackingTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Lengthy
   void aLongCopyIsPackedQuicklyUnlessAKeySendsItThroughTheLog(boolean hasKey) {
     both("CREATE TABLE w (name text" + (hasKey ? " UNIQUE" : "") + ", filler char(1))");
     var sizes = new ArrayList<Integer>();

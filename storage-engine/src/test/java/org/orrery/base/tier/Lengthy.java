@@ -1,4 +1,4 @@
-package org.orrery.it.harness;
+package org.orrery.base.tier;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A test that has no short form, because it fills a heap or needs a cluster of its own. It runs
- * with {@code -Pfull} and {@code -Psoak}, and when {@code -Dit.test} names it.
+ * A test that has no short form, because it fills a heap, needs a cluster of its own or repeats a
+ * whole sweep. It runs with {@code -Pfull} and {@code -Psoak}, and when {@code -Dit.test} names it.
  */
 @Tag("lengthy")
 @Retention(RetentionPolicy.RUNTIME)
