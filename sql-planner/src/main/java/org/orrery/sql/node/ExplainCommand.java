@@ -81,6 +81,7 @@ final class ExplainCommand {
       parameters = access.given();
       plan = statements.planInternal(queryOf(statement, statement));
     }
+    plan = session.router().variant(plan, parameters);
     // As in PostgreSQL a plan shows only what its reader could run.
     access.authorize(plan);
     long planned = session.node().clock().nanos();

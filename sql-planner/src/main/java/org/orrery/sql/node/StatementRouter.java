@@ -12,11 +12,14 @@ import org.orrery.base.seam.ReadWaits;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
+import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.EventTriggerEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.command.CommandRunner;
 import org.orrery.sql.copy.CopyCommand;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.RowStore;
@@ -35,6 +38,7 @@ import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.routine.Row;
 import org.orrery.sql.routine.event.EventTriggers;
 import org.orrery.sql.session.Given;
+import org.orrery.sql.session.PlanVariants;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.storage.api.Snapshot;
 
@@ -298,8 +302,9 @@ final class StatementRouter {
 
   /** Starts a planned statement on a snapshot; null for a new one. */
   QueryExecution query(
-      PlannedStatement plan, List<@Nullable Object> parameters, @Nullable Snapshot snapshot) {
+      PlannedStatement general, List<@Nullable Object> parameters, @Nullable Snapshot snapshot) {
     RunningSession access = session.access();
+    PlannedStatement plan = variant(general, parameters);
     access.authorize(plan);
     access.beforeRun(plan);
     transaction.modes().markRun();
@@ -308,6 +313,27 @@ final class StatementRouter {
             ? plan.snapshotUnder(snapshot, transaction.storage())
             : plan.onlyAppends() ? transaction.storage().snapshotToAppend() : access.snapshot();
     return new QueryExecution(plan, access.execution(parameters, read), portals.running());
+  }
+
+  /** The plan that runs for some parameters, with its relations locked as the general one's are. */
+  PlannedStatement variant(PlannedStatement general, List<@Nullable Object> parameters) {
+    PlanVariants variants = general.variants();
+    if (variants == null || parameters.size() < general.parameterTypes().size()) {
+      return general;
+    }
+    RunningSession access = session.access();
+    access.authorize(general);
+    CatalogValue known = access.catalog();
+    PlannedStatement plan;
+    try (ExecutionContext values = access.executionOfValues(parameters)) {
+      plan = variants.of(new OperatorFactory(values).expressions(), access.planning());
+    }
+    return plan != null
+            && plan.parameterTypes().equals(general.parameterTypes())
+            && Objects.equals(plan.columns(), general.columns())
+            && access.planLocks().lockVariant(plan, _ -> parameters, known)
+        ? plan
+        : general;
   }
 
   /** Types of a statement's columns. */

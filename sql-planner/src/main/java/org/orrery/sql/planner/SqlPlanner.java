@@ -2,6 +2,7 @@ package org.orrery.sql.planner;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,11 +50,14 @@ import org.orrery.sql.plan.estimate.TableStatistics;
 import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.session.ChosenDependencies;
+import org.orrery.sql.session.NotedVariables;
 import org.orrery.sql.session.PlanGrounds;
+import org.orrery.sql.session.PlanVariants;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Dependency;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.StatementPlanner;
+import org.orrery.sql.session.Variables;
 
 /** Binds and plans statements for sessions. Thread-safe. */
 public final class SqlPlanner implements StatementPlanner {
@@ -72,8 +76,27 @@ public final class SqlPlanner implements StatementPlanner {
       PreparableStatement statement,
       List<@Nullable SqlType> parameterTypes,
       PlanningContext context) {
+    Variables names = context.variables();
+    NotedVariables noted = names == null ? null : new NotedVariables(names);
+    PlannedStatement plan = plan(statement, parameterTypes, context.with(noted), Map.of());
+    if (noted != null) {
+      noted.end();
+    }
+    return plan;
+  }
+
+  /**
+   * Plans a statement.
+   *
+   * @param decided whether each switch is true; empty for the general plan
+   */
+  private PlannedStatement plan(
+      PreparableStatement statement,
+      List<@Nullable SqlType> parameterTypes,
+      PlanningContext context,
+      Map<Expr, Boolean> decided) {
     try {
-      return planned(statement, parameterTypes, new PlanGrounds.Watch(context));
+      return planned(statement, parameterTypes, new PlanGrounds.Watch(context), decided);
     } catch (StackOverflowError _) {
       // Planning changes nothing, so that a routine may catch this like other errors.
       throw PgParser.tooDeep();
@@ -83,10 +106,26 @@ public final class SqlPlanner implements StatementPlanner {
   private PlannedStatement planned(
       PreparableStatement statement,
       List<@Nullable SqlType> parameterTypes,
-      PlanGrounds.Watch watch) {
+      PlanGrounds.Watch watch,
+      Map<Expr, Boolean> decided) {
     PlanningContext context = watch.context();
     BoundStatement bound = Binder.bind(statement, parameterTypes, context);
-    PhysicalPlan plan = planner.plan(bound.rel(), context.catalog());
+    var switches = new LinkedHashSet<Expr>();
+    PhysicalPlan plan =
+        planner.plan(
+            bound.rel(),
+            context.catalog(),
+            each -> {
+              switches.add(each);
+              return decided.get(each);
+            });
+    PlanVariants variants = null;
+    if (decided.isEmpty() && !switches.isEmpty() && gainsByVariants(bound, plan, context)) {
+      var types = new ArrayList<@Nullable SqlType>(parameterTypes);
+      variants =
+          new PlanVariants(
+              List.copyOf(switches), context, (known, now) -> plan(statement, types, now, known));
+    }
     List<ResultColumn> columns = null;
     if (bound.kind() == PlannedStatement.Kind.SELECT || !bound.columns().isEmpty()) {
       columns = bound.columns();
@@ -105,7 +144,18 @@ public final class SqlPlanner implements StatementPlanner {
         bound.namesPresent(),
         Plans.callsWriter(plan),
         bound.ruleQuery(),
-        watch.end(dependencies.values(), statistics::rowCount));
+        watch.end(dependencies.values(), statistics::rowCount),
+        variants);
+  }
+
+  /** A single scan decides its switches when it starts. {@code 'now'} must be read only once. */
+  private static boolean gainsByVariants(
+      BoundStatement bound, PhysicalPlan plan, PlanningContext context) {
+    int[] scans = {0};
+    return context.use() == PlanningContext.Use.STATEMENT
+        && context.calledAt() < 0
+        && !bound.namesPresent()
+        && Plans.has(plan, node -> node instanceof PhysicalPlan.TableScan && ++scans[0] > 1);
   }
 
   @Override

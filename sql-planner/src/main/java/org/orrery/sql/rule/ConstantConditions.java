@@ -11,8 +11,10 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlKind;
 import org.orrery.sql.algebra.Folding;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.function.FunctionDef;
 
 /**
  * Decides comparisons of constants in WHERE and ON, and the AND, OR and CASE around them. Templates
@@ -57,6 +59,9 @@ final class ConstantConditions extends RexShuttle {
     if (call.getKind() == SqlKind.CASE) {
       return chosen(call);
     }
+    if (call.getKind() == SqlKind.COALESCE) {
+      return firstGiven(call);
+    }
     if (operands.isEmpty() || !operands.stream().allMatch(Folding::isConstant)) {
       return call;
     }
@@ -66,6 +71,10 @@ final class ConstantConditions extends RexShuttle {
           ? Folding.fold(rex, call)
           : call;
     }
+    if (call.getOperator() instanceof PgForm special
+        && special.form() instanceof PgForm.In(FunctionDef equality)) {
+      return context.isEquality(equality) ? member(call, equality) : call;
+    }
     Object value = Folding.value(operands.getFirst());
     return switch (call.getKind()) {
       case IS_NULL -> rex.makeLiteral(value == null);
@@ -73,6 +82,34 @@ final class ConstantConditions extends RexShuttle {
       case NOT -> value == null ? operands.getFirst() : rex.makeLiteral(value.equals(0L));
       default -> call;
     };
+  }
+
+  /** Whether a constant is among others, as in {@code 'All' IN ('a', 'b')}; else the IN. */
+  private RexNode member(RexCall in, FunctionDef equality) {
+    var equals = new PgOperator(equality, SqlKind.EQUALS, in.getType());
+    List<RexNode> operands = in.getOperands();
+    for (RexNode listed : operands.subList(1, operands.size())) {
+      RexNode isEqual =
+          Folding.fold(
+              rex, rex.makeCall(in.getType(), equals, List.of(operands.getFirst(), listed)));
+      if (!isEqual.isAlwaysFalse()) {
+        return isEqual.isAlwaysTrue() ? isEqual : in;
+      }
+    }
+    return rex.makeLiteral(false);
+  }
+
+  /** The constant that a COALESCE always gives; else the COALESCE. */
+  private static RexNode firstGiven(RexCall coalesce) {
+    for (RexNode operand : coalesce.getOperands()) {
+      if (!Folding.isConstant(operand)) {
+        return coalesce;
+      }
+      if (Folding.value(operand) != null) {
+        return operand;
+      }
+    }
+    return coalesce;
   }
 
   /** An AND or OR; {@code deciding} is the value of an operand that decides the whole. */

@@ -157,7 +157,8 @@ public final class LogicalOptimizer {
                     .accept(new SubqueryOptimizer(context));
               }
             });
-    RelNode plain = ConstantConditions.decided(OneRowJoins.removed(withSubqueries), context);
+    RelNode switched = Switches.decided(OneRowJoins.removed(withSubqueries), context);
+    RelNode plain = ConstantConditions.decided(switched, context);
     RelNode optimized = rewrite(GuardedValues.of(plain), context);
     RelNode moved =
         optimized
@@ -173,8 +174,8 @@ public final class LogicalOptimizer {
   private static RelNode rewrite(RelNode plan, PlanContext context) {
     RelNode optimized = opened(plan, context);
     // On their way down, conditions have taken in the constant columns and the rows of views.
-    RelNode decided =
-        Negations.moved(ConstantConditions.decided(RowFields.taken(optimized), context), context);
+    RelNode switched = Switches.decided(RowFields.taken(optimized), context);
+    RelNode decided = Negations.moved(ConstantConditions.decided(switched, context), context);
     if (!decided.equals(optimized)) {
       optimized = opened(decided, context);
     }

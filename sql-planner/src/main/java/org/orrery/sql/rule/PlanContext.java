@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -42,6 +44,7 @@ public final class PlanContext {
   private final RexBuilder rexBuilder;
   private final RowEstimates estimates;
   private final AtomicInteger nextCorrelation;
+  private UnaryOperator<RexNode> switches = UnaryOperator.identity();
 
   public PlanContext(Catalog catalog, RexBuilder rexBuilder, TableStatistics statistics) {
     this(catalog, rexBuilder, statistics, CORRELATIONS_FIRST);
@@ -57,6 +60,18 @@ public final class PlanContext {
     this.types = (PgTypeFactory) rexBuilder.getTypeFactory();
     this.rexBuilder = rexBuilder;
     this.estimates = new RowEstimates(catalog, statistics);
+  }
+
+  /** Has each of the statement's {@link Switches} replaced by what a function gives for it. */
+  public void decideSwitchesBy(UnaryOperator<RexNode> decision) {
+    switches = decision;
+  }
+
+  /**
+   * Whether a switch is true, as a literal; the switch itself if the plan must serve either way.
+   */
+  RexNode decided(RexNode condition) {
+    return switches.apply(condition);
   }
 
   public Catalog catalog() {

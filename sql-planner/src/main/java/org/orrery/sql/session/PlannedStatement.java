@@ -37,6 +37,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param callsWriter whether it calls a user's function that may write
  * @param ruleQuery the last SELECT that a rule runs for a write without RETURNING; else null
  * @param grounds what tells whether it serves another version of the catalog
+ * @param variants the plans that its parameters choose among; null if this one serves all runs
  */
 public record PlannedStatement(
     Kind kind,
@@ -50,7 +51,8 @@ public record PlannedStatement(
     boolean namesPresent,
     boolean callsWriter,
     @Nullable RuleQuery ruleQuery,
-    PlanGrounds grounds) {
+    PlanGrounds grounds,
+    @Nullable PlanVariants variants) {
 
   public PlannedStatement {
     columns = columns == null ? null : List.copyOf(columns);

@@ -559,6 +559,7 @@ final class FakePlanner implements StatementPlanner {
         false,
         Plans.callsWriter(plan),
         null,
-        PlanGrounds.UNKNOWN);
+        PlanGrounds.UNKNOWN,
+        null);
   }
 }

@@ -31,7 +31,7 @@ class PlanTest {
   private static PhysicalPlan plan(String sql) {
     var bound =
         Binder.bind(PgParser.parse(sql).getFirst().statement(), List.of(), CATALOG.context());
-    return new Planner(ROWS).plan(bound.rel(), CATALOG);
+    return new Planner(ROWS).plan(bound.rel(), CATALOG, _ -> null);
   }
 
   /** The bounds of all scans, as {@code column < kind of value}. */

@@ -120,6 +120,15 @@ public final class PlanLocks {
     return hold(plan, chosen(plan, run), known) && session.catalog() == known;
   }
 
+  /** As {@link #lockAgain}, for a variant of a plan that is locked. It may not have run before. */
+  public boolean lockVariant(PlannedStatement plan, Run run, CatalogValue known) {
+    boolean isHeld = lockAgain(plan, run, known);
+    if (isHeld) {
+      requirePopulated(plan);
+    }
+    return isHeld;
+  }
+
   /** The partitions that a run's parameters choose; null for all that any parameters may. */
   private @Nullable List<Dependency> chosen(PlannedStatement plan, Run run) {
     List<@Nullable Object> parameters = plan.choices().isEmpty() ? null : run.parameters(plan);
