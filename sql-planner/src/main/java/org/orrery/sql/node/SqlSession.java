@@ -281,7 +281,7 @@ public final class SqlSession implements BackendSession {
         statements.rememberUnnamed(parsed.getFirst());
       }
     } finally {
-      cancellation.end();
+      cancellation.pause();
     }
   }
 
@@ -303,6 +303,8 @@ public final class SqlSession implements BackendSession {
     TransactionCommands.checkNotFailed(transaction, prepared.statement());
     transaction.ensure(node.clock().wallMicros());
     access.newStatement(statementMicros);
+    // The plan may be made anew here.
+    cancellation.begin(settings.number("statement_timeout"));
     List<@Nullable Object> parameters =
         Parameters.read(
             portal,
@@ -312,9 +314,10 @@ public final class SqlSession implements BackendSession {
             values,
             access.statement().format());
     if (prepared.latest().hasUncheckedConstants) {
-      checkConstants(prepared);
+      notices.dropDuring(() -> statements.checkConstants(prepared));
     }
     List<ResultColumn> columns = router.columns(prepared);
+    cancellation.pause();
     List<ResultColumn> formatted =
         columns == null ? null : Parameters.formats(columns, resultFormats);
     portals.put(
@@ -331,24 +334,17 @@ public final class SqlSession implements BackendSession {
         parameters);
   }
 
-  private void checkConstants(PreparedStatement prepared) {
-    cancellation.begin(settings.number("statement_timeout"));
-    try {
-      notices.dropDuring(() -> statements.checkConstants(prepared));
-    } finally {
-      cancellation.end();
-    }
-  }
-
   @Override
   public StatementDescription describeStatement(String name) {
     PreparedStatement prepared = statements.get(name);
     if (transaction.state() == State.FAILED && prepared.columns() != null) {
       TransactionCommands.checkNotFailed(transaction, prepared.statement());
     }
+    cancellation.begin(settings.number("statement_timeout"));
+    List<ResultColumn> columns = router.columns(prepared);
+    cancellation.pause();
     return new StatementDescription(
-        prepared.parameterTypes().stream().mapToInt(SqlType::oid).toArray(),
-        router.columns(prepared));
+        prepared.parameterTypes().stream().mapToInt(SqlType::oid).toArray(), columns);
   }
 
   @Override

@@ -44,6 +44,30 @@ class PortalsTest {
     }
   }
 
+  /** The notice about the long name comes while the statement is parsed. */
+  private void parseWithCancel() {
+    client.atNotice(session::cancel);
+    session.parse("", "SELECT a FROM t " + "x".repeat(70), new int[0]);
+  }
+
+  @Test
+  void aCancelThatParseHasNotNoticedStopsTheExecution() {
+    parseWithCancel();
+    session.bind("", "", new short[0], List.of(), new short[0]);
+
+    assertThat(rest("")).isEqualTo("57014");
+  }
+
+  @Test
+  void aCancelCountsNeitherAfterSyncNorBetweenMessages() {
+    parseWithCancel();
+    session.sync();
+    session.bind("", "", new short[0], List.of(), new short[0]);
+    session.cancel();
+
+    assertThat(rest("")).isEqualTo("1 / 2 / 3 / SELECT 3");
+  }
+
   @Test
   void aSimpleQueryDropsOnlyTheUnnamedPortal() {
     open("");

@@ -43,6 +43,7 @@ public final class TestClient implements ResultSink, ClientChannel {
   private byte[] copyInput = new byte[0];
   private List<ResultColumn> columns = List.of();
   private @Nullable Function<byte[], CopyInput> packing;
+  private Runnable atNotice = () -> {};
 
   private TestClient(SqlNode node) {
     this.session = node.open(Map.of("user", "postgres"), this);
@@ -110,6 +111,11 @@ public final class TestClient implements ResultSink, ClientChannel {
     packing = node;
   }
 
+  /** Acts in the middle of each request that sends a notice. */
+  void atNotice(Runnable action) {
+    atNotice = action;
+  }
+
   /** Runs a COPY TO STDOUT; the bytes. */
   public byte[] copyOut(String sql) {
     copied.truncate(0);
@@ -140,6 +146,7 @@ public final class TestClient implements ResultSink, ClientChannel {
     append(text, "DETAIL", notice.detail());
     append(text, "HINT", notice.hint());
     lines.add(text.toString());
+    atNotice.run();
   }
 
   @Override

@@ -18,6 +18,7 @@ public final class Cancellation {
   private volatile boolean isInsisted;
   private volatile long deadlineNanos;
   private volatile boolean hasDeadline;
+  private boolean isPaused;
 
   public Cancellation(Clock clock) {
     this.clock = clock;
@@ -26,16 +27,30 @@ public final class Cancellation {
   /** A statement starts; {@code timeoutMillis} 0 for none. */
   public void begin(long timeoutMillis) {
     if (!isRunning) {
-      isRequested = false;
-      isInsisted = false;
+      if (!isPaused) {
+        isRequested = false;
+        isInsisted = false;
+      }
+      isPaused = false;
       isRunning = true;
     }
     hasDeadline = timeoutMillis > 0;
     deadlineNanos = hasDeadline ? clock.nanos() + timeoutMillis * NANOS_PER_MILLI : 0;
   }
 
+  /**
+   * A step before Execute has ended. A request that it has not noticed stops the next step; one
+   * that comes between the two is ignored, as in an idle session.
+   */
+  public void pause() {
+    isRunning = false;
+    isPaused = true;
+    hasDeadline = false;
+  }
+
   /** The request has ended. */
   public void end() {
+    isPaused = false;
     isRunning = false;
     isRequested = false;
     isInsisted = false;
