@@ -74,3 +74,66 @@ SELECT name, acl, owner::oid = 10 FROM owners ORDER BY 1;
 --> (name text, acl text, ?column? bool)
 --> citext_eq | NULL | t
 --> citext_ne | NULL | t
+-- So do scripts for types, operators and dictionaries.
+CREATE ROLE extension_owners_c;
+CREATE EXTENSION unaccent;
+CREATE EXTENSION lo;
+REVOKE USAGE ON TYPE citext FROM PUBLIC;
+ALTER TYPE citext OWNER TO extension_owners_c;
+ALTER TYPE _citext OWNER TO extension_owners_c;
+--> ERROR | 42809 | cannot alter array type citext[]
+--> hint: You can alter type citext, which will alter the array type as well.
+ALTER DOMAIN citext OWNER TO extension_owners_c;
+--> ERROR | 42809 | citext is not a domain
+ALTER DOMAIN lo OWNER TO extension_owners_c;
+ALTER FUNCTION lo_manage OWNER TO extension_owners_c;
+ALTER FUNCTION lo_manage SECURITY DEFINER;
+ALTER OPERATOR = (citext, citext) OWNER TO extension_owners_c;
+ALTER OPERATOR CLASS citext_ops USING btree OWNER TO extension_owners_c;
+ALTER OPERATOR FAMILY citext_ops USING hash OWNER TO extension_owners_c;
+ALTER TEXT SEARCH DICTIONARY unaccent OWNER TO extension_owners_c;
+CREATE VIEW given AS
+  SELECT * FROM (
+    SELECT typname::text AS name, typowner::regrole AS owner, typacl::text AS more FROM pg_type
+    UNION ALL SELECT oprname, oprowner, NULL FROM pg_operator
+    UNION ALL SELECT opcname, opcowner, 'class' FROM pg_opclass
+    UNION ALL SELECT opfname, opfowner, 'family' FROM pg_opfamily
+    UNION ALL SELECT proname, proowner, prosecdef::text FROM pg_proc
+    UNION ALL SELECT dictname, dictowner, dictinitoption FROM pg_ts_dict) AS every
+  WHERE owner::text LIKE 'extension\_owners%';
+SET ROLE extension_owners_c;
+ALTER TEXT SEARCH DICTIONARY unaccent (RULES = 'unaccent');
+COMMENT ON TYPE citext IS 'mine';
+SELECT has_type_privilege('citext', 'USAGE WITH GRANT OPTION');
+--> (has_type_privilege bool)
+--> t
+ALTER OPERATOR <> (citext, citext) OWNER TO extension_owners_c;
+--> ERROR | 42501 | must be owner of operator <>
+ALTER OPERATOR CLASS citext_ops USING hash OWNER TO extension_owners_c;
+--> ERROR | 42501 | must be owner of operator class citext_ops
+ALTER TYPE int4 OWNER TO extension_owners_c;
+--> ERROR | 42501 | must be owner of type integer
+RESET ROLE;
+-- Members keep their owners and attributes in another schema.
+CREATE SCHEMA extension_owners_moved;
+ALTER EXTENSION lo SET SCHEMA extension_owners_moved;
+SELECT * FROM given ORDER BY name COLLATE "C", more;
+--> (name text, owner regrole, more text)
+--> = | extension_owners_c | NULL
+--> _citext | extension_owners_c | NULL
+--> _lo | extension_owners_c | NULL
+--> citext | extension_owners_c | {extension_owners_c=U/extension_owners_c}
+--> citext_ops | extension_owners_c | class
+--> citext_ops | extension_owners_c | family
+--> lo | extension_owners_c | NULL
+--> lo_manage | extension_owners_c | true
+--> unaccent | extension_owners_c | rules = 'unaccent'
+CREATE ROLE extension_owners_d;
+REASSIGN OWNED BY extension_owners_c TO extension_owners_d;
+DROP ROLE extension_owners_c;
+SELECT owner, count(*) FROM given GROUP BY 1;
+--> (owner regrole, count int8)
+--> extension_owners_d | 9
+DROP EXTENSION citext, unaccent, lo;
+DROP ROLE extension_owners_d;
+DROP SCHEMA extension_owners_moved;

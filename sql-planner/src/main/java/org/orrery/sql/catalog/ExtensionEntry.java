@@ -17,7 +17,7 @@ import org.orrery.sql.function.FunctionDef;
  * @param exportedUuid another
  * @param ownerOid 0 for {@code timescaledb} and where none was kept: the database's owner counts
  * @param altered what ALTER FUNCTION has made of its functions, by their OIDs
- * @param given its built-in functions and views that have got another owner; null for none
+ * @param given its built-in members that have got another owner; null for none
  */
 public record ExtensionEntry(
     int oid,

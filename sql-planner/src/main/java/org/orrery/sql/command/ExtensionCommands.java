@@ -267,8 +267,15 @@ final class ExtensionCommands {
         && !(available.routines(schema.oid()).isEmpty()
             && available.domains(schema.oid()).isEmpty())) {
       requireFreeNames(available, schema.oid());
-      available.routines(schema.oid()).forEach(change::put);
-      available.domains(schema.oid()).forEach(change::put);
+      // They keep their owners, and what ALTER has made of them.
+      for (RoutineEntry made : available.routines(schema.oid())) {
+        RoutineEntry routine = Objects.requireNonNullElse(catalog.routine(made.oid()), made);
+        change.put(routine.with(schema.oid(), routine.name(), routine.ownerOid()));
+      }
+      for (TypeEntry made : available.domains(schema.oid())) {
+        TypeEntry type = Objects.requireNonNullElse(catalog.definedType(made.oid()), made);
+        change.put(type.withPlace(schema.oid(), type.name(), type.arrayName(), type.ownerOid()));
+      }
     }
     session.apply(change);
     return set.tag();

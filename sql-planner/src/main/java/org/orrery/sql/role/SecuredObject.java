@@ -264,13 +264,16 @@ public record SecuredObject(
 
   /** A setting; {@code entry} is null for one that GRANT has never named. */
   public static SecuredObject ofParameter(String name, @Nullable ParameterEntry entry) {
-    return builtIn(
-        Grantable.PARAMETER, SystemClasses.PG_PARAMETER_ACL, entry == null ? 0 : entry.oid(), name);
+    Grantable kind = Grantable.PARAMETER;
+    int oid = entry == null ? 0 : entry.oid();
+    return new SecuredObject(
+        kind, SystemClasses.PG_PARAMETER_ACL, oid, SystemSchemas.POSTGRES_ROLE, kind.noun(), name);
   }
 
-  /** An object of the system's own of a kind that has no entry: a function or type. */
-  public static SecuredObject builtIn(Grantable kind, int classOid, int oid, String name) {
-    return new SecuredObject(kind, classOid, oid, SystemSchemas.POSTGRES_ROLE, kind.noun(), name);
+  /** A type of the system or of an extension that has no entry. */
+  public static SecuredObject ofBuiltInType(Catalog catalog, int oid, String name) {
+    int owner = ExtensionEntry.ownerOfBuiltIn(catalog, SystemClasses.PG_TYPE, oid);
+    return new SecuredObject(Grantable.TYPE, SystemClasses.PG_TYPE, oid, owner, "type", name);
   }
 
   /** The same object under another name for messages. */

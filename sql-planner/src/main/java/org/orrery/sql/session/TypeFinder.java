@@ -159,9 +159,8 @@ public final class TypeFinder {
     TypeEntry entry = session.catalog().definedType(type.oid());
     return entry != null
         ? secured(session, entry)
-        : SecuredObject.builtIn(
-            Grantable.TYPE,
-            SystemClasses.PG_TYPE,
+        : SecuredObject.ofBuiltInType(
+            session.catalog(),
             type.oid(),
             TypeNames.format(type, Typmods.NONE));
   }

@@ -1,5 +1,6 @@
 package org.orrery.sql.command.object;
 
+import org.orrery.sql.catalog.ObjectAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -257,6 +258,12 @@ final class NamedObjects {
 
   void changeOwner(AlterStatement.ChangeOwner change) {
     RoleEntry owner = Roles.find(session, change.newOwner());
+    var ownership = new Ownership(session);
+    ObjectAddress builtIn = builtIn(change.kind(), change.object());
+    String name = change.object().name().name();
+    if (builtIn != null && ownership.giveMember(change.kind(), builtIn, name, change.newOwner())) {
+      return;
+    }
     NamedEntry entry = existing(change.kind(), change.object());
     if (entry instanceof WrapperEntry) {
       requireSuperuser(
@@ -268,7 +275,6 @@ final class NamedObjects {
     if (owner.oid() == entry.ownerOid()) {
       return;
     }
-    var ownership = new Ownership(session);
     if (entry instanceof EventTriggerEntry || entry instanceof SubscriptionEntry) {
       session.permissions().requireOwner(SecuredObject.of(entry));
       requireSuperuserAsOwner(
@@ -280,6 +286,21 @@ final class NamedObjects {
     }
     TextObjectCommands.refuseBuiltIn(entry);
     ownership.apply(entry, owner.oid());
+  }
+
+  /** The named object, if it is of a sort that an extension brings without an entry. */
+  private @Nullable ObjectAddress builtIn(ObjectKind kind, ObjectReference reference) {
+    return switch (kind) {
+      case TEXT_SEARCH_DICTIONARY ->
+          ObjectAddress.ofEntry(existing(kind, reference));
+      case OPERATOR_CLASS, OPERATOR_FAMILY -> {
+        Names.requireUsage(session, reference.name().schema());
+        yield new OperatorClassCommands(session)
+            .builtInAddress(
+                kind, reference.name(), Objects.requireNonNull(reference.table()).name());
+      }
+      default -> null;
+    };
   }
 
   /** The new owner must have been able to create the object. */

@@ -1,5 +1,7 @@
 package org.orrery.sql.command.object;
 
+import org.orrery.sql.catalog.SystemClasses;
+import org.orrery.sql.catalog.ObjectAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -83,6 +85,15 @@ final class OperatorClassCommands {
             && (name.schema() == null
                 || (home == null ? "pg_catalog" : home.name()).equals(name.schema()));
     return isThere ? oid : 0;
+  }
+
+  /** The built-in class or family that a name means; null for a user's, and for none. */
+  @Nullable ObjectAddress builtInAddress(ObjectKind kind, QualifiedName name, String method) {
+    int oid = find(kind, name, method) == null ? builtIn(kind, name, method) : 0;
+    boolean isClass = kind == ObjectKind.OPERATOR_CLASS;
+    return oid == 0
+        ? null
+        : ObjectAddress.of(isClass ? SystemClasses.PG_OPCLASS : SystemClasses.PG_OPFAMILY, oid);
   }
 
   /** Words for what does not exist of a name; null when the object exists. */

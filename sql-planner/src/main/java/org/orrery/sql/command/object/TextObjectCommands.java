@@ -322,7 +322,8 @@ final class TextObjectCommands {
   }
 
   void alter(ObjectStatement.AlterDictionary alter) {
-    SearchDictionaryEntry entry = owned(TextObjects.DICTIONARIES, alter.name());
+    SearchDictionaryEntry entry = existing(TextObjects.DICTIONARIES, alter.name().parts());
+    session.permissions().requireOwner(SecuredObject.of(entry));
     var options = new ArrayList<>(entry.options());
     for (Option option : alter.options()) {
       options.removeIf(each -> each.name().equals(option.name()));
@@ -332,7 +333,11 @@ final class TextObjectCommands {
     }
     var needed = new ArrayList<CatalogEntry>();
     SearchDictionaryEntry defined = defined(entry, options, needed);
-    named.put(defined, needed.toArray(CatalogEntry[]::new));
+    // Set-up scripts often give unaccent the rules that it has.
+    if (!entry.isBuiltIn() || !defined.equals(entry)) {
+      refuseBuiltIn(entry);
+      named.put(defined, needed.toArray(CatalogEntry[]::new));
+    }
   }
 
   private SearchConfigurationEntry configuration(List<Option> options, List<CatalogEntry> needed) {

@@ -1,5 +1,6 @@
 package org.orrery.sql.command.role;
 
+import org.orrery.sql.privilege.Grantable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -135,6 +136,24 @@ public final class Ownership {
             name);
   }
 
+  /**
+   * OWNER TO of a built-in object that has no entry; false if no extension has it.
+   *
+   * @param name for messages
+   */
+  public boolean giveMember(ObjectKind kind, ObjectAddress member, String name, RoleName to) {
+    CatalogValue catalog = session.catalog();
+    ExtensionEntry extension = extensionOf(catalog, member);
+    if (extension == null) {
+      return false;
+    }
+    int owner = ExtensionEntry.ownerOfBuiltIn(catalog, member.classOid(), member.oid());
+    var object =
+        new SecuredObject(
+            Grantable.TYPE, member.classOid(), member.oid(), owner, kind.display(), name);
+    return giveMember(object, extension.shownSchemaOid(catalog), to);
+  }
+
   private boolean giveMember(SecuredObject object, int schemaOid, RoleName name) {
     RoleEntry owner = Roles.find(session, name);
     if (owner.oid() == object.owner()) {
@@ -152,17 +171,26 @@ public final class Ownership {
   /** Gives an extension's built-in member away; false if the object is none. */
   static boolean giveMember(CatalogChange change, ObjectAddress member, int to) {
     CatalogValue catalog = change.base();
+    ExtensionEntry extension = extensionOf(catalog, member);
+    if (extension == null) {
+      return false;
+    }
+    int from = ExtensionEntry.ownerOfBuiltIn(catalog, member.classOid(), member.oid());
+    change.put(extension.withOwnerOf(member, to));
+    AclEntry.give(catalog, change, member.classOid(), member.oid(), from, to);
+    return true;
+  }
+
+  /** The extension that comes with an object; null for users' objects and the system's. */
+  private static @Nullable ExtensionEntry extensionOf(CatalogValue catalog, ObjectAddress member) {
     for (Dependency edge : catalog.dependencies().needs(member)) {
       if (edge.kind() == Dependency.Kind.EXTENSION
           && Oids.isBuiltIn(member.oid())
           && catalog.dependencies().holder(edge.referenced()) instanceof ExtensionEntry extension) {
-        int from = ExtensionEntry.ownerOfBuiltIn(catalog, member.classOid(), member.oid());
-        change.put(extension.withOwnerOf(member, to));
-        AclEntry.give(catalog, change, member.classOid(), member.oid(), from, to);
-        return true;
+        return extension;
       }
     }
-    return false;
+    return null;
   }
 
   private void give(CatalogEntry entry, SecuredObject object, RoleName name) {

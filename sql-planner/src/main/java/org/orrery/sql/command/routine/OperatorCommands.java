@@ -333,7 +333,16 @@ public final class OperatorCommands {
 
   /** OWNER TO; its tag. */
   public String changeOwner(AlterStatement.ChangeOwner change) {
-    new Ownership(session).give(existing(change.object()), change.newOwner());
+    var ownership = new Ownership(session);
+    OperatorDef named = named(change.object(), false);
+    if (named == null
+        || !ownership.giveMember(
+            change.kind(),
+            ObjectAddress.of(SystemClasses.PG_OPERATOR, named.oid()),
+            named.name(),
+            change.newOwner())) {
+      ownership.give(existing(change.object()), change.newOwner());
+    }
     return "ALTER OPERATOR";
   }
 
@@ -378,11 +387,9 @@ public final class OperatorCommands {
   /**
    * The operator that a command names; its operands' types are said there.
    *
-   * @throws OrreryException {@code 42883} when there is none, {@code 2BP01} or {@code 0A000} for
-   *     PostgreSQL's own
+   * @throws OrreryException {@code 42883} when there is none
    */
-  private @Nullable OperatorEntry find(
-      ObjectReference reference, boolean isOptional, boolean isDropped) {
+  private @Nullable OperatorDef named(ObjectReference reference, boolean isOptional) {
     QualifiedName name = reference.name();
     List<SqlType> types =
         Objects.requireNonNull(reference.argumentTypes()).stream()
@@ -400,12 +407,21 @@ public final class OperatorCommands {
             TypeNames.format(types.getLast(), -1));
       }
       session.notice(Notice.notice("operator " + name.display() + " does not exist, skipping"));
+    }
+    return operator;
+  }
+
+  /** The same as an entry; {@code 2BP01} or {@code 0A000} for PostgreSQL's own. */
+  private @Nullable OperatorEntry find(
+      ObjectReference reference, boolean isOptional, boolean isDropped) {
+    OperatorDef operator = named(reference, isOptional);
+    if (operator == null) {
       return null;
     }
     if (!operator.isUsers()) {
       if (!session.currentRole().isSuperuser()) {
         throw OrreryException.of(
-            SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of operator %s", name.name());
+            SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of operator %s", operator.name());
       }
       if (!isDropped) {
         throw OrreryException.notSupported("changing a built-in operator is not supported");

@@ -1,5 +1,8 @@
 package org.orrery.sql.command.type;
 
+import org.orrery.data.type.Oids;
+import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.catalog.ObjectAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -184,7 +187,21 @@ public final class TypeCommands {
 
   /** ALTER TYPE or DOMAIN … OWNER TO. */
   public void owner(ObjectKind kind, QualifiedName name, RoleName owner) {
-    new Ownership(session).give(find(kind, name), owner);
+    var ownership = new Ownership(session);
+    Names.requireUsage(session, name.schema());
+    SqlType named = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    if (named != null && Oids.isBuiltIn(named.oid()) && !named.isArray()) {
+      TypeEntry domain = session.catalog().definedType(named.oid());
+      if (domain != null && domain.schemaOid() != SystemSchemas.INFORMATION_SCHEMA) {
+        ownership.give(domain, owner);
+        return;
+      }
+      if (kind == ObjectKind.TYPE
+          && ownership.giveMember(kind, ObjectAddress.type(named.oid()), named.name(), owner)) {
+        return;
+      }
+    }
+    ownership.give(find(kind, name), owner);
   }
 
   void put(TypeEntry type) {
@@ -205,7 +222,7 @@ public final class TypeCommands {
     }
     SqlType named = TypeFinder.find(session.catalog(), session.searchPath(), name);
     SqlType element =
-        named != null && named.isDefined() && named.isArray() ? named.element() : null;
+        named != null && named.isArray() ? named.element() : null;
     if (named != null && element != null) {
       throw OrreryException.of(
               SqlState.WRONG_OBJECT_TYPE, "cannot alter array type %s", TypeNames.format(named, -1))

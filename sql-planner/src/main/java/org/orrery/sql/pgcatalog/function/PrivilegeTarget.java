@@ -133,7 +133,7 @@ enum PrivilegeTarget {
         }
         TypeEntry entry = catalog.definedType(element.oid());
         yield entry == null
-            ? builtIn(SystemClasses.PG_TYPE, element.oid(), element.name())
+            ? SecuredObject.ofBuiltInType(catalog, element.oid(), element.name())
             : SecuredObject.of(entry);
       }
       case LANGUAGE -> {
@@ -153,10 +153,6 @@ enum PrivilegeTarget {
 
   private static @Nullable SecuredObject secured(@Nullable NamedEntry entry) {
     return entry == null ? null : SecuredObject.of(entry);
-  }
-
-  private SecuredObject builtIn(int classOid, int oid, String name) {
-    return SecuredObject.builtIn(kind, classOid, oid, name);
   }
 
   /** What has a row in {@code pg_class}: also an index or a composite type. */

@@ -1,5 +1,7 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import org.orrery.sql.catalog.SystemClasses;
+import org.orrery.sql.catalog.ExtensionEntry;
 import java.util.Map;
 import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.AvailableExtension;
@@ -39,13 +41,13 @@ final class StaticRows {
     to.pg(
         "pg_opfamily",
         (catalog, rows) -> {
-          owned(catalog, "opfamily.tsv", "opf", rows);
+          owned(catalog, "opfamily.tsv", "opf", SystemClasses.PG_OPFAMILY, rows);
           OperatorClassRows.families(catalog, rows);
         });
     to.pg(
         "pg_opclass",
         (catalog, rows) -> {
-          owned(catalog, "opclass.tsv", "opc", rows);
+          owned(catalog, "opclass.tsv", "opc", SystemClasses.PG_OPCLASS, rows);
           OperatorClassRows.classes(catalog, rows);
         });
     to.pg("pg_language", StaticRows::languages);
@@ -86,11 +88,11 @@ final class StaticRows {
   }
 
   /** PostgreSQL's own objects, and the objects of extensions that were created. */
-  private static void owned(Catalog catalog, String file, String prefix, RowWriter rows) {
+  private static void owned(Catalog catalog, String file, String prefix, int classOid, RowWriter rows) {
     for (Map<String, String> row : Resources.named(file)) {
       AvailableExtension extension = AvailableExtension.ofBuiltIn(oid(row));
       if (extension == null || catalog.extension(extension.sqlName()) != null) {
-        rows.row().setAll(row).set(prefix + "owner", ClassRows.SYSTEM_OWNER);
+        rows.row().setAll(row).set(prefix + "owner", ExtensionEntry.ownerOfBuiltIn(catalog, classOid, oid(row)));
         SchemaEntry schema = AvailableExtension.schemaOfMember(catalog, oid(row));
         if (schema != null && row.containsKey(prefix + "namespace")) {
           rows.set(prefix + "namespace", schema.oid());

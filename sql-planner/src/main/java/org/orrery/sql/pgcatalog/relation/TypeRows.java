@@ -1,5 +1,6 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import org.orrery.sql.catalog.SystemClasses;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +62,14 @@ final class TypeRows {
       boolean isCreated = extension == null || created != null;
       used = isCreated || used != null ? used : typesOfColumns(catalog);
       if (isCreated || (used != null && used.contains(oid))) {
-        rows.row().setAll(row).set("typowner", ClassRows.SYSTEM_OWNER);
+        rows.row()
+            .setAll(row)
+            .set("typowner", ClassRows.SYSTEM_OWNER)
+            .set("typacl", AclColumns.of(catalog, SecuredObject.ofBuiltInType(catalog, oid, "")));
         if (extension != null) {
+          int element = Integer.parseInt(row.getOrDefault("typelem", "0"));
+          int owned = element == 0 ? oid : element;
+          rows.set("typowner", ExtensionEntry.ownerOfBuiltIn(catalog, SystemClasses.PG_TYPE, owned));
           rows.set(
               "typnamespace",
               created == null
