@@ -14,6 +14,7 @@ import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Extensions;
+import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
 
 /** Users' changes of jobs, with their checks. */
@@ -83,6 +84,7 @@ public final class JobChanges {
    */
   public int add(Job unnamed, String title) {
     check(unnamed);
+    Roles.keep(session, unnamed.ownerOid());
     Job job = unnamed.named(store.nextId(), title);
     new Extensions(session).ensureTimescaledb();
     store.add(job);

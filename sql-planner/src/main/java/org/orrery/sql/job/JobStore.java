@@ -22,6 +22,7 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.session.JobControl;
+import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.SystemTable;
 import org.orrery.storage.api.SequenceStore;
@@ -219,6 +220,7 @@ public final class JobStore {
 
   /** Gives jobs to another owner. */
   public void give(Predicate<Job> wanted, int ownerOid) {
+    Roles.keep(session, ownerOid);
     locked(wanted)
         .forEach(job -> replace(job.with(Job.Column.OWNER, Integer.toUnsignedLong(ownerOid))));
   }

@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.pgcatalog.LargeObjectSource;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Transaction;
 
@@ -144,7 +145,9 @@ public final class LargeObjects implements LargeObjectSource {
               ErrorSubject.constraint(
                   "pg_catalog", "pg_largeobject_metadata", "pg_largeobject_metadata_oid_index"));
     }
-    store.create(oid, session.currentRole().oid());
+    int owner = session.currentRole().oid();
+    Roles.keep(session, owner);
+    store.create(oid, owner);
     return oid;
   }
 
@@ -178,6 +181,7 @@ public final class LargeObjects implements LargeObjectSource {
 
   /** Gives an object to another owner, whoever asks. */
   public void give(int oid, int owner) {
+    Roles.keep(session, owner);
     var change = new CatalogChange(session.catalog());
     int before = store.owner(oid);
     store.give(oid, owner);

@@ -1,6 +1,5 @@
 package org.orrery.sql.command.role;
 
-import org.orrery.sql.privilege.Grantable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -36,6 +35,7 @@ import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.RoleName;
+import org.orrery.sql.privilege.Grantable;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;

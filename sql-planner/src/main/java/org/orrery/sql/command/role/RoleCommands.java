@@ -322,8 +322,8 @@ public final class RoleCommands {
       }
     }
     session.apply(change);
-    // Only now is the role locked, and a command runs again only for commits in its own database.
-    requireNone(role, dependencies.inOtherDatabases(role.oid()));
+    // Only now is the role locked, and a command runs again only for changes of its own catalog.
+    requireNone(role, dependencies.describe(role.oid()));
   }
 
   private static void requireNone(RoleEntry role, List<String> dependents) {

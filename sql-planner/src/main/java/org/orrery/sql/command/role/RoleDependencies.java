@@ -13,7 +13,6 @@ import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.job.Job;
 import org.orrery.sql.job.JobStore;
-import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.SystemTable;
@@ -48,11 +47,11 @@ final class RoleDependencies {
         lines.putIfAbsent(edge.dependent(), how + object);
       }
     }
-    for (int[] object : LargeObjects.of(session).all()) {
-      var address = ObjectAddress.of(SystemClasses.PG_LARGEOBJECT, object[0]);
-      if (object[1] == role) {
-        lines.put(address, "owner of " + names.of(address));
-      }
+    for (SystemTable.Row object : largeObjects(catalog, role)) {
+      int oid = (int) object.number(0);
+      lines.put(
+          ObjectAddress.of(SystemClasses.PG_LARGEOBJECT, oid),
+          "owner of large object " + Integer.toUnsignedString(oid));
     }
     for (Job job : new JobStore(session).jobs()) {
       if (job.ownerOid() == role) {
@@ -65,7 +64,7 @@ final class RoleDependencies {
   }
 
   /** The lines for what other databases have committed. */
-  List<String> inOtherDatabases(int role) {
+  private List<String> inOtherDatabases(int role) {
     CatalogValue catalog = session.catalog();
     var all = new ArrayList<String>();
     for (DatabaseEntry other : catalog.databases()) {
@@ -96,9 +95,13 @@ final class RoleDependencies {
             .count();
     long jobs =
         new JobStore(session).jobsIn(other).stream().filter(job -> job.ownerOid() == role).count();
-    var largeObjects = new SystemTable(session, other, LargeObjectTables.OBJECT);
+    return entries + jobs + largeObjects(other, role).size();
+  }
+
+  private List<SystemTable.Row> largeObjects(CatalogValue catalog, int role) {
+    var table = new SystemTable(session, catalog, LargeObjectTables.OBJECT);
     long owner = Integer.toUnsignedLong(role);
     var owned = List.of(new ColumnRange(LargeObjectTables.OWNER_POSITION, owner, owner));
-    return entries + jobs + largeObjects.within(owned, largeObjects.newest()).size();
+    return table.within(owned, table.newest());
   }
 }
