@@ -2,6 +2,7 @@ package org.orrery.data.json;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Numeric;
 import org.orrery.data.number.NumericText;
@@ -38,6 +39,9 @@ public final class JsonNumbers {
    * @throws OrreryException {@code 22003} when numeric cannot hold it
    */
   public static Numeric parse(String token) {
+    if (token.length() > NumericText.PLAIN_DIGITS_MAX) {
+      return Objects.requireNonNull(NumericText.parse(token));
+    }
     try {
       var value = new BigDecimal(token);
       if ((long) value.precision() - value.scale() > NumericText.INTEGER_DIGITS_MAX

@@ -1,6 +1,5 @@
 package org.orrery.data.label;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -90,7 +89,7 @@ public final class PathPattern {
   }
 
   private static int limit(String digits, int absent, String which) {
-    if (!digits.isEmpty() && new BigInteger(digits).compareTo(BigInteger.valueOf(ANY)) > 0) {
+    if (!digits.isEmpty() && Double.parseDouble(digits) > ANY) {
       throw OrreryException.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "lquery syntax error")
           .withDetail(
               "%s limit (%s) exceeds the maximum allowed (%d).".formatted(which, digits, ANY));

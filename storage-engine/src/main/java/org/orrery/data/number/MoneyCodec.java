@@ -38,9 +38,14 @@ public final class MoneyCodec implements TypeCodec {
     boolean isNegative =
         amount.group(1).equals("-") || amount.group(1).equals("(") || amount.group(4).contains("-");
     // As in PostgreSQL, an amount without digits is zero.
-    String plain = "0" + amount.group(2) + "." + Objects.requireNonNullElse(amount.group(3), "");
+    String whole = NumericText.withoutLeadingZeros("0" + amount.group(2).replace(",", ""));
+    if (whole.length() > NumericText.PLAIN_DIGITS_MAX) {
+      throw TypeErrors.valueOutOfRange("money", text, offset, length);
+    }
+    // The third digit decides how the amount is rounded.
+    String fraction = Objects.requireNonNullElse(amount.group(3), "").replace(",", "") + "000";
     BigInteger hundredths =
-        new BigDecimal(plain.replace(",", ""))
+        new BigDecimal(whole + "." + fraction.substring(0, 3))
             .movePointRight(2)
             .setScale(0, RoundingMode.HALF_UP)
             .toBigInteger();

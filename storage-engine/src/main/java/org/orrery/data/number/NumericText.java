@@ -21,6 +21,9 @@ public final class NumericText {
   /** Digits that may stand after the point. */
   public static final int SCALE_MAX = 16_383;
 
+  /** Digits that {@link BigInteger} and {@link BigDecimal} may be given to read. */
+  public static final int PLAIN_DIGITS_MAX = 1_000;
+
   private static final int FAST_DIGITS_MAX = 18;
 
   private static final long[] POWERS = new long[19];
@@ -154,7 +157,38 @@ public final class NumericText {
       exponent = exponentText.startsWith("-") ? -exponent : exponent;
     }
     long scale = (point < 0 ? 0 : digits.length() - point - 1) - exponent;
-    return checked(new BigInteger(isNegative ? "-" + plain : plain), scale);
+    BigInteger unscaled = integer(plain);
+    return checked(isNegative ? unscaled.negate() : unscaled, scale);
+  }
+
+  /**
+   * The number of some digits. {@link BigInteger}'s own reading takes the square of their count:
+   * minutes for a few megabytes, which no cancel ends.
+   */
+  private static BigInteger integer(String digits) {
+    if (digits.length() <= PLAIN_DIGITS_MAX) {
+      return new BigInteger(digits);
+    }
+    String rest = withoutLeadingZeros(digits);
+    if (rest.length() > INTEGER_DIGITS_MAX + SCALE_MAX) {
+      throw overflow();
+    }
+    int half = rest.length() / 2;
+    BigInteger low = integer(rest.substring(half));
+    return half == 0
+        ? low
+        : integer(rest.substring(0, half))
+            .multiply(BigInteger.TEN.pow(rest.length() - half))
+            .add(low);
+  }
+
+  /** Digits from the first that is not 0; the last one stays. */
+  static String withoutLeadingZeros(String digits) {
+    int first = 0;
+    while (first < digits.length() - 1 && digits.charAt(first) == '0') {
+      first++;
+    }
+    return digits.substring(first);
   }
 
   private static boolean isDigits(String text) {

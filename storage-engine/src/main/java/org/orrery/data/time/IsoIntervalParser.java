@@ -1,17 +1,18 @@
 package org.orrery.data.time;
 
-import java.math.BigDecimal;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Interval;
 import org.orrery.data.form.Ascii;
+import org.orrery.data.number.NumericText;
 import org.orrery.data.time.IntervalParser.Unit;
 
 /** Reads ISO 8601 durations, {@code P1Y2M3DT4H5M6.7S} and {@code P0001-02-03T04:05:06}. */
 final class IsoIntervalParser {
 
-  private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)");
+  private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d+)");
   private static final Pattern EXPONENT = Pattern.compile("[eE][+-]?\\d{1,3}");
 
   private final String text;
@@ -74,7 +75,9 @@ final class IsoIntervalParser {
     Matcher exponent = EXPONENT.matcher(text).region(at, text.length());
     if (at > start && exponent.lookingAt() && DECIMAL.matcher(text).region(start, at).matches()) {
       at = exponent.end();
-      return new BigDecimal(text.substring(start, at)).toPlainString();
+      return Objects.requireNonNull(NumericText.parse(text.substring(start, at)))
+          .value()
+          .toPlainString();
     }
     return text.substring(start, at);
   }
