@@ -178,7 +178,10 @@ public record SearchDictionaryEntry(
                 UNACCENT_OID,
                 schemaOid,
                 name,
-                ExtensionEntry.ownerOfBuiltIn(catalog, TextObjects.DICTIONARIES.address(UNACCENT_OID).classOid(), UNACCENT_OID),
+                ExtensionEntry.ownerOfBuiltIn(
+                    catalog,
+                    TextObjects.DICTIONARIES.address(UNACCENT_OID).classOid(),
+                    UNACCENT_OID),
                 Template.UNACCENT,
                 0,
                 List.of(new Option("rules", name))));

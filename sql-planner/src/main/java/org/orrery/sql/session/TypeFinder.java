@@ -13,12 +13,10 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.text.SqlNames;
-import org.orrery.sql.privilege.Grantable;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.storage.api.lock.LockMode;
@@ -160,9 +158,7 @@ public final class TypeFinder {
     return entry != null
         ? secured(session, entry)
         : SecuredObject.ofBuiltInType(
-            session.catalog(),
-            type.oid(),
-            TypeNames.format(type, Typmods.NONE));
+            session.catalog(), type.oid(), TypeNames.format(type, Typmods.NONE));
   }
 
   /** The type of an argument or result of a routine, which may be a shell. */

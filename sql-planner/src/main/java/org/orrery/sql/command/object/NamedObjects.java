@@ -1,6 +1,5 @@
 package org.orrery.sql.command.object;
 
-import org.orrery.sql.catalog.ObjectAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +19,7 @@ import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.EventTriggerEntry;
 import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.NamedEntry;
+import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.PublicationEntry;
 import org.orrery.sql.catalog.PublishedSchemaEntry;
@@ -291,8 +291,7 @@ final class NamedObjects {
   /** The named object, if it is of a sort that an extension brings without an entry. */
   private @Nullable ObjectAddress builtIn(ObjectKind kind, ObjectReference reference) {
     return switch (kind) {
-      case TEXT_SEARCH_DICTIONARY ->
-          ObjectAddress.ofEntry(existing(kind, reference));
+      case TEXT_SEARCH_DICTIONARY -> ObjectAddress.ofEntry(existing(kind, reference));
       case OPERATOR_CLASS, OPERATOR_FAMILY -> {
         Names.requireUsage(session, reference.name().schema());
         yield new OperatorClassCommands(session)

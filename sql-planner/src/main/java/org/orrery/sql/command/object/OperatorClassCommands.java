@@ -1,7 +1,5 @@
 package org.orrery.sql.command.object;
 
-import org.orrery.sql.catalog.SystemClasses;
-import org.orrery.sql.catalog.ObjectAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,12 +15,14 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Cascade;
+import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.OperatorGroupEntry.Member;
 import org.orrery.sql.catalog.OperatorGroupEntry.OperatorClass;
 import org.orrery.sql.catalog.OperatorGroupEntry.OperatorFamily;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.function.OperatorDef;

@@ -1,8 +1,5 @@
 package org.orrery.sql.command.type;
 
-import org.orrery.data.type.Oids;
-import org.orrery.sql.catalog.SystemSchemas;
-import org.orrery.sql.catalog.ObjectAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +9,7 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.form.Typmods;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
@@ -21,10 +19,12 @@ import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.command.role.Ownership;
 import org.orrery.sql.parser.ast.DdlStatement.CreateCompositeType;
@@ -221,8 +221,7 @@ public final class TypeCommands {
       return owned(session, name, SqlType.Variety.DOMAIN, "a domain", LockMode.ACCESS_EXCLUSIVE);
     }
     SqlType named = TypeFinder.find(session.catalog(), session.searchPath(), name);
-    SqlType element =
-        named != null && named.isArray() ? named.element() : null;
+    SqlType element = named != null && named.isArray() ? named.element() : null;
     if (named != null && element != null) {
       throw OrreryException.of(
               SqlState.WRONG_OBJECT_TYPE, "cannot alter array type %s", TypeNames.format(named, -1))

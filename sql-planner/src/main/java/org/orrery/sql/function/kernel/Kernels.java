@@ -29,6 +29,9 @@ import org.orrery.sql.function.ScalarKernel;
 /** Makes kernels of functions over one row, so that each SQL function is a line or two. */
 public final class Kernels {
 
+  /** One step on a numeric of 100,000 digits can take a tenth of a second. */
+  private static final int NUMERICS_PER_CHECK = 8;
+
   private Kernels() {}
 
   /** Computes one row, reading and writing the vectors at {@code row}. */
@@ -257,9 +260,15 @@ public final class Kernels {
 
   /** A numeric of a row. */
   public static ScalarKernel toNumeric(RowToNumeric function) {
-    return rows(
-        (context, arguments, row, result) ->
-            ((NumericVector) result).setNumeric(row, function.apply(context, arguments, row)));
+    return (context, arguments, selection, count, result) -> {
+      for (int i = 0; i < count; i++) {
+        if (i % NUMERICS_PER_CHECK == NUMERICS_PER_CHECK - 1) {
+          context.checkCancelled();
+        }
+        int row = selection == null ? i : selection[i];
+        ((NumericVector) result).setNumeric(row, function.apply(context, arguments, row));
+      }
+    };
   }
 
   /** An interval of a row. */

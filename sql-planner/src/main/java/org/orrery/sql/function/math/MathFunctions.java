@@ -273,10 +273,14 @@ public final class MathFunctions {
     if (n > 32_177) {
       throw NumericText.overflow();
     }
-    BigInteger result = BigInteger.ONE;
-    for (long i = 2; i <= n; i++) {
-      result = result.multiply(BigInteger.valueOf(i));
-    }
-    return Numeric.of(new BigDecimal(result));
+    return Numeric.of(new BigDecimal(n < 2 ? BigInteger.ONE : product(2, n)));
+  }
+
+  /** The product of {@code first} to {@code last}; factors of like size multiply fastest. */
+  private static BigInteger product(long first, long last) {
+    long middle = (first + last) / 2;
+    return first == last
+        ? BigInteger.valueOf(first)
+        : product(first, middle).multiply(product(middle + 1, last));
   }
 }

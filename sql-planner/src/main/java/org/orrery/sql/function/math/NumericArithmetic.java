@@ -62,8 +62,12 @@ public final class NumericArithmetic {
         "power(numeric,numeric)",
         "pow(numeric,numeric)",
         "numeric_power(numeric,numeric)");
-    to.scalar(binary(NumericPowers::gcd), "gcd(numeric,numeric)");
-    to.scalar(binary(NumericPowers::lcm), "lcm(numeric,numeric)");
+    to.scalar(
+        Kernels.forBatch(context -> binary((a, b) -> NumericPowers.gcd(a, b, context))),
+        "gcd(numeric,numeric)");
+    to.scalar(
+        Kernels.forBatch(context -> binary((a, b) -> NumericPowers.lcm(a, b, context))),
+        "lcm(numeric,numeric)");
   }
 
   private static void bindScales(Bindings to) {

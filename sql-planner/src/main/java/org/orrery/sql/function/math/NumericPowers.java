@@ -10,6 +10,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Numeric;
 import org.orrery.data.Numeric.Kind;
 import org.orrery.data.number.NumericText;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Numerics;
 
@@ -24,6 +25,7 @@ public final class NumericPowers {
   private static final int RESULT_SCALE_MAX = 2_000;
 
   private static final int GUARD_DIGITS = 12;
+  private static final int GCD_BITS_MAX = 8_192;
   private static final int POW_EXPONENT_MAX = 999_999_999;
   private static final double LOG10_OF_E = 0.434294481903252;
   private static final double LN_10 = 2.302585092994046;
@@ -268,23 +270,36 @@ public final class NumericPowers {
   }
 
   /** The greatest common divisor. */
-  static Numeric gcd(Numeric a, Numeric b) {
+  static Numeric gcd(Numeric a, Numeric b, EvaluationContext context) {
     if (!a.isFinite() || !b.isFinite()) {
       return Numeric.NAN;
     }
     int scale = Math.max(a.value().scale(), b.value().scale());
-    return Numeric.of(new BigDecimal(unscaled(a, scale).gcd(unscaled(b, scale)), scale));
+    return Numeric.of(new BigDecimal(gcd(unscaled(a, scale), unscaled(b, scale), context), scale));
+  }
+
+  /** Euclid's steps while the numbers are long: {@link BigInteger#gcd} cannot be cancelled. */
+  private static BigInteger gcd(BigInteger a, BigInteger b, EvaluationContext context) {
+    BigInteger x = a;
+    BigInteger y = b;
+    while (y.bitLength() > GCD_BITS_MAX) {
+      context.checkCancelled();
+      BigInteger rest = x.remainder(y);
+      x = y;
+      y = rest;
+    }
+    return x.gcd(y);
   }
 
   /** The least common multiple. */
-  static Numeric lcm(Numeric a, Numeric b) {
+  static Numeric lcm(Numeric a, Numeric b, EvaluationContext context) {
     if (!a.isFinite() || !b.isFinite()) {
       return Numeric.NAN;
     }
     int scale = Math.max(a.value().scale(), b.value().scale());
     BigInteger x = unscaled(a, scale);
     BigInteger y = unscaled(b, scale);
-    BigInteger divisor = x.gcd(y);
+    BigInteger divisor = gcd(x, y, context);
     BigInteger multiple =
         divisor.signum() == 0 ? BigInteger.ZERO : x.divide(divisor).multiply(y).abs();
     return Numerics.of(new BigDecimal(multiple, scale));

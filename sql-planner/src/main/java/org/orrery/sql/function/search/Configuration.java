@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.function.kernel.CancelCheck;
 
 /**
  * A text search configuration at work.
@@ -32,10 +33,18 @@ public record Configuration(Map<Token.Kind, List<Step>> mappings) {
     return mappings.getOrDefault(kind, List.of());
   }
 
+  /** Whether what a token stands for may depend on the tokens after it. */
+  boolean looksAhead() {
+    return mappings.values().stream()
+        .flatMap(List::stream)
+        .anyMatch(step -> step.dictionary instanceof SearchDictionary.Thesaurus);
+  }
+
   /** What tokens stand for, in order. A token that no dictionary knows is left out. */
-  List<Found> read(List<Token> tokens) {
+  List<Found> read(List<Token> tokens, CancelCheck cancel) {
     var all = new ArrayList<Found>();
     for (int at = 0; at < tokens.size(); ) {
+      cancel.after(DocumentParser.TOKEN_STEPS);
       Found found = find(tokens, at);
       if (found != null) {
         all.add(found);

@@ -2,9 +2,11 @@ package org.orrery.sql.function.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.form.Ascii;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.search.Token.Kind;
 
 /**
@@ -16,6 +18,11 @@ import org.orrery.sql.function.search.Token.Kind;
  * kind fits, and then leave the token's kind and end in {@link #kind} and {@link #end}.
  */
 final class DocumentParser {
+
+  /** What a token counts for a {@link CancelCheck}. Some are tried up to the end of the text. */
+  static final int TOKEN_STEPS = 1_024;
+
+  private static final int PIECE_TOKENS = 4_096;
 
   private final String text;
   private final List<Token> tokens = new ArrayList<>();
@@ -34,12 +41,23 @@ final class DocumentParser {
     this.markup = new Markup(text);
   }
 
-  static List<Token> parse(String text) {
+  static List<Token> parse(String text, CancelCheck cancel) {
+    var all = new ArrayList<Token>();
+    parse(text, cancel, all::addAll);
+    return all;
+  }
+
+  /** Hands the tokens on in pieces; the list is used again for the next piece. */
+  static void parse(String text, CancelCheck cancel, Consumer<List<Token>> pieces) {
     var parser = new DocumentParser(text);
     for (int at = 0; at < text.length(); ) {
+      cancel.after(TOKEN_STEPS);
       at = parser.addTokenAt(at);
+      if (parser.tokens.size() >= PIECE_TOKENS || at >= text.length()) {
+        pieces.accept(parser.tokens);
+        parser.tokens.clear();
+      }
     }
-    return parser.tokens;
   }
 
   private int addTokenAt(int start) {

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.SqlState;
@@ -22,20 +23,38 @@ import org.orrery.data.search.TsQuery.Word;
 import org.orrery.data.search.TsQueryParser;
 import org.orrery.data.search.TsVector;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.search.JsonTokens.Sort;
 
 /** Makes documents and queries of texts, by one configuration. */
-record Documents(EvaluationContext context, Configuration configuration) {
+record Documents(EvaluationContext context, Configuration configuration, CancelCheck cancel) {
+
+  /** From this length on, a text is read in pieces: its tokens take thirty times its room. */
+  private static final int LONG_TEXT = 1 << 16;
 
   private static final String FLAGS_HINT =
       "Possible values are: \"string\", \"numeric\", \"boolean\", \"key\", and \"all\".";
 
   /** The tokens of a text, except overlong tokens. */
   List<Token> tokens(String text) {
-    List<Token> tokens = DocumentParser.parse(text);
+    List<Token> tokens = DocumentParser.parse(text, cancel);
     tokens.removeIf(this::isTooLong);
     return tokens;
+  }
+
+  /** Hands on what the tokens of a text stand for, in order. */
+  private void read(String text, Consumer<Configuration.Found> each) {
+    Consumer<List<Token>> reader =
+        tokens -> {
+          tokens.removeIf(this::isTooLong);
+          configuration.read(tokens, cancel).forEach(each);
+        };
+    if (text.length() < LONG_TEXT || configuration.looksAhead()) {
+      reader.accept(DocumentParser.parse(text, cancel));
+    } else {
+      DocumentParser.parse(text, cancel, reader);
+    }
   }
 
   private boolean isTooLong(Token token) {
@@ -62,17 +81,19 @@ record Documents(EvaluationContext context, Configuration configuration) {
    */
   private TsVector vector(List<String> texts, boolean areApart) {
     var builder = new TsVector.Builder();
-    int position = 0;
+    int[] position = {0};
     for (String text : texts) {
-      boolean hasWords = false;
-      for (Configuration.Found found : configuration.read(tokens(text))) {
-        for (SearchDictionary.Term term : found.terms()) {
-          builder.add(term.word(), List.of(Position.of(position + 1 + term.offset(), 0)));
-          hasWords = true;
-        }
-        position += found.positions();
-      }
-      position += areApart && hasWords ? 1 : 0;
+      boolean[] hasWords = {false};
+      read(
+          text,
+          found -> {
+            for (SearchDictionary.Term term : found.terms()) {
+              builder.add(term.word(), List.of(Position.of(position[0] + 1 + term.offset(), 0)));
+              hasWords[0] = true;
+            }
+            position[0] += found.positions();
+          });
+      position[0] += areApart && hasWords[0] ? 1 : 0;
     }
     // PostgreSQL keeps one position less of a parsed text than the type could hold.
     return builder.build(Lexeme.POSITIONS_MAX - 1);
@@ -150,7 +171,7 @@ record Documents(EvaluationContext context, Configuration configuration) {
   private QueryPart joined(Word written, Operator operator) {
     TsQuery.Node all = null;
     int distance = 0;
-    for (Configuration.Found found : configuration.read(tokens(written.word()))) {
+    for (Configuration.Found found : configuration.read(tokens(written.word()), cancel)) {
       for (int offset = 0; offset < found.positions(); offset++) {
         distance += operator == Operator.PHRASE ? 1 : 0;
         TsQuery.Node node = anyVariant(found.terms(), offset, written);

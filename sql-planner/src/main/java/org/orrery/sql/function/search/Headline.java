@@ -113,7 +113,7 @@ final class Headline {
     List<Token> tokens = documents.tokens(text);
     int position = 0;
     int next = 0;
-    for (Configuration.Found found : documents.configuration().read(tokens)) {
+    for (Configuration.Found found : documents.configuration().read(tokens, documents.cancel())) {
       for (; next < found.to(); next++) {
         boolean isKnown = next >= found.from();
         add(tokens.get(next), position + 1, isKnown ? found.terms() : List.of(), wanted);
@@ -127,6 +127,7 @@ final class Headline {
 
   private void add(
       Token token, int position, List<SearchDictionary.Term> terms, List<Word> wanted) {
+    documents.cancel().after((long) terms.size() * wanted.size());
     int first = items.size();
     for (SearchDictionary.Term term : terms) {
       for (Word each : wanted) {

@@ -9,12 +9,15 @@ import org.orrery.data.search.Lexeme;
 import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsQuery.Word;
 import org.orrery.data.search.TsVector;
+import org.orrery.sql.function.kernel.CancelCheck;
 
 /** Finds the words of queries in a document. */
-record Matcher(TsVector document) implements Condition {
+record Matcher(TsVector document, CancelCheck cancel) implements Condition {
 
-  static boolean matches(TsVector document, TsQuery query) {
-    return new Matcher(document).holds(query.root());
+  private static final int WORD_STEPS = 64;
+
+  static boolean matches(TsVector document, TsQuery query, CancelCheck cancel) {
+    return new Matcher(document, cancel).holds(query.root());
   }
 
   /** The words of the document from {@code first} to before {@code end}. */
@@ -29,6 +32,7 @@ record Matcher(TsVector document) implements Condition {
         && (word.isPrefix() || document.wordBytes(end) == text.length)) {
       end++;
     }
+    cancel.after(WORD_STEPS * (1L + end - first));
     return new Found(first, end);
   }
 

@@ -15,6 +15,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
 import org.orrery.sql.function.array.TextArrays;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Functions that show how a text is split and what its words become. */
@@ -86,7 +87,7 @@ final class ParserFunctions {
   private static SetFunction.Rows tokens(
       EvaluationContext context, @Nullable Object parser, String text) {
     requireParser(context, parser);
-    List<Token> tokens = DocumentParser.parse(text);
+    List<Token> tokens = DocumentParser.parse(text, new CancelCheck(context));
     var numbers = new LongVector(tokens.size());
     var texts = new BytesVector(tokens.size());
     for (int i = 0; i < tokens.size(); i++) {
@@ -98,7 +99,7 @@ final class ParserFunctions {
 
   private static SetFunction.Rows debug(
       EvaluationContext context, Configuration configuration, String text) {
-    List<Token> tokens = DocumentParser.parse(text);
+    List<Token> tokens = DocumentParser.parse(text, new CancelCheck(context));
     var names = new BytesVector(tokens.size());
     var descriptions = new BytesVector(tokens.size());
     var texts = new BytesVector(tokens.size());

@@ -15,6 +15,7 @@ import org.orrery.data.search.TsQuery.Binary;
 import org.orrery.data.search.TsQuery.Operator;
 import org.orrery.data.search.TsQuery.Word;
 import org.orrery.data.search.TsVector;
+import org.orrery.sql.function.kernel.CancelCheck;
 
 /**
  * How well a document fits a query: {@code ts_rank} by how often and how near to each other words
@@ -59,11 +60,11 @@ final class Ranking {
   private final float[] weights;
   private final Matcher matcher;
 
-  Ranking(float[] weights, TsVector document, Query query) {
+  Ranking(float[] weights, TsVector document, Query query, CancelCheck cancel) {
     this.weights = weights;
     this.document = document;
     this.query = query;
-    this.matcher = new Matcher(document);
+    this.matcher = new Matcher(document, cancel);
   }
 
   private static List<Position> places(Lexeme lexeme) {
@@ -117,6 +118,7 @@ final class Ranking {
       for (Lexeme lexeme : matcher.lexemes(word)) {
         latest = places(lexeme);
         for (List<Position> other : before) {
+          matcher.cancel().after(8L * latest.size() * other.size());
           for (Position a : latest) {
             for (Position b : other) {
               int distance = Math.abs(a.at() - b.at());
@@ -199,7 +201,8 @@ final class Ranking {
     return within.holds(query.root());
   }
 
-  private static int[] positions(Word word, List<Hit> passage) {
+  private int[] positions(Word word, List<Hit> passage) {
+    matcher.cancel().after(passage.size());
     int[] positions = new int[passage.size()];
     int count = 0;
     for (Hit hit : passage) {

@@ -23,6 +23,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.SharedArgument;
@@ -32,9 +33,6 @@ import org.orrery.sql.function.kernel.SharedArgument;
  * ValueFunctions}.
  */
 public final class SearchFunctions {
-
-  /** With a longer query, a batch of rows takes too long for a cancel to wait. */
-  private static final int LONG_QUERY_BYTES = 1_000;
 
   private SearchFunctions() {}
 
@@ -88,13 +86,14 @@ public final class SearchFunctions {
   /** {@code at} is 1 when the first argument is the configuration, 0 for the session's. */
   private static <T> ScalarKernel kernel(int at, OfText<T> function, Store<T> store) {
     return (context, a, selection, count, result) -> {
+      var cancel = new CancelCheck(context);
       Documents documents = null;
       long oid = 0;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (documents == null || (at > 0 && longAt(a, 0, row) != oid)) {
           oid = at > 0 ? longAt(a, 0, row) : SearchObjects.defaultConfiguration(context);
-          documents = new Documents(context, SearchObjects.configuration(context, oid));
+          documents = new Documents(context, SearchObjects.configuration(context, oid), cancel);
         }
         store.store(function.apply(documents, a, at, row), result, row);
       }
@@ -160,7 +159,8 @@ public final class SearchFunctions {
     to.scalar(
         kernel(
             0,
-            (by, a, _, row) -> Matcher.matches(by.vector(textAt(a, 0, row)), queryAt(a, 1, row)),
+            (by, a, _, row) ->
+                Matcher.matches(by.vector(textAt(a, 0, row)), queryAt(a, 1, row), by.cancel()),
             store),
         "ts_match_tq(text,tsquery)");
     to.scalar(
@@ -169,23 +169,21 @@ public final class SearchFunctions {
             (by, a, _, row) ->
                 Matcher.matches(
                     by.vector(textAt(a, 0, row)),
-                    by.plain(textAt(a, 1, row), TsQuery.Operator.AND)),
+                    by.plain(textAt(a, 1, row), TsQuery.Operator.AND),
+                    by.cancel()),
             store),
         "ts_match_tt(text,text)");
   }
 
   private static ScalarKernel match(int documentAt, int queryAt) {
     return Kernels.forBatch(
-        context ->
-            Kernels.test(
-                queryAt,
-                (a, row) -> queryAt(a, queryAt, row),
-                (query, a, row) -> {
-                  if (((BytesVector) a[queryAt]).lengths()[row] > LONG_QUERY_BYTES) {
-                    context.checkCancelled();
-                  }
-                  return Matcher.matches(vectorAt(a, documentAt, row), query);
-                }));
+        context -> {
+          var cancel = new CancelCheck(context);
+          return Kernels.test(
+              queryAt,
+              (a, row) -> queryAt(a, queryAt, row),
+              (query, a, row) -> Matcher.matches(vectorAt(a, documentAt, row), query, cancel));
+        });
   }
 
   private static void bindRanks(Bindings to) {
@@ -203,7 +201,8 @@ public final class SearchFunctions {
   private static ScalarKernel rank(boolean isCover, boolean hasWeights) {
     int first = hasWeights ? 1 : 0;
     return Kernels.forBatch(
-        _ -> {
+        context -> {
+          var cancel = new CancelCheck(context);
           var weights = new SharedArgument<>(0, (a, row) -> weights(a[0], row));
           var query =
               new SharedArgument<>(
@@ -214,7 +213,8 @@ public final class SearchFunctions {
                     new Ranking(
                         hasWeights ? weights.of(a, row) : Ranking.WEIGHTS,
                         vectorAt(a, first, row),
-                        query.of(a, row));
+                        query.of(a, row),
+                        cancel);
                 int normalization = a.length > first + 2 ? intAt(a, first + 2, row) : 0;
                 return isCover ? ranking.coverDensity(normalization) : ranking.rank(normalization);
               });

@@ -1,15 +1,15 @@
 package org.orrery.sql.pgcatalog.relation;
 
-import org.orrery.sql.catalog.SystemClasses;
-import org.orrery.sql.catalog.ExtensionEntry;
 import java.util.HashMap;
 import java.util.Map;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
@@ -53,7 +53,12 @@ final class OperatorRows {
           .set("oid", operator.oid())
           .set("oprname", operator.name())
           .set("oprnamespace", schema == null ? SystemSchemas.PG_CATALOG : schema.oid())
-          .set("oprowner", made == null ? ExtensionEntry.ownerOfBuiltIn(catalog, SystemClasses.PG_OPERATOR, operator.oid()) : made.owner())
+          .set(
+              "oprowner",
+              made == null
+                  ? ExtensionEntry.ownerOfBuiltIn(
+                      catalog, SystemClasses.PG_OPERATOR, operator.oid())
+                  : made.owner())
           .set("oprkind", left == null ? 'l' : 'b')
           .set("oprcanmerge", made != null ? flag(made.canMerge()) : fact[1])
           .set("oprcanhash", made != null ? flag(made.canHash()) : fact[2])

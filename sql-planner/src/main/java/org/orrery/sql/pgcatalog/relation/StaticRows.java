@@ -1,14 +1,14 @@
 package org.orrery.sql.pgcatalog.relation;
 
-import org.orrery.sql.catalog.SystemClasses;
-import org.orrery.sql.catalog.ExtensionEntry;
 import java.util.Map;
 import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.catalog.TransformEntry;
 import org.orrery.sql.pgcatalog.Fillers;
@@ -88,11 +88,14 @@ final class StaticRows {
   }
 
   /** PostgreSQL's own objects, and the objects of extensions that were created. */
-  private static void owned(Catalog catalog, String file, String prefix, int classOid, RowWriter rows) {
+  private static void owned(
+      Catalog catalog, String file, String prefix, int classOid, RowWriter rows) {
     for (Map<String, String> row : Resources.named(file)) {
       AvailableExtension extension = AvailableExtension.ofBuiltIn(oid(row));
       if (extension == null || catalog.extension(extension.sqlName()) != null) {
-        rows.row().setAll(row).set(prefix + "owner", ExtensionEntry.ownerOfBuiltIn(catalog, classOid, oid(row)));
+        rows.row()
+            .setAll(row)
+            .set(prefix + "owner", ExtensionEntry.ownerOfBuiltIn(catalog, classOid, oid(row)));
         SchemaEntry schema = AvailableExtension.schemaOfMember(catalog, oid(row));
         if (schema != null && row.containsKey(prefix + "namespace")) {
           rows.set(prefix + "namespace", schema.oid());

@@ -1,6 +1,5 @@
 package org.orrery.sql.pgcatalog.relation;
 
-import org.orrery.sql.catalog.SystemClasses;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SearchPath;
+import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TypeEntry;
@@ -69,7 +69,8 @@ final class TypeRows {
         if (extension != null) {
           int element = Integer.parseInt(row.getOrDefault("typelem", "0"));
           int owned = element == 0 ? oid : element;
-          rows.set("typowner", ExtensionEntry.ownerOfBuiltIn(catalog, SystemClasses.PG_TYPE, owned));
+          rows.set(
+              "typowner", ExtensionEntry.ownerOfBuiltIn(catalog, SystemClasses.PG_TYPE, owned));
           rows.set(
               "typnamespace",
               created == null
