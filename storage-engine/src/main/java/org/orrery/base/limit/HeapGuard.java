@@ -62,6 +62,12 @@ public final class HeapGuard {
   @GuardedBy("LARGE")
   private static long restEndNanos = CLOCK.nanos();
 
+  /** Small enough to be allocated among the young objects. */
+  private static final int GARBAGE_BYTES = 64 << 10;
+
+  @SuppressWarnings("UnusedVariable") // Keeps the compiler from leaving the allocation out.
+  private static volatile byte[] garbage = new byte[0];
+
   /** What a server needs before anybody has asked it for anything. */
   private static final long IDLE_BYTES = 64L << 20;
 
@@ -146,6 +152,9 @@ public final class HeapGuard {
         throw refusal(bytes);
       }
       if (!rest()) {
+        if (isRoomMadeCheaply(bytes)) {
+          return;
+        }
         collect();
         if (!hasRoom(bytes)) {
           throw refusal(bytes);
@@ -170,6 +179,28 @@ public final class HeapGuard {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /**
+   * Whether a collection of the young objects alone leaves ample room. In a small heap these may
+   * reach beyond what is usable before the JVM collects them, each time. It cannot be asked for
+   * such a collection, but it makes one when garbage has filled their space.
+   */
+  private static boolean isRoomMadeCheaply(long bytes) {
+    long reserve = Runtime.getRuntime().maxMemory() - usable();
+    if (bytes > reserve) {
+      return false;
+    }
+    long used = usedBytes();
+    for (long made = 0; made < reserve; made += GARBAGE_BYTES) {
+      garbage = new byte[GARBAGE_BYTES];
+      long before = used;
+      used = usedBytes();
+      if (used < before) {
+        break;
+      }
+    }
+    return hasRoom(bytes + reserve / RESERVE_DIVISOR);
   }
 
   @GuardedBy("LARGE")
