@@ -101,7 +101,9 @@ class DeferredChecksTest {
     for (int key = 1000; key < 5000; key++) {
       addKeys(key, key + 1);
     }
-    assertThat(takeKeys()).isEqualTo(range(0, 5000));
+    // More than the file's buffer takes.
+    addKeys(5000, 40_000);
+    assertThat(takeKeys()).isEqualTo(range(0, 40_000));
     assertThat(files.bytes()).isPositive();
     deferred.clear();
     assertThat(files.bytes()).isZero();

@@ -25,12 +25,12 @@ public final class RowStore implements AutoCloseable {
   /** Heap that stays in use for each page in the file. */
   private static final int PAGE_BYTES = 32;
 
-  /** Pages of a file that are kept in memory once they were read. */
+  /** Pages of a file that are kept in memory once they were read, for a reader that jumps. */
   private static final int CACHED_PAGES = 8;
 
   private final List<SqlType> types;
   private final List<Page> pages = new ArrayList<>();
-  private final @Nullable Page[] cached = new Page[CACHED_PAGES];
+  private @Nullable Page[] cached = new Page[1];
   private final QueryMemory.@Nullable Share share;
   private @Nullable SpillFile file;
   private int rowCount;
@@ -64,6 +64,16 @@ public final class RowStore implements AutoCloseable {
   public RowStore(List<SqlType> types, QueryMemory.@Nullable Share share) {
     this.types = List.copyOf(types);
     this.share = share;
+  }
+
+  /**
+   * An empty store that may be read at several places by turns. Of its file it keeps some pages in
+   * memory, where other stores keep one.
+   */
+  public static RowStore forJumps(List<SqlType> types) {
+    var rows = new RowStore(types);
+    rows.cached = new Page[CACHED_PAGES];
+    return rows;
   }
 
   /** Types of the columns. */
@@ -208,7 +218,7 @@ public final class RowStore implements AutoCloseable {
   private Vector[] page(int number) {
     Page page = pages.get(number);
     Vector[] columns = page.columns;
-    return columns != null ? columns : read(page, number % CACHED_PAGES);
+    return columns != null ? columns : read(page, number % cached.length);
   }
 
   private Vector[] read(Page page, int slot) {
@@ -296,7 +306,7 @@ public final class RowStore implements AutoCloseable {
     }
     long last = Vector.retainedBytes(page(pages.size() - 1));
     if (file != null) {
-      return (1 + CACHED_PAGES) * last + (long) PAGE_BYTES * pages.size() + file.retainedBytes();
+      return (1L + cached.length) * last + (long) PAGE_BYTES * pages.size() + file.retainedBytes();
     }
     while (weighedPages < pages.size() - 1) {
       weighedBytes += Vector.retainedBytes(page(weighedPages++));

@@ -10,6 +10,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.data.Batch;
@@ -23,8 +24,9 @@ import org.orrery.data.type.SqlType;
  */
 public final class SpillFile implements AutoCloseable {
 
-  /** Bytes written at once, roughly. */
-  private static final int BUFFER_BYTES = 256 << 10;
+  /** Bytes written at once, roughly. A query may write dozens of files at a time. */
+  static final int BUFFER_BYTES =
+      Math.clamp(HeapGuard.divisibleBytes() / 4096, 32 << 10, 256 << 10);
 
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
@@ -86,17 +88,30 @@ public final class SpillFile implements AutoCloseable {
     int bytes = Math.addExact(HEADER_BYTES, BatchBytes.size(columns, count));
     if (buffer.remaining() < bytes) {
       flush();
-      if (buffer.capacity() < bytes) {
-        buffer = ByteBuffer.allocate(Math.max(BUFFER_BYTES, bytes)).order(ByteOrder.LITTLE_ENDIAN);
-      }
     }
-    ByteBuffer content =
-        buffer.slice(buffer.position() + HEADER_BYTES, bytes - HEADER_BYTES).order(buffer.order());
-    BatchBytes.write(columns, count, content);
-    int checksum = checksum(content, position());
-    buffer.putInt(content.limit()).putInt(checksum).position(buffer.position() + content.limit());
+    if (bytes > BUFFER_BYTES) {
+      // An open file holds no more heap for long rows than for short ones.
+      write(put(columns, count, bytes, allocate(bytes)));
+    } else {
+      buffer = put(columns, count, bytes, buffer.hasRemaining() ? buffer : allocate(BUFFER_BYTES));
+    }
     rowCount += count;
     batchBytesMax = Math.max(batchBytesMax, bytes);
+  }
+
+  private static ByteBuffer allocate(int bytes) {
+    return HeapGuard.allocate(bytes, () -> ByteBuffer.allocate(bytes))
+        .order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** Adds the file's next batch, of so many bytes with its header, to a buffer. */
+  private ByteBuffer put(Vector[] columns, int count, int bytes, ByteBuffer target) {
+    ByteBuffer content =
+        target.slice(target.position() + HEADER_BYTES, bytes - HEADER_BYTES).order(target.order());
+    BatchBytes.write(columns, count, content);
+    int checksum = checksum(content, position());
+    target.putInt(content.limit()).putInt(checksum);
+    return target.position(target.position() + content.limit());
   }
 
   /** Also of the file and the place, so that sound bytes from elsewhere do not pass. */
@@ -119,7 +134,10 @@ public final class SpillFile implements AutoCloseable {
    */
   public Batch read(long position) {
     if (position >= length) {
-      flush();
+      // A transaction that has gone back to a savepoint reads its rows also when the disk is full.
+      int from = (int) (position - length);
+      ByteBuffer content = buffer.slice(from + HEADER_BYTES, buffer.getInt(from));
+      return BatchBytes.read(types, content.order(buffer.order()));
     }
     if (random == null) {
       random = new Reader();
@@ -129,18 +147,23 @@ public final class SpillFile implements AutoCloseable {
   }
 
   private void flush() {
-    int bytes = buffer.position();
+    write(buffer);
+    buffer.clear();
+  }
+
+  /** Writes what is before a buffer's position. */
+  private void write(ByteBuffer source) {
+    int bytes = source.position();
     if (bytes > 0) {
       owner.grow(bytes);
       try {
-        opened().write(length, buffer.slice(0, bytes));
+        opened().write(length, source.slice(0, bytes));
       } catch (IOException e) {
         owner.shrink(bytes);
         throw SpillFiles.failed("write", e);
       }
       length += bytes;
     }
-    buffer.clear();
   }
 
   private StoredFile opened() throws IOException {
@@ -214,7 +237,10 @@ public final class SpillFile implements AutoCloseable {
         if (checksum != checksum(content, position)) {
           throw damaged();
         }
-        return BatchBytes.read(types, content);
+        if (size > BUFFER_BYTES) {
+          bytes = ByteBuffer.allocate(0);
+        }
+        return HeapGuard.allocate(size, () -> BatchBytes.read(types, content));
       } catch (IOException e) {
         throw SpillFiles.failed("read", e);
       }
@@ -222,7 +248,7 @@ public final class SpillFile implements AutoCloseable {
 
     private ByteBuffer fill(int size) throws IOException {
       if (bytes.capacity() < size) {
-        bytes = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+        bytes = allocate(size);
       }
       bytes.clear().limit(size);
       while (bytes.hasRemaining()) {

@@ -6,7 +6,11 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 
-/** Rows in {@link #COUNT} files by the hash of their key: rows of equal keys are in one. */
+/**
+ * Rows in {@link #COUNT} files by the hash of their key: rows of equal keys are in one. No query's
+ * memory counts the rows that wait here, so each file has at most two buffers' worth of them,
+ * however long they are.
+ */
 public final class SpillPartitions implements AutoCloseable {
 
   /** Files. */
@@ -61,11 +65,15 @@ public final class SpillPartitions implements AutoCloseable {
         Batch part = batch.at(selections[partition], counts[partition]);
         counts[partition] = 0;
         pending[partition].append(part);
-        if (pending[partition].rowCount() >= Batch.ROWS_MAX) {
+        if (isFull(pending[partition])) {
           write(partition);
         }
       }
     }
+  }
+
+  private static boolean isFull(RowStore rows) {
+    return rows.rowCount() >= Batch.ROWS_MAX || rows.retainedBytes() > SpillFile.BUFFER_BYTES;
   }
 
   private void write(int partition) {

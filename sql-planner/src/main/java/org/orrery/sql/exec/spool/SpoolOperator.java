@@ -56,7 +56,7 @@ public final class SpoolOperator implements Operator {
   /** Runs an operator to its end and keeps its rows, like the above. */
   public static RowStore readAll(
       ExecutionContext context, Operator operator, List<SqlType> types, QueryMemory.Share memory) {
-    var rows = new RowStore(types);
+    var rows = RowStore.forJumps(types);
     try {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
         context.checkCancelled();

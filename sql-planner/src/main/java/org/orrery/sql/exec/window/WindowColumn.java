@@ -19,7 +19,7 @@ final class WindowColumn implements AutoCloseable {
   private final QueryMemory.Share share;
 
   WindowColumn(SqlType type, int rowCount, QueryMemory memory) {
-    this.results = new RowStore(List.of(type));
+    this.results = RowStore.forJumps(List.of(type));
     this.rowCount = rowCount;
 
     this.share = memory.share("A window");
