@@ -3,6 +3,8 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,6 +26,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.plan.estimate.RowEstimates;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.NotIn;
 import org.orrery.sql.rule.OuterValues;
@@ -171,10 +174,9 @@ final class SemiJoins {
     JoinCondition condition = joins.condition(input, right, conditions);
     JoinKind kind = inner.isNegated() ? JoinKind.ANTI : JoinKind.SEMI;
     if (condition.hasKeys()) {
+      boolean isFirstEnough = isFirstPartnerCheaper(input.plan(), right.plan(), condition);
       RexNode exists =
-          subquery.kind() == Expr.Subquery.Kind.ANY
-                  && !isWorthAll(input.plan(), right.plan())
-                  && hasManyPartners(right.plan(), condition)
+          subquery.kind() == Expr.Subquery.Kind.ANY && isFirstEnough
               ? SubqueryJoin.exists(inner.rows(), conditions, input.columns().length, context)
               : null;
       if (exists != null) {
@@ -184,7 +186,9 @@ final class SemiJoins {
       boolean mayEndEarly =
           SubqueryJoin.read(subquery) instanceof LogicalJoin
               || (subquery.kind() == Expr.Subquery.Kind.EXISTS
-                  && (isIndexed(right.plan(), condition) || hasComputedBranch(condition)));
+                  && (isIndexed(right.plan(), condition)
+                      || (isFirstEnough && right.plan() instanceof PhysicalPlan.Append)
+                      || hasComputedBranch(condition)));
       boolean isWorth =
           !mayEndEarly
               || isWorthAll(input.plan(), right.plan())
@@ -327,20 +331,51 @@ final class SemiJoins {
     return false;
   }
 
+  /**
+   * Whether few outer rows each find their first partner sooner than a join reads the many others.
+   * A row without a partner asks each part of a union, so all large parts need the index.
+   */
+  private boolean isFirstPartnerCheaper(
+      PhysicalPlan outer, PhysicalPlan inner, JoinCondition condition) {
+    if (!(inner instanceof PhysicalPlan.Append union)) {
+      return !isWorthAll(outer, inner) && hasManyPartners(inner, condition);
+    }
+    List<PhysicalPlan> parts = union.inputs();
+    RowEstimates estimates = context.estimates();
+    if (estimates.rows(outer) * parts.size() * ROWS_A_LOOKUP >= estimates.rowsTested(inner)
+        || !hasOnlyScans(inner, _ -> true)) {
+      return false;
+    }
+    PhysicalPlan largest = Collections.max(parts, Comparator.comparingDouble(estimates::rows));
+    return parts.stream()
+            .allMatch(
+                part ->
+                    estimates.rowsTested(part) <= ROWS_A_LOOKUP
+                        || leadingKey(part, condition) != null)
+        && hasManyPartners(largest, condition);
+  }
+
   /** Whether an index has many rows for a key, which a join would all read. */
   private boolean hasManyPartners(PhysicalPlan rows, JoinCondition condition) {
+    Expr key = leadingKey(rows, condition);
+    return key != null
+        && context.estimates().rows(rows) * context.estimates().valueShare(rows, key)
+            >= PARTNERS_MIN;
+  }
+
+  /** The first key of a join that leads an index of a scan; null for none. */
+  private static @Nullable Expr leadingKey(PhysicalPlan rows, JoinCondition condition) {
     PhysicalPlan.TableScan scan = Pipelines.scan(rows);
     if (scan == null || condition.alternatives().size() > 1 || condition.nullsMatch()) {
-      return false;
+      return null;
     }
     for (Expr key : condition.alternatives().getFirst().right()) {
       int column = key instanceof Expr.Input(int at, var _) ? Pipelines.scanColumn(rows, at) : -1;
       if (column >= 0 && SearchCosts.leadsOrder(scan.table(), scan.columns().get(column))) {
-        return context.estimates().rows(rows) * context.estimates().valueShare(rows, key)
-            >= PARTNERS_MIN;
+        return key;
       }
     }
-    return false;
+    return null;
   }
 
   /** Whether a join would read all rows for a branch of an OR, which a subquery may look up. */

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.eval;
 
+import java.util.List;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 
@@ -14,4 +15,7 @@ public interface Operators extends Subplans {
 
   /** Whether storage is known to find many rows for a scan. Asks once in an execution. */
   boolean findsMany(PhysicalPlan.TableScan scan);
+
+  /** The positions of a union's inputs that this run reads. Other partitions may not be locked. */
+  List<Integer> chosen(PhysicalPlan.Append union);
 }

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.join;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.orrery.data.Batch;
 import org.orrery.data.term.TermKind;
@@ -27,10 +28,10 @@ import org.orrery.storage.api.schema.TableSchema;
  * equalities, or by the keys of {@link KeyFilter}s, which the planner did not know of.
  *
  * @param isRare whether the own equalities of a scan count, or the right keys of a join
- * @param isShort whether the ranges of a scan leave few rows
+ * @param isShort whether the ranges of a scan, or of all parts of a union, leave few rows
  */
 public record FewRows(
-    TableAccess tables, Predicate<PhysicalPlan> isRare, Predicate<PhysicalPlan.TableScan> isShort) {
+    TableAccess tables, Predicate<PhysicalPlan> isRare, Predicate<PhysicalPlan> isShort) {
   /** A table with fewer rows is read as fast as it is asked by an index. */
   static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
 
@@ -47,8 +48,8 @@ public record FewRows(
         _ -> false);
   }
 
-  /** The same guesses, and the rows of a scan are few too if it passes a test. */
-  public FewRows or(Predicate<PhysicalPlan.TableScan> test) {
+  /** The same guesses, and the rows of a scan or a union are few too if it passes a test. */
+  public FewRows or(Predicate<PhysicalPlan> test) {
     return new FewRows(tables, isRare, isShort.or(test));
   }
 
@@ -84,7 +85,8 @@ public record FewRows(
           of(first.input(), KeyFilter.moved(filters, i -> KeySources.key(first, i)));
       case PhysicalPlan.Append append -> {
         FewRows within = within(append);
-        yield append.inputs().stream().allMatch(input -> within.of(input, filters));
+        yield append.inputs().stream().allMatch(input -> within.of(input, filters))
+            || isShort.test(append);
       }
       case PhysicalPlan.NestedLoop join ->
           join.correlation() >= 0
@@ -149,8 +151,19 @@ public record FewRows(
     };
   }
 
-  /** Whether a column is an expression that leads an index of a large table. */
+  /**
+   * Whether a column is an expression that leads an index of a large table, or of each large part
+   * of a union.
+   */
   boolean isKept(PhysicalPlan plan, int column) {
+    PhysicalPlan.Append union = Pipelines.inParts(plan, column);
+    if (union != null) {
+      List<PhysicalPlan> large =
+          union.inputs().stream()
+              .filter(part -> !isSmall(Objects.requireNonNullElse(Pipelines.scan(part), part)))
+              .toList();
+      return !large.isEmpty() && large.stream().allMatch(part -> isKept(part, column));
+    }
     int kept = Pipelines.keptColumn(plan, column);
     PhysicalPlan.TableScan scan = kept < 0 ? null : Pipelines.scan(plan);
     return scan != null && isIndexed(scan, kept) && !isSmall(scan);
@@ -163,9 +176,14 @@ public record FewRows(
 
   /** Whether the blocks that a scan's ranges leave have at most so many rows. Decodes none. */
   public boolean hasAtMost(ScanSplits splits, long rowsMax) {
+    return count(splits, rowsMax) <= rowsMax;
+  }
+
+  /** The rows of these blocks, counted until they are more than {@code rowsMax}. */
+  long count(ScanSplits splits, long rowsMax) {
     ScanRequest request = splits.request();
     if (request == null) {
-      return true;
+      return 0;
     }
     long rows = 0;
     for (Split split : splits.all()) {
@@ -175,10 +193,10 @@ public record FewRows(
         }
       }
       if (rows > rowsMax) {
-        return false;
+        break;
       }
     }
-    return true;
+    return rows;
   }
 
   /** Whether a column leads an index. In a hypertable only a time stands for few rows. */

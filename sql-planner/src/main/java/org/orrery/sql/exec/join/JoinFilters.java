@@ -93,7 +93,7 @@ public record JoinFilters(List<KeyFilter> left, List<KeyFilter> right) {
   }
 
   /** Whether left rows without a partner are of no use. */
-  private static boolean isNarrowing(HashJoin join) {
+  static boolean isNarrowing(HashJoin join) {
     return !join.nullsMatch()
         && switch (join.kind()) {
           case INNER, RIGHT, SEMI, RIGHT_SEMI, RIGHT_ANTI -> true;

@@ -10,6 +10,8 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
@@ -28,6 +30,12 @@ public final class LeftRowsFirst implements Operator {
 
   /** A short range of time lies in one chunk, or on both sides of an edge. */
   private static final int COUNTED_CHUNKS_MAX = 2;
+
+  /** Storage is not asked for the rows of more partitions. */
+  private static final int COUNTED_PARTS_MAX = 64;
+
+  /** More rows than any range that counts as short. */
+  private static final long MANY = Integer.MAX_VALUE;
 
   private final HashJoin join;
   private final Operators factory;
@@ -77,8 +85,7 @@ public final class LeftRowsFirst implements Operator {
     }
     FewRows few = FewRows.counted(factory);
     if (join.ifFew() instanceof FewOuterRows.Tested && join.kind().givesLeft()) {
-      PhysicalPlan.TableScan left = indexedScan(join.left());
-      if (left != null && findsAtMost(left, KeyFilter.LISTED_MAX, few, factory)) {
+      if (rowsInRanges(join.left(), KeyFilter.LISTED_MAX, few, factory) <= KeyFilter.LISTED_MAX) {
         return true;
       }
     }
@@ -92,7 +99,8 @@ public final class LeftRowsFirst implements Operator {
     FewRows counted = FewRows.counted(factory);
     boolean isLeftLookedUp = few.of(join.left(), filters.left());
     return (isLeftLookedUp || isShortRange(join, few, factory))
-        && !counted.of(join.right(), filters.right())
+        && (!counted.of(join.right(), filters.right())
+            || (!isLeftLookedUp && areFrequent(join.right(), filters.right(), few, factory)))
         // Where both sides ask for a common value, such as a tenant, the planner's choice stands.
         && !(isLeftLookedUp
             && few.of(join.right(), filters.right())
@@ -105,37 +113,93 @@ public final class LeftRowsFirst implements Operator {
                             .anyMatch(source -> !few.isSmall(source.scan())));
   }
 
-  /** Whether storage has few rows for a range of the left scan, and an index for their partners. */
+  /**
+   * Whether storage has few rows for a range that the left rows come from, and an index for their
+   * partners. Plans know nothing of a range's length.
+   */
   private static boolean isShortRange(HashJoin join, FewRows few, Operators factory) {
-    PhysicalPlan.TableScan right = Pipelines.scan(join.right());
-    PhysicalPlan.TableScan left = indexedScan(join.left());
-    if (left == null
-        || right == null
+    if (!Plans.has(join.left(), LeftRowsFirst::hasRange)
+        || (isWatched(factory) && Pipelines.scan(join.left()) == null)
         || !few.finds(join.right(), join.alternatives().getFirst().right())) {
       return false;
     }
-    long rowsMax =
-        Math.min(
-            KeyFilter.LISTED_MAX,
-            (long) few.tables().rowsEstimate(right.table().storageId()) / RIGHT_ROWS_A_LOOKUP);
-    return rowsMax >= Batch.ROWS_MAX && findsAtMost(left, rowsMax, few, factory);
+    double[] rightRows = {0};
+    boolean isLarge =
+        Plans.has(
+            join.right(),
+            node -> {
+              if (node instanceof PhysicalPlan.TableScan scan) {
+                rightRows[0] += few.tables().rowsEstimate(scan.table().storageId());
+              }
+              return rightRows[0] >= RIGHT_ROWS_A_LOOKUP * KeyFilter.LISTED_MAX;
+            });
+    long rowsMax = isLarge ? KeyFilter.LISTED_MAX : (long) rightRows[0] / RIGHT_ROWS_A_LOOKUP;
+    return rowsMax >= Batch.ROWS_MAX
+        && few.or(plan -> rowsInRanges(plan, rowsMax, few, factory) <= rowsMax)
+            .of(join.left(), List.of());
   }
 
-  /** The scan below a plan if it has a bound on an indexed column, or else null. */
-  private static PhysicalPlan.@Nullable TableScan indexedScan(PhysicalPlan plan) {
-    PhysicalPlan.TableScan scan =
-        Pipelines.scan(plan instanceof PhysicalPlan.ProjectSet sets ? sets.input() : plan);
-    return scan != null
-            && scan.bounds().stream()
-                .anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()))
-        ? scan
-        : null;
+  /** Whether keys from above leave a scan many rows, as the keys of all tenants do. */
+  private static boolean areFrequent(
+      PhysicalPlan plan, List<KeyFilter> filters, FewRows few, Operators factory) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
+    if (scan == null || filters.isEmpty() || isWatched(factory)) {
+      return false;
+    }
+    List<KeyFilter> ofScan = KeyFilter.moved(filters, i -> Pipelines.scanColumn(plan, i));
+    return ofScan.size() == filters.size()
+        && !few.hasAtMost(
+            TableScanOperator.splits(scan, factory, KeyFilter.ranges(ofScan, scan)),
+            (long) RIGHT_ROWS_A_LOOKUP * Batch.ROWS_MAX);
   }
 
-  private static boolean findsAtMost(
+  /** Whether the transaction is serializable, and would take counted rows for read ones. */
+  private static boolean isWatched(Operators factory) {
+    return factory.context().snapshot().watch() != null;
+  }
+
+  /** Whether a scan bounds an indexed column, or partitions are chosen by their key. */
+  private static boolean hasRange(PhysicalPlan node) {
+    return switch (node) {
+      case PhysicalPlan.TableScan scan ->
+          !scan.indexes().asked().oneOf().isEmpty()
+              || scan.bounds().stream()
+                  .anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()));
+      case PhysicalPlan.Append union ->
+          union.choice() != null && !union.choice().wanted().isEmpty();
+      default -> false;
+    };
+  }
+
+  /** The rows in the ranges of a scan or a union of scans; any larger number once they are many. */
+  private static long rowsInRanges(
+      PhysicalPlan plan, long rowsMax, FewRows few, Operators factory) {
+    return switch (plan) {
+      case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.ProjectSet _ ->
+          rowsInRanges(Plans.inputs(plan).getFirst(), rowsMax, few, factory);
+      case PhysicalPlan.TableScan scan when hasRange(scan) -> count(scan, rowsMax, few, factory);
+      case PhysicalPlan.Append union
+          when !isWatched(factory) && Plans.has(union, LeftRowsFirst::hasRange) -> {
+        List<Integer> chosen = factory.chosen(union);
+        long rows = chosen.size() > COUNTED_PARTS_MAX ? MANY : 0;
+        for (int i = 0; i < chosen.size() && rows <= rowsMax; i++) {
+          PhysicalPlan part = union.inputs().get(chosen.get(i));
+          PhysicalPlan.TableScan scan = Pipelines.scan(part);
+          rows +=
+              scan == null
+                  ? rowsInRanges(part, rowsMax - rows, few, factory)
+                  : count(scan, rowsMax - rows, few, factory);
+        }
+        yield rows;
+      }
+      default -> MANY;
+    };
+  }
+
+  private static long count(
       PhysicalPlan.TableScan scan, long rowsMax, FewRows few, Operators factory) {
     ScanSplits splits = TableScanOperator.splits(scan, factory);
-    return splits.all().size() <= COUNTED_CHUNKS_MAX && few.hasAtMost(splits, rowsMax);
+    return splits.all().size() <= COUNTED_CHUNKS_MAX ? few.count(splits, rowsMax) : MANY;
   }
 
   /** Reads ahead; returns all rows, or null if they are more than these. */
@@ -175,6 +239,18 @@ public final class LeftRowsFirst implements Operator {
   /** Whether {@link #narrow} has read all rows, and they are no more than these. */
   public boolean hasAtMost(long rowsMax) {
     return isComplete && rows.rowCount() <= rowsMax;
+  }
+
+  /**
+   * Whether the left rows have proved to be many and the right ones few, so that the left scans had
+   * better begin again with the right keys. Nothing may show that some rows were read twice.
+   */
+  public boolean hasLostTo(RowStore right) {
+    return !isComplete
+        && right.rowCount() <= KeyFilter.LISTED_MAX
+        && JoinFilters.isNarrowing(join)
+        && SearchCosts.readsOnly(join.left(), _ -> true)
+        && Plans.isPure(join.left());
   }
 
   private List<Object> values(int column) {

@@ -52,7 +52,7 @@ final class LookedUpPairs implements AutoCloseable {
             ? KeyFilter.LISTED_MAX
             : (long) factory.context().access().rowsEstimate(right.table().storageId());
     return FewRows.counted(factory)
-        .or(scan -> factory.findsAtMost(scan, rowsMax))
+        .or(plan -> factory.findsAtMost(plan, rowsMax))
         .of(join.left(), filters);
   }
 

@@ -271,7 +271,12 @@ public final class OperatorFactory implements Operators {
   @Override
   public Operator anyRow(PhysicalPlan plan) {
     Operator first = pieces == null && !isInKeptRange(plan) ? AnyRow.of(plan, this) : null;
-    return first == null ? RightRounds.anyRow(plan, this) : first;
+    return first == null ? AnyRows.of(plan, this) : first;
+  }
+
+  @Override
+  public List<Integer> chosen(PhysicalPlan.Append union) {
+    return new AppendOperator(union, this, List.of()).chosen();
   }
 
   @Override
@@ -672,7 +677,7 @@ public final class OperatorFactory implements Operators {
     if (parts == null) {
       return new ParallelTopOperator(sort, rows, this);
     }
-    Operator best = parts.start(new AppendOperator(parts.append(), this, List.of()).chosen(), this);
+    Operator best = parts.start(chosen(parts.append()), this);
     return new TopOperator(best, sort, rows, context, null);
   }
 

@@ -377,9 +377,12 @@ final class SharedInput implements AutoCloseable {
 
   private Chain project(
       PhysicalPlan.Project project, List<KeyFilter> filters, List<ColumnRange> above) {
-    PhysicalPlan.Append parts = inParts(project, filters);
-    if (parts != null) {
-      return new Chain(() -> new AppendOperator(parts, factory, filters), null);
+    for (KeyFilter filter : filters) {
+      PhysicalPlan.Append parts =
+          filter.listed() == null ? null : Pipelines.inParts(project, filter.column());
+      if (parts != null) {
+        return new Chain(() -> new AppendOperator(parts, factory, filters), null);
+      }
     }
     List<Expr> outputs = project.expressions();
     boolean isParallelSafe = outputs.stream().allMatch(Pipelines::isParallelSafe);
@@ -396,25 +399,6 @@ final class SharedInput implements AutoCloseable {
         .below(
             isParallelSafe || outputs.stream().allMatch(this::isSafe),
             rows -> new ProjectOperator(rows, outputs, factory.expressions()));
-  }
-
-  /**
-   * A projection of partitions as one for each, where an index of the first has an expression that
-   * a filter is about; else null.
-   */
-  private static PhysicalPlan.@Nullable Append inParts(
-      PhysicalPlan.Project project, List<KeyFilter> filters) {
-    if (filters.isEmpty()
-        || !(project.input() instanceof PhysicalPlan.Append union)
-        || union.inputs().isEmpty()) {
-      return null;
-    }
-    UnaryOperator<PhysicalPlan> over =
-        part -> new PhysicalPlan.Project(part, project.expressions());
-    return KeyFilter.keptRanges(filters, over.apply(union.inputs().getFirst())).isEmpty()
-        ? null
-        : new PhysicalPlan.Append(
-            union.inputs().stream().map(over).toList(), project.types(), union.choice());
   }
 
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
@@ -436,9 +420,8 @@ final class SharedInput implements AutoCloseable {
       }
       if (Pipelines.scan(join.left()) != null) {
         // Threads can share a scan only from its start.
-        ahead.close();
+        closeEarly(ahead);
         ahead = null;
-        early = null;
       }
     }
     boolean narrows = isFresh && LeftRowsFirst.isWorth(join, handed, factory);
@@ -475,9 +458,18 @@ final class SharedInput implements AutoCloseable {
         return pairs;
       }
     }
-    return first != null
-        ? new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null)
-        : probed(join, build, handed, kept != null, wanted);
+    if (first != null && !first.hasLostTo(build.rows())) {
+      return new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null);
+    }
+    closeEarly(first);
+    return probed(join, build, handed, kept != null, wanted);
+  }
+
+  private void closeEarly(@Nullable LeftRowsFirst rows) {
+    if (rows != null) {
+      rows.close();
+      early = null;
+    }
   }
 
   private void note(HashJoin join, JoinBuild build) {

@@ -156,6 +156,22 @@ public final class Pipelines {
     return kept == null ? -1 : kept.column();
   }
 
+  /**
+   * A projection of a union as one for each part, if a column is the expression of an index of some
+   * part; else null. Parts need not be alike: a parent lacks the indexes of its children.
+   */
+  public static PhysicalPlan.@Nullable Append inParts(PhysicalPlan plan, int column) {
+    if (!(plan instanceof PhysicalPlan.Project(PhysicalPlan.Append union, List<Expr> outputs))
+        || input(outputs.get(column)) >= 0
+        || Exprs.any(outputs, Exprs::isVolatile)) {
+      return null;
+    }
+    List<PhysicalPlan> parts = union.inputs().stream().map(part -> with(plan, part)).toList();
+    return parts.stream().anyMatch(part -> kept(part, column) != null)
+        ? new PhysicalPlan.Append(parts, plan.types(), union.choice())
+        : null;
+  }
+
   /** The expression of an index that a column of a chain is; null for none. */
   static @Nullable KeptExpression kept(PhysicalPlan plan, int column) {
     if (plan instanceof PhysicalPlan.Filter filter) {
