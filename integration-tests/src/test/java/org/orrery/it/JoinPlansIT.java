@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,62 @@ class JoinPlansIT extends HypertableSession {
     assertThat(rows(join + "l.id > e.id OR l.id < e.kind").toString()).doesNotContain("_idx");
     assertThat(rows(join + "l.ids @> coalesce(e.near, ARRAY[e.near[1]]) AND e.id = 7").toString())
         .contains("lists_ids_idx");
+  }
+
+  @Test
+  void fewRowsLookUpEachBranchOfAnOrUnlessItFindsMany() throws SQLException {
+    execute(
+        "CREATE TABLE vars AS SELECT i AS id, nullif(i % 3000, 7) AS task, i / 2 AS run,"
+            + " i % 2 AS kind FROM generate_series(1, 12000) i",
+        "CREATE INDEX ON vars (task)", "CREATE INDEX ON vars (run)", "CREATE INDEX ON vars (kind)");
+    String join =
+        "SELECT e.id, v.id FROM events e LEFT JOIN vars v ON %s WHERE e.id < 9 ORDER BY 1, 2";
+    for (String condition :
+        List.of(
+            "v.task = e.id OR v.run = e.id",
+            "v.task IN (e.id, e.near[2], 2999)",
+            "v.task = e.id OR (v.run = e.id AND v.task IS NULL)",
+            "v.task = e.id OR v.run = CASE WHEN e.kind = 1 THEN e.id END",
+            "v.task = e.id OR (v.kind = 1 AND v.id > e.id * 4000)")) {
+      assertThat(rows(join.formatted(condition)))
+          .as(condition)
+          .isEqualTo(rows(join.formatted("(" + condition + ")::int = 1")));
+      assertThat(rows("EXPLAIN ANALYZE " + join.formatted(condition)).toString())
+          .as(condition)
+          .containsPattern(
+              "on vars[^,]* rows=" + (condition.contains("v.kind") ? "\\d{4,} " : "\\d\\d? "));
+    }
+  }
+
+  @Test
+  void varcharColumnsHaveTheShortWaysOfTexts() throws SQLException {
+    execute(
+        "CREATE TABLE tasks (id varchar(64) PRIMARY KEY, parent varchar(64), state varchar(9))",
+        "INSERT INTO tasks SELECT i, i / 4, i % 3 FROM generate_series(1, 12000) i",
+        "CREATE INDEX ON tasks (parent)",
+        "CREATE INDEX ON tasks (state)");
+    String join = "SELECT count(b.id) FROM tasks a LEFT JOIN tasks b ON %s WHERE a.id = '40'";
+    var answers =
+        Map.of(
+            join.formatted("b.id = a.parent OR b.parent = a.id"),
+            "5",
+            join.formatted("b.parent IN (a.id, a.parent, '77')"),
+            "12",
+            join.formatted("b.id = ANY (ARRAY[a.id, a.parent])"),
+            "2",
+            "SELECT max(id) FROM tasks",
+            "9999",
+            "SELECT id FROM tasks ORDER BY id::text DESC LIMIT 1",
+            "9999",
+            "SELECT count(*) FROM spans WHERE EXISTS (SELECT FROM tasks WHERE state = low::text)",
+            "2");
+    for (var each : answers.entrySet()) {
+      assertThat(rows(each.getKey())).as(each.getKey()).hasToString("[[" + each.getValue() + "]]");
+      assertThat(rows("EXPLAIN ANALYZE " + each.getKey()).toString())
+          .doesNotContainPattern("rows=\\d{4,} loops");
+    }
+    assertThat(rows("EXPLAIN SELECT a.id FROM tasks a LEFT JOIN tasks b ON b.id = a.parent"))
+        .hasSize(1);
   }
 
   @ParameterizedTest

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -14,6 +16,7 @@ import org.apache.calcite.sql.SqlOperatorBinding;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Numeric;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.function.FunctionDef;
@@ -187,6 +190,19 @@ public final class PgForm extends SqlFunction {
     super(NAME, null, null, null, null, SqlFunctionCategory.USER_DEFINED_FUNCTION);
     this.form = form;
     this.resultType = resultType;
+  }
+
+  /** The column that an operand is, also a {@code varchar} one that is read as text; else null. */
+  public static @Nullable RexInputRef column(RexNode operand) {
+    if (operand instanceof RexCall call
+        && call.getOperator() instanceof PgForm form
+        && form.form() instanceof Relabel
+        && PgRelType.typeOf(call.getType()) == BuiltinTypes.TEXT
+        && call.getOperands().getFirst() instanceof RexInputRef text
+        && PgRelType.typeOf(text.getType()) == BuiltinTypes.VARCHAR) {
+      return text;
+    }
+    return operand instanceof RexInputRef column ? column : null;
   }
 
   /** What tells calls apart in a plan's text. */

@@ -31,7 +31,7 @@ public interface Operator extends AutoCloseable {
     return false;
   }
 
-  /** How many rows a scan has read so far that its filter did not pass; 0 for other operators. */
+  /** How many rows scans have read in vain; 0 unless only projections and unions are above them. */
   default long rejectedCount() {
     return 0;
   }

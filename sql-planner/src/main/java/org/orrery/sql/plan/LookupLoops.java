@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.Clue;
@@ -121,9 +122,11 @@ final class LookupLoops {
    * @param condition all that the join asks of a pair, its keys too; lowered only if need be
    */
   PhysicalPlan orRowByRow(PhysicalPlan.HashJoin join, Supplier<List<Expr>> condition) {
-    // Few left rows hand one set of keys to the right scan, and few right rows any number of sets.
+    // Few left rows hand one set of keys to the right scan, and few right rows any number of sets,
+    // unless a key is computed.
     boolean isByOr = join.alternatives().size() > 1;
-    PhysicalPlan.HashJoin found = isByOr ? join : orRowByRow(join, condition, false);
+    PhysicalPlan.HashJoin found =
+        isByOr && !hasComputedBranch(join) ? join : orRowByRow(join, condition, false);
     return found.ifFew() == null
             && (isByOr || join.alternatives().getFirst().left().isEmpty())
             && Plans.isRepeatable(join.left())
@@ -132,21 +135,32 @@ final class LookupLoops {
         : found;
   }
 
+  /** Whether a branch of an OR has no key that is a column of the left table or of its indexes. */
+  private static boolean hasComputedBranch(PhysicalPlan.HashJoin join) {
+    PhysicalPlan left = join.left();
+    Predicate<Integer> isComputed =
+        key -> Pipelines.scanColumn(left, key) < 0 && Pipelines.keptColumn(left, key) < 0;
+    return join.alternatives().stream().anyMatch(keys -> keys.left().stream().allMatch(isComputed));
+  }
+
   /** The same with the table on the right side, or on the left. */
   private PhysicalPlan.HashJoin orRowByRow(
       PhysicalPlan.HashJoin join, Supplier<List<Expr>> condition, boolean isRight) {
     PhysicalPlan outer = isRight ? join.left() : join.right();
+    PhysicalPlan own = isRight ? join.right() : join.left();
+    PhysicalPlan.TableScan scan = Pipelines.scan(own);
     if ((join.kind() != JoinKind.INNER && join.kind() != (isRight ? JoinKind.LEFT : JoinKind.RIGHT))
-        || !((isRight ? join.right() : join.left()) instanceof PhysicalPlan.TableScan scan)
+        || scan == null
+        || (!(own instanceof PhysicalPlan.TableScan)
+            && (isRight || join.alternatives().size() == 1))
         || scan.table().partitioning() != null
         || context.estimates().rowsTested(scan) < JOINED_ROWS_MIN) {
       return join;
     }
     var side = new Side(context.nextCorrelation(), join.left().types().size(), isRight);
     Expr seen = side.seen(new Expr.And(condition.get()));
-    PhysicalPlan looked =
-        seen != null && Exprs.isRepeatable(seen) ? scans.filter(scan, seen) : null;
-    if (looked == null || !findsPartners(looked)) {
+    PhysicalPlan looked = partners(own, seen);
+    if (looked == null) {
       return join;
     }
     JoinKind kind = join.kind() == JoinKind.INNER ? JoinKind.INNER : JoinKind.LEFT;
@@ -158,9 +172,27 @@ final class LookupLoops {
             && !found.indexes().asked().terms().isEmpty();
     long paying = lookupsMax(isByTerms ? rowCount * KEYS_A_ROW_OF_TERMS : rowCount);
     long rowsMax = Math.min(PAIRED_ROWS_MAX, paying / 2);
-    long rejectedMax = scan.filter() == null ? Long.MAX_VALUE : (long) rowCount / 2;
+    boolean mayReject = scan.filter() != null || !(looked instanceof PhysicalPlan.TableScan);
+    long rejectedMax = mayReject ? (long) rowCount / 2 : Long.MAX_VALUE;
     return join.with(
         new FewOuterRows.Paired(loop, isRight, rowsMax, rowsMax * PAIRS_A_LOOKUP, rejectedMax));
+  }
+
+  /** The rows of a scan below projections that pass a condition; null unless indexes find them. */
+  private @Nullable PhysicalPlan partners(PhysicalPlan plan, @Nullable Expr condition) {
+    if (condition == null || !Exprs.isRepeatable(condition)) {
+      return null;
+    }
+    if (plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)
+        && outputs.stream()
+            .allMatch(each -> Exprs.isRepeatable(each) && !Exprs.hasSubquery(each))) {
+      PhysicalPlan looked =
+          partners(input, Exprs.withInputs(condition, each -> outputs.get(each.index())));
+      return looked == null ? null : new PhysicalPlan.Project(looked, outputs);
+    }
+    PhysicalPlan looked =
+        plan instanceof PhysicalPlan.TableScan ? scans.filter(plan, condition) : null;
+    return looked != null && findsPartners(looked) ? looked : null;
   }
 
   private static boolean namesRows(PhysicalPlan plan) {
@@ -168,12 +200,17 @@ final class LookupLoops {
         plan, node -> node instanceof PhysicalPlan.TableScan scan && scan.withRowIds());
   }
 
-  /** Whether indexes name hardly more rows than a scan gives, or the scans of an OR's branches. */
+  /** Whether indexes name hardly more rows than a scan gives, or serve each branch of an OR. */
   private boolean findsPartners(PhysicalPlan plan) {
     if (!(plan instanceof PhysicalPlan.TableScan scan)) {
       return plan instanceof PhysicalPlan.Append branches
           && branches.inputs().stream()
-              .allMatch(each -> each instanceof PhysicalPlan.TableScan one && one.isByKey());
+              .allMatch(
+                  each ->
+                      each instanceof PhysicalPlan.TableScan one
+                          && (one.bounds().stream()
+                                  .anyMatch(bound -> bound.comparison() == Comparison.EQUAL)
+                              || IndexPath.goesBy(one, one.bounds(), context.catalog())));
     }
     return isAnswered(scan)
         && (!scan.indexes().asked().terms().isEmpty()
@@ -365,65 +402,14 @@ final class LookupLoops {
 
     /** An expression over this side's columns and the other's row; null when it cannot be. */
     @Nullable Expr seen(Expr expression) {
-      return switch (expression) {
-        case Expr.Input(int index, var type) -> {
-          int place = index < width ? index : index - width;
-          yield isOwn(index)
-              ? new Expr.Input(place, type)
-              : new Expr.Outer(correlation, place, type);
-        }
-        case Expr.Constant _, Expr.Parameter _, Expr.Outer _ -> expression;
-        case Expr.Relabel(Expr operand, var type) -> {
-          Expr seen = seen(operand);
-          yield seen == null ? null : new Expr.Relabel(seen, type);
-        }
-        case Expr.TextCast(Expr operand, var type, int typmod) -> {
-          Expr seen = seen(operand);
-          yield seen == null ? null : new Expr.TextCast(seen, type, typmod);
-        }
-        case Expr.Call(var function, List<Expr> arguments, var type) -> {
-          List<Expr> seen = seen(arguments);
-          yield seen == null ? null : new Expr.Call(function, seen, type);
-        }
-        case Expr.ArrayOf(List<Expr> elements, boolean isNested, var type) -> {
-          List<Expr> seen = seen(elements);
-          yield seen == null ? null : new Expr.ArrayOf(seen, isNested, type);
-        }
-        case Expr.Coalesce(List<Expr> operands, var type) -> {
-          List<Expr> seen = seen(operands);
-          yield seen == null ? null : new Expr.Coalesce(seen, type);
-        }
-        case Expr.Subscript(Expr array, List<Expr> indexes, var type) -> {
-          Expr whole = seen(array);
-          List<Expr> seen = seen(indexes);
-          yield whole == null || seen == null ? null : new Expr.Subscript(whole, seen, type);
-        }
-        case Expr.And(List<Expr> operands) -> {
-          List<Expr> seen = seen(operands);
-          yield seen == null ? null : new Expr.And(seen);
-        }
-        case Expr.Or(List<Expr> operands) -> {
-          List<Expr> seen = seen(operands);
-          yield seen == null ? null : new Expr.Or(seen);
-        }
-        case Expr.Quantified any -> {
-          List<Expr> seen = seen(List.of(any.operand(), any.array()));
-          yield seen == null ? null : any.of(seen.get(0), seen.get(1));
-        }
-        default -> null;
-      };
-    }
-
-    private @Nullable List<Expr> seen(List<Expr> expressions) {
-      var all = new ArrayList<Expr>();
-      for (Expr each : expressions) {
-        Expr seen = seen(each);
-        if (seen == null) {
-          return null;
-        }
-        all.add(seen);
-      }
-      return all;
+      return Exprs.withInputs(
+          expression,
+          input -> {
+            int place = input.index() < width ? input.index() : input.index() - width;
+            return isOwn(input.index())
+                ? new Expr.Input(place, input.type())
+                : new Expr.Outer(correlation, place, input.type());
+          });
     }
 
     /** Whether an expression that was {@link #seen} reads the other side's row. */

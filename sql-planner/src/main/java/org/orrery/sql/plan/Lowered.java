@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.base.error.Invariant;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -87,7 +88,8 @@ record Lowered(PhysicalPlan plan, int[] columns) {
     for (int i = 0; i < places.length; i++) {
       places[i] = ABSENT;
       if (columns[i] != ABSENT) {
-        if (!(project.expressions().get(columns[i]) instanceof Expr.Input(int index, var _))) {
+        if (!(project.expressions().get(columns[i]) instanceof Expr.Input(int index, var type))
+            || (type == BuiltinTypes.TEXT && project.input().types().get(index) != type)) {
           return this;
         }
         places[i] = index;

@@ -390,7 +390,8 @@ final class PlanLowering {
     }
     ImmutableBitSet used = RelOptUtil.InputFinder.bits(kept, null);
     Lowered input = lower(project.getInput(), used);
-    List<Expr> lowered = expressions.lowerAll(kept, input::column);
+    List<Expr> lowered =
+        expressions.lowerAll(kept, input::column).stream().map(RexLowering::asColumn).toList();
     PhysicalPlan projected = new PhysicalPlan.Project(input.plan(), lowered);
     return new Lowered(
         input.plan() instanceof PhysicalPlan.KeyedRows keyed

@@ -441,7 +441,19 @@ final class RexLowering {
 
   /** Two values that are compared for equality, as keys of a hash table. */
   HashKeys keys(Expr left, Expr right) {
-    return HashKeys.of(context.compared(left), context.compared(right));
+    return HashKeys.of(asColumn(context.compared(left)), asColumn(context.compared(right)));
+  }
+
+  /**
+   * A {@code varchar} column that is read as text, as the plain input that it is for the executor.
+   * So whatever follows a column through projections and keys to its index finds this one too.
+   */
+  static Expr asColumn(Expr value) {
+    return value instanceof Expr.Relabel(Expr.Input(int index, SqlType from), SqlType to)
+            && from == BuiltinTypes.VARCHAR
+            && to == BuiltinTypes.TEXT
+        ? new Expr.Input(index, to)
+        : value;
   }
 
   /** Which side of an equality of keys is a value of the outer row; -1 for other conditions. */

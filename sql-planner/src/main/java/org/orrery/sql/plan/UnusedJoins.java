@@ -18,6 +18,7 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.BarrierRel;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.catalog.Catalog;
@@ -66,7 +67,8 @@ final class UnusedJoins {
 
   /** Notes a right column that must be equal to a value of the left row. */
   private static void addFixed(RexNode column, RexNode value, int width, Set<Integer> fixed) {
-    if (column instanceof RexInputRef right
+    RexInputRef right = PgForm.column(column);
+    if (right != null
         && right.getIndex() >= width
         && RelOptUtil.InputFinder.bits(value).length() <= width
         && ScanOrder.isKept(PgRelType.typeOf(column.getType()))

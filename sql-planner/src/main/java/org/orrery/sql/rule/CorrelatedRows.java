@@ -319,7 +319,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
         && call.getKind() == SqlKind.EQUALS
         && call.getOperands().stream().filter(RexUtil::containsInputRef).count() == 1
         && call.getOperands().stream()
-            .anyMatch(side -> side instanceof RexInputRef column && columns.get(column.getIndex()));
+            .map(PgForm::column)
+            .anyMatch(column -> column != null && columns.get(column.getIndex()));
   }
 
   /** Whether rows that no outer row asks for can be made without an error. */

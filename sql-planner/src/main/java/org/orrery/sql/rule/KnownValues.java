@@ -152,9 +152,9 @@ final class KnownValues {
     if (!(condition instanceof RexCall call) || !(isRange || call.getKind() == SqlKind.EQUALS)) {
       return null;
     }
-    int place = column(call.getOperands().get(1)) == null ? 0 : 1;
+    int place = PgForm.column(call.getOperands().get(1)) == null ? 0 : 1;
     RexNode value = call.getOperands().get(1 - place);
-    RexInputRef column = column(call.getOperands().get(place));
+    RexInputRef column = PgForm.column(call.getOperands().get(place));
     return column != null
             && (!isRange || TIMES.contains(typeOf(column)))
             && RelOptUtil.InputFinder.bits(value).isEmpty()
@@ -162,19 +162,6 @@ final class KnownValues {
             && !RexUtil.containsCorrelation(value)
         ? new Fact(column.getIndex(), call, place)
         : null;
-  }
-
-  /** The column that an operand is, also a {@code varchar} one that is read as text; else null. */
-  private static @Nullable RexInputRef column(RexNode operand) {
-    if (operand instanceof RexCall call
-        && call.getOperator() instanceof PgForm form
-        && form.form() instanceof PgForm.Relabel
-        && typeOf(call) == BuiltinTypes.TEXT
-        && call.getOperands().getFirst() instanceof RexInputRef text
-        && typeOf(text) == BuiltinTypes.VARCHAR) {
-      return text;
-    }
-    return operand instanceof RexInputRef column ? column : null;
   }
 
   private static SqlType typeOf(RexNode value) {
@@ -251,7 +238,7 @@ final class KnownValues {
   }
 
   private static int indexOf(RexNode operand) {
-    return Objects.requireNonNull(column(operand)).getIndex();
+    return Objects.requireNonNull(PgForm.column(operand)).getIndex();
   }
 
   private static boolean isOfScan(RelNode node, int column) {
@@ -295,7 +282,7 @@ final class KnownValues {
     for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
       if (conjunct instanceof RexCall call
           && call.getKind() == SqlKind.EQUALS
-          && call.getOperands().stream().allMatch(each -> column(each) != null)) {
+          && call.getOperands().stream().allMatch(each -> PgForm.column(each) != null)) {
         RexNode a = call.getOperands().get(0);
         RexNode b = call.getOperands().get(1);
         boolean isLeftFirst = indexOf(a) < width;

@@ -30,6 +30,7 @@ final class AppendOperator implements Operator {
   private @Nullable ChosenPartitions chosen;
   private @Nullable Operator current;
   private int nextInput;
+  private long rejectedByEnded;
 
   /** An operator that may leave out the rows that fail some filters. */
   AppendOperator(PhysicalPlan.Append append, OperatorFactory factory, List<KeyFilter> filters) {
@@ -70,9 +71,15 @@ final class AppendOperator implements Operator {
       if (batch != null) {
         return batch;
       }
+      rejectedByEnded += current.rejectedCount();
       current.close();
       current = null;
     }
+  }
+
+  @Override
+  public long rejectedCount() {
+    return rejectedByEnded + (current == null ? 0 : current.rejectedCount());
   }
 
   /** The positions of the inputs that are not left out. The operator gives no rows afterwards. */

@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 
@@ -231,6 +234,50 @@ public final class Exprs {
         }
         yield children;
       }
+    };
+  }
+
+  /** An expression with others in the place of its inputs; null when it has a subquery. */
+  public static @Nullable Expr withInputs(Expr expression, Function<Expr.Input, Expr> replacement) {
+    return hasSubquery(expression) ? null : replaced(expression, replacement);
+  }
+
+  private static Expr replaced(Expr node, Function<Expr.Input, Expr> replacement) {
+    List<Expr> parts = children(node).stream().map(each -> replaced(each, replacement)).toList();
+    int last = parts.size() - 1;
+    return switch (node) {
+      case Expr.Input input -> replacement.apply(input);
+      case Expr.Held _, Expr.Constant _, Expr.Parameter _, Expr.Outer _ -> node;
+      case Expr.Let _ -> new Expr.Let(parts.subList(0, last), parts.getLast());
+      case Expr.Call call -> new Expr.Call(call.function(), parts, call.type());
+      case Expr.TextCast cast -> new Expr.TextCast(parts.getFirst(), cast.type(), cast.typmod());
+      case Expr.ArrayCast cast -> new Expr.ArrayCast(parts.getFirst(), cast.element(), cast.type());
+      case Expr.Relabel relabel -> new Expr.Relabel(parts.getFirst(), relabel.type());
+      case Expr.And _ -> new Expr.And(parts);
+      case Expr.Or _ -> new Expr.Or(parts);
+      case Expr.Not _ -> new Expr.Not(parts.getFirst());
+      case Expr.IsNull test -> new Expr.IsNull(parts.getFirst(), test.isNegated());
+      case Expr.IsBoolean test ->
+          new Expr.IsBoolean(parts.getFirst(), test.value(), test.isNegated());
+      case Expr.IsDistinct test ->
+          new Expr.IsDistinct(parts.getFirst(), parts.getLast(), test.equality(), test.isNegated());
+      case Expr.Case branches -> {
+        var whens = new ArrayList<Expr.Case.When>();
+        for (int i = 0; i < last; i += 2) {
+          whens.add(new Expr.Case.When(parts.get(i), parts.get(i + 1)));
+        }
+        yield new Expr.Case(whens, parts.getLast(), branches.type());
+      }
+      case Expr.Coalesce coalesce -> new Expr.Coalesce(parts, coalesce.type());
+      case Expr.In in -> new Expr.In(parts.getFirst(), in.values(), in.hasNull());
+      case Expr.Quantified any -> any.of(parts.getFirst(), parts.getLast());
+      case Expr.ArrayOf array -> new Expr.ArrayOf(parts, array.isNested(), array.type());
+      case Expr.Subscript element ->
+          new Expr.Subscript(parts.getLast(), parts.subList(0, last), element.type());
+      case Expr.Constrained value ->
+          new Expr.Constrained(parts.getFirst(), value.rules(), value.type());
+      case Expr.RowOf row -> new Expr.RowOf(parts, row.names(), row.type());
+      case Expr.Subquery _ -> throw Invariant.broken("a subquery's inputs cannot be replaced");
     };
   }
 

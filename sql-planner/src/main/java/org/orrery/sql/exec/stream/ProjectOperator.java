@@ -87,6 +87,11 @@ public final class ProjectOperator implements Operator {
   }
 
   @Override
+  public long rejectedCount() {
+    return input.rejectedCount();
+  }
+
+  @Override
   public void close() {
     input.close();
   }

@@ -2,14 +2,16 @@ package org.orrery.sql.plan.estimate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.HashKeys;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.SubqueryFinder;
 
@@ -21,7 +23,7 @@ import org.orrery.sql.algebra.SubqueryFinder;
 public final class JoinGraph {
 
   /** Columns that must be equal by one operator. */
-  private record Equal(RexCall sample, List<RexInputRef> columns, ImmutableBitSet places) {}
+  private record Equal(RexCall sample, List<RexNode> columns, ImmutableBitSet places) {}
 
   /** A condition besides, with what it reads. */
   private record Condition(RexNode rex, ImmutableBitSet read) {
@@ -53,12 +55,9 @@ public final class JoinGraph {
       ImmutableBitSet read = RelOptUtil.InputFinder.bits(conjunct);
       if (conjunct instanceof RexCall call
           && call.getKind() == SqlKind.EQUALS
-          && call.getOperands().get(0) instanceof RexInputRef a
-          && call.getOperands().get(1) instanceof RexInputRef b
-          && PgRelType.typeOf(a.getType()) == PgRelType.typeOf(b.getType())
-          && HashKeys.areComparable(PgRelType.typeOf(a.getType()), PgRelType.typeOf(b.getType()))
+          && areLikeColumns(call.getOperands().get(0), call.getOperands().get(1))
           && inputs.stream().noneMatch(input -> input.contains(read))) {
-        add(call, a, b);
+        add(call, call.getOperands().get(0), call.getOperands().get(1));
       } else {
         others.add(new Condition(conjunct, read));
       }
@@ -66,6 +65,18 @@ public final class JoinGraph {
     this.islands = new ArrayList<>(inputs);
     classes.forEach(each -> tie(each.places));
     others.stream().filter(each -> each.rex.isA(SqlKind.EQUALS)).forEach(each -> tie(each.read));
+  }
+
+  private static boolean areLikeColumns(RexNode a, RexNode b) {
+    SqlType type = PgRelType.typeOf(a.getType());
+    return PgForm.column(a) != null
+        && PgForm.column(b) != null
+        && type == PgRelType.typeOf(b.getType())
+        && HashKeys.areComparable(type, type);
+  }
+
+  private static int place(RexNode column) {
+    return Objects.requireNonNull(PgForm.column(column)).getIndex();
   }
 
   private void tie(ImmutableBitSet columns) {
@@ -95,15 +106,15 @@ public final class JoinGraph {
     return limitCount < 2 ? ImmutableBitSet.of() : read;
   }
 
-  private void add(RexCall call, RexInputRef a, RexInputRef b) {
+  private void add(RexCall call, RexNode a, RexNode b) {
     var columns = new ArrayList<>(List.of(a, b));
-    ImmutableBitSet places = ImmutableBitSet.of(a.getIndex(), b.getIndex());
+    ImmutableBitSet places = ImmutableBitSet.of(place(a), place(b));
     for (Equal each : List.copyOf(classes)) {
       if (each.places.intersects(places) && each.sample.getOperator().equals(call.getOperator())) {
         classes.remove(each);
         places = places.union(each.places);
-        for (RexInputRef column : each.columns) {
-          if (columns.stream().noneMatch(known -> known.getIndex() == column.getIndex())) {
+        for (RexNode column : each.columns) {
+          if (columns.stream().noneMatch(known -> place(known) == place(column))) {
             columns.add(column);
           }
         }
@@ -116,8 +127,8 @@ public final class JoinGraph {
   public List<RexNode> conditions(ImmutableBitSet left, ImmutableBitSet right) {
     var conditions = new ArrayList<RexNode>();
     for (Equal each : classes) {
-      List<RexInputRef> ofLeft = untested(each, left);
-      List<RexInputRef> ofRight = untested(each, right);
+      List<RexNode> ofLeft = untested(each, left);
+      List<RexNode> ofRight = untested(each, right);
       if (!ofLeft.isEmpty() && !ofRight.isEmpty()) {
         ofRight.forEach(column -> conditions.add(equality(each, ofLeft.getFirst(), column)));
         ofLeft.stream()
@@ -138,16 +149,16 @@ public final class JoinGraph {
    * The columns of a class in a part that are not known to be equal yet: all if they are of one
    * input; else one, because the joins in the part have compared them.
    */
-  private List<RexInputRef> untested(Equal equal, ImmutableBitSet part) {
-    List<RexInputRef> columns =
-        equal.columns.stream().filter(column -> part.get(column.getIndex())).toList();
+  private List<RexNode> untested(Equal equal, ImmutableBitSet part) {
+    List<RexNode> columns =
+        equal.columns.stream().filter(column -> part.get(place(column))).toList();
     ImmutableBitSet places = equal.places.intersect(part);
     return inputs.stream().anyMatch(input -> input.contains(places))
         ? columns
         : List.of(columns.getFirst());
   }
 
-  private static RexNode equality(Equal of, RexInputRef a, RexInputRef b) {
+  private static RexNode equality(Equal of, RexNode a, RexNode b) {
     return of.sample.clone(of.sample.getType(), List.of(a, b));
   }
 
@@ -163,7 +174,7 @@ public final class JoinGraph {
     ImmutableBitSet.Builder read = ImmutableBitSet.builder();
     for (Equal each : classes) {
       if (!part.contains(each.places)) {
-        untested(each, part).forEach(column -> read.set(column.getIndex()));
+        untested(each, part).forEach(column -> read.set(place(column)));
       }
     }
     for (Condition each : others) {
