@@ -144,6 +144,19 @@ class JoinPlansIT extends HypertableSession {
   }
 
   @Test
+  void joinsByPaddedKeysReadNoMoreThanTheyNeed() throws SQLException {
+    execute(
+        "CREATE TABLE codes (id char(9) PRIMARY KEY, parent char(7))",
+        "INSERT INTO codes SELECT i, i / 4 + 1 FROM generate_series(1, 12000) i");
+    String join = " FROM codes a LEFT JOIN codes b ON b.id = a.parent";
+    assertThat(rows("EXPLAIN SELECT a.id" + join)).hasSize(1);
+    assertThat(rows("EXPLAIN ANALYZE SELECT b.id" + join + " LIMIT 5").toString())
+        .doesNotContain("rows=12000 loops");
+    assertThat(rows("SELECT count(id) FROM (SELECT b.id" + join + " LIMIT 5) s"))
+        .hasToString("[[5]]");
+  }
+
+  @Test
   void varcharColumnsHaveTheShortWaysOfTexts() throws SQLException {
     execute(
         "CREATE TABLE tasks (id varchar(64) PRIMARY KEY, parent varchar(64), state varchar(9))",

@@ -17,6 +17,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
@@ -68,12 +70,12 @@ final class UnusedJoins {
   /** Notes a right column that must be equal to a value of the left row. */
   private static void addFixed(RexNode column, RexNode value, int width, Set<Integer> fixed) {
     RexInputRef right = PgForm.column(column);
+    SqlType type = PgRelType.typeOf(column.getType());
     if (right != null
         && right.getIndex() >= width
         && RelOptUtil.InputFinder.bits(value).length() <= width
-        && ScanOrder.isKept(PgRelType.typeOf(column.getType()))
-        && ScanOrder.isSame(
-            PgRelType.typeOf(column.getType()), PgRelType.typeOf(value.getType()))) {
+        && (ScanOrder.isKept(type) || type == BuiltinTypes.BPCHAR)
+        && ScanOrder.isSame(type, PgRelType.typeOf(value.getType()))) {
       fixed.add(right.getIndex() - width);
     }
   }

@@ -136,7 +136,8 @@ final class JoinInRounds implements Operator {
       for (KeySources.Source source : KeySources.of(join.right(), keys.right().get(key))) {
         if (source.scan() instanceof PhysicalPlan.TableScan scan
             && source.column() < scan.columns().size()
-            && ScanOrder.isKept(join.left().types().get(keys.left().get(key)))
+            && (ScanOrder.isKept(join.left().types().get(keys.left().get(key)))
+                || scan.indexes().widths().containsKey(scan.columns().get(source.column())))
             && FewRows.isIndexed(scan.table(), scan.columns().get(source.column()))) {
           rows += factory.context().access().rowsEstimate(scan.table().storageId());
         } else {
