@@ -45,3 +45,29 @@ FROM unnest('{1001,4097,131071}'::int[]) n,
 --> 1001 | t | t
 --> 4097 | t | t
 --> 131071 | t | t
+SELECT pg_size_bytes(E' 1.5  kB\n');
+--> (pg_size_bytes int8)
+--> 1536
+-- Long shapes take no stack, and long runs of blanks or digits are passed once.
+SET statement_timeout = '20s';
+SELECT npoints(('(' || repeat('( 1, 2) , ', 150000) || '3,4)')::polygon);
+--> (npoints int4)
+--> 150001
+DO $$
+DECLARE
+  call text;
+BEGIN
+  FOREACH call IN ARRAY ARRAY['($2 || ''x'')::point', '($2 || ''1'' || $2)::circle',
+      'pg_size_bytes(''1x'' || $2 || ''x'')', 'set_config(''work_mem'', $1 || ''!'', true)'] LOOP
+    BEGIN
+      EXECUTE 'SELECT ' || call USING repeat('7', 200000), repeat(' ', 200000);
+    EXCEPTION WHEN data_exception THEN
+      RAISE NOTICE '%', SQLSTATE;
+    END;
+  END LOOP;
+END $$;
+--> NOTICE | 00000 | 22P02
+--> NOTICE | 00000 | 22P02
+--> NOTICE | 00000 | 22023
+--> NOTICE | 00000 | 22023
+RESET statement_timeout;

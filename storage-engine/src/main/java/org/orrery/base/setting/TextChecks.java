@@ -19,7 +19,7 @@ final class TextChecks {
 
   /** Hours as a plain number: {@code SET TIME ZONE -8}. */
   private static final Pattern HOURS =
-      Pattern.compile("\\s*([+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d+)?)");
+      Pattern.compile("\\s*+([+-]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?)");
 
   /** 2000-01-01, when all zones have offsets of whole minutes. */
   private static final long TURN_OF_CENTURY = 946_684_800_000_000L;

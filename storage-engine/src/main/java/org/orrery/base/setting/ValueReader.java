@@ -17,8 +17,8 @@ final class ValueReader {
 
   private static final Pattern NUMBER =
       Pattern.compile(
-          "\\s*([+-]?(?:0[xX][0-9a-fA-F]+|(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)(?:[eE][+-]?[0-9]+)?))"
-              + "\\s*([A-Za-z]*)\\s*");
+          "\\s*([+-]?(?:0[xX][0-9a-fA-F]+|(?:[0-9]++\\.?[0-9]*+|\\.[0-9]+)(?:[eE][+-]?[0-9]+)?))"
+              + "\\s*+([A-Za-z]*+)\\s*+");
 
   private ValueReader() {}
 

@@ -56,16 +56,17 @@ public record Shape(Kind kind, List<Double> numbers, boolean isClosed) {
     }
   }
 
-  private static final String NUMBER = "\\s*([^\\s,()\\[\\]{}<>]+)\\s*";
+  // Nothing is given back: that would take stack for each point, and cubic time for blanks.
+  private static final String NUMBER = "\\s*+([^\\s,()\\[\\]{}<>]++)\\s*+";
   private static final String POINT =
-      "(?:\\s*\\(" + NUMBER + "," + NUMBER + "\\)\\s*|" + NUMBER + "," + NUMBER + ")";
-  private static final String POINTS = POINT + "(?:," + POINT + ")*";
+      "(?:\\s*+\\(" + NUMBER + "," + NUMBER + "\\)\\s*+|" + NUMBER + "," + NUMBER + ")";
+  private static final String POINTS = POINT + "(?:," + POINT + ")*+";
   private static final Pattern NUMBERS = Pattern.compile("[^\\s,()\\[\\]{}<>]+");
   private static final Pattern ANY_POINTS =
-      Pattern.compile("\\s*(?:\\(" + POINTS + "\\)|\\[" + POINTS + "\\]|" + POINTS + ")\\s*");
+      Pattern.compile("\\s*+(?:\\(" + POINTS + "\\)|\\[" + POINTS + "\\]|" + POINTS + ")\\s*+");
   private static final Pattern CIRCLE =
       Pattern.compile(
-          "\\s*(?:<"
+          "\\s*+(?:<"
               + POINT
               + ","
               + NUMBER
@@ -77,9 +78,9 @@ public record Shape(Kind kind, List<Double> numbers, boolean isClosed) {
               + POINT
               + ","
               + NUMBER
-              + ")\\s*");
+              + ")\\s*+");
   private static final Pattern LINE =
-      Pattern.compile("\\s*\\{" + NUMBER + "," + NUMBER + "," + NUMBER + "\\}\\s*");
+      Pattern.compile("\\s*+\\{" + NUMBER + "," + NUMBER + "," + NUMBER + "\\}\\s*+");
 
   public Shape {
     numbers = List.copyOf(numbers);

@@ -28,7 +28,7 @@ public final class SizeTexts {
   private static final BigDecimal HALF_LIMIT = BigDecimal.valueOf(20 * 1024 - 1);
   private static final BigDecimal STEP = BigDecimal.valueOf(1024);
   private static final Pattern SIZE =
-      Pattern.compile("\\s*([+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d+)?)\\s*(.*?)\\s*");
+      Pattern.compile("\\s*+([+-]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?)(?s)(.*+)");
 
   private SizeTexts() {}
 
@@ -72,12 +72,13 @@ public final class SizeTexts {
       throw invalid(text);
     }
     BigDecimal number = number(size.group(1));
-    String unit = size.group(2).toLowerCase(Locale.ROOT);
+    String written = size.group(2).strip();
+    String unit = written.toLowerCase(Locale.ROOT);
     if (!unit.isEmpty()) {
       int power = power(unit);
       if (power < 0) {
         throw invalid(text)
-            .withDetail("Invalid size unit: \"" + size.group(2) + "\".")
+            .withDetail("Invalid size unit: \"" + written + "\".")
             .withHint("Valid units are \"bytes\", \"kB\", \"MB\", \"GB\", \"TB\", and \"PB\".");
       }
       number = number.multiply(STEP.pow(power));
