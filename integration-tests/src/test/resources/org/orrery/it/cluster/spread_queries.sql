@@ -64,6 +64,7 @@ SELECT device, max(concat(1.0) || device), max(concat(1.00) || device), min(valu
 
 -- Subqueries that read no outer row travel as their results.
 SELECT count(*) FROM readings WHERE value + (SELECT random()) = value + (SELECT random());
+SELECT count(*), sum(value) FROM readings WHERE time > (SELECT date '2024-03-30' + interval '1 hour')::timestamptz AND id >= (SELECT 5000);
 SELECT count(*), sum(value) FROM readings WHERE value > (SELECT avg(factor)::float8 FROM devices);
 SELECT count(*), sum(price - (SELECT min(factor) + 1 FROM devices)) FROM readings WHERE id > (SELECT max(id) FROM devices);
 SELECT count(*), sum(value) FROM readings WHERE name = ANY (ARRAY(SELECT 'Name ' || id FROM devices));
@@ -85,3 +86,15 @@ SELECT r.id, site FROM readings r JOIN devices d ON d.id = device WHERE r.price 
 
 -- Ties of the first rows are found by top-Ns of growing size.
 SELECT id FROM (SELECT id FROM readings ORDER BY price * 2 DESC FETCH FIRST 3 ROWS WITH TIES) best ORDER BY 1;
+
+-- The large parts of a UNION ALL are shared one after the other.
+SELECT time_bucket('6 hours', time), device, count(*), avg(value), stddev(value), last(name, id) FROM all_readings GROUP BY 1, 2 ORDER BY 1, 2;
+SELECT site, sum(price), count(DISTINCT name) FROM all_readings JOIN devices ON devices.id = device GROUP BY ROLLUP (1) ORDER BY 1;
+
+-- DISTINCT aggregates travel as their values.
+SELECT count(*), count(DISTINCT name), sum(DISTINCT price) FILTER (WHERE is_on), avg(DISTINCT value) FROM readings;
+SELECT device, count(DISTINCT name), count(DISTINCT doc), max(value) FROM readings GROUP BY 1 ORDER BY 1;
+
+-- Nodes send only the rows that may be among the first of their partitions.
+SELECT * FROM (SELECT device, id, row_number() OVER (PARTITION BY device ORDER BY time DESC) n FROM readings) r WHERE n <= 3 ORDER BY 1, 2;
+SELECT * FROM (SELECT device, id, rank() OVER (PARTITION BY device ORDER BY value DESC NULLS LAST, id % 7) n FROM readings) r WHERE n <= 2 ORDER BY 1, 2;

@@ -17,3 +17,7 @@ DELETE FROM readings WHERE id % 101 = 0;
 UPDATE readings SET value = value + 1 WHERE id % 997 = 0;
 ALTER TABLE readings ADD COLUMN added int DEFAULT 7, ADD COLUMN since timestamp DEFAULT '2024-03-01';
 CREATE FUNCTION twice(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN 2 * $1; END';
+CREATE VIEW all_readings AS
+  SELECT time, id, device, name, value, price FROM readings WHERE id % 3 = 0
+  UNION ALL SELECT '2024-03-30', -id, id, site, 1.5, factor::numeric(10, 2) FROM devices
+  UNION ALL SELECT time, id, device + 1, name, value * 2, price FROM readings WHERE id % 3 > 0;

@@ -104,8 +104,16 @@ public final class PlanMeasures {
       lastRun = run;
     }
 
+    /** The loops after the first {@code before} were the parts of one. */
+    public synchronized void joinLoops(int before) {
+      if (loops > before + 1) {
+        operators = Math.max(1, operators * (before + 1) / loops);
+        loops = before + 1;
+      }
+    }
+
     /** An operator took this long for more rows. */
-    public void gave(int count, long took, boolean isFirst) {
+    public void gave(long count, long took, boolean isFirst) {
       rows.add(count);
       nanos.add(took);
       if (isFirst) {

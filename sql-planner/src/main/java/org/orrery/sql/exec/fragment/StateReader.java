@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.StateTransfer;
@@ -67,6 +68,13 @@ public record StateReader(PortableReader values, int groups) implements StateTra
       }
       keys.append(new Batch(columns, count));
     }
+  }
+
+  /** Reads what {@link StateWriter#rows} has written. */
+  public RowStore rows(List<SqlType> types) {
+    var rows = new RowStore(types);
+    new StateReader(values, values.source().getInt()).keys(rows);
+    return rows;
   }
 
   @Override

@@ -63,6 +63,12 @@ public record StateWriter(PortableWriter values, int groups) implements StateTra
     }
   }
 
+  /** Writes any number of rows, as keys are written. */
+  public void rows(RowStore rows) {
+    values.sink().writeInt(rows.rowCount());
+    keys(rows);
+  }
+
   @Override
   public void objects(@Nullable Object[] array) {
     values.write(Arrays.asList(array).subList(0, groups));

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.group;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -15,6 +16,8 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Selections;
 import org.orrery.sql.exec.fragment.NotPortable;
+import org.orrery.sql.exec.fragment.StateReader;
+import org.orrery.sql.exec.fragment.StateWriter;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
@@ -31,6 +34,7 @@ import org.orrery.sql.function.PortableAccumulator;
 public final class GroupedCall implements AutoCloseable {
 
   private final AggregateCall call;
+  private final ExecutionContext context;
   private final Accumulator accumulator;
   private final Vector[] arguments;
   private final RunSlices slices = new RunSlices();
@@ -42,6 +46,9 @@ public final class GroupedCall implements AutoCloseable {
 
   /** Such rows, those kept for ORDER BY. */
   private final @Nullable RowStore buffered;
+
+  /** Another node's {@link #distinct} rows. */
+  private @Nullable RowStore received;
 
   private LongVector groupVector = new LongVector(0);
 
@@ -55,6 +62,7 @@ public final class GroupedCall implements AutoCloseable {
       throw Invariant.broken(call.function().name() + " is not an aggregate");
     }
     this.call = call;
+    this.context = context;
     List<SqlType> types = new ArrayList<>(call.arguments().size());
     for (int argument : call.arguments()) {
       types.add(inputTypes.get(argument));
@@ -241,16 +249,72 @@ public final class GroupedCall implements AutoCloseable {
     return distinct == null ? null : distinct.next();
   }
 
+  /** Adds another part's states. With DISTINCT its values count instead, as far as they are new. */
   void merge(GroupedCall other, int[] groups) {
-    accumulator.merge(other.accumulator, groups);
+    if (other.distinct == null) {
+      accumulator.merge(other.accumulator, groups);
+      return;
+    }
+    RowStore.Reader rows =
+        (other.received == null ? other.distinct.keys() : other.received).reader();
+    for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+      mergeDistinct(batch, groups);
+    }
+    for (Batch batch = other.moreDistinct(); batch != null; batch = other.moreDistinct()) {
+      mergeDistinct(batch, groups);
+    }
+  }
+
+  private void mergeDistinct(Batch rows, int[] groups) {
+    context.checkCancelled();
+    long[] ofOther = ((LongVector) rows.column(0)).values();
+    var renumbered = new int[rows.size()];
+    Arrays.setAll(renumbered, i -> groups[(int) ofOther[rows.position(i)]]);
+    setGroups(rows.selection(), rows.size(), renumbered);
+    Vector[] columns = rows.columns().clone();
+    columns[0] = groupVector;
+    var values = new Batch(columns, Selections.extent(rows.selection(), rows.size()));
+    values.select(rows.selection(), rows.size());
+    deliver(Objects.requireNonNull(distinct).firstOf(values));
+  }
+
+  /** The values that DISTINCT holds. */
+  long distinctCount() {
+    return distinct == null ? 0 : distinct.heldCount();
+  }
+
+  /** Writes what {@link #merge} needs. */
+  void write(StateWriter states) {
+    if (distinct == null) {
+      portable().transfer(states);
+    } else if (distinct.hasFiles()) {
+      throw new NotPortable("too many distinct values");
+    } else {
+      states.rows(distinct.keys());
+    }
+  }
+
+  /** Reads what {@link #write} has written. */
+  void read(StateReader states) {
+    if (distinct == null) {
+      portable().transfer(states);
+    } else {
+      received = states.rows(distinct.keys().types());
+    }
   }
 
   /**
-   * The accumulator, for another node.
+   * Checks that another node can write its part.
    *
-   * @throws NotPortable when its states cannot be written
+   * @throws NotPortable when it cannot
    */
-  PortableAccumulator portable() {
+  void requirePortable() {
+    if (distinct == null) {
+      var _ = portable();
+    }
+  }
+
+  private PortableAccumulator portable() {
     if (accumulator instanceof PortableAccumulator portable) {
       return portable;
     }
@@ -270,11 +334,15 @@ public final class GroupedCall implements AutoCloseable {
 
   /** Whether parts of the input may be aggregated apart and merged. */
   public static boolean isMergeable(AggregateCall call) {
-    return !call.isDistinct()
-        && call.order().isEmpty()
+    return call.order().isEmpty()
         && !(call.function().implementation()
                 instanceof FunctionDef.Implementation.Aggregate(var aggregate)
             && aggregate.keepsOrder());
+  }
+
+  /** Whether a call keeps none of its values, and takes them in any order. */
+  public static boolean isFolding(AggregateCall call) {
+    return !call.isDistinct() && isMergeable(call);
   }
 
   /** Whether a call is merged only in its {@link AggregateFunction#exact} form. */
@@ -286,7 +354,9 @@ public final class GroupedCall implements AutoCloseable {
 
   /** Bytes of heap held, roughly; without DISTINCT, which counts its own. */
   long retainedBytes() {
-    return accumulator.retainedBytes() + (buffered == null ? 0 : buffered.retainedBytes());
+    return accumulator.retainedBytes()
+        + (buffered == null ? 0 : buffered.retainedBytes())
+        + (received == null ? 0 : received.retainedBytes());
   }
 
   @Override

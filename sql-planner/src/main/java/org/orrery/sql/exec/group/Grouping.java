@@ -98,6 +98,11 @@ public final class Grouping {
     }
   }
 
+  /** Whether rows of new groups go to files. */
+  public boolean overflows() {
+    return overflow != null;
+  }
+
   private SpillPartitions newOverflow(int level) {
     List<Integer> keys = keyIndexes.stream().map(plan.keys()::get).toList();
     return new SpillPartitions(context.memory().files(), plan.input().types(), keys, level);
@@ -201,8 +206,10 @@ public final class Grouping {
   /**
    * Adds the groups of other groupings of the same set, which are not used afterwards. A group that
    * one of them did not admit may be in the table of another, so the files are gone through again.
+   *
+   * @param isLast whether neither rows nor groups will be added afterwards
    */
-  public void merge(List<Grouping> others) {
+  public void merge(List<Grouping> others, boolean isLast) {
     var all = new ArrayList<>(others);
     all.add(this);
     List<SpillPartitions> overflows =
@@ -210,7 +217,11 @@ public final class Grouping {
     // With all keys known, the states grow once.
     List<int[]> numbers = others.stream().map(other -> new int[other.groupCount()]).toList();
     if (table != null) {
-      addKeys(table, others.stream().map(Grouping::keys).toList(), overflows.isEmpty(), numbers);
+      addKeys(
+          table,
+          others.stream().map(Grouping::keys).toList(),
+          isLast && overflows.isEmpty(),
+          numbers);
     }
     for (int call = 0; call < calls.size(); call++) {
       calls.get(call).ensureGroups(groupCount());
@@ -290,9 +301,7 @@ public final class Grouping {
 
   /** See {@code PartReader.requirePortable}. */
   public void requirePortable() {
-    for (GroupedCall call : calls) {
-      var _ = call.portable();
-    }
+    calls.forEach(GroupedCall::requirePortable);
   }
 
   /** Writes the keys and the states. */
@@ -305,7 +314,7 @@ public final class Grouping {
     if (table != null) {
       states.keys(table.keys());
     }
-    calls.forEach(call -> call.portable().transfer(states));
+    calls.forEach(call -> call.write(states));
   }
 
   /**
@@ -319,13 +328,18 @@ public final class Grouping {
     }
     for (GroupedCall call : calls) {
       call.ensureGroups(groupCount());
-      call.portable().transfer(states);
+      call.read(states);
     }
   }
 
   /** The groups in memory. */
   public int groupCount() {
     return table == null ? 1 : table.keys().rowCount();
+  }
+
+  /** The values that the calls with DISTINCT hold. */
+  public long distinctCount() {
+    return calls.stream().mapToLong(GroupedCall::distinctCount).sum();
   }
 
   /** Bytes of heap held, roughly. */

@@ -9,6 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillPartitions;
 import org.orrery.sql.exec.spool.SpillScanOperator;
@@ -28,6 +29,7 @@ final class UniqueRows implements AutoCloseable {
   private final Queue<Part> parts = new ArrayDeque<>();
   private KeyTable known;
   private int level;
+  private long filedCount;
   private @Nullable SpillPartitions others;
   private @Nullable SpillScanOperator current;
 
@@ -76,6 +78,7 @@ final class UniqueRows implements AutoCloseable {
       return chosen;
     }
     others.add(chosen);
+    filedCount += count;
     count();
     return batch.at(new int[0], 0);
   }
@@ -94,6 +97,21 @@ final class UniqueRows implements AutoCloseable {
     if (others == null && memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
       others = new SpillPartitions(context.memory().files(), types, keys, level);
     }
+  }
+
+  /** The keys of the rows that {@link #firstOf} has given. */
+  RowStore keys() {
+    return known.keys();
+  }
+
+  /** The known keys, and the rows that went to files unchecked. */
+  long heldCount() {
+    return known.count() + filedCount;
+  }
+
+  /** Whether {@link #next} may find more. */
+  boolean hasFiles() {
+    return others != null;
   }
 
   /** The first rows found in the files, after all rows were shown; null at the end. */

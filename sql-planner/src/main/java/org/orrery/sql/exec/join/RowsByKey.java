@@ -110,7 +110,7 @@ public final class RowsByKey implements Subplans.Keyed {
         node ->
             switch (node) {
               case PhysicalPlan.HashAggregate groups ->
-                  !groups.calls().stream().allMatch(GroupedCall::isMergeable);
+                  !groups.calls().stream().allMatch(GroupedCall::isFolding);
               case PhysicalPlan.Project project ->
                   project.expressions().stream().anyMatch(RowsByKey::buildsJson);
               default -> false;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
@@ -13,6 +14,7 @@ import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.group.BlockSummaries;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.group.Grouping;
+import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.SpillFile;
@@ -36,12 +38,23 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   /** Smaller tables keep PostgreSQL's last digits of variances, and are read by one thread. */
   private static final int EXACT_TABLE_ROWS_MIN = 1 << 17;
 
+  /** One thread merges the values of DISTINCT. So parts pay only if these are few, or repeat. */
+  private static final int FEW_VALUES = 1 << 13;
+
+  private static final int ROWS_A_VALUE_MIN = 4;
+
   private final PhysicalPlan.HashAggregate plan;
   private final OperatorFactory factory;
   private final @Nullable BlockSummaries summaries;
+  private final boolean hasDistinct;
 
   /** Whether some calls round after each row, so that parts cannot be merged. */
   private boolean isBySteps;
+
+  /**
+   * Whether calls with DISTINCT find too many values for parts; counts while there is one reader.
+   */
+  private boolean hasManyValues;
 
   /** Filters on the keys of the groups, which the input gets too. */
   private final List<KeyFilter> filters;
@@ -56,6 +69,15 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
 
   /** The input if it reads no table, as the elements of an outer row's array; once it has begun. */
   private @Nullable Operator listed;
+
+  /** Null unless the input is a part of a union. */
+  private @Nullable Total total;
+
+  /** The groups of the earlier parts, until the first reader takes them. */
+  private final AtomicReference<@Nullable Total> begun = new AtomicReference<>();
+
+  /** The groups of all parts of a union so far, and their memory. */
+  private record Total(List<Grouping> groupings, QueryMemory.Share memory) {}
 
   /**
    * Rows of groups that were not in a table.
@@ -74,6 +96,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
             : wanted.stream().filter(each -> KeySources.key(plan, each.column()) >= 0).toList();
     this.plan = plan;
     this.factory = factory;
+    this.hasDistinct = plan.calls().stream().anyMatch(AggregateCall::isDistinct);
     this.summaries = BlockSummaries.of(plan);
     this.isBySteps =
         plan.calls().stream().anyMatch(GroupedCall::hasExactForm)
@@ -190,17 +213,51 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     if (!isMergeable && filters.isEmpty() && bound == null) {
       return read(factory.create(plan.input()));
     }
+    UnionParts parts =
+        isBySteps || !filters.isEmpty() || bound != null
+            ? null
+            : UnionParts.of(plan.input(), factory);
+    if (parts != null) {
+      return readParts(parts);
+    }
     try (var input =
         new SharedInput(plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), bound)) {
       // The size of a table was only estimated, from a few of its chunks.
       ScanSplits splits = input.splits();
       isBySteps = isBySteps && (splits == null || splits.rows() < EXACT_TABLE_ROWS_MIN);
-      return isMergeable && !isBySteps ? ParallelParts.read(input, this) : read(input.start());
+      if (splits != null && hasDistinct) {
+        splits.shareOnce(() -> !hasManyValues);
+      }
+      // Each merge goes through the files again.
+      boolean hasFiles = total != null && total.groupings().stream().anyMatch(Grouping::overflows);
+      return isMergeable && !isBySteps && !hasFiles
+          ? ParallelParts.read(input, this)
+          : read(input.start());
     }
   }
 
+  private static long distinctCount(List<Grouping> target) {
+    return target.stream().mapToLong(Grouping::distinctCount).sum();
+  }
+
+  /** Adds one part of a union after the other to the same groups. */
+  private List<Grouping> readParts(UnionParts parts) {
+    Total all = total == null ? new Total(newGroupings(), newMemory()) : total;
+    parts.forEach(
+        input -> {
+          try (var part = new AggregateOperator(over(input), factory, List.of())) {
+            part.isBySteps = false;
+            part.total = all;
+            part.begun.set(all);
+            var _ = part.readAll();
+          }
+          count(all.groupings(), all.memory(), 0);
+        });
+    return all.groupings();
+  }
+
   @Override
-  public PhysicalPlan over(PhysicalPlan input) {
+  public PhysicalPlan.HashAggregate over(PhysicalPlan input) {
     return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
   }
 
@@ -211,15 +268,22 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
 
   @Override
   public List<Grouping> read(Operator part) {
-    return aggregate(part, newGroupings(), 0);
+    Total earlier = begun.getAndSet(null);
+    return earlier == null
+        ? aggregate(part, newGroupings(), 0)
+        : aggregate(part, earlier.groupings(), earlier.memory(), 0);
   }
 
   @Override
   public List<Grouping> merge(List<List<Grouping>> parts) {
-    List<Grouping> result = parts.getFirst();
+    List<Grouping> result = total == null ? parts.getFirst() : total.groupings();
     for (int i = 0; i < result.size() && parts.size() > 1; i++) {
-      int set = i;
-      result.get(i).merge(parts.stream().skip(1).map(part -> part.get(set)).toList());
+      var others = new ArrayList<Grouping>();
+      for (List<Grouping> part : parts) {
+        others.add(part.get(i));
+      }
+      others.remove(result.get(i));
+      result.get(i).merge(others, total == null);
     }
     return result;
   }
@@ -238,9 +302,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   public List<Grouping> decode(PortableReader source) {
     List<Grouping> read = newGroupings();
     read.forEach(grouping -> grouping.read(source));
-    QueryMemory.Share memory = factory.context().memory().hashShare("Grouping");
-    memories.add(memory);
-    memory.set(read.stream().mapToLong(Grouping::retainedBytes).sum());
+    newMemory().set(read.stream().mapToLong(Grouping::retainedBytes).sum());
     return read;
   }
 
@@ -261,7 +323,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
 
   /** Tells a scan what the aggregates can do without: the order of rows, or rows themselves. */
   private void prepare(TableScanOperator scan, List<Grouping> target) {
-    if (plan.keys().isEmpty() && plan.calls().stream().allMatch(GroupedCall::isMergeable)) {
+    if (plan.keys().isEmpty() && plan.calls().stream().allMatch(GroupedCall::isFolding)) {
       scan.inAnyOrder();
     }
     BlockSummaries known = summaries;
@@ -270,28 +332,50 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     }
   }
 
-  private List<Grouping> aggregate(Operator input, List<Grouping> target, int level) {
+  private QueryMemory.Share newMemory() {
     QueryMemory.Share memory = factory.context().memory().hashShare("Grouping");
     memories.add(memory);
+    return memory;
+  }
+
+  private List<Grouping> aggregate(Operator input, List<Grouping> target, int level) {
+    return aggregate(input, target, newMemory(), level);
+  }
+
+  private List<Grouping> aggregate(
+      Operator input, List<Grouping> target, QueryMemory.Share memory, int level) {
     if (MeasuredOperator.inner(input) instanceof TableScanOperator scan) {
       prepare(scan, target);
     }
     input.readLate();
+    long valuesBefore = hasDistinct ? distinctCount(target) : 0;
+    long rows = 0;
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
-        long bytes = 0;
         for (Grouping grouping : target) {
           grouping.add(batch);
-          bytes += grouping.retainedBytes();
         }
-        memory.set(bytes);
-        if (memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
-          target.forEach(grouping -> grouping.admitNoMore(level));
+        count(target, memory, level);
+        if (hasDistinct) {
+          rows += batch.size();
+          hasManyValues =
+              distinctCount(target) - valuesBefore > FEW_VALUES + rows / ROWS_A_VALUE_MIN;
         }
       }
     }
     return target;
+  }
+
+  private static void count(List<Grouping> target, QueryMemory.Share memory, int level) {
+    long bytes = 0;
+    for (Grouping grouping : target) {
+      bytes += grouping.retainedBytes();
+    }
+    memory.set(bytes);
+    if (memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
+      target.forEach(grouping -> grouping.admitNoMore(level));
+    }
   }
 
   @Override

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.Window;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.top.LeadingRows;
 import org.orrery.sql.exec.window.WindowOperator;
@@ -62,7 +63,7 @@ final class FirstRanks {
           Operator few =
               WideRows.candidates(
                   sort, groups, count, factory, narrow -> winners(window, first, narrow, factory));
-          return few == null ? leading(factory.create(sort.input()), window, count, factory) : few;
+          return few == null ? leading(sort.input(), window, count, factory) : few;
         });
   }
 
@@ -71,12 +72,41 @@ final class FirstRanks {
   }
 
   private static Operator leading(
-      Operator rows, Window window, long count, OperatorFactory factory) {
-    List<SqlType> types = window.input().types();
-    SortKey key = window.order().isEmpty() ? null : window.order().getFirst();
-    return key != null && LeadingRows.suits(types.get(key.column()), count)
-        ? new LeadingRows(rows, types, groups(window), key, (int) count, factory.context())
-        : rows;
+      PhysicalPlan input, Window window, long count, OperatorFactory factory) {
+    if (window.order().isEmpty()
+        || !LeadingRows.suits(input.types().get(window.order().getFirst().column()), count)) {
+      return factory.create(input);
+    }
+    var wanted = new Wanted(window, (int) count);
+    PhysicalPlan.TableScan scan = Pipelines.joinedScan(input);
+    // A scan that is told to look first rows up needs no help.
+    return scan != null && scan.indexes().firstOf() == null
+        ? SpreadScanOperator.leading(input, wanted, factory)
+        : wanted.of(factory.create(input), factory.context());
+  }
+
+  /** The first {@code count} rows of each partition of a window that {@link LeadingRows} suits. */
+  record Wanted(Window window, int count) {
+
+    /** Reads what {@link #over} has written. */
+    static Wanted in(Window fragment) {
+      var count = (Expr.Constant) Objects.requireNonNull(fragment.first()).count();
+      return new Wanted(fragment, Math.toIntExact((long) Objects.requireNonNull(count.value())));
+    }
+
+    /** What another node is told. */
+    Window over(PhysicalPlan input) {
+      var first =
+          new Window.First(
+              new Expr.Constant((long) count, BuiltinTypes.INT8),
+              new Expr.Constant(1L, BuiltinTypes.BOOL));
+      return new Window(input, window.partition(), window.order(), List.of(), first);
+    }
+
+    LeadingRows of(Operator rows, ExecutionContext context) {
+      return new LeadingRows(
+          rows, window.input().types(), groups(window), window.order().getFirst(), count, context);
+    }
   }
 
   private static boolean isRowNumber(Window window) {

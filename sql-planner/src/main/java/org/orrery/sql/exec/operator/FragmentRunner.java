@@ -150,6 +150,8 @@ public final class FragmentRunner {
               factory);
       case PhysicalPlan.TableScan _, PhysicalPlan.HashJoin _, PhysicalPlan.NestedLoop _ ->
           new SpreadScanOperator(plan, factory);
+      case PhysicalPlan.Window window ->
+          new SpreadScanOperator(window.input(), factory, FirstRanks.Wanted.in(window));
       default -> throw Invariant.broken("not a fragment");
     };
   }

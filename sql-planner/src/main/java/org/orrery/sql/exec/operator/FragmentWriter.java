@@ -150,6 +150,11 @@ final class FragmentWriter {
           ? parameterOfResult.computeIfAbsent(settled, this::parameter)
           : settled;
     }
+    if (expression instanceof Expr.Subquery) {
+      // Only in what a bound says is one not settled. Nobody computes that again: the range
+      // travels.
+      return new Expr.Parameter(-1, expression.type());
+    }
     boolean isOfSession =
         expression instanceof Expr.Parameter
             || (expression instanceof Expr.Call call

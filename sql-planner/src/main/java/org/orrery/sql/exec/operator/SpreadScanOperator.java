@@ -18,10 +18,12 @@ import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.top.LeadingRows;
 
 /**
  * A table scan on a cluster whose rows are passed on, maybe through joins. When few of many rows
- * have come out, other nodes search the rest. Their rows come after this node's.
+ * have come out, other nodes search the rest. Their rows come after this node's. Below a window
+ * that wants the first rows of its partitions, they send only their {@link LeadingRows}.
  */
 final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   /** Sending a value costs about as much as reading this many. */
@@ -37,7 +39,18 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   private boolean hasBegun;
   private long kept;
 
+  /** Null unless rows that cannot be among the first of their partitions may be left out. */
+  private final FirstRanks.@Nullable Wanted wanted;
+
+  private @Nullable LeadingRows leading;
+
   SpreadScanOperator(PhysicalPlan plan, OperatorFactory factory) {
+    this(plan, factory, null);
+  }
+
+  SpreadScanOperator(
+      PhysicalPlan plan, OperatorFactory factory, FirstRanks.@Nullable Wanted wanted) {
+    this.wanted = wanted;
     this.plan = plan;
     this.factory = factory;
     this.context = factory.context();
@@ -65,6 +78,29 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
     };
   }
 
+  /** The leading rows of a plan, which other nodes help to find where they can. */
+  static Operator leading(PhysicalPlan plan, FirstRanks.Wanted wanted, OperatorFactory factory) {
+    ExecutionContext context = factory.context();
+    if (!hasNodes(context) || !SharedInput.isOverLargeScan(plan, factory) || !isSafeAbove(plan)) {
+      return wanted.of(factory.create(plan), context);
+    }
+    var scan = new SpreadScanOperator(plan, factory, wanted);
+    scan.leading = wanted.of(scan, context);
+    return scan.leading;
+  }
+
+  /** If not, nodes may still help with the filter or the join below. */
+  private static boolean isSafeAbove(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project ->
+          project.expressions().stream().allMatch(Pipelines::isSafeOnceSettled)
+              && isSafeAbove(project.input());
+      case PhysicalPlan.Filter filter ->
+          Pipelines.isSafeOnceSettled(filter.condition()) && isSafeAbove(filter.input());
+      default -> true;
+    };
+  }
+
   private static boolean hasNodes(ExecutionContext context) {
     return context.isParallelSafe()
         && context.hasTables()
@@ -77,9 +113,14 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
       ScanSpread spread = context.session(ScanSpread.class);
       int width = plan.types().size();
       remote = new RemoteParts<>(input, this, spread, Objects.requireNonNull(spread.nodes()));
-      remote.watch(() -> kept * width * SENT_VALUE_COST <= spread.blocksMin() * Batch.ROWS_MAX);
+      remote.watch(
+          () -> passingCount() * width * SENT_VALUE_COST <= spread.blocksMin() * Batch.ROWS_MAX);
     }
     return input.start();
+  }
+
+  private long passingCount() {
+    return leading == null ? kept : Math.min(kept, leading.passingCount());
   }
 
   @Override
@@ -102,7 +143,7 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
 
   @Override
   public PhysicalPlan over(PhysicalPlan same) {
-    return same;
+    return wanted == null ? same : wanted.over(same);
   }
 
   @Override
@@ -116,8 +157,8 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
     QueryMemory.Share memory = context.memory().hashShare("A scan");
     memories.add(memory);
     var found = new RowStore(plan.types());
-    try (part) {
-      for (Batch batch = part.next(); batch != null; batch = part.next()) {
+    try (Operator few = wanted == null ? part : wanted.of(part, context)) {
+      for (Batch batch = few.next(); batch != null; batch = few.next()) {
         found.append(batch);
         memory.set(found.retainedBytes());
         if (memory.isTight()) {

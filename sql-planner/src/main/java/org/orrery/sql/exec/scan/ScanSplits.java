@@ -188,7 +188,9 @@ public final class ScanSplits {
 
   /** Holds back other threads and nodes until a condition holds, which the only reader tests. */
   public void shareOnce(BooleanSupplier condition) {
-    mayShare = condition;
+    BooleanSupplier earlier = mayShare;
+    mayShare =
+        earlier == null ? condition : () -> condition.getAsBoolean() && earlier.getAsBoolean();
   }
 
   private boolean mayShare() {

@@ -58,13 +58,13 @@ public final class JoinedParts {
   }
 
   /** The rows of the table at the bottom of a plan's first inputs. */
-  private static double rowCount(PhysicalPlan plan, Operators factory) {
+  public static double rowCount(PhysicalPlan plan, Operators factory) {
     var scan = (PhysicalPlan.TableScan) Pipelines.links(plan).getLast();
     return factory.context().access().rowsEstimate(scan.table().storageId());
   }
 
   /** The plan above the union, over one part instead. */
-  private static PhysicalPlan over(PhysicalPlan plan, PhysicalPlan part, Operators factory) {
+  public static PhysicalPlan over(PhysicalPlan plan, PhysicalPlan part, Operators factory) {
     if (plan instanceof PhysicalPlan.Append) {
       return part;
     }

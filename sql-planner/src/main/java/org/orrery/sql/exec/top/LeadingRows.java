@@ -4,7 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
+import org.orrery.data.term.Spans;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.ExecutionContext;
@@ -49,6 +53,9 @@ public final class LeadingRows implements Operator {
   private RowStore.@Nullable Reader reader;
   private boolean isRead;
 
+  /** The rows that the last test has kept. */
+  private int keptCount;
+
   /** The rows of an input that may be among the first {@code count} of their groups. */
   public LeadingRows(
       Operator input,
@@ -68,7 +75,9 @@ public final class LeadingRows implements Operator {
 
   /** Whether there is such an operator for a first sort key and a count. */
   public static boolean suits(SqlType type, long count) {
-    return TypeOrder.isOfLongs(type) && count > 0 && count <= COUNT_MAX;
+    return (TypeOrder.isOfLongs(type) || type.kind() == PhysicalKind.DOUBLE)
+        && count > 0
+        && count <= COUNT_MAX;
   }
 
   @Override
@@ -87,6 +96,11 @@ public final class LeadingRows implements Operator {
     return isRead ? null : input.next();
   }
 
+  /** About how many of the rows that were read so far will pass; all, once it has given up. */
+  public long passingCount() {
+    return reader == null ? Math.max(keptCount, (long) table.count() * count) : Long.MAX_VALUE;
+  }
+
   /** Reads to the end, or until waiting no longer pays. */
   private void read() {
     long rowsRead = 0;
@@ -99,7 +113,8 @@ public final class LeadingRows implements Operator {
       memory.set(heldBytes());
       if (waiting.rowCount() >= testedAt) {
         dropBeaten();
-        testedAt = WAITING_ROWS + 2 * waiting.rowCount();
+        keptCount = waiting.rowCount();
+        testedAt = WAITING_ROWS + 2 * keptCount;
       }
       // Groups may be small, and then the sort gets most rows anyway.
       boolean isFutile = rowsRead > VALUES_MAX / 16 && 2L * table.count() * count > rowsRead;
@@ -122,7 +137,7 @@ public final class LeadingRows implements Operator {
       best = Arrays.copyOf(best, Math.max(table.count() * count, 2 * known));
       Arrays.fill(best, known, best.length, Long.MAX_VALUE);
     }
-    var values = (LongVector) batch.column(key.column());
+    Vector values = batch.column(key.column());
     // Backwards, since the newest rows are wanted most often and come last.
     for (int i = batch.size() - 1; i >= 0; i--) {
       int row = batch.position(i);
@@ -139,13 +154,17 @@ public final class LeadingRows implements Operator {
   }
 
   /** A row's value as a number that is the smaller the better the row is. */
-  private long ordered(LongVector values, int row) {
-    return key.isDescending() ? ~values.getLong(row) : values.getLong(row);
+  private long ordered(Vector values, int row) {
+    long value =
+        values instanceof LongVector longs
+            ? longs.getLong(row)
+            : Spans.sortable(((DoubleVector) values).getDouble(row));
+    return key.isDescending() ? ~value : value;
   }
 
   /** The rows of a batch, whose groups are in {@link #numbers}, that are not beaten so far. */
   private Batch leading(Batch batch) {
-    var values = (LongVector) batch.column(key.column());
+    Vector values = batch.column(key.column());
     int kept = 0;
     for (int i = 0; i < batch.size(); i++) {
       int row = batch.position(i);
