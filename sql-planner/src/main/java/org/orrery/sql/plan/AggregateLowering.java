@@ -18,6 +18,7 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
+import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
@@ -27,6 +28,7 @@ import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.collation.CollatedFunctions;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.OuterValues;
 import org.orrery.sql.rule.PlanContext;
@@ -98,8 +100,8 @@ final class AggregateLowering {
   }
 
   /**
-   * {@code min} and {@code max} of {@code citext} columns over the first rows in the order of their
-   * lower case, where indexes have that order.
+   * {@code min} and {@code max} of texts over the first rows in the order of their lower case or of
+   * their collation's sort keys, where indexes have that order. NULLs come last.
    */
   private PhysicalPlan.HashAggregate overFoldedEdges(PhysicalPlan.HashAggregate plan) {
     PhysicalPlan input = plan.input();
@@ -108,14 +110,14 @@ final class AggregateLowering {
     }
     var edges = new ArrayList<PhysicalPlan>();
     for (var call : plan.calls()) {
-      if (call.type() != BuiltinTypes.CITEXT || call.filter() >= 0 || !isOfEdge(call.function())) {
+      Expr folded = call.filter() >= 0 ? null : edgeKey(call, input);
+      if (folded == null) {
         return plan;
       }
-      Expr folded = context.compared(new Expr.Input(call.arguments().getFirst(), call.type()));
       KeyColumns keyed = KeyColumns.of(input, List.of(folded));
       int key = keyed.keys().getFirst();
       FunctionDef lessThan = context.comparison("<", folded.type(), folded.type());
-      var order = new SortKey(key, lessThan, call.function().name().equals("max"), false);
+      var order = new SortKey(key, lessThan, call.function().name().startsWith("max"), false);
       var sort = new PhysicalPlan.Sort(keyed.plan(), List.of(order));
       TopOfParts parts = TopOfParts.of(sort, 1);
       boolean isIndexed =
@@ -129,6 +131,34 @@ final class AggregateLowering {
     }
     var rows = new PhysicalPlan.Append(edges, edges.getFirst().types(), null);
     return new PhysicalPlan.HashAggregate(rows, plan.keys(), plan.groupingSets(), plan.calls());
+  }
+
+  /** What {@code min} or {@code max} orders texts by, if not by their bytes; else null. */
+  private @Nullable Expr edgeKey(org.orrery.sql.exec.plan.AggregateCall call, PhysicalPlan input) {
+    if (call.type() == BuiltinTypes.CITEXT && isOfEdge(call.function())) {
+      return context.compared(new Expr.Input(call.arguments().getFirst(), call.type()));
+    }
+    PhysicalPlan.TableScan scan =
+        Pipelines.scan(
+            input instanceof PhysicalPlan.Append union && !union.inputs().isEmpty()
+                ? union.inputs().getLast()
+                : input);
+    if (scan == null || call.type() != BuiltinTypes.TEXT) {
+      return null;
+    }
+    for (KeptExpression kept : scan.indexes().kept()) {
+      if (kept.value() instanceof Expr.Call key
+          && OF_EDGES.stream()
+              .anyMatch(
+                  name ->
+                      CollatedFunctions.isUnderCollationOf(
+                          key.function(), call.function(), name))) {
+        int column = call.arguments().getFirst();
+        Expr text = new Expr.Input(column, input.types().get(column));
+        return new Expr.Call(key.function(), List.of(text), key.type());
+      }
+    }
+    return null;
   }
 
   /**

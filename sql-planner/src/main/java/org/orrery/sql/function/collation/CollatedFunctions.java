@@ -161,6 +161,15 @@ public final class CollatedFunctions {
     };
   }
 
+  /** Whether an aggregate is a built-in one of a name, under the collation of some sort keys. */
+  public static boolean isUnderCollationOf(FunctionDef keys, FunctionDef aggregate, String name) {
+    String prefix = SortKeys.FUNCTION.name() + VARIANT;
+    return keys.name().startsWith(prefix)
+        && SortKeys.collationOf(keys) != null
+        && Oids.isBuiltIn(aggregate.oid())
+        && aggregate.name().equals(name + VARIANT + keys.name().substring(prefix.length()));
+  }
+
   /** An aggregate that takes one of the rows with equal keys; see {@link DistinctByKeys}. */
   public static FunctionDef distinctByKeys(FunctionDef function) {
     var plain = (Implementation.Aggregate) function.implementation();
