@@ -34,6 +34,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.RowIdColumns;
+import org.orrery.sql.exec.plan.RowSource;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TermBound;
@@ -111,14 +112,16 @@ final class ScanLowering {
                   null,
                   List.of(chunk.info().chunkId()),
                   namesRows);
-          case SystemRelation system when namesRows -> {
-            wanted.addAll(List.of(rowName, rowName + 1));
-            types.addAll(List.of(BuiltinTypes.INT8, BuiltinTypes.INT8));
+          case SystemRelation system -> {
+            List<String> names = wanted.stream().map(i -> entries.get(i).name()).toList();
+            if (namesRows) {
+              wanted.addAll(List.of(rowName, rowName + 1));
+              types.addAll(List.of(BuiltinTypes.INT8, BuiltinTypes.INT8));
+            }
+            RowSource rows = namesRows ? new NumberedRows(system.rows(), rowName) : system.rows();
             yield new PhysicalPlan.SystemScan(
-                system.name(), new NumberedRows(system.rows(), rowName), wanted, types);
+                system.name(), rows, wanted, types, names, List.of(), List.of());
           }
-          case SystemRelation system ->
-              new PhysicalPlan.SystemScan(system.name(), system.rows(), wanted, types);
           case SequenceEntry sequence ->
               new PhysicalPlan.SystemScan(
                   sequence.name(), new SequenceSource(sequence), wanted, types);
@@ -196,7 +199,13 @@ final class ScanLowering {
       }
       return new PhysicalPlan.Filter(
           new PhysicalPlan.SystemScan(
-              scan.name(), scan.source(), scan.columns(), scan.types(), bounds, tests),
+              scan.name(),
+              scan.source(),
+              scan.columns(),
+              scan.types(),
+              scan.columnNames(),
+              bounds,
+              tests),
           condition);
     }
     if (!(input instanceof PhysicalPlan.TableScan scan)) {

@@ -66,7 +66,8 @@ public record FewRows(
               || isShort.test(scan);
       case PhysicalPlan.SystemScan scan ->
           filters.stream().anyMatch(each -> each.listed() != null)
-              || scan.bounds().stream().anyMatch(FewRows::isEquality);
+              || scan.bounds().stream()
+                  .anyMatch(bound -> isEquality(bound) && SystemSizes.selectsFew(scan, bound));
       case PhysicalPlan.Values _, PhysicalPlan.Limit _ -> true;
       case PhysicalPlan.Filter filter -> of(filter.input(), filters);
       case PhysicalPlan.Sort sort -> of(sort.input(), filters);

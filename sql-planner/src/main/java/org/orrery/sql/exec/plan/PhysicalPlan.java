@@ -167,6 +167,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
   /**
    * Reads a system relation.
    *
+   * @param columnNames of its first columns, for estimates
    * @param bounds what every wanted row satisfies; others may come nevertheless
    * @param tests likewise, conditions of which each reads one text column and no outer row
    */
@@ -175,10 +176,12 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
       RowSource source,
       List<Integer> columns,
       List<SqlType> types,
+      List<String> columnNames,
       List<TableScan.Bound> bounds,
       List<Expr> tests)
       implements Node {
     public SystemScan {
+      columnNames = List.copyOf(columnNames);
       tests = List.copyOf(tests);
       columns = List.copyOf(columns);
       types = List.copyOf(types);
@@ -187,7 +190,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
 
     /** All its rows. */
     public SystemScan(String name, RowSource source, List<Integer> columns, List<SqlType> types) {
-      this(name, source, columns, types, List.of(), List.of());
+      this(name, source, columns, types, List.of(), List.of(), List.of());
     }
   }
 

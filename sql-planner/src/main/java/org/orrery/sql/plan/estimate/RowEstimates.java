@@ -12,12 +12,12 @@ import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.join.SystemSizes;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.SearchCosts;
@@ -30,7 +30,6 @@ import org.orrery.storage.api.schema.TableSchema;
  */
 public final class RowEstimates {
 
-  private static final double LOOKUP_SHARE = 0.001;
   private static final double GROUP_SHARE = 0.1;
 
   /** A column of which nothing is known has so many values, or a tenth of the rows. */
@@ -47,8 +46,6 @@ public final class RowEstimates {
 
   /** With fewer rows for a value, a hash table of the values costs more than it saves a sort. */
   private static final double NEARLY_UNIQUE_ROWS_A_VALUE = 2;
-
-  private static final double SYSTEM_ROWS = 1_000;
 
   /** The rows of a recursion's round, and of a whole recursion for each of its first rows. */
   private static final double ROUND_ROWS = 1_000;
@@ -150,10 +147,15 @@ public final class RowEstimates {
     double values = 1;
     for (ColumnSource each : columns) {
       double counted =
-          source instanceof PhysicalPlan.TableScan scan && each.column() < scan.columns().size()
-              ? statistics.valueCount(
-                  scan.table(), scan.columns().get(each.column()), scan.types().get(each.column()))
-              : 0;
+          switch (source) {
+            case PhysicalPlan.TableScan scan when each.column() < scan.columns().size() ->
+                statistics.valueCount(
+                    scan.table(),
+                    scan.columns().get(each.column()),
+                    scan.types().get(each.column()));
+            case PhysicalPlan.SystemScan scan -> SystemSizes.values(scan, each.column());
+            default -> 0;
+          };
       values *= counted > 0 ? counted : Math.max(VALUES_MIN, rows * GROUP_SHARE);
     }
     return Math.min(rows, values);
@@ -170,6 +172,10 @@ public final class RowEstimates {
 
   @SuppressWarnings("ReferenceEquality") // two equal scans are different sources
   private static boolean isKey(List<ColumnSource> columns) {
+    if (columns.getFirst().plan() instanceof PhysicalPlan.SystemScan system) {
+      return columns.stream().allMatch(each -> each.plan() == system)
+          && columns.stream().anyMatch(each -> SystemSizes.isKey(system, each.column()));
+    }
     return columns.getFirst().plan() instanceof PhysicalPlan.TableScan scan
         && columns.stream()
             .allMatch(each -> each.plan() == scan && each.column() < scan.columns().size())
@@ -345,10 +351,7 @@ public final class RowEstimates {
     return switch (plan) {
       case PhysicalPlan.Values values -> values.rows().size();
       case PhysicalPlan.TableScan scan -> rowsOfScan(scan);
-      case PhysicalPlan.SystemScan scan ->
-          scan.bounds().stream().anyMatch(bound -> bound.comparison() == Comparison.EQUAL)
-              ? SYSTEM_ROWS * LOOKUP_SHARE
-              : SYSTEM_ROWS;
+      case PhysicalPlan.SystemScan scan -> SystemSizes.rows(scan);
       case PhysicalPlan.FunctionScan scan -> FunctionSizes.of(scan.calls());
       case PhysicalPlan.Filter filter ->
           rows(filter.input()) * share(filter.input(), filter.condition());
