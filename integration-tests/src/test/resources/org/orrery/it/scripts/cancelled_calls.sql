@@ -45,6 +45,13 @@ FROM unnest('{1001,4097,131071}'::int[]) n,
 --> 1001 | t | t
 --> 4097 | t | t
 --> 131071 | t | t
+SELECT '1e0000000005'::numeric, ('1e-' || repeat('0', 2000) || '5')::jsonb;
+--> (numeric numeric, jsonb jsonb)
+--> 100000 | 0.00001
+SELECT pg_size_bytes(U&'1\2003kB');
+--> ERROR | 22023 | invalid size: "1 kB"
+--> detail: Invalid size unit: " kB".
+--> hint: Valid units are "bytes", "kB", "MB", "GB", "TB", and "PB".
 SELECT pg_size_bytes(E' 1.5  kB\n');
 --> (pg_size_bytes int8)
 --> 1536

@@ -153,6 +153,7 @@ public final class NumericText {
       if (bare.isEmpty() || !isDigits(bare)) {
         return null;
       }
+      bare = withoutLeadingZeros(bare);
       exponent = bare.length() > 9 ? Integer.MAX_VALUE : Long.parseLong(bare);
       exponent = exponentText.startsWith("-") ? -exponent : exponent;
     }

@@ -28,7 +28,8 @@ public final class SizeTexts {
   private static final BigDecimal HALF_LIMIT = BigDecimal.valueOf(20 * 1024 - 1);
   private static final BigDecimal STEP = BigDecimal.valueOf(1024);
   private static final Pattern SIZE =
-      Pattern.compile("\\s*+([+-]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?)(?s)(.*+)");
+      Pattern.compile(
+          "\\s*+([+-]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?)\\s*+((?s:.*\\S)?)\\s*+");
 
   private SizeTexts() {}
 
@@ -72,7 +73,7 @@ public final class SizeTexts {
       throw invalid(text);
     }
     BigDecimal number = number(size.group(1));
-    String written = size.group(2).strip();
+    String written = size.group(2);
     String unit = written.toLowerCase(Locale.ROOT);
     if (!unit.isEmpty()) {
       int power = power(unit);
