@@ -31,6 +31,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.parser.deparse.NamesInQuery;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
@@ -220,7 +221,13 @@ public final class StoredExpressions {
     if (TableExpressionBinder.isMutable(analysis, table, written, value)) {
       throw invalidKey("functions in partition key expression must be marked IMMUTABLE");
     }
-    if (RelOptUtil.InputFinder.bits(value).isEmpty()) {
+    // A row of a named type loses a column with the field that held it; its dump must restore.
+    if (RelOptUtil.InputFinder.bits(value).isEmpty()
+        && !Operands.anyMatch(
+            written,
+            part ->
+                part instanceof Expression.TypeCast cast
+                    && cast.operand() instanceof Expression.Row)) {
       throw invalidKey("cannot use constant expression as partition key");
     }
     return new IndexExpression(stored.text(written, null), PgRelType.typeOf(value.getType()));
