@@ -112,6 +112,13 @@ do $$ begin raise sqlstate '1234'; end $$;
 do $$ begin raise sqlstate '1234F'; end $$;
 --> ERROR | 1234F | 1234F
 --> context: PL/pgSQL function inline_code_block line 1 at RAISE
+do $$ begin raise notice 'own' using errcode = 'XY123'; raise warning sqlstate '01ABC'; raise warning 'none' using errcode = '00000'; end $$;
+--> NOTICE | XY123 | own
+--> WARNING | 01ABC | 01ABC
+--> WARNING | 01000 | none
+do $$ begin raise notice using errcode = 'XY123'; raise info division_by_zero; end $$;
+--> NOTICE | XY123 | XY123
+--> INFO | 22012 | division_by_zero
 do $$ begin raise using errcode = 'division_by_zero'; end $$;
 --> ERROR | 22012 | division_by_zero
 --> context: PL/pgSQL function inline_code_block line 1 at RAISE

@@ -70,7 +70,7 @@ final class ErrorReports {
   static ReportFields of(Notice notice) {
     return new ReportFields(
         notice.severity().name(),
-        notice.state().code(),
+        notice.code(),
         notice.message(),
         notice.detail(),
         notice.hint(),

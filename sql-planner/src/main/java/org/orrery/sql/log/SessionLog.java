@@ -203,7 +203,7 @@ public final class SessionLog {
     boolean isBroken = error.state() == SqlState.SYNTAX_ERROR;
     // The quoted text may be a password, or all that follows a quote.
     String message = isBroken ? error.message().replaceFirst(NEAR, "") : error.message();
-    write(isFatal ? "fatal" : "error", error.state(), message, error.detail(), isBroken);
+    write(isFatal ? "fatal" : "error", error.code(), message, error.detail(), isBroken);
   }
 
   /** The client is told something, or would be if it wanted to know. */
@@ -211,14 +211,14 @@ public final class SessionLog {
     String level = notice.severity().name().toLowerCase(Locale.ROOT);
     write(
         level.equals("debug") ? "debug1" : level,
-        notice.state(),
+        notice.code(),
         notice.message(),
         notice.detail(),
         false);
   }
 
   private void write(
-      String levelName, SqlState state, String message, @Nullable String detail, boolean isBroken) {
+      String levelName, String code, String message, @Nullable String detail, boolean isBroken) {
     int level = LogSettings.level(settings, levelName);
     if (isSilent || level < wanted().messageLevel()) {
       return;
@@ -231,7 +231,7 @@ public final class SessionLog {
         "session.{} {} state={} message={}{}{}",
         levelName,
         who,
-        state.code(),
+        code,
         value(message),
         detail == null ? "" : " detail=" + value(detail),
         shownText);

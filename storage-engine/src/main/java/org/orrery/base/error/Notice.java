@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * A message to the client that is not an error: NOTICE, WARNING, INFO and so on.
  *
  * @param severity how loud it is; compared with {@code client_min_messages}
- * @param state its SQLSTATE; {@code 00000} for a plain notice
+ * @param code its SQLSTATE, which a routine may make up; {@code 00000} for a plain notice
  * @param message primary message, in PostgreSQL's grammar
  * @param detail DETAIL sentence
  * @param hint HINT sentence
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Notice(
     Severity severity,
-    SqlState state,
+    String code,
     String message,
     @Nullable String detail,
     @Nullable String hint,
@@ -27,7 +27,7 @@ public record Notice(
       String message,
       @Nullable String detail,
       @Nullable String hint) {
-    this(severity, state, message, detail, hint, null);
+    this(severity, state.code(), message, detail, hint, null);
   }
 
   /** PostgreSQL's message levels below ERROR, from quiet to loud. */
@@ -56,16 +56,16 @@ public record Notice(
 
   /** A copy with a DETAIL sentence. */
   public Notice withDetail(String newDetail) {
-    return new Notice(severity, state, message, newDetail, hint, context);
+    return new Notice(severity, code, message, newDetail, hint, context);
   }
 
   /** A copy with a HINT sentence. */
   public Notice withHint(String newHint) {
-    return new Notice(severity, state, message, detail, newHint, context);
+    return new Notice(severity, code, message, detail, newHint, context);
   }
 
   /** A copy with the place that it comes from. */
   public Notice withContext(String newContext) {
-    return new Notice(severity, state, message, detail, hint, newContext);
+    return new Notice(severity, code, message, detail, hint, newContext);
   }
 }

@@ -69,7 +69,6 @@ record Documents(EvaluationContext context, Configuration configuration, CancelC
             SqlState.PROGRAM_LIMIT_EXCEEDED,
             "word is too long to be indexed",
             "Words longer than " + (Lexeme.WORD_BYTES_MAX + 1) + " characters are ignored.",
-            null,
             null));
     return true;
   }

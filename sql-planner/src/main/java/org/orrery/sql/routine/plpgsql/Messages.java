@@ -87,7 +87,8 @@ final class Messages {
       throw handled;
     }
     Said said = said(raise);
-    String code = said.code;
+    // 00000 stands for no code.
+    String code = SqlState.SUCCESSFUL_COMPLETION.code().equals(said.code) ? null : said.code;
     String message =
         Objects.requireNonNullElseGet(
             said.message,
@@ -96,7 +97,6 @@ final class Messages {
                     said.condition,
                     raise.severity() == null ? SqlState.RAISE_EXCEPTION.code() : "00000"));
     if (raise.severity() != null) {
-      SqlState state = code == null ? null : STATES.get(code);
       SqlState plain =
           raise.severity() == Notice.Severity.WARNING
               ? SqlState.WARNING
@@ -106,16 +106,14 @@ final class Messages {
           .notice(
               new Notice(
                   raise.severity(),
-                  Objects.requireNonNullElse(state, plain),
+                  code == null ? plain.code() : code,
                   message,
                   said.detail,
-                  said.hint));
+                  said.hint,
+                  null));
       return;
     }
-    if (code == null || code.equals(SqlState.SUCCESSFUL_COMPLETION.code())) {
-      throw error(said, SqlState.RAISE_EXCEPTION.code(), message);
-    }
-    throw error(said, code, message);
+    throw error(said, code == null ? SqlState.RAISE_EXCEPTION.code() : code, message);
   }
 
   private Said said(Raise raise) {
