@@ -261,27 +261,37 @@ public final class SqlSession implements BackendSession {
     arrived(sql);
     cancellation.begin(settings.number("statement_timeout"));
     try {
-      SharedStatement recognized = statements.recognize(name, sql, parameterTypes);
-      if (recognized != null) {
-        beginParsed(recognized.statement());
-        if (statements.prepareRecognized(sql, recognized)) {
-          return;
-        }
-      }
-      List<ParsedStatement> parsed = statements.parse(sql);
-      if (parsed.size() > 1) {
-        throw OrreryException.of(
-            SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
-      }
-      Statement statement = parsed.isEmpty() ? null : parsed.getFirst().statement();
-      beginParsed(statement);
-      parsed.forEach(each -> each.notices().forEach(notices::send));
-      statements.prepare(name, sql, statement, statements.types(parameterTypes), false);
-      if (name.isEmpty() && statement != null) {
-        statements.rememberUnnamed(parsed.getFirst());
+      prepare(name, sql, parameterTypes);
+      try {
+        cancellation.checkRequest();
+      } catch (OrreryException e) {
+        statements.close(name);
+        throw e;
       }
     } finally {
-      cancellation.pause();
+      cancellation.end();
+    }
+  }
+
+  private void prepare(String name, String sql, int[] parameterTypes) {
+    SharedStatement recognized = statements.recognize(name, sql, parameterTypes);
+    if (recognized != null) {
+      beginParsed(recognized.statement());
+      if (statements.prepareRecognized(sql, recognized)) {
+        return;
+      }
+    }
+    List<ParsedStatement> parsed = statements.parse(sql);
+    if (parsed.size() > 1) {
+      throw OrreryException.of(
+          SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
+    }
+    Statement statement = parsed.isEmpty() ? null : parsed.getFirst().statement();
+    beginParsed(statement);
+    parsed.forEach(each -> each.notices().forEach(notices::send));
+    statements.prepare(name, sql, statement, statements.types(parameterTypes), false);
+    if (name.isEmpty() && statement != null) {
+      statements.rememberUnnamed(parsed.getFirst());
     }
   }
 
@@ -305,19 +315,25 @@ public final class SqlSession implements BackendSession {
     access.newStatement(statementMicros);
     // The plan may be made anew here.
     cancellation.begin(settings.number("statement_timeout"));
-    List<@Nullable Object> parameters =
-        Parameters.read(
-            portal,
-            prepared,
-            statements.parameterTypes(prepared),
-            parameterFormats,
-            values,
-            access.statement().format());
-    if (prepared.latest().hasUncheckedConstants) {
-      notices.dropDuring(() -> statements.checkConstants(prepared));
+    List<@Nullable Object> parameters;
+    List<ResultColumn> columns;
+    try {
+      parameters =
+          Parameters.read(
+              portal,
+              prepared,
+              statements.parameterTypes(prepared),
+              parameterFormats,
+              values,
+              access.statement().format());
+      if (prepared.latest().hasUncheckedConstants) {
+        notices.dropDuring(() -> statements.checkConstants(prepared));
+      }
+      columns = router.columns(prepared);
+      cancellation.checkRequest();
+    } finally {
+      cancellation.end();
     }
-    List<ResultColumn> columns = router.columns(prepared);
-    cancellation.pause();
     List<ResultColumn> formatted =
         columns == null ? null : Parameters.formats(columns, resultFormats);
     portals.put(
@@ -341,10 +357,14 @@ public final class SqlSession implements BackendSession {
       TransactionCommands.checkNotFailed(transaction, prepared.statement());
     }
     cancellation.begin(settings.number("statement_timeout"));
-    List<ResultColumn> columns = router.columns(prepared);
-    cancellation.pause();
-    return new StatementDescription(
-        prepared.parameterTypes().stream().mapToInt(SqlType::oid).toArray(), columns);
+    try {
+      List<ResultColumn> columns = router.columns(prepared);
+      cancellation.checkRequest();
+      return new StatementDescription(
+          prepared.parameterTypes().stream().mapToInt(SqlType::oid).toArray(), columns);
+    } finally {
+      cancellation.end();
+    }
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.orrery.sql.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,24 +45,26 @@ class PortalsTest {
     }
   }
 
-  /** The notice about the long name comes while the statement is parsed. */
-  private void parseWithCancel() {
+  /** A client that sends Flush for Sync may go on with anything, at any time. */
+  @Test
+  void aCancelDuringParseStopsItAndNothingLater() {
+    client.run("COMMIT");
     client.atNotice(session::cancel);
-    session.parse("", "SELECT a FROM t " + "x".repeat(70), new int[0]);
+    // The notice about the long name comes while the statement is parsed.
+    String sql = "SELECT a FROM t " + "x".repeat(70);
+
+    assertThatThrownBy(() -> session.parse("s", sql, new int[0]))
+        .isInstanceOfSatisfying(OrreryException.class, session::failed)
+        .hasMessageContaining("user request");
+
+    session.parse("s", "SELECT a FROM t", new int[0]);
+    session.bind("", "s", new short[0], List.of(), new short[0]);
+    assertThat(rest("")).isEqualTo("1 / 2 / 3 / SELECT 3");
   }
 
   @Test
-  void aCancelThatParseHasNotNoticedStopsTheExecution() {
-    parseWithCancel();
-    session.bind("", "", new short[0], List.of(), new short[0]);
-
-    assertThat(rest("")).isEqualTo("57014");
-  }
-
-  @Test
-  void aCancelCountsNeitherAfterSyncNorBetweenMessages() {
-    parseWithCancel();
-    session.sync();
+  void aCancelBetweenMessagesIsIgnored() {
+    session.parse("", "SELECT a FROM t", new int[0]);
     session.bind("", "", new short[0], List.of(), new short[0]);
     session.cancel();
 

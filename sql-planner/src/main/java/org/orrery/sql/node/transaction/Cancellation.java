@@ -18,7 +18,6 @@ public final class Cancellation {
   private volatile boolean isInsisted;
   private volatile long deadlineNanos;
   private volatile boolean hasDeadline;
-  private boolean isPaused;
 
   public Cancellation(Clock clock) {
     this.clock = clock;
@@ -27,30 +26,16 @@ public final class Cancellation {
   /** A statement starts; {@code timeoutMillis} 0 for none. */
   public void begin(long timeoutMillis) {
     if (!isRunning) {
-      if (!isPaused) {
-        isRequested = false;
-        isInsisted = false;
-      }
-      isPaused = false;
+      isRequested = false;
+      isInsisted = false;
       isRunning = true;
     }
     hasDeadline = timeoutMillis > 0;
     deadlineNanos = hasDeadline ? clock.nanos() + timeoutMillis * NANOS_PER_MILLI : 0;
   }
 
-  /**
-   * A step before Execute has ended. A request that it has not noticed stops the next step; one
-   * that comes between the two is ignored, as in an idle session.
-   */
-  public void pause() {
-    isRunning = false;
-    isPaused = true;
-    hasDeadline = false;
-  }
-
   /** The request has ended. */
   public void end() {
-    isPaused = false;
     isRunning = false;
     isRequested = false;
     isInsisted = false;
@@ -81,10 +66,18 @@ public final class Cancellation {
     return hasDeadline ? deadlineNanos - clock.nanos() : Long.MAX_VALUE;
   }
 
-  public void check() {
+  /**
+   * Ends a step before Execute with a request that it has not noticed. Dropped, the request would
+   * let the statement run; kept, it might stop another that the client sends much later.
+   */
+  public void checkRequest() {
     if (isRequested || isInsisted) {
       throw OrreryException.of(SqlState.QUERY_CANCELED, "canceling statement due to user request");
     }
+  }
+
+  public void check() {
+    checkRequest();
     if (hasDeadline && clock.nanos() - deadlineNanos > 0) {
       throw OrreryException.of(
           SqlState.QUERY_CANCELED, "canceling statement due to statement timeout");
