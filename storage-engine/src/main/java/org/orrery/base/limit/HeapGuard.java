@@ -184,11 +184,14 @@ public final class HeapGuard {
   /**
    * Whether a collection of the young objects alone leaves ample room. In a small heap these may
    * reach beyond what is usable before the JVM collects them, each time. It cannot be asked for
-   * such a collection, but it makes one when garbage has filled their space.
+   * such a collection, but it makes one when garbage has filled their space. Not tried when the
+   * last full collection has left too little: it would only come on top of the next.
    */
+  @GuardedBy("LARGE")
   private static boolean isRoomMadeCheaply(long bytes) {
     long reserve = Runtime.getRuntime().maxMemory() - usable();
-    if (bytes > reserve) {
+    long ampleBytes = bytes + reserve / RESERVE_DIVISOR;
+    if (bytes > reserve || liveBytes + ampleBytes > usable()) {
       return false;
     }
     long used = usedBytes();
@@ -200,7 +203,7 @@ public final class HeapGuard {
         break;
       }
     }
-    return hasRoom(bytes + reserve / RESERVE_DIVISOR);
+    return hasRoom(ampleBytes);
   }
 
   @GuardedBy("LARGE")

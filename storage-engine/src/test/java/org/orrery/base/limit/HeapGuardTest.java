@@ -1,11 +1,15 @@
 package org.orrery.base.limit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -87,6 +91,57 @@ class HeapGuardTest {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
         .mapToLong(GarbageCollectorMXBean::getCollectionCount)
         .sum();
+  }
+
+  @Test
+  void youngObjectsAreCollectedFirstWhereThatCanHelp() throws IOException, InterruptedException {
+    Process child =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xms128m",
+                "-Xmx128m",
+                "-XX:+UseG1GC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                SmallHeap.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(child.getInputStream().readAllBytes(), UTF_8);
+
+    assertThat(child.waitFor()).as(output).isZero();
+    assertThat(output.lines()).containsSubsequence("mostly young", "mostly full");
+  }
+
+  /** Makes garbage in a heap with some room, then with hardly any; tells how it was collected. */
+  static final class SmallHeap {
+    private SmallHeap() {}
+
+    public static void main(String[] args) {
+      Runtime heap = Runtime.getRuntime();
+      var live = new ArrayList<byte[]>();
+      for (int percent : new int[] {64, 71}) {
+        System.gc();
+        long missing = heap.maxMemory() * percent / 100 - heap.totalMemory() + heap.freeMemory();
+        Stream.generate(() -> new byte[4080]).limit(missing / 4096).forEach(live::add);
+        System.gc();
+        long young = count("G1 Young Generation");
+        long full = count("G1 Old Generation");
+        for (int piece = 0; piece < 640; piece++) {
+          HeapGuard.require(1 << 16);
+          live.set(0, new byte[1 << 16]);
+        }
+        young = count("G1 Young Generation") - young;
+        full = count("G1 Old Generation") - full;
+        System.out.println(young > full ? "mostly young" : young < full ? "mostly full" : "even");
+      }
+    }
+
+    private static long count(String collector) {
+      return ManagementFactory.getGarbageCollectorMXBeans().stream()
+          .filter(each -> each.getName().equals(collector))
+          .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+          .sum();
+    }
   }
 
   @Test
