@@ -3,13 +3,15 @@ package org.orrery.it.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.Subject;
 
-/** Questions about one table read its rows of the catalogs, in whatever order they name these. */
+/** Questions about one table or schema read only its rows of the catalogs. */
 class CatalogJoinsIT {
 
   private static final List<String> QUESTIONS =
@@ -34,6 +36,53 @@ class CatalogJoinsIT {
           WHERE constraint_type = 'PRIMARY KEY' AND table_schema = 'public'
             AND c.table_name = 't7'\
           """);
+
+  /** A catalog, a column and a value. */
+  private static final List<String> NARROWED =
+      List.of(
+          "pg_class relnamespace 'far'::regnamespace",
+          "pg_class relnamespace 'public'::regnamespace",
+          "pg_class relnamespace 'pg_toast'::regnamespace",
+          "pg_class relkind 'i'",
+          "pg_class relkind 't'",
+          "pg_type typnamespace 'far'::regnamespace",
+          "pg_type typtype 'c'",
+          "pg_constraint connamespace 'far'::regnamespace",
+          "pg_tables schemaname 'far'",
+          "pg_indexes schemaname 'far'",
+          "pg_stat_user_tables schemaname 'far'",
+          "pg_statio_user_indexes schemaname 'far'");
+
+  @Test
+  void aSchemaOrAKindLeavesOutOnlyOtherChunks() throws SQLException {
+    try (Subject subject = Subject.share();
+        Connection session = subject.connectSimply()) {
+      subject.execute(
+          """
+          CREATE SCHEMA far;
+          CREATE TABLE readings (at date PRIMARY KEY, note text)
+            WITH (toast.autovacuum_enabled = false);
+          SELECT create_hypertable('readings', 'at');
+          INSERT INTO readings VALUES ('2020-01-01'), ('2021-01-01');
+          DO $$ BEGIN
+            EXECUTE format('ALTER TABLE %s SET SCHEMA far', (SELECT show_chunks('readings') LIMIT 1));
+          END $$\
+          """);
+      for (String each : NARROWED) {
+        // A condition under CASE narrows nothing.
+        String question =
+            """
+            SELECT (SELECT count(*) FROM %1$s WHERE %2$s = %3$s) = nullif(count(*), 0)
+            FROM %1$s WHERE CASE WHEN random() < 2 THEN %2$s = %3$s END\
+            """
+                .formatted((Object[]) each.split(" ", -1));
+        try (Statement statement = session.createStatement();
+            ResultSet rows = statement.executeQuery(question)) {
+          assertThat(rows.next() && rows.getBoolean(1)).as(each).isTrue();
+        }
+      }
+    }
+  }
 
   @Test
   void theNameOfATableLeadsTheJoins() throws SQLException {

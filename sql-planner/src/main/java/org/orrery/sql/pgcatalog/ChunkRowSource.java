@@ -2,6 +2,7 @@ package org.orrery.sql.pgcatalog;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.orrery.data.Batch;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkCatalog;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.RowSource;
 import org.orrery.sql.function.EvaluationContext;
@@ -16,7 +18,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
  * Rows of the catalog, then rows for chunks. Chunks are looked up by the OIDs and names asked for.
- * Only a query for all chunks gets them all, some at a time.
+ * Only a query for all chunks of their schema gets them all, some at a time.
  */
 public final class ChunkRowSource implements RowSource {
 
@@ -45,17 +47,43 @@ public final class ChunkRowSource implements RowSource {
     ofCatalog.produce(context, wanted, output);
     SessionInfo session = SessionInfo.of(context);
     Catalog catalog = session.catalog();
-    List<ChunkRelation> chunks = chunks(context, wanted.ranges());
+    var asked = new RowWriter(shape, wanted);
+    if (!wantsTheirKinds(asked)) {
+      return;
+    }
+    List<ChunkRelation> chunks =
+        chunks(context, wanted.ranges()).stream()
+            .filter(chunk -> wantsSchemaOf(chunk, asked))
+            .toList();
+    // With ranges of OIDs, a filler would leave the chunks out.
+    var columns = new Wanted(List.of(), Map.of(), wanted.isRead());
     for (int from = 0; from < chunks.size(); from += PART) {
       context.checkCancelled();
       List<ChunkRelation> part = chunks.subList(from, Math.min(from + PART, chunks.size()));
-      var writer = new RowWriter(shape);
+      var writer = new RowWriter(shape, columns);
       filler.fill(
           context,
           new ChunkCatalog(catalog, part, context.session(ExecutionContext.class).access()),
           writer);
-      CatalogRowSource.give(writer.finish(), output);
+      writer.give(output);
     }
+  }
+
+  /** A chunk is a table with a row type, indexes and perhaps a TOAST relation. */
+  private static boolean wantsTheirKinds(RowWriter asked) {
+    return asked.wants("typtype", 'c')
+        && "rit".chars().anyMatch(kind -> asked.wants("relkind", kind));
+  }
+
+  /** All that belongs to a chunk lies in its schema, except for a TOAST relation. */
+  private boolean wantsSchemaOf(ChunkRelation chunk, RowWriter asked) {
+    int schema = chunk.schemaOid();
+    return (asked.wants("relnamespace", schema)
+            || asked.wants("relnamespace", SystemSchemas.PG_TOAST))
+        && asked.wants("typnamespace", schema)
+        && asked.wants("connamespace", schema)
+        && (!shape.positions().containsKey("schemaname")
+            || asked.wants("schemaname", chunk.schemaName()));
   }
 
   private List<ChunkRelation> chunks(EvaluationContext context, List<ColumnRange> wanted) {

@@ -188,25 +188,12 @@ final class ScanLowering {
 
   /** Puts a filter over a lowered input, into it where it is a table scan. */
   PhysicalPlan filter(PhysicalPlan input, Expr condition) {
-    if (input instanceof PhysicalPlan.SystemScan scan && isForScan(condition)) {
-      List<Bound> bounds = new ArrayList<>(scan.bounds());
-      List<Expr> tests = new ArrayList<>(scan.tests());
-      for (Expr conjunct : Exprs.conjuncts(condition)) {
-        new ConditionBounds(context, scan.columns(), ScanIndexes.NONE).addBounds(conjunct, bounds);
-        if (TextTests.suits(conjunct, scan.types())) {
-          tests.add(conjunct);
-        }
-      }
+    if (input instanceof PhysicalPlan.Filter(PhysicalPlan.SystemScan scan, Expr first)) {
       return new PhysicalPlan.Filter(
-          new PhysicalPlan.SystemScan(
-              scan.name(),
-              scan.source(),
-              scan.columns(),
-              scan.types(),
-              scan.columnNames(),
-              bounds,
-              tests),
-          condition);
+          new PhysicalPlan.Filter(bounded(scan, condition), first), condition);
+    }
+    if (input instanceof PhysicalPlan.SystemScan scan) {
+      return new PhysicalPlan.Filter(bounded(scan, condition), condition);
     }
     if (!(input instanceof PhysicalPlan.TableScan scan)) {
       return new PhysicalPlan.Filter(input, condition);
@@ -223,6 +210,26 @@ final class ScanLowering {
     return byBranches == null
         ? bounded.withFilter(withLists(scan, Objects.requireNonNull(bounded.filter())))
         : byBranches;
+  }
+
+  /** The scan may still give other rows, so the condition stays above it. */
+  private PhysicalPlan.SystemScan bounded(PhysicalPlan.SystemScan scan, Expr condition) {
+    List<Bound> bounds = new ArrayList<>(scan.bounds());
+    List<Expr> tests = new ArrayList<>(scan.tests());
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
+      new ConditionBounds(context, scan.columns(), ScanIndexes.NONE).addBounds(conjunct, bounds);
+      if (isForScan(conjunct) && TextTests.suits(conjunct, scan.types())) {
+        tests.add(conjunct);
+      }
+    }
+    return new PhysicalPlan.SystemScan(
+        scan.name(),
+        scan.source(),
+        scan.columns(),
+        scan.types(),
+        scan.columnNames(),
+        bounds,
+        tests);
   }
 
   /** A condition with subqueries gives bounds, and stays out of the filter. */

@@ -65,9 +65,15 @@ public record FewRows(
               || isLookup(scan)
               || isShort.test(scan);
       case PhysicalPlan.SystemScan scan ->
-          filters.stream().anyMatch(each -> each.listed() != null)
+          filters.stream()
+                  .anyMatch(
+                      each -> each.listed() != null && SystemSizes.selectsFew(scan, each.column()))
               || scan.bounds().stream()
-                  .anyMatch(bound -> isEquality(bound) && SystemSizes.selectsFew(scan, bound));
+                  .anyMatch(
+                      bound ->
+                          isEquality(bound)
+                              && SystemSizes.selectsFew(
+                                  scan, scan.columns().indexOf(bound.column())));
       case PhysicalPlan.Values _, PhysicalPlan.Limit _ -> true;
       case PhysicalPlan.Filter filter -> of(filter.input(), filters);
       case PhysicalPlan.Sort sort -> of(sort.input(), filters);

@@ -6,7 +6,6 @@ import java.util.regex.Pattern;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.PhysicalPlan.SystemScan;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 
 /**
  * Typical figures of system relations, in a database of ten thousand tables. They are not counted,
@@ -38,6 +37,26 @@ public final class SystemSizes {
           "pg_language",
           "pg_extension");
 
+  private static final double RARE_OBJECTS = 100;
+
+  /** What only some tables have. */
+  private static final Set<String> RARE =
+      Set.of(
+          "hypertable",
+          "hypertables",
+          "dimension",
+          "dimensions",
+          "continuous_agg",
+          "continuous_aggregates",
+          "jobs",
+          "pg_partitioned_table",
+          "pg_trigger",
+          "pg_policy",
+          "pg_rewrite",
+          "pg_enum",
+          "pg_range",
+          "pg_locks");
+
   /** The columns that say where an object lies, whose it is, or of which sort. */
   private static final Pattern SHARED =
       Pattern.compile(".*(namespace|schema|schema_?name|catalog|owner|classo?id|_type)");
@@ -45,12 +64,18 @@ public final class SystemSizes {
   private SystemSizes() {}
 
   public static double rows(SystemScan scan) {
+    if (RARE.contains(scan.name())) {
+      return RARE_OBJECTS;
+    }
     return SHORT.contains(scan.name()) ? FEW : OBJECTS * ROWS_A_TABLE.getOrDefault(scan.name(), 1);
   }
 
-  /** Whether a column of the scan's output names one row. */
+  /**
+   * Whether a column of the scan's output names one row, which the rows joined to it refer to. Few
+   * rows of {@code pg_depend} refer to an extension.
+   */
   public static boolean isKey(SystemScan scan, int column) {
-    return name(scan, column).equals("oid");
+    return name(scan, column).equals("oid") && !scan.name().equals("pg_extension");
   }
 
   /** How many different values a column of the scan's output has. */
@@ -69,10 +94,9 @@ public final class SystemSizes {
     return type == BuiltinTypes.INT2 || SHARED.matcher(name).matches() ? FEW : NAMES;
   }
 
-  /** Whether one value of a bound's column has few rows, however many tables there are. */
-  static boolean selectsFew(SystemScan scan, Bound bound) {
-    return SHORT.contains(scan.name())
-        || values(scan, scan.columns().indexOf(bound.column())) >= NAMES;
+  /** Whether one value of a column has few rows, however many tables there are. */
+  static boolean selectsFew(SystemScan scan, int column) {
+    return SHORT.contains(scan.name()) || values(scan, column) >= NAMES;
   }
 
   private static String name(SystemScan scan, int column) {
