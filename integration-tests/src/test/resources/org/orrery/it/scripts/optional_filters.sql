@@ -110,6 +110,43 @@ EXECUTE fails (0);
 EXECUTE fails (1);
 --> (count int8)
 --> 3
+-- A switch that is not reached sends no notice.
+PREPARE words (text) AS SELECT count(*) FROM posts p JOIN users u ON u.id = p.author WHERE $1 = '' OR numnode(plainto_tsquery('english', $1)) > 1 OR u.id = 1;
+EXECUTE words ('');
+--> (count int8)
+--> 8800
+EXECUTE words ('cat');
+--> (count int8)
+--> 3
+EXECUTE words ('fat cat');
+--> (count int8)
+--> 8800
+PREPARE modes (int, text) AS SELECT count(*) FROM posts p JOIN users u ON u.id = p.author WHERE CASE WHEN $1 = 0 THEN numnode(plainto_tsquery('english', $2)) > 1 OR u.id = 1 WHEN $1 = 1 THEN u.id < 3 ELSE $1 = 2 AND (numnode(plainto_tsquery('english', $2)) > 1 OR u.id < 4) END;
+EXECUTE modes (0, 'fat cat');
+--> (count int8)
+--> 8800
+EXECUTE modes (1, 'the');
+--> (count int8)
+--> 6
+EXECUTE modes (2, 'cat');
+--> (count int8)
+--> 9
+EXECUTE modes (2, 'fat cat');
+--> (count int8)
+--> 8800
+EXECUTE modes (3, 'the');
+--> (count int8)
+--> 0
+PREPARE divided (int) AS SELECT count(*) FROM posts p JOIN users u ON u.id = p.author WHERE $1 <> 0 AND (10 / $1 = 5 OR u.id = 10 / $1);
+EXECUTE divided (0);
+--> (count int8)
+--> 0
+EXECUTE divided (2);
+--> (count int8)
+--> 8800
+EXECUTE divided (5);
+--> (count int8)
+--> 3
 -- Volatile calls and settings are no switches.
 CREATE SEQUENCE calls;
 PREPARE drawn (int) AS SELECT count(*) FROM (VALUES (1), (2), (3), (4)) v (n) WHERE nextval('calls') % $1 = 0 OR n = (SELECT max(id) FROM nothing) + (SELECT max(id) FROM users);

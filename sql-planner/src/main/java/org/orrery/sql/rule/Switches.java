@@ -7,12 +7,14 @@ import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
@@ -50,15 +52,23 @@ final class Switches {
           SqlKind.COALESCE,
           SqlKind.CASE);
 
+  /** Each switch repeats its exits, which a long CASE would pay for by their square. */
+  private static final int TESTED_EXITS = 8;
+
+  private final RexBuilder rex;
   private final UnaryOperator<RexNode> decide;
 
-  private Switches(UnaryOperator<RexNode> decide) {
+  /** Conditions on parameters, in their written order, under which the visited one is of no use. */
+  private final List<RexNode> exits = new ArrayList<>();
+
+  private Switches(RexBuilder rex, UnaryOperator<RexNode> decide) {
+    this.rex = rex;
     this.decide = decide;
   }
 
   /** The plan with each switch as the context decides it; the same object when none changes. */
   static RelNode decided(RelNode plan, PlanContext context) {
-    var switches = new Switches(context::decided);
+    var switches = new Switches(plan.getCluster().getRexBuilder(), context::decided);
     var conditions =
         new RexShuttle() {
           @Override
@@ -80,17 +90,12 @@ final class Switches {
 
   private RexNode within(RexNode condition, boolean isChoice) {
     if (isGiven(condition)) {
-      return isChoice && hasParameter(condition) ? decide.apply(condition) : condition;
+      return isChoice && hasParameter(condition) ? decided(condition) : condition;
     }
-    if (!(condition instanceof RexCall call)
-        || !(call.isA(SqlKind.AND) || call.isA(SqlKind.OR) || call.isA(SqlKind.CASE))) {
-      return withinValue(condition);
-    }
-    var operands = new ArrayList<RexNode>(call.getOperands().size());
-    for (RexNode operand : call.getOperands()) {
-      operands.add(within(operand, isChoice || !call.isA(SqlKind.AND)));
-    }
-    return operands.equals(call.getOperands()) ? call : call.clone(call.getType(), operands);
+    return condition instanceof RexCall call
+            && (call.isA(SqlKind.AND) || call.isA(SqlKind.OR) || call.isA(SqlKind.CASE))
+        ? withOperands(call, each -> within(each, isChoice || !call.isA(SqlKind.AND)))
+        : withinValue(condition);
   }
 
   /** Where NULL and false differ, only the WHENs of a CASE have switches. */
@@ -98,13 +103,58 @@ final class Switches {
     if (!(value instanceof RexCall call) || call.getOperands().isEmpty() || isGiven(call)) {
       return value;
     }
+    if (call.isA(SqlKind.CASE)) {
+      return withOperands(call, this::withinValue);
+    }
+    List<RexNode> operands = call.getOperands().stream().map(this::withinValue).toList();
+    return operands.equals(call.getOperands()) ? call : call.clone(call.getType(), operands);
+  }
+
+  /** An AND, OR or CASE with its WHENs decided and its other operands changed. Notes the exits. */
+  private RexNode withOperands(RexCall call, UnaryOperator<RexNode> change) {
+    int outerExits = exits.size();
     List<RexNode> written = call.getOperands();
     var operands = new ArrayList<RexNode>(written.size());
     for (int i = 0; i < written.size(); i++) {
+      RexNode operand = written.get(i);
       boolean isWhen = call.isA(SqlKind.CASE) && i % 2 == 0 && i + 1 < written.size();
-      operands.add(isWhen ? within(written.get(i), true) : withinValue(written.get(i)));
+      operands.add(isWhen ? within(operand, true) : change.apply(operand));
+      if (call.isA(SqlKind.CASE) && i % 2 == 1) {
+        // Behind a THEN, its WHEN is known not to hold.
+        if (isGiven(written.get(i - 1))) {
+          exits.set(exits.size() - 1, written.get(i - 1));
+        }
+      } else if (i + 1 < written.size() && isGiven(operand)) {
+        exits.add(
+            call.isA(SqlKind.OR)
+                ? operand
+                : rex.makeCall(SqlStdOperatorTable.IS_NOT_TRUE, operand));
+      }
     }
+    exits.subList(outerExits, exits.size()).clear();
     return operands.equals(written) ? call : call.clone(call.getType(), operands);
+  }
+
+  /** A function may send a notice or take long, so it is not called behind an exit that holds. */
+  private RexNode decided(RexNode condition) {
+    if (exits.isEmpty() || !callsFunction(condition)) {
+      return decide.apply(condition);
+    }
+    var branches = new ArrayList<RexNode>();
+    for (RexNode exit : exits.subList(0, Math.min(exits.size(), TESTED_EXITS))) {
+      branches.add(exit);
+      branches.add(rex.makeLiteral(false));
+    }
+    branches.add(condition);
+    RexNode known =
+        decide.apply(rex.makeCall(condition.getType(), SqlStdOperatorTable.CASE, branches));
+    return known instanceof RexLiteral ? known : condition;
+  }
+
+  private static boolean callsFunction(RexNode node) {
+    return node instanceof RexCall call
+        && ((call.getOperator() instanceof PgOperator && call.isA(SqlKind.OTHER_FUNCTION))
+            || call.getOperands().stream().anyMatch(Switches::callsFunction));
   }
 
   private static boolean hasParameter(RexNode node) {
