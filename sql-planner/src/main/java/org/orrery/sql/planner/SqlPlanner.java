@@ -120,11 +120,16 @@ public final class SqlPlanner implements StatementPlanner {
               return decided.get(each);
             });
     PlanVariants variants = null;
-    if (decided.isEmpty() && !switches.isEmpty() && gainsByVariants(bound, plan, context)) {
+    int scans = decided.isEmpty() && !switches.isEmpty() ? scans(plan) : 0;
+    // A single scan decides its switches when it starts.
+    if (scans > 1 && mayHaveVariants(bound, context)) {
       var types = new ArrayList<@Nullable SqlType>(parameterTypes);
       variants =
           new PlanVariants(
-              List.copyOf(switches), context, (known, now) -> plan(statement, types, now, known));
+              List.copyOf(switches),
+              scans,
+              context,
+              (known, now) -> plan(statement, types, now, known));
     }
     List<ResultColumn> columns = null;
     if (bound.kind() == PlannedStatement.Kind.SELECT || !bound.columns().isEmpty()) {
@@ -148,14 +153,17 @@ public final class SqlPlanner implements StatementPlanner {
         variants);
   }
 
-  /** A single scan decides its switches when it starts. {@code 'now'} must be read only once. */
-  private static boolean gainsByVariants(
-      BoundStatement bound, PhysicalPlan plan, PlanningContext context) {
-    int[] scans = {0};
+  /** {@code 'now'} must be read only once. */
+  private static boolean mayHaveVariants(BoundStatement bound, PlanningContext context) {
     return context.use() == PlanningContext.Use.STATEMENT
         && context.calledAt() < 0
-        && !bound.namesPresent()
-        && Plans.has(plan, node -> node instanceof PhysicalPlan.TableScan && ++scans[0] > 1);
+        && !bound.namesPresent();
+  }
+
+  private static int scans(PhysicalPlan plan) {
+    int[] scans = {0};
+    Plans.visit(plan, node -> scans[0] += node instanceof PhysicalPlan.TableScan ? 1 : 0);
+    return scans[0];
   }
 
   @Override

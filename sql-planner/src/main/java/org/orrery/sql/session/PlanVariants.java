@@ -30,10 +30,17 @@ public final class PlanVariants {
   /** Bounds the memory and the time of planning. The general plan serves further combinations. */
   static final int VARIANTS_MAX = 32;
 
+  /** A scan takes about 2 kB in each variant, so a plan over many partitions gets fewer. */
+  static final int VARIANT_SCANS_MAX = 2048;
+
+  /** Any plan gets enough variants for two switches. */
+  private static final int VARIANTS_MIN = 4;
+
   /** A plan, and the last catalog that it has served. */
   private record Kept(PlannedStatement plan, Catalog catalog) {}
 
   private final List<Expr> switches;
+  private final int variantsMax;
   private final SearchPath path;
   private final RowReader reader;
   private final @Nullable Variables variables;
@@ -43,14 +50,17 @@ public final class PlanVariants {
   /**
    * No variants yet.
    *
+   * @param scans how many the general plan has
    * @param first what the general plan was made in; its variables must outlive their routine's call
    * @param planning plans the statement for switches that hold or do not
    */
   public PlanVariants(
       List<Expr> switches,
+      int scans,
       PlanningContext first,
       BiFunction<Map<Expr, Boolean>, PlanningContext, PlannedStatement> planning) {
     this.switches = List.copyOf(switches);
+    this.variantsMax = Math.clamp(VARIANT_SCANS_MAX / scans, VARIANTS_MIN, VARIANTS_MAX);
     this.path = first.searchPath();
     this.reader = first.reader();
     this.variables = first.variables();
@@ -67,7 +77,7 @@ public final class PlanVariants {
   public @Nullable PlannedStatement of(ExpressionCompiler expressions, PlanningContext now) {
     BitSet holding = holding(expressions);
     Kept kept = holding == null ? null : plans.get(holding);
-    if (holding == null || (kept == null && plans.size() >= VARIANTS_MAX)) {
+    if (holding == null || (kept == null && plans.size() >= variantsMax)) {
       return null;
     }
     PlanningContext context =
