@@ -37,45 +37,64 @@ class CatalogJoinsIT {
             AND c.table_name = 't7'\
           """);
 
-  /** A catalog, a column and a value. */
+  /** Catalogs with conditions that may leave out chunks. */
   private static final List<String> NARROWED =
       List.of(
-          "pg_class relnamespace 'far'::regnamespace",
-          "pg_class relnamespace 'public'::regnamespace",
-          "pg_class relnamespace 'pg_toast'::regnamespace",
-          "pg_class relkind 'i'",
-          "pg_class relkind 't'",
-          "pg_type typnamespace 'far'::regnamespace",
-          "pg_type typtype 'c'",
-          "pg_constraint connamespace 'far'::regnamespace",
-          "pg_tables schemaname 'far'",
-          "pg_indexes schemaname 'far'",
-          "pg_stat_user_tables schemaname 'far'",
-          "pg_statio_user_indexes schemaname 'far'");
+          "pg_class WHERE relnamespace = 'far'::regnamespace",
+          "pg_class WHERE relnamespace = 'public'::regnamespace",
+          "pg_class WHERE relnamespace = 'pg_toast'::regnamespace",
+          "pg_class WHERE relkind = 'i'",
+          "pg_class WHERE relkind = 't'",
+          "pg_type WHERE typnamespace = 'far'::regnamespace",
+          "pg_class WHERE relname LIKE '%chunk'",
+          "pg_class WHERE relname LIKE '%pkey'",
+          "pg_class WHERE pg_table_is_visible(oid)",
+          "pg_class WHERE pg_type_is_visible(reltype)",
+          "pg_type WHERE pg_type_is_visible(oid)",
+          "pg_constraint WHERE conname LIKE 'constraint%'",
+          "pg_constraint WHERE conname LIKE '%pkey'",
+          "pg_type WHERE typtype = 'c'",
+          "pg_constraint WHERE connamespace = 'far'::regnamespace",
+          "pg_constraint WHERE conname = 'readings_kind_fkey'",
+          "pg_constraint WHERE conname = 'readings_note_check'",
+          "pg_constraint WHERE conname = 'watch'",
+          "pg_constraint WHERE confrelid = 'kinds'::regclass",
+          "pg_constraint WHERE confrelid = 0",
+          "pg_constraint WHERE contype = 'f'",
+          "pg_constraint WHERE contype = 'p'",
+          "pg_constraint WHERE contype = 't'",
+          "pg_tables WHERE schemaname = 'far'",
+          "pg_indexes WHERE schemaname = 'far'",
+          "pg_stat_user_tables WHERE schemaname = 'far'",
+          "pg_statio_user_indexes WHERE schemaname = 'far'");
 
   @Test
-  void aSchemaOrAKindLeavesOutOnlyOtherChunks() throws SQLException {
+  void aConditionLeavesOutOnlyOtherChunks() throws SQLException {
     try (Subject subject = Subject.share();
         Connection session = subject.connectSimply()) {
       subject.execute(
           """
           CREATE SCHEMA far;
-          CREATE TABLE readings (at date PRIMARY KEY, note text)
+          CREATE TABLE kinds (id int PRIMARY KEY);
+          CREATE TABLE readings (at date PRIMARY KEY, note text CHECK (note > ''), kind int REFERENCES kinds)
             WITH (toast.autovacuum_enabled = false);
           SELECT create_hypertable('readings', 'at');
+          CREATE CONSTRAINT TRIGGER watch AFTER DELETE ON readings
+            FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger();
           INSERT INTO readings VALUES ('2020-01-01'), ('2021-01-01');
           DO $$ BEGIN
             EXECUTE format('ALTER TABLE %s SET SCHEMA far', (SELECT show_chunks('readings') LIMIT 1));
           END $$\
           """);
+      Outcome.ofAll(session, List.of("SET search_path = public, far"));
       for (String each : NARROWED) {
         // A condition under CASE narrows nothing.
         String question =
             """
-            SELECT (SELECT count(*) FROM %1$s WHERE %2$s = %3$s) = nullif(count(*), 0)
-            FROM %1$s WHERE CASE WHEN random() < 2 THEN %2$s = %3$s END\
+            SELECT (SELECT count(*) FROM %1$s WHERE %2$s) = nullif(count(*), 0)
+            FROM %1$s WHERE CASE WHEN random() < 2 THEN %2$s END\
             """
-                .formatted((Object[]) each.split(" ", -1));
+                .formatted((Object[]) each.split(" WHERE ", -1));
         try (Statement statement = session.createStatement();
             ResultSet rows = statement.executeQuery(question)) {
           assertThat(rows.next() && rows.getBoolean(1)).as(each).isTrue();

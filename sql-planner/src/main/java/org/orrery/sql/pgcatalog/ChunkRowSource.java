@@ -10,7 +10,6 @@ import org.orrery.data.Batch;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkCatalog;
 import org.orrery.sql.catalog.ChunkRelation;
-import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.RowSource;
 import org.orrery.sql.function.EvaluationContext;
@@ -47,16 +46,14 @@ public final class ChunkRowSource implements RowSource {
     ofCatalog.produce(context, wanted, output);
     SessionInfo session = SessionInfo.of(context);
     Catalog catalog = session.catalog();
-    var asked = new RowWriter(shape, wanted);
-    if (!wantsTheirKinds(asked)) {
+    var sieve = new ChunkSieve(session, shape, wanted);
+    if (!sieve.passesAny()) {
       return;
     }
     List<ChunkRelation> chunks =
-        chunks(context, wanted.ranges()).stream()
-            .filter(chunk -> wantsSchemaOf(chunk, asked))
-            .toList();
+        chunks(context, wanted.ranges()).stream().filter(sieve::passes).toList();
     // With ranges of OIDs, a filler would leave the chunks out.
-    var columns = new Wanted(List.of(), Map.of(), wanted.isRead());
+    var columns = new Wanted(List.of(), Map.of(), false, wanted.isRead());
     for (int from = 0; from < chunks.size(); from += PART) {
       context.checkCancelled();
       List<ChunkRelation> part = chunks.subList(from, Math.min(from + PART, chunks.size()));
@@ -67,23 +64,6 @@ public final class ChunkRowSource implements RowSource {
           writer);
       writer.give(output);
     }
-  }
-
-  /** A chunk is a table with a row type, indexes and perhaps a TOAST relation. */
-  private static boolean wantsTheirKinds(RowWriter asked) {
-    return asked.wants("typtype", 'c')
-        && "rit".chars().anyMatch(kind -> asked.wants("relkind", kind));
-  }
-
-  /** All that belongs to a chunk lies in its schema, except for a TOAST relation. */
-  private boolean wantsSchemaOf(ChunkRelation chunk, RowWriter asked) {
-    int schema = chunk.schemaOid();
-    return (asked.wants("relnamespace", schema)
-            || asked.wants("relnamespace", SystemSchemas.PG_TOAST))
-        && asked.wants("typnamespace", schema)
-        && asked.wants("connamespace", schema)
-        && (!shape.positions().containsKey("schemaname")
-            || asked.wants("schemaname", chunk.schemaName()));
   }
 
   private List<ChunkRelation> chunks(EvaluationContext context, List<ColumnRange> wanted) {

@@ -169,7 +169,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
    *
    * @param columnNames of its first columns, for estimates
    * @param bounds what every wanted row satisfies; others may come nevertheless
-   * @param tests likewise, conditions of which each reads one text column and no outer row
+   * @param tests likewise, conditions of which each reads one name or OID and no outer row
    */
   record SystemScan(
       String name,

@@ -26,17 +26,21 @@ public interface RowSource {
    *
    * @param ranges each wanted row is in all of these
    * @param tests its texts pass these
+   * @param isOnPath whether its object lies in a schema of the search path
    * @param isRead whether the values of a column matter
    */
   record Wanted(
-      List<ColumnRange> ranges, Map<Integer, Predicate<String>> tests, IntPredicate isRead) {
+      List<ColumnRange> ranges,
+      Map<Integer, Predicate<String>> tests,
+      boolean isOnPath,
+      IntPredicate isRead) {
 
     /** All columns of all rows. */
     public static final Wanted ALL = within(List.of());
 
     /** All columns of the rows in some ranges. */
     public static Wanted within(List<ColumnRange> ranges) {
-      return new Wanted(ranges, Map.of(), _ -> true);
+      return new Wanted(ranges, Map.of(), false, _ -> true);
     }
   }
 }

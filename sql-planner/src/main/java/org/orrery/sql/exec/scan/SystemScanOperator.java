@@ -40,7 +40,10 @@ public final class SystemScanOperator implements Operator {
         ranges == null
             ? null
             : new Wanted(
-                ranges, TextTests.of(scan, factory.expressions()), scan.columns()::contains);
+                ranges,
+                TextTests.of(scan, factory.expressions()),
+                TextTests.isOnPath(scan),
+                scan.columns()::contains);
   }
 
   @Override

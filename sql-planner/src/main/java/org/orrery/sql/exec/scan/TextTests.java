@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
@@ -24,9 +25,14 @@ import org.orrery.sql.function.FunctionDef;
 
 /**
  * Conditions on one text column of a system relation, such as {@code lower(table_name) = $1}. What
- * makes the rows tries names against them, and need not describe the objects that fail.
+ * makes the rows tries names against them, and need not describe the objects that fail. A test of
+ * visibility counts as one of the schema's name.
  */
 public final class TextTests {
+
+  /** By function, the relation whose {@code oid} it takes. */
+  private static final Map<String, String> VISIBILITY =
+      Map.of("pg_table_is_visible", "pg_class", "pg_type_is_visible", "pg_type");
 
   private TextTests() {}
 
@@ -35,10 +41,30 @@ public final class TextTests {
    * privileges keep from it.
    */
   public static boolean suits(Expr conjunct, List<SqlType> types) {
+    if (visibleIn(conjunct) != null) {
+      return true;
+    }
     Set<Integer> inputs = Exprs.inputs(conjunct);
     return inputs.size() == 1
         && ScanOrder.isSame(types.get(inputs.iterator().next()), BuiltinTypes.TEXT)
         && Exprs.all(conjunct, TextTests::isHarmless);
+  }
+
+  /** The relation of the objects whose visibility a conjunct tests; null for other conjuncts. */
+  private static @Nullable String visibleIn(Expr conjunct) {
+    return conjunct instanceof Expr.Call(FunctionDef function, List<Expr> arguments, var _)
+            && Oids.isBuiltIn(function.oid())
+            && arguments.size() == 1
+            && arguments.getFirst() instanceof Expr.Input
+        ? VISIBILITY.get(function.name())
+        : null;
+  }
+
+  /** Whether a scan wants only the objects that the search path finds. */
+  static boolean isOnPath(SystemScan scan) {
+    int oid = scan.columnNames().indexOf("oid");
+    return scan.tests().stream()
+        .anyMatch(test -> scan.name().equals(visibleIn(test)) && Exprs.inputs(test).contains(oid));
   }
 
   private static boolean isHarmless(Expr node) {
@@ -60,6 +86,9 @@ public final class TextTests {
   static Map<Integer, Predicate<String>> of(SystemScan scan, ExpressionCompiler expressions) {
     var tests = new HashMap<Integer, Predicate<String>>();
     for (Expr test : scan.tests()) {
+      if (visibleIn(test) != null) {
+        continue;
+      }
       int input = Exprs.inputs(test).iterator().next();
       tests.merge(scan.columns().get(input), of(expressions.compile(test), input), Predicate::and);
     }
