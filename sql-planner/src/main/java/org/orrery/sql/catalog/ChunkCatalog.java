@@ -2,9 +2,11 @@ package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
@@ -24,6 +26,8 @@ public final class ChunkCatalog implements Catalog {
   private final Catalog catalog;
   private final @Nullable TableAccess tables;
   private final Map<Integer, Relation> chunks = new LinkedHashMap<>();
+  private final Map<Integer, ChunkRelation> listedByOid = new HashMap<>();
+  private final Map<Integer, StorageSettingsEntry> settings = new ConcurrentHashMap<>();
   private final List<IndexEntry> indexes = new ArrayList<>();
   private final List<ForeignKeyEntry> foreignKeys = new ArrayList<>();
   private final List<TriggerEntry> triggers = new ArrayList<>();
@@ -38,6 +42,7 @@ public final class ChunkCatalog implements Catalog {
     this.catalog = catalog;
     this.tables = tables;
     for (ChunkRelation chunk : listed) {
+      listedByOid.put(chunk.oid(), chunk);
       indexes.addAll(catalog.indexes(chunk.oid()));
       // A dump needs the chunk's own checks. The inherited ones get the OIDs that are left.
       TableEntry whole = chunk.described();
@@ -243,10 +248,11 @@ public final class ChunkCatalog implements Catalog {
 
   @Override
   public @Nullable StorageSettingsEntry storageSettings(int tableOid) {
-    ChunkRelation chunk = catalog.chunkOf(tableOid);
+    ChunkRelation chunk = chunkOf(tableOid);
     return chunk == null
         ? catalog.storageSettings(tableOid)
-        : ChunkObjects.settings(catalog, chunk).withAnalysis(analysis(chunk));
+        : settings.computeIfAbsent(
+            chunk.oid(), _ -> ChunkObjects.settings(catalog, chunk).withAnalysis(analysis(chunk)));
   }
 
   /**
@@ -299,7 +305,8 @@ public final class ChunkCatalog implements Catalog {
 
   @Override
   public @Nullable ChunkRelation chunkOf(int oid) {
-    return catalog.chunkOf(oid);
+    ChunkRelation listed = listedByOid.get(oid);
+    return listed == null ? catalog.chunkOf(oid) : listed;
   }
 
   @Override
