@@ -223,12 +223,18 @@ final class StandardSettings {
     return field.equals(NULL) ? none : Double.parseDouble(field);
   }
 
-  /** Settings that PostgreSQL has and does not list. */
+  /** Settings that PostgreSQL 15 does not list. */
   private static void declareUnlisted(SettingsRegistry.Builder builder) {
     // Dumps of releases before 12 switch it off.
     builder.declare(
         Setting.text("default_with_oids", SettingContext.USER, "off", CLIENT, "")
             .withCheck(TextChecks::withoutOids)
+            .with(Flag.KEPT)
+            .with(Flag.HIDDEN));
+    // pg_dump and pg_restore 17 and later switch it off, whatever the server's release.
+    builder.declare(
+        Setting.text("transaction_timeout", SettingContext.USER, "0", CLIENT, "")
+            .withCheck(TextChecks::noTransactionTimeout)
             .with(Flag.KEPT)
             .with(Flag.HIDDEN));
     builder.declare(

@@ -195,6 +195,16 @@ final class TextChecks {
     return value;
   }
 
+  /**
+   * {@code transaction_timeout} can only be switched off; else it is as unknown as in release 15.
+   */
+  static String noTransactionTimeout(String value, String current) {
+    if (!value.equals("0")) {
+      throw SettingsRegistry.unrecognized("transaction_timeout");
+    }
+    return value;
+  }
+
   /** {@code default_with_oids} can only be switched off. */
   static String withoutOids(String value, String current) {
     Boolean isOn = BooleanWords.parse(value);

@@ -71,6 +71,7 @@ class SessionSettingsTest {
         "statement_timeout | 90500us | 90ms",
         "statement_timeout | ' 10 s ' | 10s",
         "statement_timeout | 0 | 0",
+        "transaction_timeout | 0 | 0",
         "seq_page_cost | 1e10 | 1e+10",
         "vacuum_cost_delay | 1.5ms | 1500us",
         "extra_float_digits | 0x2 | 2",
