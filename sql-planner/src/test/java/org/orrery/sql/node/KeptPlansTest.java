@@ -4,12 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.orrery.base.setting.SessionSettings;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.operator.OperatorFactory;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.session.PlanGrounds;
 import org.orrery.sql.session.PlanSettings;
+import org.orrery.sql.session.PlanVariants;
 import org.orrery.sql.session.PlannedStatement;
 
 class KeptPlansTest {
@@ -61,6 +70,36 @@ class KeptPlansTest {
     assertThat(planning.session(PlanSettings.class).checksBodies()).isTrue();
     assertThatThrownBy(() -> planning.session(SessionSettings.class))
         .hasMessageContaining("PlanSettings");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 32", "64, 32", "65, 31", "256, 8", "5000, 4"})
+  void aPlanWithMoreScansGetsFewerVariants(int scans, int variantCount) {
+    client.run("BEGIN; SELECT 1");
+    PlannedStatement any = plan("SELECT 1");
+    List<Expr> switches =
+        IntStream.range(0, 6)
+            .<Expr>mapToObj(i -> new Expr.Parameter(i, BuiltinTypes.BOOL))
+            .toList();
+    var variants =
+        new PlanVariants(switches, scans, client.session().access().planning(), (_, _) -> any);
+
+    for (int holding = 0; holding < variantCount; holding++) {
+      assertThat(variant(variants, holding)).isSameAs(any);
+    }
+
+    assertThat(variant(variants, variantCount)).isNull();
+    assertThat(variant(variants, 0)).isSameAs(any);
+  }
+
+  /** The variant for six switches, of which those with a bit in {@code holding} are true. */
+  private @Nullable PlannedStatement variant(PlanVariants variants, long holding) {
+    RunningSession access = client.session().access();
+    List<@Nullable Object> parameters =
+        IntStream.range(0, 6).<@Nullable Object>mapToObj(i -> (holding >> i) & 1).toList();
+    try (ExecutionContext values = access.executionOfValues(parameters)) {
+      return variants.of(new OperatorFactory(values).expressions(), access.planning());
+    }
   }
 
   private Object basis() {
