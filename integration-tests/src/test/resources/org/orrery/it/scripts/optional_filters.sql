@@ -210,3 +210,27 @@ CREATE OR REPLACE FUNCTION least_id() RETURNS int LANGUAGE sql STABLE AS 'SELECT
 EXECUTE late (1);
 --> (count int8)
 --> 2
+-- A branch that compares with NULL leaves the other one to narrow its table.
+PREPARE either (int, int) AS SELECT count(*), sum(p.id) FROM posts p JOIN users u ON u.id = p.author WHERE p.id = $1 OR (u.id = abs($2) AND p.likes >= 0);
+SELECT reads_few('EXECUTE either (7, NULL)'), reads_few('EXECUTE either (NULL, 7)'), reads_few('SELECT * FROM posts p JOIN users u ON u.id = p.author WHERE p.id = 7 OR u.id = NULL');
+--> (reads_few bool, reads_few bool, reads_few bool)
+--> t | t | t
+EXECUTE either (7, NULL);
+--> (count int8, sum int8)
+--> 1 | 7
+EXECUTE either (NULL, 7);
+--> (count int8, sum int8)
+--> 3 | 9321
+EXECUTE either (8, 7);
+--> (count int8, sum int8)
+--> 4 | 9329
+EXECUTE either (NULL, NULL);
+--> (count int8, sum int8)
+--> 0 | NULL
+PREPARE either_padded (int, int, nothing) AS SELECT count(*), count(u.id) FROM posts p LEFT JOIN users u ON u.id = p.author AND (p.id = $1 OR u.id = $2) WHERE p.id < 9 OR (p.id = $1 OR u.id = $2) IS NOT NULL OR ROW(u.team)::nothing = $3;
+EXECUTE either_padded (NULL, 20, NULL);
+--> (count int8, count int8)
+--> 11 | 3
+EXECUTE either_padded (3, NULL, '()');
+--> (count int8, count int8)
+--> 9000 | 1

@@ -1,9 +1,12 @@
 package org.orrery.sql.rule;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
@@ -16,6 +19,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.data.type.Oids;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
@@ -33,6 +37,10 @@ import org.orrery.sql.function.FunctionDef;
  *       do the same;
  *   <li>it calls only immutable built-in functions, so it has one value, and no effects.
  * </ul>
+ *
+ * <p>Where the branches of an OR read different inputs of a join, as in {@code a.id = $1 OR b.id =
+ * $2}, it is a switch too whether a compared parameter is NULL. That branch then never holds, and
+ * the other one narrows its input.
  *
  * <p>A conjunct of the whole condition chooses nothing and is no switch; see {@link GuardedValues}.
  */
@@ -69,23 +77,25 @@ final class Switches {
   /** The plan with each switch as the context decides it; the same object when none changes. */
   static RelNode decided(RelNode plan, PlanContext context) {
     var switches = new Switches(plan.getCluster().getRexBuilder(), context::decided);
-    var conditions =
-        new RexShuttle() {
-          @Override
-          public RexNode visitCall(RexCall condition) {
-            return switches.within(condition, false);
-          }
-        };
     return plan.accept(
         new PlanShuttle() {
           @Override
           public RelNode visit(RelNode node) {
             RelNode visited = visitChildren(node);
             return visited instanceof LogicalFilter || visited instanceof LogicalJoin
-                ? visited.accept(conditions)
+                ? visited.accept(switches.conditionsOf(visited))
                 : visited;
           }
         });
+  }
+
+  private RexShuttle conditionsOf(RelNode node) {
+    return new RexShuttle() {
+      @Override
+      public RexNode visitCall(RexCall condition) {
+        return within(withoutNullBranches(condition, node), false);
+      }
+    };
   }
 
   private RexNode within(RexNode condition, boolean isChoice) {
@@ -96,6 +106,62 @@ final class Switches {
             && (call.isA(SqlKind.AND) || call.isA(SqlKind.OR) || call.isA(SqlKind.CASE))
         ? withOperands(call, each -> within(each, isChoice || !call.isA(SqlKind.AND)))
         : withinValue(condition);
+  }
+
+  /** A filter's or join's condition, with false for each such branch that compares with NULL. */
+  private RexNode withoutNullBranches(RexNode condition, RelNode node) {
+    if (!(condition instanceof RexCall call)) {
+      return condition;
+    }
+    List<RexNode> operands = call.getOperands();
+    if (call.isA(SqlKind.AND)) {
+      operands = operands.stream().map(each -> withoutNullBranches(each, node)).toList();
+    } else if (call.isA(SqlKind.OR) && readDifferentInputs(operands, node)) {
+      operands =
+          operands.stream().map(each -> neverHolds(each) ? rex.makeLiteral(false) : each).toList();
+    }
+    return operands.equals(call.getOperands()) ? call : call.clone(call.getType(), operands);
+  }
+
+  private static boolean readDifferentInputs(List<RexNode> branches, RelNode node) {
+    return branches.stream()
+            .map(RelOptUtil.InputFinder::bits)
+            .filter(columns -> !columns.isEmpty())
+            .map(columns -> columns.asList().stream().map(i -> input(node, i)).collect(toSet()))
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  /** The input of joins that has one of their columns, as the place of its first column. */
+  private static int input(RelNode node, int column) {
+    if (node instanceof LogicalJoin join) {
+      int width = join.getLeft().getRowType().getFieldCount();
+      return column < width
+          ? input(join.getLeft(), column)
+          : width + input(join.getRight(), column - width);
+    }
+    return node instanceof LogicalFilter filter ? input(filter.getInput(), column) : 0;
+  }
+
+  private boolean neverHolds(RexNode branch) {
+    return RelOptUtil.conjunctions(branch).stream()
+        .anyMatch(each -> !RelOptUtil.InputFinder.bits(each).isEmpty() && isNull(each));
+  }
+
+  /** Whether a value is known to be NULL because a constant or a parameter is. Calls nothing. */
+  private boolean isNull(RexNode value) {
+    if (Folding.isConstant(value)) {
+      return Folding.value(value) == null;
+    }
+    if (value instanceof RexDynamicParam) {
+      return decide.apply(rex.makeCall(SqlStdOperatorTable.IS_NULL, value)).isAlwaysTrue();
+    }
+    return value instanceof RexCall call
+        && (call.getOperator() instanceof PgForm special
+            ? special.form() instanceof PgForm.Relabel
+            : call.getOperator() instanceof PgOperator operator && operator.function().isStrict())
+        && call.getOperands().stream().anyMatch(this::isNull);
   }
 
   /** Where NULL and false differ, only the WHENs of a CASE have switches. */
