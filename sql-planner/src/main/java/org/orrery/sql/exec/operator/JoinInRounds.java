@@ -8,6 +8,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.join.HashJoinOperator;
+import org.orrery.sql.exec.join.IndexedPartners;
 import org.orrery.sql.exec.join.JoinBuild;
 import org.orrery.sql.exec.join.LeftRowsFirst;
 import org.orrery.sql.exec.join.PartitionedJoin;
@@ -16,9 +17,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.scan.KeyFilter;
-import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
@@ -68,7 +67,7 @@ final class JoinInRounds implements Operator {
   private static double roundRowsMax(HashJoin join, OperatorFactory factory) {
     boolean keepsLeft = join.kind() == JoinKind.LEFT || join.kind() == JoinKind.ANTI;
     int rowsAKey = isRead(join.right(), keepsLeft) ? TABLE_ROWS_A_KEY : FILTERED_ROWS_A_KEY;
-    return Math.min(KeyFilter.LISTED_MAX, indexedRows(join, factory) / rowsAKey);
+    return partners(join, factory).keysMax(rowsAKey);
   }
 
   /** A right join as a left one, whose first round gives enough rows; other joins as they are. */
@@ -112,7 +111,7 @@ final class JoinInRounds implements Operator {
       return false;
     }
     // A right table of few rows is read at once, and its keys may find the left rows.
-    return indexedRows(join, factory) > KeyFilter.LISTED_MAX;
+    return partners(join, factory).rows() > KeyFilter.LISTED_MAX;
   }
 
   /** Whether a plan only reads and joins tables. */
@@ -128,28 +127,9 @@ final class JoinInRounds implements Operator {
     };
   }
 
-  /** The rows of the right tables that have an index on a key of the join; 0 when one has none. */
-  private static double indexedRows(HashJoin join, OperatorFactory factory) {
-    HashJoin.Keys keys = join.alternatives().getFirst();
-    for (int key = 0; key < keys.right().size(); key++) {
-      double rows = 0;
-      for (KeySources.Source source : KeySources.of(join.right(), keys.right().get(key))) {
-        if (source.scan() instanceof PhysicalPlan.TableScan scan
-            && source.column() < scan.columns().size()
-            && (ScanOrder.isKept(join.left().types().get(keys.left().get(key)))
-                || scan.indexes().widths().containsKey(scan.columns().get(source.column())))
-            && FewRows.isIndexed(scan.table(), scan.columns().get(source.column()))) {
-          rows += factory.context().access().rowsEstimate(scan.table().storageId());
-        } else {
-          rows = 0;
-          break;
-        }
-      }
-      if (rows > 0) {
-        return rows;
-      }
-    }
-    return 0;
+  private static IndexedPartners partners(HashJoin join, OperatorFactory factory) {
+    List<Integer> keys = join.alternatives().getFirst().right();
+    return IndexedPartners.of(join.right(), keys, factory.context().access());
   }
 
   /** The rows of a cursor, which may read few or all. */
@@ -167,7 +147,7 @@ final class JoinInRounds implements Operator {
     }
     HashJoin join = turned(given);
     boolean keepsLeft = join.kind() == JoinKind.LEFT || join.kind() == JoinKind.ANTI;
-    double rowsMax = CURSOR_LEFT_ROWS_MAX * indexedRows(join, factory);
+    double rowsMax = CURSOR_LEFT_ROWS_MAX * partners(join, factory).rows();
     return needsAllLeftRows(join.left(), factory)
         && (keepsLeft
             || (isRead(join.right(), false) && !factory.readsTableOf((int) rowsMax, join.left())));

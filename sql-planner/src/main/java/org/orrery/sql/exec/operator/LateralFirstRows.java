@@ -2,6 +2,7 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -17,13 +18,17 @@ import org.orrery.sql.exec.top.RepeatedOrder;
 
 /**
  * The right side of a lateral join that is the first row with the left row's keys, such as the
- * newest row of each device. Where storage knows these rows, a whole batch of left rows finds them
- * in a hash table, and no plan is started for any. Used by one thread.
+ * newest row of each device. Where storage knows these rows, or an index has few rows for each key,
+ * a whole batch of left rows finds them in a hash table, and no plan is started for any. Used by
+ * one thread.
  */
 final class LateralFirstRows {
 
   /** Stands for no column. */
   private static final int NONE = -1;
+
+  /** Those of one type that is no integer or time, and whose keys storage looks up. */
+  private static final Set<String> EQUALITIES = Set.of("texteq", "uuid_eq", "numeric_eq");
 
   private final RepeatedOrder order;
   private final AskedFirstRows.Wanted wanted;
@@ -94,7 +99,7 @@ final class LateralFirstRows {
     if (ofLongs != null) {
       return ofLongs.comparison() == Comparison.EQUAL;
     }
-    return call.function().name().equals("texteq")
+    return EQUALITIES.contains(call.function().name())
         && call.arguments().stream().anyMatch(Expr.Input.class::isInstance)
         && call.arguments().stream().anyMatch(Expr.Outer.class::isInstance);
   }

@@ -4,23 +4,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.join.FewRows;
-import org.orrery.sql.exec.join.LeftRowsFirst;
+import org.orrery.sql.exec.join.IndexedPartners;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
-import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
+import org.orrery.storage.api.TableAccess;
 
 /**
- * An inner join of which a limit wants any few rows, where an index finds the partners of each
- * right row in a large table. Each round joins some more right rows, and the last one the rest. The
- * rounds do not depend on the limit, so that pages without ORDER BY fit together.
+ * A join of which a limit wants any few rows, where an index finds the partners of each right row
+ * in a large table or its partitions, and no left row comes out without a partner. Each round joins
+ * some more right rows, and the last one the rest. The rounds do not depend on the limit, so that
+ * pages without ORDER BY fit together.
  *
  * <p>The same serves a subquery that wants one row for each outer row, such as any order of an
  * organisation's users.
@@ -53,30 +54,38 @@ final class RightRounds implements Operator {
     this.factory = factory;
     // The right input of a run may be such a join too.
     this.right = new SliceOperator(anyRow(join.right(), factory), () -> allowed);
-    this.roundRowsMax = Math.min(KeyFilter.LISTED_MAX, leftRows(join, factory) / TABLE_ROWS_A_KEY);
+    this.roundRowsMax = partners(join, factory).keysMax(TABLE_ROWS_A_KEY);
   }
 
   /** Whether a plan is such a join, maybe below projections. */
   static boolean suits(PhysicalPlan plan, OperatorFactory factory) {
     return JoinInRounds.belowProjections(plan) instanceof HashJoin join
-        && join.kind() == JoinKind.INNER
-        && join.left() instanceof PhysicalPlan.TableScan left
-        && isReadWhole(left)
-        && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY
+        && decidesEachRightRow(join.kind())
+        && SearchCosts.readsOnly(join.left(), RightRounds::isReadWhole)
+        && partners(join, factory).keysMax(TABLE_ROWS_A_KEY) >= FIRST_ROWS
         // Rounds of left rows suit better unless a condition takes most of their partners.
-        && !(JoinInRounds.isRead(join.right(), false) && JoinInRounds.suits(join, factory))
+        && !((join.kind() == JoinKind.RIGHT || JoinInRounds.isRead(join.right(), false))
+            && JoinInRounds.suits(join, factory))
         && Plans.isPure(plan)
         && !Plans.readsAround(join);
   }
 
-  /** The same for a join whose right rows alone depend on an outer row. */
+  /** Whether the results for some right rows and for the rest add up to the join's. */
+  private static boolean decidesEachRightRow(JoinKind kind) {
+    return switch (kind) {
+      case INNER, RIGHT, RIGHT_SEMI, RIGHT_ANTI -> true;
+      case LEFT, FULL, SEMI, ANTI -> false;
+    };
+  }
+
+  /** Whether a join suits whose right rows alone depend on an outer row. */
   private static boolean suitsRuns(HashJoin join, OperatorFactory factory) {
     return join.kind() == JoinKind.INNER
         && join.left() instanceof PhysicalPlan.TableScan left
         && isReadWhole(left)
         && Plans.readsAround(join.right())
         && Plans.isClosed(left)
-        && leftRows(join, factory) >= FIRST_ROWS * TABLE_ROWS_A_KEY;
+        && partners(join, factory).keysMax(TABLE_ROWS_A_KEY) >= FIRST_ROWS;
   }
 
   /** Whether a scan names no values to an index. {@code deleted_at IS NULL} leaves most rows. */
@@ -89,27 +98,24 @@ final class RightRounds implements Operator {
         && asked.tids() == null;
   }
 
-  /** The rows of the left table, if an index finds the partners in it; else 0. */
-  private static double leftRows(HashJoin join, OperatorFactory factory) {
-    if (!(join.left() instanceof PhysicalPlan.TableScan scan)
-        || scan.table().partitioning() != null
-        || !factory.context().hasTables()) {
-      return 0;
+  /** The plain tables on the left side, if an index finds the partners in them. */
+  private static IndexedPartners partners(HashJoin join, OperatorFactory factory) {
+    if (!factory.context().hasTables()
+        || !SearchCosts.readsOnly(join.left(), scan -> scan.table().partitioning() == null)) {
+      return IndexedPartners.NONE;
     }
-    return (join.ifFew() instanceof FewOuterRows.Paired few && !few.isOfLeft())
-            || isByIndexedKey(join, scan)
-        ? factory.context().access().rowsEstimate(scan.table().storageId())
-        : 0;
-  }
-
-  private static boolean isByIndexedKey(HashJoin join, PhysicalPlan.TableScan left) {
+    TableAccess access = factory.context().access();
+    if (join.ifFew() instanceof FewOuterRows.Paired few
+        && !few.isOfLeft()
+        && join.left() instanceof PhysicalPlan.TableScan scan) {
+      return new IndexedPartners(access.rowsEstimate(scan.table().storageId()), 1);
+    }
     List<Integer> keys = join.alternatives().getFirst().left();
-    return LeftRowsFirst.isPossible(join)
-        && join.residual() == null
-        && keys.size() == 1
-        && keys.getFirst() < left.columns().size()
-        && KeyFilter.canList(left.types().get(keys.getFirst()))
-        && FewRows.isIndexed(left.table(), left.columns().get(keys.getFirst()));
+    // A plain inner join gives rows while it reads, so rounds pay only if they are likely to serve.
+    boolean mayPay = join.kind() != JoinKind.INNER || (join.residual() == null && keys.size() == 1);
+    return mayPay && !join.nullsMatch() && join.alternatives().size() == 1
+        ? IndexedPartners.of(join.left(), keys, access)
+        : IndexedPartners.NONE;
   }
 
   /** All rows of a plan that {@link #suits}. */
@@ -190,7 +196,7 @@ final class RightRounds implements Operator {
     public @Nullable Batch next() {
       if (run == null) {
         run =
-            factory.builds().beginShortRun(join, leftRows(join, factory))
+            factory.builds().beginShortRun(join, partners(join, factory).rows())
                 ? of(plan, FIRST_ROWS_OF_RUN, factory)
                 : factory.create(plan);
       }

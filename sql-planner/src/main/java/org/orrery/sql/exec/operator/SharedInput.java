@@ -29,6 +29,7 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
@@ -152,9 +153,9 @@ final class SharedInput implements AutoCloseable {
         && (factory.unfinished() != null || Plans.isClosed(plan));
   }
 
-  /** Prepares the join of a table with these rows in the place of its right input. */
+  /** Prepares the join of a table or a union with these rows in the place of its right input. */
   static SharedInput withRight(HashJoin join, Operator rows, OperatorFactory factory) {
-    Invariant.check(join.left() instanceof PhysicalPlan.TableScan, "more than one join");
+    Invariant.check(SearchCosts.readsOnly(join.left(), _ -> true), "more than one join");
     return new SharedInput(join, factory, List.of(), null, rows);
   }
 

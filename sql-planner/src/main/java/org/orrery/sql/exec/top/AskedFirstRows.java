@@ -24,7 +24,8 @@ import org.orrery.storage.api.ScanRequest;
 /**
  * The first row of each key that the reader asks for. In the order of a hypertable's time, chunks
  * are read only until every key that was asked for has a row. The last few keys, which may have
- * none at all, get a scan of their own. Used by one thread.
+ * none at all, get a scan of their own. In a plain table an index finds the rows of each batch of
+ * keys. Used by one thread.
  */
 public final class AskedFirstRows {
 
@@ -34,8 +35,14 @@ public final class AskedFirstRows {
   /** Without an index each scan for few keys reads the table, which one scan does for all. */
   private static final int NARROW_SCANS_MAX = 4;
 
+  /** So many rows are looked up and compared in less time than a key's own run takes. */
+  private static final int LOOKED_UP_ROWS_A_KEY = 32;
+
   private final PhysicalPlan.TableScan scan;
-  private final ScanSplits splits;
+
+  /** The first rows of all keys; null where each batch of keys is looked up. */
+  private final @Nullable ScanSplits splits;
+
   private final Operators factory;
   private final QueryMemory.Share memory;
   private final boolean isByTime;
@@ -66,11 +73,11 @@ public final class AskedFirstRows {
    *
    * @param keys columns of the scan
    * @param order by columns of the scan
-   * @param rowsMax it gives up after so many rows
+   * @param rowsMax it gives up after so many rows, and some more for each key that is looked up
    */
   AskedFirstRows(
       PhysicalPlan.TableScan scan,
-      ScanSplits splits,
+      @Nullable ScanSplits splits,
       List<Integer> keys,
       List<SortKey> order,
       Wanted wanted,
@@ -135,8 +142,7 @@ public final class AskedFirstRows {
     }
     Vector[] keys = asking.columns(keyColumns);
     var missing = new Missing(known, keys, asking);
-    splits.pauseWhen(() -> isByTime && (missing.isEmpty() || missing.areFew()));
-    if (!read(known, splits, null) || (splits.isPaused() && !readFew(known, missing))) {
+    if (!read(known, missing)) {
       first = null;
       memory.close();
       return null;
@@ -147,6 +153,16 @@ public final class AskedFirstRows {
       numbers[i] = hasNull(keys, asking.position(i)) ? -1 : numbers[i];
     }
     return new Found(known.store(), numbers);
+  }
+
+  /** Reads until each key that has rows has its first one; false when it gives up. */
+  private boolean read(FirstRowByKey target, Missing missing) {
+    if (splits == null) {
+      rowsLeft += missing.isEmpty() ? 0 : (long) missing.count * LOOKED_UP_ROWS_A_KEY;
+      return readFew(target, missing);
+    }
+    splits.pauseWhen(() -> isByTime && (missing.isEmpty() || missing.areFew()));
+    return read(target, splits, null) && (!splits.isPaused() || readFew(target, missing));
   }
 
   /** Reads the rows of the missing keys alone, from the best chunk on. */

@@ -15,6 +15,7 @@ import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
@@ -26,6 +27,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
@@ -61,6 +63,9 @@ public final class RepeatedOrder {
 
   /** First rows of keys that are read and grouped in the time of such a start, roughly. */
   private static final int KEYS_PER_LOOKUP = 64;
+
+  /** Fewer keys get a start each, which reads one row even of a key that has many. */
+  private static final int LISTED_KEYS_MIN = 32;
 
   private final PhysicalPlan.Limit limit;
   private final PhysicalPlan.Sort sort;
@@ -98,6 +103,10 @@ public final class RepeatedOrder {
   private long startOfCounting = STARTS_MIN;
 
   private @Nullable AskedFirstRows firsts;
+
+  /** The same by look-ups, where storage knows no first rows. */
+  private @Nullable AskedFirstRows listedFirsts;
+
   private @Nullable Run current;
   private @Nullable Groups groups;
 
@@ -190,6 +199,7 @@ public final class RepeatedOrder {
     }
     isHopeless = true;
     firsts = null;
+    listedFirsts = null;
   }
 
   private void readIfDue() {
@@ -339,7 +349,23 @@ public final class RepeatedOrder {
               : new AskedFirstRows(
                   told(), known, keyColumns, scanOrder(), wanted, rowsMax, factory);
     }
-    return firsts;
+    return firsts == null ? listedFirsts(startCount, wanted) : firsts;
+  }
+
+  private @Nullable AskedFirstRows listedFirsts(int startCount, AskedFirstRows.Wanted wanted) {
+    if (listedFirsts == null
+        && !isHopeless
+        && groups == null
+        && startCount >= LISTED_KEYS_MIN
+        && keyColumns.size() == 1
+        && scan.table().partitioning() == null
+        && !bounds.isNarrowedBeyond(edges)
+        && KeyFilter.canList(scan.columnTypes().get(keyColumns.getFirst()))
+        && FewRows.isIndexed(bounds.alone(), keyBounds().getFirst().column())) {
+      listedFirsts =
+          new AskedFirstRows(bounds.alone(), null, keyColumns, scanOrder(), wanted, 0, factory);
+    }
+    return listedFirsts;
   }
 
   /** The sort's keys as columns of the scan. */
