@@ -277,6 +277,9 @@ public final class ReferentialIntegrity implements KeyListener {
         queued.append(Objects.requireNonNull(first.before()), before, files);
         queued.append(Objects.requireNonNull(first.after()), after, files);
         queued.release(each);
+        // A moved row may have a key that was deleted in a partition which comes later.
+        joined.remove(first);
+        joined.add(first);
       }
     }
     return joined;

@@ -40,7 +40,7 @@ public final class WatchedKeys {
           || kind == Kind.MERGE
           || columns.stream().anyMatch(changed::contains)) {
         if (!columns.isEmpty()) {
-          watched.add(new WatchedKey(index.oid(), false, false, columns, types(table, columns)));
+          watched.add(new WatchedKey(index.oid(), false, 0, columns, types(table, columns)));
         }
       }
     }
@@ -51,7 +51,7 @@ public final class WatchedKeys {
       if (isWritten && !ReferencedParts.isPart(catalog, key)) {
         var referenced = TableTree.table(catalog, key.referencedOid());
         List<SqlType> types = ComparedKeys.ofReferencing(key, table, referenced);
-        watched.add(new WatchedKey(key.oid(), false, false, columns, types));
+        watched.add(new WatchedKey(key.oid(), false, 0, columns, types));
       }
     }
     for (ForeignKeyEntry key : catalog.referencing(table.oid())) {
@@ -63,7 +63,9 @@ public final class WatchedKeys {
             new WatchedKey(
                 key.oid(),
                 true,
-                ReferencedParts.isPart(catalog, key),
+                ReferencedParts.isPart(catalog, key)
+                    ? ReferencedParts.whole(catalog, key).oid()
+                    : 0,
                 columns,
                 types(table, columns)));
       }

@@ -27,7 +27,7 @@ import org.orrery.sql.session.SessionAccess;
 class DeferredChecksTest {
 
   private static final List<SqlType> TYPES = List.of(BuiltinTypes.INT8);
-  private static final WatchedKey KEY = new WatchedKey(1, false, false, List.of(0), TYPES);
+  private static final WatchedKey KEY = new WatchedKey(1, false, 0, List.of(0), TYPES);
 
   private final SpillFiles files;
   private final DeferredChecks deferred = new DeferredChecks(new OutlastingRows(0));

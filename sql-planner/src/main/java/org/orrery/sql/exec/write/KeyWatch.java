@@ -93,7 +93,7 @@ final class KeyWatch implements AutoCloseable {
   /** The selected rows go to another partition, where the partitioned table still has them. */
   void movedOut(Batch rows) {
     for (Watcher each : watchers) {
-      if (each.key.isReferenced() && !each.key.isPart()) {
+      if (each.key.isReferenced() && each.key.wholeOid() == 0) {
         each.removed(rows);
       }
     }

@@ -66,6 +66,9 @@ final class TableWriter implements AutoCloseable {
   /** Whether one of the rows in {@link #replaced} gets no successor with its keys. */
   private boolean losesKeys;
 
+  /** Null until a row goes to another partition. */
+  private @Nullable MovedKeys movedKeys;
+
   /** Null until a large batch is spread over partitions. */
   private @Nullable GatheredRows gathered;
 
@@ -429,7 +432,10 @@ final class TableWriter implements AutoCloseable {
     if (triggers != null) {
       triggers.after(Kind.DELETE, former, null);
     }
-    write.move(layout.named(former), layout.named(rows));
+    if (movedKeys == null) {
+      movedKeys = new MovedKeys(target, layout, context);
+    }
+    write.move(movedKeys, layout.named(former), layout.named(rows));
   }
 
   // ---- DELETE
@@ -595,6 +601,13 @@ final class TableWriter implements AutoCloseable {
     keys.addTo(changes);
   }
 
+  /** Adds the keys that rows have taken to other partitions, which may have deleted them before. */
+  void addMovedKeys(List<KeyChanges> changes) {
+    if (movedKeys != null) {
+      movedKeys.addTo(changes);
+    }
+  }
+
   @Override
   public void close() {
     if (upsert != null) {
@@ -602,6 +615,9 @@ final class TableWriter implements AutoCloseable {
     }
     if (gathered != null) {
       gathered.close();
+    }
+    if (movedKeys != null) {
+      movedKeys.close();
     }
     keys.close();
   }

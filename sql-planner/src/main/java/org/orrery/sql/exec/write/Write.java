@@ -27,7 +27,6 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TableTarget.Check.Rows;
 import org.orrery.sql.exec.plan.TreeTarget;
-import org.orrery.sql.exec.plan.WatchedKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ConcurrentChange;
 
@@ -71,8 +70,8 @@ public final class Write implements AutoCloseable {
   /** The rules of the domains of a view's columns, which rows meet before INSTEAD OF triggers. */
   private @Nullable RowConstraints viewDomains;
 
-  /** Referenced keys that rows take along to another partition. */
-  private @Nullable KeyWatch movedKeys;
+  /** The keys of the rows that are on their way to another partition; null between moves. */
+  private @Nullable MovedKeys moving;
 
   /** The rows that a MERGE has changed one by one, as pairs of chunk and row id. */
   private final Set<RowMoves.Place> merged = new HashSet<>();
@@ -160,8 +159,8 @@ public final class Write implements AutoCloseable {
       source.run();
       var changes = new ArrayList<KeyChanges>();
       eachWriter(writer -> writer.finish(changes));
-      if (movedKeys != null) {
-        movedKeys.addTo(changes);
+      if (mayMove()) {
+        eachWriter(writer -> writer.addMovedKeys(changes));
       }
       context.transaction().flush();
       return changes;
@@ -564,6 +563,9 @@ public final class Write implements AutoCloseable {
       Batch rows,
       @Nullable NewRowIds names) {
     Batch named = table.layout().named(rows);
+    if (moving != null) {
+      moving.written(named);
+    }
     if (isCheckedByViews(event)) {
       require(table.constraints(Rows.SHOWN), rows);
     }
@@ -589,16 +591,13 @@ public final class Write implements AutoCloseable {
   }
 
   /** Inserts updated rows that their partition has deleted. Both have the named table's columns. */
-  void move(Batch former, Batch rows) {
-    if (movedKeys == null) {
-      List<WatchedKey> keys = target.watched().stream().filter(WatchedKey::isReferenced).toList();
-      movedKeys = new KeyWatch(keys, context);
-    }
-    movedKeys.updated(former, rows);
+  void move(MovedKeys keys, Batch former, Batch rows) {
     if (namedTriggers != null && namedTriggers.hasTransitions(movedAs(Kind.DELETE))) {
       namedTriggers.capture(movedAs(Kind.DELETE), former, null);
     }
-    insert(rows, Kind.UPDATE);
+    moving = keys;
+    keys.follow(former, rows, () -> insert(rows, Kind.UPDATE));
+    moving = null;
   }
 
   /** Transition tables show a row that moves as updated; for MERGE they show both of its steps. */
@@ -675,9 +674,6 @@ public final class Write implements AutoCloseable {
   @Override
   public void close() {
     eachWriter(TableWriter::close);
-    if (movedKeys != null) {
-      movedKeys.close();
-    }
     returning.close();
   }
 }
