@@ -157,7 +157,7 @@ public final class Removal {
       if (column.number() != object.part()) {
         kept.add(column);
       } else if (!object.isColumn()) {
-        kept.add(column.withDefault(null));
+        kept.add(column.isGenerated() ? column.asGenerated(null) : column.withDefault(null));
       }
     }
     return kept;

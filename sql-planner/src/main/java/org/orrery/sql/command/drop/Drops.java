@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -68,6 +71,34 @@ public final class Drops {
    *     objects need one and not {@code isCascade}
    */
   public void drop(Collection<ObjectAddress> named, boolean isCascade) {
+    remove(announced(named, isCascade), true);
+  }
+
+  /**
+   * As {@link #drop}, but the values of tables' columns can be read until the returned step has
+   * run. All else goes at once, such as the constraints and indexes of these columns.
+   */
+  public Runnable dropColumnsLater(Collection<ObjectAddress> named, boolean isCascade) {
+    List<ObjectAddress> objects = announced(named, isCascade);
+    Map<Boolean, List<ObjectAddress>> byLate =
+        objects.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each -> isOfTable(each) && !objects.contains(each.whole())));
+    remove(Objects.requireNonNull(byLate.get(false)), true);
+    List<ObjectAddress> columns = Objects.requireNonNull(byLate.get(true));
+    return () -> remove(columns.stream().filter(this::isOfTable).toList(), true);
+  }
+
+  /** Whether an object is a column that a table still has. */
+  private boolean isOfTable(ObjectAddress object) {
+    return object.isColumn()
+        && session.catalog().relation(object.oid()) instanceof TableEntry table
+        && table.columns().stream().anyMatch(each -> each.number() == object.part());
+  }
+
+  /** All that goes with some objects, once it is locked, allowed and told. */
+  private List<ObjectAddress> announced(Collection<ObjectAddress> named, boolean isCascade) {
     Cascade cascade = locked(() -> named);
     var names = new ObjectDescriptions(session);
     Cascade.Piece piece = cascade.piece();
@@ -89,7 +120,7 @@ public final class Drops {
             .map(names::of)
             .toList());
     EventTriggers.of(session).dropping(cascade, named);
-    remove(cascade, true);
+    return cascade.objects();
   }
 
   /** Drops what a question to the catalog finds; it is asked again after a wait for a lock. */
@@ -107,7 +138,7 @@ public final class Drops {
   public void dropSilently(ObjectAddress object) {
     Cascade cascade = locked(() -> List.of(object));
     EventTriggers.of(session).dropping(cascade, List.of());
-    remove(cascade, false);
+    remove(cascade.objects(), false);
   }
 
   /** Drops the session's temporary objects with all that needs them. */
@@ -212,10 +243,10 @@ public final class Drops {
     }
   }
 
-  private void remove(Cascade cascade, boolean isAnnounced) {
+  private void remove(List<ObjectAddress> objects, boolean isAnnounced) {
     CatalogValue catalog = session.catalog();
-    var removal = new Removal(catalog, cascade.objects());
-    for (ObjectAddress object : cascade.objects()) {
+    var removal = new Removal(catalog, objects);
+    for (ObjectAddress object : objects) {
       if (removal.leavesHolder(object)) {
         requireRemovable(object);
       }
@@ -225,16 +256,16 @@ public final class Drops {
         PendingWork.requireNone(session, table, "DROP TABLE");
       }
     }
-    List<ChunkRelation> chunks = chunksAlone(cascade, removal);
+    List<ChunkRelation> chunks = chunksAlone(objects, removal);
     ChunkRemoval.releaseKeys(session, chunks, removal.removed());
     List<Integer> types =
-        cascade.objects().stream()
+        objects.stream()
             .filter(ObjectAddress::isColumn)
             .map(catalog.dependencies()::typeWith)
             .toList();
     var fields = new TypeChange(session, types);
     if (fields.prepare(removal::change)) {
-      removal = new Removal(session.catalog(), cascade.objects());
+      removal = new Removal(session.catalog(), objects);
     }
     CatalogChange change = removal.change();
     for (CatalogEntry entry : removal.removed()) {
@@ -246,7 +277,7 @@ public final class Drops {
     chunks.forEach(chunk -> ChunkRemoval.drop(session, chunk, change));
     if (!chunks.isEmpty()
         || !removal.removed().isEmpty()
-        || cascade.objects().stream().anyMatch(removal::leavesHolder)) {
+        || objects.stream().anyMatch(removal::leavesHolder)) {
       fields.apply(change);
     }
     ChunkRemoval.dropped(session, chunks);
@@ -258,9 +289,9 @@ public final class Drops {
   }
 
   /** The chunks that go while their hypertables stay. */
-  private List<ChunkRelation> chunksAlone(Cascade cascade, Removal removal) {
+  private List<ChunkRelation> chunksAlone(List<ObjectAddress> objects, Removal removal) {
     var chunks = new ArrayList<ChunkRelation>();
-    for (ObjectAddress object : cascade.objects()) {
+    for (ObjectAddress object : objects) {
       if (object.equals(ObjectAddress.relation(object.oid()))
           && session.catalog().relation(object.oid()) instanceof ChunkRelation chunk
           && removal.removed().stream()

@@ -160,7 +160,6 @@ public final class AlterTableCommands {
     var alteration =
         new Alteration(session, table.oid(), isOnly, AlterActions.lock(alter.commands()));
     var types = new ArrayList<AlterTableCommand.AlterColumnType>();
-    var lateDrops = new ArrayList<AlterTableCommand>();
     for (AlterTableCommand command : alter.commands()) {
       TypedTables.requireFree(session.catalog(), table, command);
       if (ForeignTableEntry.isOne(session.catalog(), table)) {
@@ -168,9 +167,10 @@ public final class AlterTableCommands {
       }
       if (command instanceof AlterTableCommand.AlterColumnType change) {
         types.add(change);
-      } else if (command instanceof AlterTableCommand.DropColumn drop
-          && ColumnTypeChange.convertsFrom(alter.commands(), drop.column())) {
-        lateDrops.add(drop);
+      } else if (command instanceof AlterTableCommand.DropColumn drop) {
+        boolean isConverted = ColumnTypeChange.convertsFrom(alter.commands(), drop.column());
+        alteration.add(
+            AlterActions.pass(drop), () -> new ColumnCommands(alteration).drop(drop, isConverted));
       } else if (command instanceof AlterTableCommand.AddConstraint add) {
         alteration.add(Pass.CONSTRAINTS, () -> addConstraint(alteration, add.constraint()));
       } else {
@@ -180,7 +180,6 @@ public final class AlterTableCommands {
     if (!types.isEmpty()) {
       alteration.add(Pass.TYPES, () -> new ColumnTypeChange(alteration).run(types));
     }
-    lateDrops.forEach(drop -> alteration.add(Pass.TYPES, () -> run(alteration, drop)));
     alteration.run();
   }
 
@@ -198,7 +197,6 @@ public final class AlterTableCommands {
     var inheritance = new InheritanceCommands(session);
     switch (command) {
       case AlterTableCommand.AddColumn add -> columns.add(add);
-      case AlterTableCommand.DropColumn drop -> columns.drop(drop);
       case AlterTableCommand.ColumnDefault change -> columns.setDefault(change);
       case AlterTableCommand.ColumnNotNull change when change.notNull() ->
           columns.setNotNull(change.column());

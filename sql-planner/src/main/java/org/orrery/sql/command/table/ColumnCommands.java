@@ -229,8 +229,12 @@ final class ColumnCommands {
     return typed;
   }
 
-  /** DROP COLUMN. Children lose the column unless they declare it or have it from elsewhere. */
-  void drop(AlterTableCommand.DropColumn drop) {
+  /**
+   * DROP COLUMN. Children lose the column unless they declare it or have it from elsewhere.
+   *
+   * @param isConverted whether a change of another column's type is still to read the values
+   */
+  void drop(AlterTableCommand.DropColumn drop, boolean isConverted) {
     TableEntry table = alteration.table();
     String name = drop.column();
     if (drop.ifExists()
@@ -244,7 +248,11 @@ final class ColumnCommands {
     }
     var dropped = new ArrayList<ObjectAddress>();
     collect(table, name, new HashSet<>(), dropped);
-    new Drops(session).drop(dropped, drop.cascade());
+    if (isConverted) {
+      alteration.add(Pass.TYPES, new Drops(session).dropColumnsLater(dropped, drop.cascade()));
+    } else {
+      new Drops(session).drop(dropped, drop.cascade());
+    }
   }
 
   private void collect(
