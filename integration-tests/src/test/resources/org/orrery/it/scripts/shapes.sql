@@ -5379,3 +5379,13 @@ select v from of_circle order by v;
 --> ERROR | 42883 | could not identify an ordering operator for type circle
 --> position: 34
 --> hint: Use an explicit ordering operator or modify the query.
+-- Where the number of points is known, commas behind them are optional.
+SELECT '(1,2)(3,4)'::lseg, '(1,2) (3,4)'::box, '(1,2),(3,4),'::box, '[(1,2)(3,4)]'::line, '1,2 3,4'::lseg, '((1,2)3)'::circle, '<(1,2),3)'::circle;
+--> (lseg lseg, box box, box box, line line, lseg lseg, circle circle, circle circle)
+--> [(1,2),(3,4)] | (3,4),(1,2) | (3,4),(1,2) | {1,-1,1} | [(1,2),(3,4)] | <(1,2),3> | <(1,2),3>
+SELECT '((1,2)(3,4))'::polygon;
+--> ERROR | 22P02 | invalid input syntax for type polygon: "((1,2)(3,4))"
+--> position: 8
+SELECT '(1,2)(3,4)(5,6)'::lseg;
+--> ERROR | 22P02 | invalid input syntax for type lseg: "(1,2)(3,4)(5,6)"
+--> position: 8

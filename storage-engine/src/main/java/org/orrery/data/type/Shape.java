@@ -60,30 +60,23 @@ public record Shape(Kind kind, List<Double> numbers, boolean isClosed) {
   private static final String NUMBER = "\\s*+([^\\s,()\\[\\]{}<>]++)\\s*+";
   private static final String POINT =
       "(?:\\s*+\\(" + NUMBER + "," + NUMBER + "\\)\\s*+|" + NUMBER + "," + NUMBER + ")";
-  private static final String POINTS = POINT + "(?:," + POINT + ")*+";
   private static final Pattern NUMBERS = Pattern.compile("[^\\s,()\\[\\]{}<>]+");
-  private static final Pattern ANY_POINTS =
-      Pattern.compile("\\s*+(?:\\(" + POINTS + "\\)|\\[" + POINTS + "\\]|" + POINTS + ")\\s*+");
-  private static final Pattern CIRCLE =
-      Pattern.compile(
-          "\\s*+(?:<"
-              + POINT
-              + ","
-              + NUMBER
-              + ">|\\("
-              + POINT
-              + ","
-              + NUMBER
-              + "\\)|"
-              + POINT
-              + ","
-              + NUMBER
-              + ")\\s*+");
+  private static final Pattern ANY_POINTS = enclosed(POINT + "(?:," + POINT + ")*+", "\\[", "\\]");
+
+  // Where the number of points is known, commas behind them are optional.
+  private static final Pattern TWO_POINTS = enclosed((POINT + ",?+").repeat(2), "\\[", "\\]");
+  private static final Pattern CIRCLE = enclosed(POINT + ",?+" + NUMBER, "<", "[>)]");
   private static final Pattern LINE =
       Pattern.compile("\\s*+\\{" + NUMBER + "," + NUMBER + "," + NUMBER + "\\}\\s*+");
 
   public Shape {
     numbers = List.copyOf(numbers);
+  }
+
+  /** Numbers in parentheses, in other brackets, or bare. */
+  private static Pattern enclosed(String numbers, String open, String close) {
+    return Pattern.compile(
+        "\\s*+(?:\\(%1$s\\)|%2$s%1$s%3$s|%1$s)\\s*+".formatted(numbers, open, close));
   }
 
   /** A shape that is no open path. */
@@ -121,9 +114,12 @@ public record Shape(Kind kind, List<Double> numbers, boolean isClosed) {
 
   static Shape parse(Kind kind, String text) {
     Pattern pattern =
-        kind == Kind.CIRCLE
-            ? CIRCLE
-            : kind == Kind.LINE && text.indexOf('{') >= 0 ? LINE : ANY_POINTS;
+        switch (kind) {
+          case CIRCLE -> CIRCLE;
+          case LINE -> text.indexOf('{') >= 0 ? LINE : TWO_POINTS;
+          case LSEG, BOX -> TWO_POINTS;
+          case POINT, PATH, POLYGON -> ANY_POINTS;
+        };
     if (!pattern.matcher(text).matches()) {
       throw TypeErrors.invalidSyntax(kind.title(), text);
     }
