@@ -149,7 +149,7 @@ final class DropCommands {
 
   private @Nullable ObjectAddress findType(Drop drop, ObjectReference reference) {
     QualifiedName name = reference.name();
-    SqlType type = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    SqlType type = TypeFinder.find(session, name);
     AvailableExtension extension = type == null ? null : AvailableExtension.ofType(type.oid());
     if (!AvailableExtension.isCreated(session.catalog(), extension)) {
       skipOrFail(drop, SqlState.UNDEFINED_OBJECT, "type", name);
@@ -166,7 +166,7 @@ final class DropCommands {
       refuseBuiltIn(named == null ? type : named, extension);
     }
     TypeEntry entry = TypeFinder.findDefined(session, name, LockMode.ACCESS_EXCLUSIVE);
-    type = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    type = TypeFinder.find(session, name);
     if (type == null) {
       skipOrFail(drop, SqlState.UNDEFINED_OBJECT, "type", name);
       return null;

@@ -110,8 +110,7 @@ final class OwnedTargets {
         yield function == null ? null : SecuredObject.of(catalog, function).as(wanted.kind(), name);
       }
       case TYPE -> {
-        Names.requireUsage(session, name.schema());
-        SqlType type = TypeFinder.find(catalog, session.searchPath(), name);
+        SqlType type = TypeFinder.find(session, name);
         yield type != null
                 && Oids.isBuiltIn(type.oid())
                 && AvailableExtension.isCreated(catalog, AvailableExtension.ofType(type.oid()))
@@ -324,7 +323,7 @@ final class OwnedTargets {
       throw OrreryException.of(SqlState.SYNTAX_ERROR, "column name must be qualified");
     }
     var owner = new QualifiedName(parts.subList(0, parts.size() - 1), name.position());
-    SqlType named = TypeFinder.find(session.catalog(), session.searchPath(), owner);
+    SqlType named = TypeFinder.find(session, owner);
     TypeEntry type = named == null ? null : session.catalog().definedType(named.oid());
     if (type != null && type.definition() instanceof TypeEntry.Composite composite) {
       for (TypeEntry.Field field : composite.fields()) {

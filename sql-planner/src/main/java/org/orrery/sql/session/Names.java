@@ -60,7 +60,7 @@ public final class Names {
   }
 
   /** Refuses with {@code 42501} names in a schema that the role may not use; null for none. */
-  public static void requireUsage(SessionAccess session, @Nullable String schemaName) {
+  public static void requireUsage(PlanningAccess session, @Nullable String schemaName) {
     SchemaEntry schema =
         schemaName == null ? null : session.searchPath().schema(session.catalog(), schemaName);
     if (schema != null) {

@@ -27,9 +27,12 @@ public final class TypeFinder {
 
   private TypeFinder() {}
 
-  /** The type of a name, or null. */
-  public static @Nullable SqlType find(Catalog catalog, SearchPath path, QualifiedName name) {
+  /** The type of a name, or null; {@code 42501} in a schema that the role may not use. */
+  public static @Nullable SqlType find(PlanningAccess session, QualifiedName name) {
     String schemaName = name.schema();
+    Names.requireUsage(session, schemaName);
+    Catalog catalog = session.catalog();
+    SearchPath path = session.searchPath();
     if (schemaName != null) {
       SchemaEntry schema = path.schema(catalog, schemaName);
       if (schema == null) {
@@ -46,9 +49,8 @@ public final class TypeFinder {
    */
   public static @Nullable TypeEntry findDefined(
       SessionAccess session, QualifiedName name, LockMode mode) {
-    Names.requireUsage(session, name.schema());
     while (true) {
-      SqlType type = find(session.catalog(), session.searchPath(), name);
+      SqlType type = find(session, name);
       if (type == null) {
         return null;
       }
@@ -64,7 +66,7 @@ public final class TypeFinder {
         return entry;
       }
       boolean _ = tryLock(session, type, mode);
-      if (type.equals(find(session.catalog(), session.searchPath(), name))) {
+      if (type.equals(find(session, name))) {
         return session.catalog().definedType(type.oid());
       }
     }
@@ -168,10 +170,7 @@ public final class TypeFinder {
     } catch (OrreryException e) {
       SqlType shell =
           e.state() == SqlState.UNDEFINED_OBJECT && name.arrayBounds().isEmpty()
-              ? find(
-                  session.catalog(),
-                  session.searchPath(),
-                  new QualifiedName(name.names(), name.position()))
+              ? find(session, new QualifiedName(name.names(), name.position()))
               : null;
       if (shell == null || !shell.isShell()) {
         throw e;

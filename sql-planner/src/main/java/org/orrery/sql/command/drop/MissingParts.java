@@ -48,7 +48,7 @@ public final class MissingParts {
   public boolean lacks(TypeName type) {
     var name = new QualifiedName(type.names(), type.position());
     return lacksSchema(name)
-        || (TypeFinder.find(session.catalog(), session.searchPath(), name) == null
+        || (TypeFinder.find(session, name) == null
             && skipping("type", name.display() + "[]".repeat(type.arrayBounds().size())));
   }
 

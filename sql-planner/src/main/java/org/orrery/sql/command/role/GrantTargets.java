@@ -207,7 +207,7 @@ final class GrantTargets {
   }
 
   private SecuredObject type(ObjectKind kind, QualifiedName name) {
-    SqlType type = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    SqlType type = TypeFinder.find(session, name);
     if (type == null) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT, "%s \"%s\" does not exist", kind.display(), name.display());

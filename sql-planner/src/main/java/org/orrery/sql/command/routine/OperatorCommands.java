@@ -235,6 +235,7 @@ public final class OperatorCommands {
 
   private FunctionDef function(List<String> name, List<SqlType> types) {
     String schema = name.size() > 1 ? name.get(name.size() - 2) : null;
+    Names.requireUsage(session, schema);
     for (FunctionDef each :
         SqlNames.functions(session.catalog(), session.searchPath(), schema, name.getLast())) {
       if (each.kind() != 'p' && session.catalog().signature(each).equals(types)) {
@@ -376,6 +377,7 @@ public final class OperatorCommands {
 
   private @Nullable OperatorDef find(
       @Nullable String schema, String symbol, @Nullable SqlType left, SqlType right) {
+    Names.requireUsage(session, schema);
     var types = new ArrayList<@Nullable SqlType>();
     types.add(left);
     types.add(right);

@@ -48,6 +48,7 @@ public final class SetConstraintsCommand {
   /** The constraints of a name in the first schema that has such. */
   private List<Integer> find(QualifiedName name, boolean isDeferred) {
     String schemaName = name.schema();
+    Names.requireUsage(session, schemaName);
     List<Integer> schemas =
         schemaName == null ? session.searchPath().schemaOids() : List.of(schema(schemaName).oid());
     for (int schema : schemas) {

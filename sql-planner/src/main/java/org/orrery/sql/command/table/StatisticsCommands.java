@@ -251,6 +251,7 @@ public final class StatisticsCommands {
   }
 
   private @Nullable Found find(QualifiedName name) {
+    Names.requireUsage(session, name.schema());
     List<Integer> schemas =
         name.schema() == null
             ? session.searchPath().schemaOids()

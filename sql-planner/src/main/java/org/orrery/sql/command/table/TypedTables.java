@@ -28,7 +28,7 @@ final class TypedTables {
 
   /** The composite type that OF names. */
   static TypeEntry type(SessionAccess session, QualifiedName name) {
-    SqlType type = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    SqlType type = TypeFinder.find(session, name);
     if (type == null) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT, "type \"%s\" does not exist", name.display());

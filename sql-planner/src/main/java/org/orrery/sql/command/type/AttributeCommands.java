@@ -48,7 +48,7 @@ public final class AttributeCommands {
 
   private TypeEntry find(QualifiedName name) {
     NamedRelation named = NamedRelation.find(session, name);
-    if (named == null && TypeFinder.find(session.catalog(), session.searchPath(), name) == null) {
+    if (named == null && TypeFinder.find(session, name) == null) {
       throw Names.missing(session, name);
     } else if (named != null && named.type() == null) {
       session.permissions().requireOwner(named.secured(session.catalog()));

@@ -140,7 +140,7 @@ public final class BaseTypeCommands {
     var name = new QualifiedName(result.names(), result.position());
     if (!result.percentType()
         && result.arrayBounds().isEmpty()
-        && TypeFinder.find(session.catalog(), session.searchPath(), name) == null) {
+        && TypeFinder.find(session, name) == null) {
       session.notice(
           Notice.notice(
                   SqlState.UNDEFINED_OBJECT, "type \"" + name.display() + "\" is not yet defined")

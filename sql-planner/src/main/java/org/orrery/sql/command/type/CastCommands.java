@@ -26,6 +26,7 @@ import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TypeFinder;
 
@@ -143,6 +144,7 @@ public final class CastCommands {
     for (TypeName each : written == null ? List.<TypeName>of() : written) {
       types.add(type(each));
     }
+    Names.requireUsage(session, called.name().schema());
     FunctionDef found = null;
     for (FunctionDef each :
         SqlNames.functions(

@@ -188,8 +188,7 @@ public final class TypeCommands {
   /** ALTER TYPE or DOMAIN … OWNER TO. */
   public void owner(ObjectKind kind, QualifiedName name, RoleName owner) {
     var ownership = new Ownership(session);
-    Names.requireUsage(session, name.schema());
-    SqlType named = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    SqlType named = TypeFinder.find(session, name);
     if (named != null && Oids.isBuiltIn(named.oid()) && !named.isArray()) {
       TypeEntry domain = session.catalog().definedType(named.oid());
       if (domain != null && domain.schemaOid() != SystemSchemas.INFORMATION_SCHEMA) {
@@ -220,7 +219,7 @@ public final class TypeCommands {
     if (kind == ObjectKind.DOMAIN) {
       return owned(session, name, SqlType.Variety.DOMAIN, "a domain", LockMode.ACCESS_EXCLUSIVE);
     }
-    SqlType named = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    SqlType named = TypeFinder.find(session, name);
     SqlType element = named != null && named.isArray() ? named.element() : null;
     if (named != null && element != null) {
       throw OrreryException.of(
@@ -245,7 +244,7 @@ public final class TypeCommands {
       SqlType.Variety variety,
       String sort,
       LockMode mode) {
-    SqlType named = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    SqlType named = TypeFinder.find(session, name);
     if (named != null && named.variety() != variety) {
       throw OrreryException.of(
           SqlState.WRONG_OBJECT_TYPE,
