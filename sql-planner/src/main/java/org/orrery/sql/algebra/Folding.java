@@ -84,6 +84,16 @@ public final class Folding {
         : null;
   }
 
+  /** Whether an integer is a constant that an integer type can hold. */
+  public static boolean isIntegerOf(SqlType type, RexNode integer) {
+    if (!isConstant(integer)) {
+      return false;
+    }
+    return !(value(integer) instanceof Long value)
+        || type == BuiltinTypes.INT8
+        || value == (type == BuiltinTypes.INT4 ? value.intValue() : value.shortValue());
+  }
+
   private static Vector vector(SqlType type, @Nullable Object value) {
     return Vector.of(type.kind(), value);
   }

@@ -14,9 +14,9 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
@@ -114,9 +114,7 @@ final class ListedValues extends RexShuttle {
     RexNode operand = call.getOperands().get(0);
     SqlType type = PgRelType.typeOf(operand.getType());
     SqlType given = PgRelType.typeOf(call.getOperands().get(1).getType());
-    boolean fits =
-        type == BuiltinTypes.INT8
-            || value == (type == BuiltinTypes.INT4 ? value.intValue() : value.shortValue());
+    boolean fits = Folding.isIntegerOf(type, call.getOperands().get(1));
     if (type == given || !type.isInteger() || !given.isInteger() || !fits) {
       return condition;
     }

@@ -33,6 +33,7 @@ import org.orrery.sql.bind.analysis.StoredNames;
 import org.orrery.sql.bind.analysis.UnionTypes;
 import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.function.CastDef;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
 
@@ -357,31 +358,46 @@ final class ComparisonBinder {
         return null;
       }
     }
-    boolean hasParameters = false;
     for (Bound value : values) {
-      RexNode rex = analysis.fold(analysis.coercion.implicit(value, match.right()));
-      hasParameters |= !Folding.isConstant(rex);
-      constants.add(rex);
+      constants.add(analysis.fold(analysis.coercion.implicit(value, match.right())));
     }
-    RexNode left = analysis.coercion.implicit(operand, match.right());
-    RexNode test;
-    if (hasParameters) {
-      SqlType array = BuiltinTypes.arrayOf(match.right());
-      if (array == null) {
-        return null;
-      }
-      test =
-          analysis.form(
-              new PgForm.Quantified(match.operator().function(), false),
-              BuiltinTypes.BOOL,
-              List.of(left, analysis.form(new PgForm.ArrayOf(false), array, constants)));
-    } else {
-      var operands = new ArrayList<RexNode>();
-      operands.add(left);
-      operands.addAll(constants);
-      test = analysis.form(new PgForm.In(match.operator().function()), BuiltinTypes.BOOL, operands);
+    RexNode test =
+        type.isInteger() && operand.type().isInteger() && operand.type() != type
+            ? inWider(operand, type, constants, position)
+            : inValues(operand, match, constants);
+    return test != null && negated ? not(test) : test;
+  }
+
+  /** A whole number among wider ones. It is not cast, since then no index would serve it. */
+  private @Nullable RexNode inWider(
+      Bound operand, SqlType wider, List<RexNode> values, int position) {
+    SqlType own = operand.type();
+    if (!values.stream().allMatch(each -> Folding.isIntegerOf(own, each))) {
+      return inValues(operand, binder.operators.resolve(EQUAL, own, wider, position), values);
     }
-    return negated ? not(test) : test;
+    return inValues(
+        operand,
+        binder.operators.resolve(EQUAL, own, own, position),
+        values.stream().map(each -> analysis.constant(own, Folding.value(each))).toList());
+  }
+
+  /** The test against constants and parameters; null when that takes an array and there is none. */
+  private @Nullable RexNode inValues(
+      Bound operand, OperatorResolver.Match match, List<RexNode> values) {
+    RexNode left = analysis.coercion.implicit(operand, Objects.requireNonNull(match.left()));
+    FunctionDef equality = match.operator().function();
+    if (match.left() == match.right() && values.stream().allMatch(Folding::isConstant)) {
+      var operands = new ArrayList<>(List.of(left));
+      operands.addAll(values);
+      return analysis.form(new PgForm.In(equality), BuiltinTypes.BOOL, operands);
+    }
+    SqlType array = BuiltinTypes.arrayOf(match.right());
+    return array == null
+        ? null
+        : analysis.form(
+            new PgForm.Quantified(equality, false),
+            BuiltinTypes.BOOL,
+            List.of(left, analysis.form(new PgForm.ArrayOf(false), array, values)));
   }
 
   private @Nullable SqlType commonType(List<Bound> values) {
