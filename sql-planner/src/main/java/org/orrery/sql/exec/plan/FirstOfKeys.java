@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.storage.api.ScanRequest.FirstOf;
+import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -272,14 +273,40 @@ public final class FirstOfKeys {
   }
 
   private @Nullable PhysicalPlan told(TableScan scan, Set<Integer> keys, int column) {
-    return scan.withRowIds() || !TypeOrder.isOfLongs(scan.columnTypes().get(column))
-        ? null
-        : by(scan, keys, scan.columns().get(column));
+    if (scan.withRowIds()) {
+      return null;
+    }
+    if (TypeOrder.isOfLongs(scan.columnTypes().get(column))) {
+      return by(scan, keys, scan.columns().get(column));
+    }
+    // The first UUID of version 7 is among those of the first time.
+    int time = timeOfUuid(scan, scan.columns().get(column));
+    TableScan told = time < 0 ? null : by(scan, keys, time);
+    return keys.contains(column) ? null : told;
+  }
+
+  /** The column of a table that keeps the times of a column of UUIDs; else -1. */
+  private static int timeOfUuid(TableScan scan, int uuids) {
+    for (KeptExpression kept : scan.indexes().kept()) {
+      if (kept.value() instanceof Expr.Call(FunctionDef function, List<Expr> arguments, var _)
+          && Oids.isBuiltIn(function.oid())
+          && function.name().equals("uuid_timestamp")
+          && arguments.getFirst() instanceof Expr.Input(int column, var _)
+          && column == uuids) {
+        return kept.column();
+      }
+    }
+    return -1;
   }
 
   /** The scan, told to go by a column of its table that it need not read; else null. */
   private @Nullable TableScan by(TableScan scan, Set<Integer> keys, int ordered) {
-    if (scan.withRowIds() || (nullsFirst && !scan.table().columns().get(ordered).isNotNull())) {
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    ColumnSchema order = scan.table().columns().get(ordered);
+    boolean isNeverNull =
+        order.isNotNull()
+            || (partitioning != null && partitioning.timeColumnId() == order.columnId());
+    if (scan.withRowIds() || (nullsFirst && !isNeverNull)) {
       return null;
     }
     List<Expr> conditions = scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter());

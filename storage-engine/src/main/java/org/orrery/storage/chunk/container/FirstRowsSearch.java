@@ -8,6 +8,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
 import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest;
@@ -86,7 +87,9 @@ public final class FirstRowsSearch {
   private boolean isOneKeyBeaten(int block, long time) {
     for (int i = 0; i < keys.size(); i++) {
       BlockStatistics key = segment.statistics(keys.get(i).columnId(), block);
+      // The bounds of numerics do not tell 1.0 from 1.00.
       if (key == null
+          || keys.get(i).kind() == PhysicalKind.NUMERIC
           || key.nullCount() > 0
           || key.min() == null
           || !Objects.deepEquals(key.min(), key.max())) {

@@ -1,17 +1,25 @@
 package org.orrery.storage.chunk.container;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.hot.SeriesDictionary;
 
-/** Numbers keys of strings and whole numbers from 0 on, NULL being a value like others. */
+/**
+ * Numbers keys of strings and exact numbers from 0 on, NULL being a value like others. Values that
+ * are equal but look different, as 1.0 and 1.00, are different keys.
+ */
 public final class KeyNumbers {
+
+  /** In the place of a numeric's scale, says that its text was numbered. */
+  private static final int BY_TEXT = 0xff;
 
   private final Column[] columns;
   private final int[] numbers = new int[Batch.ROWS_MAX];
@@ -25,7 +33,7 @@ public final class KeyNumbers {
 
   /** Whether keys of a column can be numbered. */
   public static boolean isOf(ColumnSchema column) {
-    return column.kind() == PhysicalKind.BYTES || column.kind() == PhysicalKind.LONG;
+    return column.kind() != PhysicalKind.DOUBLE && column.kind() != PhysicalKind.INTERVAL;
   }
 
   /**
@@ -77,8 +85,22 @@ public final class KeyNumbers {
         case LongVector longs -> longs.getLong(row);
         case BytesVector bytes ->
             strings.codeOf(bytes.data(), bytes.offsets()[row], bytes.lengths()[row]);
-        default -> throw Invariant.broken("a key is a string or a whole number");
+        case NumericVector numerics -> value(numerics, row);
+        default -> throw Invariant.broken("a key is a string or an exact number");
       };
+    }
+
+    /** The mantissa with the scale as its last byte if they fit, else the code of the text. */
+    private long value(NumericVector numerics, int row) {
+      long shifted = numerics.mantissas()[row] << Byte.SIZE;
+      int scale = numerics.scales()[row];
+      if (!numerics.isBig(row)
+          && scale < BY_TEXT
+          && shifted >> Byte.SIZE == numerics.mantissas()[row]) {
+        return shifted | scale;
+      }
+      byte[] text = numerics.getNumeric(row).toString().getBytes(StandardCharsets.US_ASCII);
+      return (long) strings.codeOf(text, 0, text.length) << Byte.SIZE | BY_TEXT;
     }
 
     private int number(int prefix, long value) {
