@@ -241,8 +241,7 @@ final class ScanLowering {
     var partial = new PartialIndexes(context, scan, Exprs.conjuncts(condition));
     List<KeptExpression> expressions = partial.kept();
     var derived =
-        new ConditionBounds(
-            context, scan.columns(), ScanIndexes.of(expressions, scan.indexes().widths()));
+        new ConditionBounds(context, scan, ScanIndexes.of(expressions, scan.indexes().widths()));
     for (Expr conjunct : Exprs.conjuncts(condition)) {
       derived.addBounds(conjunct, bounds);
       bounds.addAll(ImpliedBounds.ofNotNull(scan, conjunct));

@@ -53,6 +53,8 @@ public record InverseEdge(List<Step> steps, List<Unit> units, Unit unit, boolean
     SAME(false),
     /** A whole number beside {@code x}. */
     ROUNDED(false),
+    /** The local midnight of a date. */
+    MIDNIGHT(false),
     PLUS(true),
     MINUS(true),
     /** {@code c - x}, the only step that reverses the order. */
@@ -103,6 +105,11 @@ public record InverseEdge(List<Step> steps, List<Unit> units, Unit unit, boolean
       return type == BuiltinTypes.INTERVAL ? INTERVAL : type == BuiltinTypes.TEXT ? ZONE : null;
     }
 
+    /** Whether values are points on a line: times, dates or numbers. */
+    public boolean isCounted() {
+      return this == TIME || this == DATE || this == NUMBER;
+    }
+
     /** A value as a double; not finite if it is not. Months have 30 days, as in comparisons. */
     public double number(Object value) {
       return switch (value) {
@@ -151,6 +158,7 @@ public record InverseEdge(List<Step> steps, List<Unit> units, Unit unit, boolean
     return switch (step) {
       case SAME -> edge;
       case ROUNDED -> edge + outwards;
+      case MIDNIGHT -> edge / DAY_SECONDS;
       case SESSION_LOCAL, SESSION_INSTANT ->
           inZone(edge, outwards, step == Step.SESSION_LOCAL, zone);
       case YEAR -> newYear(outwards > 0 ? Math.floor(edge) : Math.ceil(edge), outwards > 0);

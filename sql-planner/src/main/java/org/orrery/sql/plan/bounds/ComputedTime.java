@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Interval;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -24,7 +25,7 @@ import org.orrery.sql.function.time.InverseEdge.Unit;
  * A value that rises or falls with a time, such as {@code now() - t}, {@code extract(epoch FROM t)
  * * 1000} or {@code t AT TIME ZONE 'UTC'}. A limit of the value gives a limit of the time.
  *
- * @param time a timestamp or a date, or a whole number that {@code to_timestamp} makes a time of
+ * @param time a timestamp or a date, or a whole number that counts time
  * @param steps what is done to the time, the last step first
  * @param operands of the steps that have one
  */
@@ -41,8 +42,13 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
     }
   }
 
-  /** What an expression is computed from; null when that is no time. */
-  static @Nullable ComputedTime of(Expr expression) {
+  /**
+   * What an expression is computed from; null when that is no time. A whole number is one if a time
+   * is made of it.
+   *
+   * @param timeInput the input by which a hypertable is cut; negative for none
+   */
+  static @Nullable ComputedTime of(Expr expression, int timeInput) {
     var steps = new ArrayList<Step>();
     var operands = new ArrayList<Expr>();
     Expr time = expression;
@@ -55,6 +61,7 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
       }
       time = link.inner();
     }
+    isOfTime |= time instanceof Expr.Input(int index, var _) && index == timeInput;
     Unit unit = Unit.of(time.type());
     boolean isTime =
         unit == Unit.TIME || unit == Unit.DATE || (isOfTime && time.type().isInteger());
@@ -77,6 +84,13 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
 
   private static @Nullable Link converted(String name, Expr inner) {
     Unit unit = Unit.of(inner.type());
+    if (unit == Unit.DATE) {
+      return switch (name) {
+        case "timestamp" -> new Link(inner, null, Step.MIDNIGHT);
+        case "timestamptz" -> new Link(inner, null, Step.SESSION_INSTANT, Step.MIDNIGHT);
+        default -> null;
+      };
+    }
     Step step =
         switch (name) {
           case "float8", "numeric", "to_timestamp" -> unit == Unit.NUMBER ? Step.SAME : null;
@@ -103,8 +117,13 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
           isPositive(right)
               ? new Link(left, right, type.isInteger() ? Step.ROUNDED : Step.SAME, Step.DIVIDED)
               : null;
-      case "timestamp_pl_interval", "timestamptz_pl_interval" -> with(left, right, Step.LATER);
-      case "interval_pl_timestamp", "interval_pl_timestamptz" -> with(right, left, Step.LATER);
+      case "mul_d_interval" -> isExact(right) ? new Link(left, right, Step.TIMES) : null;
+      case "interval_mul" -> isExact(left) ? new Link(right, left, Step.TIMES) : null;
+      case "timestamp_pl_interval", "timestamptz_pl_interval" -> later(left, right);
+      case "interval_pl_timestamp", "interval_pl_timestamptz" -> later(right, left);
+      case "date_pl_interval" -> with(left, right, Step.LATER, Step.MIDNIGHT);
+      case "interval_pl_date" -> with(right, left, Step.LATER, Step.MIDNIGHT);
+      case "date_mi_interval" -> with(left, right, Step.EARLIER, Step.MIDNIGHT);
       case "timestamp_mi_interval", "timestamptz_mi_interval" -> with(left, right, Step.EARLIER);
       case "timezone" -> with(right, left, zoneStep(left, type == BuiltinTypes.TIMESTAMP));
       case "extract", "date_part" -> field(left, right);
@@ -114,6 +133,22 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
               : isGiven(right) ? new Link(left, right, Step.AGE, Step.MINUS) : null;
       default -> null;
     };
+  }
+
+  /** A time moved by a given interval, or a given time by a multiple, as in {@code n * '1 s'}. */
+  private static @Nullable Link later(Expr time, Expr length) {
+    Link multiple = link(length);
+    return multiple != null && multiple.steps().equals(List.of(Step.TIMES)) && isGiven(time)
+        ? new Link(length, time, Step.PLUS)
+        : with(time, length, Step.LATER);
+  }
+
+  /** Whether an interval is positive and has no days or months, whose lengths vary. */
+  private static boolean isExact(Expr length) {
+    return length instanceof Expr.Constant(Interval value, var _)
+        && value.months() == 0
+        && value.days() == 0
+        && value.micros() > 0;
   }
 
   private static Step zoneStep(Expr zone, boolean isToLocal) {
@@ -133,7 +168,7 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
       return null;
     }
     if (inner.type() == BuiltinTypes.DATE) {
-      return new Link(inner, new Expr.Constant(86_400L, BuiltinTypes.INT4), step, Step.TIMES);
+      return new Link(inner, null, step, Step.MIDNIGHT);
     }
     return step == Step.YEAR && inner.type() == BuiltinTypes.TIMESTAMPTZ
         ? new Link(inner, null, step, Step.SESSION_LOCAL)
@@ -144,8 +179,8 @@ record ComputedTime(Expr time, List<Step> steps, List<Expr> operands) {
     return isGiven(right) ? new Link(left, right, ofLeft) : with(right, left, ofRight);
   }
 
-  private static @Nullable Link with(Expr inner, Expr operand, Step step) {
-    return isGiven(operand) ? new Link(inner, operand, step) : null;
+  private static @Nullable Link with(Expr inner, Expr operand, Step... steps) {
+    return isGiven(operand) ? new Link(inner, operand, steps) : null;
   }
 
   /** Values of outer rows are left out: joins have their own ways with such conditions. */

@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.Difference;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes;
@@ -24,8 +25,11 @@ import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.CanonicalValue;
 import org.orrery.sql.function.time.ComparedTimes;
+import org.orrery.sql.function.time.InverseEdge.Unit;
+import org.orrery.sql.function.time.ListEdge;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.sql.timeseries.bucket.UuidFunctions;
+import org.orrery.storage.api.schema.TableSchema;
 
 /** Derives from the conditions on a scan's rows the ranges that its table's columns lie in. */
 public final class ConditionBounds {
@@ -38,16 +42,37 @@ public final class ConditionBounds {
   private final List<KeptExpression> expressions;
   private final Map<Integer, Integer> widths;
 
+  /** The scan's column by which a hypertable is cut; negative for none. */
+  private final int timeInput;
+
   /**
    * Derives the bounds of one scan.
    *
    * @param columns positions in the schema of the scan's columns
    */
   public ConditionBounds(PlanContext context, List<Integer> columns, ScanIndexes indexes) {
+    this(context, columns, indexes, -1);
+  }
+
+  /** Derives the bounds of a table's scan, which may have a whole number as its time. */
+  public ConditionBounds(PlanContext context, TableScan scan, ScanIndexes indexes) {
+    this(context, scan.columns(), indexes, timeInput(scan));
+  }
+
+  private ConditionBounds(
+      PlanContext context, List<Integer> columns, ScanIndexes indexes, int timeInput) {
+    this.timeInput = timeInput;
     this.context = context;
     this.columns = columns;
     this.expressions = indexes.kept();
     this.widths = indexes.widths();
+  }
+
+  private static int timeInput(TableScan scan) {
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    return partitioning == null
+        ? -1
+        : scan.columns().indexOf(scan.table().indexOf(partitioning.timeColumnId()));
   }
 
   /** The values of IN as an array; null when their type has none. */
@@ -334,7 +359,16 @@ public final class ConditionBounds {
   }
 
   private void addListed(Expr operand, Expr array, List<Bound> bounds) {
+    int before = bounds.size();
     addBound(operand, Comparison.ANY, array, bounds);
+    Unit unit = Unit.of(Objects.requireNonNull(array.type().element()));
+    if (bounds.size() == before && unit != null && unit.isCounted()) {
+      // Listed days or buckets name no times, but these lie between the first and the last.
+      for (Comparison side : List.of(Comparison.GREATER_OR_EQUAL, Comparison.LESS_OR_EQUAL)) {
+        FunctionDef edge = ListEdge.of(array.type(), side == Comparison.LESS_OR_EQUAL);
+        addBound(operand, side, Expr.Call.of(edge, array), bounds);
+      }
+    }
     if (!expressions.isEmpty()
         && operand.type() == BuiltinTypes.CITEXT
         && array.type().element() == BuiltinTypes.CITEXT) {
@@ -393,10 +427,26 @@ public final class ConditionBounds {
       return;
     }
     keptAs(column).forEach(each -> addBound(each.column(), each.type(), comparison, value, bounds));
-    if (comparison != Comparison.ANY) {
+    Expr narrow = beforeWidening(column);
+    if (narrow != null) {
+      addBound(narrow, comparison, value, bounds);
+    } else if (comparison != Comparison.ANY) {
       addRounded(column, comparison, value, bounds);
       addComputed(column, comparison, value, bounds);
     }
+  }
+
+  /** The whole number that a cast makes a wider one, as USING and UNION do; else null. */
+  private static @Nullable Expr beforeWidening(Expr value) {
+    return value instanceof Expr.Call(FunctionDef function, List<Expr> operands, var _)
+            && Oids.isBuiltIn(function.oid())
+            && operands.size() == 1
+            && operands.getFirst().type().isInteger()
+            && (function.name().equals("int8")
+                || (function.name().equals("int4")
+                    && operands.getFirst().type() == BuiltinTypes.INT2))
+        ? operands.getFirst()
+        : null;
   }
 
   private List<KeptExpression> keptAs(Expr value) {
@@ -461,7 +511,7 @@ public final class ConditionBounds {
 
   /** What a comparison of a value that is computed from a time says of the time itself. */
   private void addComputed(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
-    ComputedTime computed = ComputedTime.of(column);
+    ComputedTime computed = ComputedTime.of(column, timeInput);
     if (computed == null) {
       return;
     }

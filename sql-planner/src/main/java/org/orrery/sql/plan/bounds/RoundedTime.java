@@ -14,9 +14,12 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.function.time.ComparedTimes;
+import org.orrery.sql.function.time.InverseEdge;
+import org.orrery.sql.function.time.InverseEdge.Step;
 import org.orrery.sql.function.time.RoundingEdge;
 
 /**
@@ -132,7 +135,7 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width, Expr.@Nullable Call
     return unit == null ? null : new Expr.Constant(longer(unit), BuiltinTypes.INTERVAL);
   }
 
-  /** Whether a sum of numbers may be no value of the type: then it is not computed. */
+  /** Whether a sum of numbers may be no value of the type. */
   private static boolean mayOverflow(Expr value, Expr.Constant width) {
     long greatest =
         value.type() == BuiltinTypes.INT2
@@ -155,8 +158,15 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width, Expr.@Nullable Call
         : null;
   }
 
-  /** The last timestamp before an {@link #end}; null for an end of another type. */
+  /**
+   * The last timestamp before an {@link #end}, or a whole number that was cut at the end of its
+   * type; null for other ends.
+   */
   @Nullable Expr last(Expr end) {
+    if (end instanceof Expr.Call call
+        && call.function().implementation() instanceof Implementation.Scalar(InverseEdge _)) {
+      return end;
+    }
     Expr converted = converted(end);
     return converted.type() == BuiltinTypes.TIMESTAMP
             || converted.type() == BuiltinTypes.TIMESTAMPTZ
@@ -181,8 +191,14 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width, Expr.@Nullable Call
    */
   @Nullable Expr end(Expr value, FunctionRegistry functions) {
     boolean isTime = value.type().category() == 'D';
-    if (width == null || (!isTime && mayOverflow(value, width))) {
+    if (width == null) {
       return null;
+    }
+    if (!isTime && mayOverflow(value, width)) {
+      ComputedTime.Edge edge =
+          new ComputedTime(time, List.of(Step.MINUS), List.of(width))
+              .edge(time.type(), value, true);
+      return edge == null ? null : edge.value();
     }
     Expr start = isTime ? Expr.Call.of(ComparedTimes.infiniteIfFar(value.type()), value) : value;
     for (OperatorDef plus : functions.operators("+")) {
