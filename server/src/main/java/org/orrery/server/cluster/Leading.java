@@ -1,5 +1,6 @@
 package org.orrery.server.cluster;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -36,6 +37,12 @@ final class Leading implements Runnable {
 
   /** Sessions may finish their transactions in this time, while the others wait. */
   private static final long RELEASE_NANOS = SECOND / 2;
+
+  /** Sessions say their last words in this time, and jobs note that they were cut off. */
+  private static final long END_NANOS = 2 * SECOND;
+
+  /** A node that cannot start an engine yet leads for this long: all nodes may be like that. */
+  private static final long PASS_ON_NANOS = SECOND / 5;
 
   private static final long HAND_OVER_NANOS = 3 * SECOND;
 
@@ -149,15 +156,31 @@ final class Leading implements Runnable {
     if (!isOver(term) && !engine.end().isDone()) {
       engine.release(RELEASE_NANOS, isClosing ? null : client -> relay.adopt(client, term));
     }
-    // Sealing would only delay the next engine, which replays the log in about the same time.
-    engine.abandon();
-    boolean _ = engine.end().join();
-    leave(term, reason);
+    end(engine, term, reason);
     try {
       placing.join();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Ends an engine and its term. Work that cannot stop halfway, such as a chunk's sealing, may
+   * outlast the term. It changes no file then, but this node starts no other engine meanwhile.
+   */
+  private void end(Engine engine, long term, String reason) {
+    // Sealing would only delay the next engine, which replays the log in about the same time.
+    var _ = scheduler.spawn("engine-end", engine::abandon);
+    BooleanSupplier hasEnded = engine.end()::isDone;
+    if (!signal.await(END_NANOS, hasEnded)) {
+      LOG.warn("cluster.engine_ends_slowly term={}", term);
+    }
+    leave(term, reason);
+    while (signal.await(Long.MAX_VALUE, () -> hasEnded.getAsBoolean() || raft.view().isLeading())
+        && !signal.await(PASS_ON_NANOS, hasEnded)) {
+      leave(raft.view().term(), "its former engine has not ended");
+    }
+    boolean _ = engine.end().join();
   }
 
   private @Nullable Engine start(long term) {
