@@ -164,6 +164,32 @@ class MultiNodeSqlTest {
   }
 
   @Test
+  void onlyASpareCopyIsDropped() {
+    create("data_nodes => '{a,b,c,d}'");
+    String drop = "SELECT _timescaledb_functions.chunk_drop_replica(" + CHUNK + ", ";
+
+    assertFails(drop + "'a')", "TS170");
+    assertFails(drop + "'d')", "22023");
+    assertFails(drop + "'x')", "42704");
+    assertFails(drop + "NULL)", "22023");
+    assertFails("BEGIN READ ONLY; " + drop + "'a')", "25006");
+    succeed("ROLLBACK");
+    assertThat(placed).isEmpty();
+
+    succeed("CALL timescaledb_experimental.copy_chunk(" + CHUNK + ", 'a', 'd')");
+    succeed(drop + "'a')");
+    assertThat(engine.run("SELECT nodes, reader FROM orrery.chunks")).containsExactly("{b,c,d}|b");
+  }
+
+  @Test
+  void aSilentNodeIsNotHealthy() {
+    assertThat(
+            engine.run(
+                "SELECT h::text FROM _timescaledb_functions.health() h WHERE node_name > 'c'"))
+        .containsExactly("(d,t,f,)", "(e,f,,\"the node does not answer\")");
+  }
+
+  @Test
   void viewsAndSizesCountAChunkForEachOfItsKeepers() {
     create("data_nodes => '{a,b,c,d}'");
     succeed("ALTER TABLE m SET (timescaledb.compress); SELECT compress_chunk(" + CHUNK + ")");

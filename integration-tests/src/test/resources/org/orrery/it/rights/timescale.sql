@@ -337,6 +337,11 @@ CALL timescaledb_experimental.copy_chunk(own.chunk(), 'a', 'b');
 --> ERROR | 42501 | must be owner of hypertable "measure"
 CALL timescaledb_experimental.move_chunk(own.chunk(), 'a', 'b');
 --> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT _timescaledb_functions.chunk_drop_replica(own.chunk(), 'a');
+--> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT count(*) > 0 AS any_node FROM _timescaledb_functions.health();
+--> (any_node bool)
+--> t
 CALL distributed_exec('DROP TABLE no_hypertable');
 --> ERROR | 42501 | must be owner of table no_hypertable
 CALL distributed_exec('ALTER SYSTEM SET work_mem = 100', transactional => false);

@@ -174,6 +174,9 @@ DO $$ DECLARE c regclass := show_chunks('m') LIMIT 1; BEGIN CALL timescaledb_exp
 DO $$ DECLARE c regclass := show_chunks('m') LIMIT 1; BEGIN CALL timescaledb_experimental.move_chunk(c, 'local', 'dn1'); END $$;
 --> ERROR | 42704 | data node "dn1" does not exist
 --> hint: The nodes are: local.
+DO $$ BEGIN PERFORM _timescaledb_functions.chunk_drop_replica(c, 'local') FROM show_chunks('m') c;
+  EXCEPTION WHEN SQLSTATE 'TS170' THEN RAISE NOTICE 'the only copy stays'; END $$;
+--> NOTICE | 00000 | the only copy stays
 SELECT orrery.move_chunk(chunk, '{local}') FROM orrery.chunks LIMIT 1;
 --> (move_chunk void)
 -->
@@ -243,6 +246,10 @@ SELECT node_name, _timescaledb_internal.ping_data_node(node_name) FROM timescale
 --> WARNING | 01000 | function _timescaledb_internal.ping_data_node(name,interval) is deprecated and has been moved to _timescaledb_functions schema. this compatibility function will be removed in a future version.
 --> (node_name name, ping_data_node bool)
 --> local | t
+SELECT * FROM _timescaledb_internal.health();
+--> WARNING | 01000 | function _timescaledb_internal.health() is deprecated and has been moved to _timescaledb_functions schema. this compatibility function will be removed in a future version.
+--> (node_name name, healthy bool, in_recovery bool, error text)
+--> local | t | f | null
 SELECT _timescaledb_functions.ping_data_node('dn1');
 --> ERROR | 42704 | data node "dn1" does not exist
 --> hint: The nodes are: local.

@@ -69,7 +69,8 @@ public final class FormerNames {
           "unfreeze_chunk");
 
   /** These have the OIDs behind those of {@link #ALSO_MOVED}. */
-  private static final Set<String> OF_NODES = Set.of("ping_data_node", "remote_txn_heal_data_node");
+  private static final Set<String> OF_NODES =
+      Set.of("ping_data_node", "remote_txn_heal_data_node", "health", "chunk_drop_replica");
 
   private FormerNames() {}
 

@@ -55,6 +55,8 @@ public final class InternalFunctions {
         "generate_uuid", List.of(), BuiltinTypes.UUID, Volatility.VOLATILE, UuidOssp.RANDOM);
     NodeChecks.declare(internal);
     ChunkMerging.declareCleanup(internal);
+    NodeChecks.declareHealth(internal);
+    MultiNodeFunctions.declareInternal(internal);
     var toolkit = new FunctionList("public", AvailableExtension.TIMESCALEDB_TOOLKIT.oidFirst());
     ToolkitFunctions.declare(toolkit);
     var trials = new FunctionList(SystemSchemas.TOOLKIT_SCHEMA, TOOLKIT_EXPERIMENTAL_OID_FIRST);

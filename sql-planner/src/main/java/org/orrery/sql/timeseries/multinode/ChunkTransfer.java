@@ -41,12 +41,25 @@ public final class ChunkTransfer {
 
   /** Has exactly the nodes in an array of texts keep the chunk, and the first one read it. */
   public void to(Object array) {
-    List<String> keepers = nodes.listed(array, BuiltinTypes.TEXT);
+    placeEnough(nodes.listed(array, BuiltinTypes.TEXT));
+  }
+
+  /** Has a node give up its copy, which must be one more than the chunk needs. */
+  void dropFrom(@Nullable Object nodeName) {
+    String node = nodes.named(nodeName).name();
+    List<String> keepers = nodes.keepers(chunk.info());
+    if (!keepers.contains(node)) {
+      throw unfit("does not exist on", node, keepers);
+    }
+    placeEnough(keepers.stream().filter(each -> !each.equals(node)).toList());
+  }
+
+  private void placeEnough(List<String> keepers) {
     if (keepers.size() < nodes.copies(entry)) {
       throw OrreryException.of(
               SqlState.TS_INSUFFICIENT_DATA_NODES, "too few nodes for chunk \"%s\"", chunk.name())
           .withDetail(
-              "It needs " + nodes.copies(entry) + ", and " + keepers.size() + " are named.");
+              "It needs " + nodes.copies(entry) + ", and " + keepers.size() + " would keep it.");
     }
     place(keepers);
   }

@@ -261,6 +261,15 @@ public final class MultiNodeFunctions {
         });
   }
 
+  /** Declares the functions of schema {@code _timescaledb_functions} that change something. */
+  public static void declareInternal(FunctionList list) {
+    declare(
+        list,
+        "chunk_drop_replica",
+        List.of(required("chunk", REGCLASS), NODE),
+        (context, a, _) -> new ChunkTransfer(context, "chunk_drop_replica()", a[0]).dropFrom(a[1]));
+  }
+
   /** Gives the number of hypertables that have changed. */
   private static long block(
       EvaluationContext context, String command, @Nullable Object[] a, boolean isBlocked) {
