@@ -98,3 +98,5 @@ SELECT device, count(DISTINCT name), count(DISTINCT doc), max(value) FROM readin
 -- Nodes send only the rows that may be among the first of their partitions.
 SELECT * FROM (SELECT device, id, row_number() OVER (PARTITION BY device ORDER BY time DESC) n FROM readings) r WHERE n <= 3 ORDER BY 1, 2;
 SELECT * FROM (SELECT device, id, rank() OVER (PARTITION BY device ORDER BY value DESC NULLS LAST, id % 7) n FROM readings) r WHERE n <= 2 ORDER BY 1, 2;
+SELECT * FROM (SELECT device, id, rank() OVER (PARTITION BY device ORDER BY value DESC NULLS LAST, id % 7) n FROM all_readings) r WHERE n <= 2 ORDER BY 1, 2;
+SELECT DISTINCT ON (name) name, id, value FROM all_readings ORDER BY name, value, id;

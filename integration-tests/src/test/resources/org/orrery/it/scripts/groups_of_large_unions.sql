@@ -61,3 +61,23 @@ select n, count(*) from (select rank() over (partition by b order by case c when
 --> (n int8, count int8)
 --> 1 | 280
 --> 41 | 140
+-- So are the first rows of keys found.
+select distinct on (b) b, id, c from u order by b, c desc nulls last, id;
+--> (b int4, id int4, c float8)
+--> 0 | 5999 | 999
+--> 1 | 4999 | 999
+--> 2 | 3999 | 999
+--> 3 | 2999 | 999
+--> 4 | 1999 | 999
+--> 5 | 999 | 999
+--> 6 | 6999 | 999
+--> 7 | 9001 | -1
+--> 8 | -8 | NULL
+select count(*), sum(id), sum(c) from (select distinct on (a) * from u order by a, c, id desc) s;
+--> (count int8, sum int8, sum float8)
+--> 90000 | 9716865000 | -4995000
+select distinct on (kind) kind, id from (select * from u union all select -id, a, b, c from u where a<9) s join d using (b) order by kind, id;
+--> (kind text, id int4)
+--> kind 0 | -100008
+--> kind 1 | -100006
+--> kind 2 | -100007

@@ -38,11 +38,6 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   /** Smaller tables keep PostgreSQL's last digits of variances, and are read by one thread. */
   private static final int EXACT_TABLE_ROWS_MIN = 1 << 17;
 
-  /** One thread merges the values of DISTINCT. So parts pay only if these are few, or repeat. */
-  private static final int FEW_VALUES = 1 << 13;
-
-  private static final int ROWS_A_VALUE_MIN = 4;
-
   private final PhysicalPlan.HashAggregate plan;
   private final OperatorFactory factory;
   private final @Nullable BlockSummaries summaries;
@@ -243,16 +238,15 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   /** Adds one part of a union after the other to the same groups. */
   private List<Grouping> readParts(UnionParts parts) {
     Total all = total == null ? new Total(newGroupings(), newMemory()) : total;
-    parts.forEach(
-        input -> {
-          try (var part = new AggregateOperator(over(input), factory, List.of())) {
-            part.isBySteps = false;
-            part.total = all;
-            part.begun.set(all);
-            var _ = part.readAll();
-          }
-          count(all.groupings(), all.memory(), 0);
-        });
+    for (PhysicalPlan input = parts.next(); input != null; input = parts.next()) {
+      try (var part = new AggregateOperator(over(input), factory, List.of())) {
+        part.isBySteps = false;
+        part.total = all;
+        part.begun.set(all);
+        var _ = part.readAll();
+      }
+      count(all.groupings(), all.memory(), 0);
+    }
     return all.groupings();
   }
 
@@ -359,8 +353,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
         count(target, memory, level);
         if (hasDistinct) {
           rows += batch.size();
-          hasManyValues =
-              distinctCount(target) - valuesBefore > FEW_VALUES + rows / ROWS_A_VALUE_MIN;
+          hasManyValues = ParallelParts.areMany(distinctCount(target) - valuesBefore, rows);
         }
       }
     }

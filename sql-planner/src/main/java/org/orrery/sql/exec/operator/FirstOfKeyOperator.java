@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -17,6 +18,7 @@ import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
+import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.spool.SpillScanOperator;
@@ -25,8 +27,8 @@ import org.orrery.sql.exec.top.FirstRowByKey;
 
 /**
  * DISTINCT ON over a sort: the first row of each key, in order. Keeps one row a key instead of
- * sorting all rows; a large table scan is read in parts. When the heap is short of room for the
- * keys, the rows found so far go to a file, which is sorted at the end.
+ * sorting all rows; large table scans are read in parts, also those of a union. When the heap is
+ * short of room for the keys, the rows found so far go to a file, which is sorted at the end.
  */
 final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
 
@@ -44,6 +46,14 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   private @Nullable SpillFile file;
 
   private @Nullable Operator ofFile;
+
+  /** The first rows of a union's earlier parts, until the next part's first reader takes them. */
+  private final AtomicReference<@Nullable FirstRowByKey> begun = new AtomicReference<>();
+
+  /** Whether threads would only add the work of merging. These count while there is one reader. */
+  private boolean hasManyKeys;
+
+  private long rowsRead;
 
   FirstOfKeyOperator(
       PhysicalPlan.DistinctOn distinct, PhysicalPlan.Sort sort, OperatorFactory factory) {
@@ -102,9 +112,27 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
 
   @Override
   public FirstRowByKey readAll() {
-    try (var input = new SharedInput(sort.input(), factory, List.of(), null)) {
-      return ParallelParts.read(input, this);
+    return readAll(sort.input(), false);
+  }
+
+  private FirstRowByKey readAll(PhysicalPlan rows, boolean isPart) {
+    UnionParts parts = UnionParts.of(rows, factory);
+    if (parts == null) {
+      try (var input = new SharedInput(rows, factory, List.of(), null)) {
+        ScanSplits splits = input.splits();
+        if (splits != null && isPart) {
+          splits.shareOnce(() -> !hasManyKeys);
+        }
+        return ParallelParts.read(input, this);
+      }
     }
+    for (PhysicalPlan part = parts.next(); part != null; part = parts.next()) {
+      // The next reader counts what is left of the earlier ones' rows.
+      memories.forEach(QueryMemory.Share::close);
+      memories.clear();
+      begun.set(readAll(part, true));
+    }
+    return Objects.requireNonNull(begun.getAndSet(null));
   }
 
   @Override
@@ -133,12 +161,19 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   public FirstRowByKey read(Operator input) {
     QueryMemory.Share memory = factory.context().memory().heapShare("A sort");
     memories.add(memory);
-    var first = new FirstRowByKey(distinct.keys(), sort.keys(), sort.types());
+    FirstRowByKey first = begun.getAndSet(null);
     try (input) {
+      if (first == null) {
+        first = new FirstRowByKey(distinct.keys(), sort.keys(), sort.types());
+      } else {
+        memory.set(first.retainedBytes());
+      }
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
         first.addForSort(batch);
         memory.set(first.retainedBytes());
+        rowsRead += batch.size();
+        hasManyKeys = file != null || ParallelParts.areMany(first.keyCount(), rowsRead);
         if (maySpill && memory.isTight()) {
           var _ = spill(first);
           first = new FirstRowByKey(distinct.keys(), sort.keys(), sort.types());

@@ -77,7 +77,15 @@ final class FirstRanks {
         || !LeadingRows.suits(input.types().get(window.order().getFirst().column()), count)) {
       return factory.create(input);
     }
-    var wanted = new Wanted(window, (int) count);
+    return leading(input, new Wanted(window, (int) count), factory);
+  }
+
+  private static Operator leading(PhysicalPlan input, Wanted wanted, OperatorFactory factory) {
+    UnionParts parts =
+        SpreadScanOperator.hasNodes(factory.context()) ? UnionParts.of(input, factory) : null;
+    if (parts != null) {
+      return parts.rows(part -> leading(part, wanted, factory));
+    }
     PhysicalPlan.TableScan scan = Pipelines.joinedScan(input);
     // A scan that is told to look first rows up needs no help.
     return scan != null && scan.indexes().firstOf() == null

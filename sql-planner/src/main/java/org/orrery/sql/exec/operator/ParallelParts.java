@@ -22,7 +22,18 @@ import org.orrery.storage.api.cluster.ScanNodes;
 /** Reads a table scan that proves large in parts, each by a thread of the compute pool. */
 final class ParallelParts {
 
+  private static final int FEW_VALUES = 1 << 13;
+  private static final int ROWS_A_VALUE_MIN = 4;
+
   private ParallelParts() {}
+
+  /**
+   * Whether so many distinct values of some rows are too many for parts. One thread merges them, so
+   * parts pay only if they are few, or repeat.
+   */
+  static boolean areMany(long values, long rows) {
+    return values > FEW_VALUES + rows / ROWS_A_VALUE_MIN;
+  }
 
   /**
    * Runs a plan to its end, in several parts if it can be.

@@ -101,7 +101,8 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
     };
   }
 
-  private static boolean hasNodes(ExecutionContext context) {
+  /** Whether a plan that begins now could be shared with other nodes. */
+  static boolean hasNodes(ExecutionContext context) {
     return context.isParallelSafe()
         && context.hasTables()
         && context.session(ScanSpread.class).nodes() != null;

@@ -2,9 +2,11 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -28,6 +30,14 @@ final class UnionParts {
 
   /** Large inputs of the union, and unions of the others between them. */
   private final List<PhysicalPlan> parts = new ArrayList<>();
+
+  private int given;
+
+  /** For EXPLAIN: the union's earlier loops, and the earlier rows and the start of this part. */
+  private int loopsBefore;
+
+  private long rowsBefore;
+  private long startNanos;
 
   private UnionParts(PhysicalPlan plan, PhysicalPlan.Append union, OperatorFactory factory) {
     this.plan = plan;
@@ -133,23 +143,60 @@ final class UnionParts {
     return rows;
   }
 
-  /** Gives each plan to a reader that runs it to its end. */
-  void forEach(Consumer<PhysicalPlan> reader) {
+  /** The next plan, once the one before it has run to its end; null after the last. */
+  @Nullable PhysicalPlan next() {
     PlanMeasures measures = factory.context().measures();
-    if (measures == null) {
-      parts.forEach(part -> reader.accept(JoinedParts.over(plan, part, factory)));
-      return;
+    if (measures != null) {
+      measure(measures);
     }
+    return given < parts.size() ? JoinedParts.over(plan, parts.get(given++), factory) : null;
+  }
+
+  /** Counts the part that has run as rows of the union. */
+  private void measure(PlanMeasures measures) {
     PlanMeasures.Measure ofUnion = measures.of(union);
-    int loops = ofUnion.loops();
-    ofUnion.begin(null);
-    for (PhysicalPlan part : parts) {
-      long start = factory.context().clock().nanos();
-      long rows = measures.of(part).rows();
-      reader.accept(JoinedParts.over(plan, part, factory));
-      ofUnion.gave(
-          measures.of(part).rows() - rows, factory.context().clock().nanos() - start, false);
+    long now = factory.context().clock().nanos();
+    if (given == 0) {
+      loopsBefore = ofUnion.loops();
+      ofUnion.begin(null);
+    } else {
+      ofUnion.gave(measures.of(parts.get(given - 1)).rows() - rowsBefore, now - startNanos, false);
     }
-    above().forEach(link -> measures.of(link).joinLoops(loops));
+    startNanos = now;
+    if (given < parts.size()) {
+      rowsBefore = measures.of(parts.get(given)).rows();
+    } else {
+      above().forEach(link -> measures.of(link).joinLoops(loopsBefore));
+    }
+  }
+
+  /** The rows of the operators that {@code start} makes of the plans, one after the other. */
+  Operator rows(Function<PhysicalPlan, Operator> start) {
+    return new Operator() {
+      private @Nullable Operator current;
+      private boolean isOver;
+
+      @Override
+      public @Nullable Batch next() {
+        Batch batch = current == null ? null : current.next();
+        while (batch == null && !isOver) {
+          close();
+          PhysicalPlan part = UnionParts.this.next();
+          isOver = part == null;
+          current = part == null ? null : start.apply(part);
+          batch = current == null ? null : current.next();
+        }
+        return batch;
+      }
+
+      @Override
+      public void close() {
+        isOver = true;
+        if (current != null) {
+          current.close();
+          current = null;
+        }
+      }
+    };
   }
 }

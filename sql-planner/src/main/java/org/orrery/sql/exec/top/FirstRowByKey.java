@@ -186,7 +186,8 @@ public final class FirstRowByKey {
     }
   }
 
-  int keyCount() {
+  /** How many keys were hashed. */
+  public int keyCount() {
     return table.count();
   }
 
