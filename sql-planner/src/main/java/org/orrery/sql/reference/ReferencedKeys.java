@@ -63,7 +63,7 @@ final class ReferencedKeys {
         key,
         keys,
         (part, conversions) ->
-            CommittedSchemas.isAsCommitted(session, part.referenced())
+            CommittedSchemas.isAsCommitted(session, part.referenced()) && part.index().isEnforced()
                 ? lockKeys(part, keys, conversions)
                 : lockTable(part, keys, conversions));
   }
@@ -126,7 +126,8 @@ final class ReferencedKeys {
 
   /**
    * Finds keys in a table that the transaction has made or altered. To lock keys, chunks would
-   * adopt columns or keys that a rollback may take back. The table's lock does as well.
+   * adopt columns or keys that a rollback may take back. The table's lock does as well. It also
+   * serves a partition that was attached with a deferrable key, which storage does not know.
    */
   private boolean[] lockTable(ForeignKey key, KeySet keys, @Nullable Evaluator[] conversions) {
     session.lock(key.referenced(), LockMode.SHARE);
