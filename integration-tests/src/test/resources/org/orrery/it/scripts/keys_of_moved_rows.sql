@@ -93,3 +93,17 @@ SELECT * FROM following ORDER BY id;
 --> 2 | 2
 --> 3 | 13
 --> 4 | 5
+-- Only the partition that a row leaves generates a column.
+CREATE TABLE o (a int, b int) PARTITION BY RANGE (a);
+CREATE TABLE o1 (a int, b int GENERATED ALWAYS AS (a * 2) STORED);
+CREATE TABLE o2 PARTITION OF o DEFAULT;
+ALTER TABLE o ATTACH PARTITION o1 FOR VALUES FROM (0) TO (10);
+INSERT INTO o VALUES (1, 0), (2, 0), (3, 0);
+--> 3 rows
+UPDATE o SET a = a + a % 2 * 10;
+--> 3 rows
+SELECT * FROM o ORDER BY a;
+--> (a int4, b int4)
+--> 2 | 4
+--> 11 | 22
+--> 13 | 26

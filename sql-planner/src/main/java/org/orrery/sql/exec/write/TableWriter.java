@@ -331,7 +331,7 @@ final class TableWriter implements AutoCloseable {
     return context.transaction().replaceRow(schema, context.snapshot(), chunkId, rowId, stored);
   }
 
-  /** Rows of an upsert with their generated columns. */
+  /** Updated rows with their generated columns. */
   Batch generated(Batch rows) {
     return computed(Kind.UPDATE).generated(rows);
   }
@@ -435,7 +435,8 @@ final class TableWriter implements AutoCloseable {
     if (movedKeys == null) {
       movedKeys = new MovedKeys(target, layout, context);
     }
-    write.move(movedKeys, layout.named(former), layout.named(rows));
+    // The new partition may merely store what this one generates.
+    write.move(movedKeys, layout.named(former), layout.named(generated(rows)));
   }
 
   // ---- DELETE
