@@ -72,6 +72,28 @@ SELECT w.* FROM unnest(ARRAY[$$at::date IN ('2026-03-29', '2026-03-30')$$, $$at:
 --> {(120)} | t | t
 --> {(0)} | t | t
 
+-- A series that is joined to rounded times, also where clocks change, and before and after all rows.
+SELECT w.* FROM unnest(ARRAY[$$date_trunc('hour', at) = g$$, 'at::date = g::date', $$time_bucket('1 day', at, 'Europe/Berlin') = g$$]) c,
+  unnest(ARRAY[$$'2026-03-29', '2026-03-29 05:00'$$, $$'2026-03-24', '2026-03-25 02:00'$$, $$'2026-04-07 22:00', '2026-04-09'$$]) r,
+  short_way('by_instant', format($$SELECT count(device) FROM generate_series(timestamptz %s, '1 hour') g LEFT JOIN $t ON %s$$, r, c)) w ORDER BY c, r;
+--> (answer text, same bool, few bool)
+--> {(4140)} | t | t
+--> {(6900)} | t | t
+--> {(2800)} | t | t
+--> {(120)} | t | t
+--> {(300)} | t | t
+--> {(80)} | t | t
+--> {(1380)} | t | t
+--> {(1380)} | t | t
+--> {(0)} | t | t
+SELECT * FROM short_way('by_day', $$SELECT sum(n) FROM generate_series(date '1990-01-01', '1990-03-01', '1 month') g
+  LEFT JOIN (SELECT date_trunc('month', day) AS month, count(*) AS n FROM $t GROUP BY 1) x ON month = g$$);
+--> (answer text, same bool, few bool)
+--> {(90)} | t | t
+SELECT * FROM short_way('by_epoch', 'SELECT count(device) FROM $t WHERE epoch / 3600 IN (SELECT generate_series(492900, 492902))');
+--> (answer text, same bool, few bool)
+--> {(180)} | t | t
+
 -- A smallint among wider numbers.
 CREATE TABLE wide_devices AS SELECT generate_series(0, 3)::int8 AS device;
 --> 4 rows

@@ -45,6 +45,7 @@ import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
+import org.orrery.sql.exec.top.TimesOfKeys;
 import org.orrery.sql.exec.window.WindowOperator;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -396,7 +397,9 @@ final class SharedInput implements AutoCloseable {
     }
     List<ColumnRange> kept =
         filters.isEmpty() || !above.isEmpty() ? above : KeyFilter.keptRanges(filters, project);
-    return chain(project.input(), KeyFilter.below(filters, outputs), wanted, kept)
+    List<KeyFilter> below = KeyFilter.below(filters, outputs);
+    below.addAll(TimesOfKeys.below(filters, project, factory));
+    return chain(project.input(), below, wanted, kept)
         .below(
             isParallelSafe || outputs.stream().allMatch(this::isSafe),
             rows -> new ProjectOperator(rows, outputs, factory.expressions()));

@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Interval;
 import org.orrery.data.LongVector;
@@ -17,6 +18,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.fragment.ScanSpread;
@@ -190,7 +192,7 @@ final class RisingKey {
 
   private static boolean isCounted(SqlType type) {
     Unit unit = Unit.of(type);
-    return unit == Unit.TIME || unit == Unit.DATE || unit == Unit.NUMBER;
+    return unit != null && unit.isCounted();
   }
 
   /** Null for a call that may not rise with its argument. */
@@ -386,6 +388,27 @@ final class RisingKey {
       margin += isTimestamp() ? Timestamps.SECOND : 0;
     }
     return margin;
+  }
+
+  /**
+   * The keys of some times; null if they are NULL or one has none, as at the end of a type's range.
+   * The error comes again if a row has such a time.
+   */
+  @Nullable Vector keysOf(long... times) {
+    try {
+      Vector keys = of(times);
+      for (int i = 0; i < times.length; i++) {
+        if (keys.isNull(i)) {
+          return null;
+        }
+      }
+      return keys;
+    } catch (OrreryException e) {
+      if (!ValueErrors.isOfValue(e)) {
+        throw e;
+      }
+      return null;
+    }
   }
 
   /** The keys of some times; fails as a row of such a time would. */

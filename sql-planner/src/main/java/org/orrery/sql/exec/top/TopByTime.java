@@ -4,13 +4,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -37,7 +35,7 @@ import org.orrery.storage.api.Split;
 public final class TopByTime implements Operator {
 
   /** Less is read as fast. */
-  private static final long ROWS_MIN = 16L * Batch.ROWS_MAX;
+  static final long ROWS_MIN = 16L * Batch.ROWS_MAX;
 
   private static final int GROWTH = 8;
 
@@ -185,7 +183,7 @@ public final class TopByTime implements Operator {
         length > 0 && length < all / GROWTH - margin;
         length *= GROWTH) {
       long edge = isDescending ? from - length : from + length;
-      Vector ofEdge = keysOf(edge);
+      Vector ofEdge = key.keysOf(edge);
       if (ofEdge == null) {
         return null;
       }
@@ -235,7 +233,7 @@ public final class TopByTime implements Operator {
   /** No less than the time that a whole group at one end of {@code [start, end]} takes. */
   private long width(long start, long end, boolean isDescending) {
     // The group at the end is cut, but its key says where it begins and the one before ends.
-    if (!(keysOf(isDescending ? end : start) instanceof LongVector begin)) {
+    if (!(key.keysOf(isDescending ? end : start) instanceof LongVector begin)) {
       return end - start;
     }
     long from = isDescending ? Math.max(start + 1, begin.getLong(0)) - 1 : begin.getLong(0);
@@ -245,7 +243,7 @@ public final class TopByTime implements Operator {
       long step = 1L << (i - 1);
       times[i] = isDescending ? from - Math.min(step, from - start) : from + step;
     }
-    Vector keys = keysOf(times);
+    Vector keys = key.keysOf(times);
     for (int i = 1; keys != null && i < times.length; i++) {
       if (order.compare(keys, i, keys, 0) != 0) {
         return 1L << (i - 1);
@@ -262,34 +260,13 @@ public final class TopByTime implements Operator {
       long step = 1L << (i - 1);
       times[i] = isDescending ? from - step : from + step;
     }
-    Vector keys = keysOf(times);
+    Vector keys = key.keysOf(times);
     for (int i = 2; keys != null && i < times.length; i++) {
       if (order.compare(keys, i - 1, keys, 0) != 0 && order.compare(keys, i, keys, i - 1) != 0) {
         return 1L << (i - 1);
       }
     }
     return all;
-  }
-
-  /**
-   * The keys of some times; null if they are NULL or one has none, as at the end of a type's range.
-   * The error comes again if a row has such a time.
-   */
-  private @Nullable Vector keysOf(long... times) {
-    try {
-      Vector keys = key.of(times);
-      for (int i = 0; i < times.length; i++) {
-        if (keys.isNull(i)) {
-          return null;
-        }
-      }
-      return keys;
-    } catch (OrreryException e) {
-      if (!ValueErrors.isOfValue(e)) {
-        throw e;
-      }
-      return null;
-    }
   }
 
   /** The first rows of the sort, of those between a time and the end that come before a key. */
