@@ -11,6 +11,7 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySpans;
@@ -41,7 +42,7 @@ public final class TimesOfKeys {
       }
       RisingKey key =
           factory.context().hasTables() ? RisingKey.of(project, filter.column(), factory) : null;
-      if (key == null || !Plans.isRepeatable(key.scan())) {
+      if (key == null || hasBothLimits(key) || !Plans.isRepeatable(key.scan())) {
         continue;
       }
       int input = Exprs.inputs(value).iterator().next();
@@ -53,6 +54,21 @@ public final class TimesOfKeys {
       }
     }
     return below;
+  }
+
+  /** Whether a condition limits the time at both ends, most likely to that of the keys. */
+  private static boolean hasBothLimits(RisingKey key) {
+    int time = key.scan().columns().get(key.timeColumn());
+    boolean hasLow = false;
+    boolean hasHigh = false;
+    for (PhysicalPlan.TableScan.Bound bound : key.scan().bounds()) {
+      Comparison side = bound.comparison();
+      if (bound.column() == time) {
+        hasLow |= side != Comparison.LESS && side != Comparison.LESS_OR_EQUAL;
+        hasHigh |= side != Comparison.GREATER && side != Comparison.GREATER_OR_EQUAL;
+      }
+    }
+    return hasLow && hasHigh;
   }
 
   /** Times outside of which no row has one of some keys; null when all rows are to be read. */
