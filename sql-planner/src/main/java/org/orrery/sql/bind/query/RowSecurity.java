@@ -2,7 +2,9 @@ package org.orrery.sql.bind.query;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -75,8 +77,8 @@ public final class RowSecurity {
     }
     Set<CorrelationId> correlations = new HashSet<>();
     var conditions = new ArrayList<RexNode>();
-    for (Command command : commands) {
-      conditions.addAll(present(command, rows, correlations));
+    for (List<String> queries : demands(List.of(commands), false).keySet()) {
+      conditions.add(any(queries, rows, UnaryOperator.identity(), correlations));
     }
     RexNode all =
         conditions.size() == 1
@@ -85,25 +87,39 @@ public final class RowSecurity {
     return new BarrierRel(Relations.filter(rows, all, correlations));
   }
 
-  /** What must hold for rows that are there: one permissive policy and all others. */
-  private List<RexNode> present(Command command, RelNode rows, Set<CorrelationId> correlations) {
-    var conditions = new ArrayList<RexNode>();
-    Function<@Nullable String, RexNode> binder =
-        query -> condition(query, rows, UnaryOperator.identity(), correlations);
-    conditions.add(any(policies.of(command, true), Policy::usingQuery, binder));
-    for (Policy policy : policies.of(command, false)) {
-      conditions.add(binder.apply(policy.usingQuery()));
+  /**
+   * What commands demand of a row: for each, one of its permissive policies and all others. A
+   * demand that several make, as a policy for ALL does, is there once.
+   *
+   * @param isWritten whether the first command writes the row
+   * @return by the queries of which one must hold, how a message names the policy
+   */
+  private Map<List<String>, String> demands(List<Command> commands, boolean isWritten) {
+    var demands = new LinkedHashMap<List<String>, String>();
+    for (int i = 0; i < commands.size(); i++) {
+      Function<Policy, @Nullable String> query =
+          isWritten && i == 0 ? RowSecurity::written : Policy::usingQuery;
+      // A policy that lacks the condition neither opens a row nor closes one.
+      demands.putIfAbsent(
+          policies.of(commands.get(i), true).stream().map(query).filter(Objects::nonNull).toList(),
+          "");
+      for (Policy policy : policies.of(commands.get(i), false)) {
+        String restriction = query.apply(policy);
+        if (restriction != null) {
+          demands.putIfAbsent(List.of(restriction), "\"" + policy.name() + "\" ");
+        }
+      }
     }
-    return conditions;
+    return demands;
   }
 
-  /** A permissive policy that lacks the condition opens no row. */
   private RexNode any(
-      List<Policy> permissive,
-      Function<Policy, @Nullable String> query,
-      Function<@Nullable String, RexNode> binder) {
+      List<String> queries,
+      RelNode rows,
+      UnaryOperator<Item> placed,
+      Set<CorrelationId> correlations) {
     List<RexNode> conditions =
-        permissive.stream().map(query).filter(Objects::nonNull).map(binder).toList();
+        queries.stream().map(query -> condition(query, rows, placed, correlations)).toList();
     return switch (conditions.size()) {
       case 0 -> analysis.bool(false);
       case 1 -> conditions.getFirst();
@@ -119,45 +135,29 @@ public final class RowSecurity {
    */
   public List<TableTarget.Check> checks(Command written, boolean isRead) {
     Rows sort = written == Command.INSERT ? Rows.INSERTED : Rows.UPDATED;
-    var checks = new ArrayList<>(checks(written, RowSecurity::written, sort));
-    if (isRead) {
-      checks.addAll(checks(Command.SELECT, Policy::usingQuery, sort));
-    }
-    return checks;
+    return checks(isRead ? List.of(written, Command.SELECT) : List.of(written), sort);
   }
 
   /** What rows must meet that a statement has found and is about to change or delete. */
-  public List<TableTarget.Check> checksOfPresent(Command command, Rows sort) {
-    return checks(command, Policy::usingQuery, sort);
+  public List<TableTarget.Check> checksOfPresent(Rows sort, Command... commands) {
+    return checks(List.of(commands), sort);
   }
 
   private static @Nullable String written(Policy policy) {
     return policy.checkQuery() == null ? policy.usingQuery() : policy.checkQuery();
   }
 
-  private List<TableTarget.Check> checks(
-      Command command, Function<Policy, @Nullable String> query, Rows sort) {
+  private List<TableTarget.Check> checks(List<Command> commands, Rows sort) {
     boolean isOfPresent = sort == Rows.TO_UPDATE || sort == Rows.TO_DELETE;
     CheckedRows checked = CheckedRows.of(analysis, table);
     RelNode rows = checked.rows();
     var checks = new ArrayList<TableTarget.Check>();
-    Set<CorrelationId> correlations = new HashSet<>();
-    RexNode permissive =
-        any(
-            policies.of(command, true),
-            query,
-            each -> condition(each, rows, checked::placed, correlations));
-    checks.add(
-        TableTarget.Check.ofPolicy(
-            shown("", isOfPresent), lowered(rows, permissive, correlations), sort));
-    for (Policy policy : policies.of(command, false)) {
-      Set<CorrelationId> own = new HashSet<>();
-      RexNode restriction = condition(query.apply(policy), rows, checked::placed, own);
+    for (var demand : demands(commands, !isOfPresent).entrySet()) {
+      Set<CorrelationId> correlations = new HashSet<>();
+      RexNode condition = any(demand.getKey(), rows, checked::placed, correlations);
       checks.add(
           TableTarget.Check.ofPolicy(
-              shown("\"" + policy.name() + "\" ", isOfPresent),
-              lowered(rows, restriction, own),
-              sort));
+              shown(demand.getValue(), isOfPresent), lowered(rows, condition, correlations), sort));
     }
     return checks;
   }
@@ -177,13 +177,7 @@ public final class RowSecurity {
 
   /** The condition of a policy over rows that begin with the table's columns. */
   private RexNode condition(
-      @Nullable String query,
-      RelNode rows,
-      UnaryOperator<Item> placed,
-      Set<CorrelationId> correlations) {
-    if (query == null) {
-      return analysis.bool(true);
-    }
+      String query, RelNode rows, UnaryOperator<Item> placed, Set<CorrelationId> correlations) {
     return analysis.policies.inPolicy(
         table,
         () ->

@@ -102,14 +102,13 @@ final class TargetPolicies {
           if (isAssigning) {
             checks.addAll(security.checks(Command.UPDATE, kind == Kind.INSERT || isRead));
           }
-          if (isAssigning && kind != Kind.UPDATE) {
-            checks.addAll(security.checksOfPresent(Command.UPDATE, Rows.TO_UPDATE));
-          }
           if (isAssigning && kind == Kind.INSERT) {
-            checks.addAll(security.checksOfPresent(Command.SELECT, Rows.TO_UPDATE));
+            checks.addAll(security.checksOfPresent(Rows.TO_UPDATE, Command.UPDATE, Command.SELECT));
+          } else if (isAssigning && kind != Kind.UPDATE) {
+            checks.addAll(security.checksOfPresent(Rows.TO_UPDATE, Command.UPDATE));
           }
           if (merged.contains(Kind.DELETE)) {
-            checks.addAll(security.checksOfPresent(Command.DELETE, Rows.TO_DELETE));
+            checks.addAll(security.checksOfPresent(Rows.TO_DELETE, Command.DELETE));
           }
           return checks;
         });
