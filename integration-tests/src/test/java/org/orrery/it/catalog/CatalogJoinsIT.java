@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.orrery.it.harness.Outcome;
@@ -101,6 +102,51 @@ class CatalogJoinsIT {
         }
       }
     }
+  }
+
+  @Test
+  void chunksThatAConditionRulesOutAreNotDescribed() throws SQLException {
+    try (Subject subject = Subject.share();
+        Connection session = subject.connectSimply()) {
+      subject.execute(
+          """
+          CREATE SEQUENCE given;
+          CREATE TABLE readings (at date PRIMARY KEY);
+          SELECT create_hypertable('readings', 'at');
+          INSERT INTO readings VALUES ('2020-01-01')\
+          """);
+      List<String> sieved =
+          List.of(
+              "pg_class WHERE %s AND pg_table_is_visible(oid)",
+              "pg_class WHERE %s AND relname LIKE '%%ings'",
+              "pg_type WHERE %s AND pg_type_is_visible(oid)",
+              "pg_constraint WHERE %s AND conname = 'readings_pkey'",
+              "pg_constraint WHERE %s AND confrelid = 'readings'::regclass",
+              "pg_constraint WHERE %s AND contype = 'f'");
+      List<String> unsieved = List.of("pg_class WHERE %s AND relnatts + 1 = 0");
+      List<Long> few = rowsGiven(session, sieved);
+      List<Long> all = rowsGiven(session, unsieved);
+      subject.execute("INSERT INTO readings VALUES ('2021-01-01')");
+      assertThat(rowsGiven(session, sieved)).isEqualTo(few);
+      assertThat(rowsGiven(session, unsieved)).isNotEqualTo(all);
+    }
+  }
+
+  /** How many rows each catalog hands to its condition, whose first part counts them. */
+  private static List<Long> rowsGiven(Connection session, List<String> catalogs)
+      throws SQLException {
+    var counts = new ArrayList<Long>();
+    try (Statement statement = session.createStatement()) {
+      for (String each : catalogs) {
+        statement.execute("SELECT setval('given', 1)");
+        statement.execute("SELECT count(*) FROM " + each.formatted("nextval('given') > 0"));
+        try (ResultSet rows = statement.executeQuery("SELECT currval('given') - 1")) {
+          rows.next();
+          counts.add(rows.getLong(1));
+        }
+      }
+    }
+    return counts;
   }
 
   @Test
