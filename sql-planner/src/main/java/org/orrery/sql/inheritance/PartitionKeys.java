@@ -97,18 +97,23 @@ public final class PartitionKeys {
   }
 
   /**
-   * The values that the first column of a table's key has within a bound; none for an expression,
-   * for a hash, and for a type without a known order.
+   * The values that the first part of a table's key has within a list or a range; none for a type
+   * without a known order.
    */
-  public static List<ColumnRange> ofFirstColumn(
+  public static List<ColumnRange> ofFirstPart(
       Catalog catalog, TableEntry parent, PartitionBound bound) {
-    PartitionKey key = catalog.partitionKey(parent.oid());
-    if (key == null || key.columns().getFirst() == 0) {
-      return List.of();
-    }
-    SqlType type = parent.column(key.columns().getFirst()).type();
+    SqlType type =
+        Objects.requireNonNull(catalog.partitionKey(parent.oid())).parts(parent).getFirst().type();
     KeyRange range = ScanOrder.isKept(type) ? range(catalog, parent, bound, type, false, 0) : null;
     return range == null ? List.of() : range.values();
+  }
+
+  /** Whether {@link PartitionHash} computes the hash of each part of a key. */
+  public static boolean isHashedPlainly(List<PartitionKey.Part> key) {
+    return key.stream()
+        .allMatch(
+            part ->
+                part.comparing().classOid() == 0 && PartitionHash.of(part.type().base()) != null);
   }
 
   private static @Nullable KeyRange range(

@@ -41,6 +41,9 @@ import org.orrery.storage.api.lock.LockMode;
 /** Binds a write to a table that stands for several: which of them takes each row. */
 public final class TreeTargets {
 
+  /** Edges of one partition by hash. Rows with its other remainders find it without a search. */
+  private static final int REMAINDERS_MAX = 64;
+
   private final Analysis analysis;
   private final TableEntry root;
   private final Set<Integer> changed;
@@ -133,7 +136,11 @@ public final class TreeTargets {
   private TreeTarget.Level level(TableEntry table, Map<Integer, Integer> parts) {
     List<PartitionKey.Part> key =
         requireNonNull(analysis.catalog.partitionKey(table.oid())).parts(table);
-    int first = key.getFirst().column();
+    int modulus =
+        analysis.catalog.children(table.oid()).stream()
+            .mapToInt(each -> each.bound() instanceof PartitionBound.Hash hash ? hash.modulus() : 0)
+            .max()
+            .orElse(0);
     var branches = new ArrayList<TreeTarget.Branch>();
     var edges = new ArrayList<TreeTarget.Edge>();
     TreeTarget.Branch rest = null;
@@ -147,8 +154,14 @@ public final class TreeTargets {
         rest = new TreeTarget.Branch(null, below, part);
         continue;
       }
-      for (ColumnRange range : PartitionKeys.ofFirstColumn(analysis.catalog, table, bound)) {
-        edges.add(new TreeTarget.Edge(range.low(), branches.size()));
+      if (!(bound instanceof PartitionBound.Hash hash)) {
+        for (ColumnRange range : PartitionKeys.ofFirstPart(analysis.catalog, table, bound)) {
+          edges.add(new TreeTarget.Edge(range.low(), branches.size()));
+        }
+      } else if (PartitionKeys.isHashedPlainly(key)) {
+        for (long i = 0; i < Math.min(modulus / hash.modulus(), REMAINDERS_MAX); i++) {
+          edges.add(new TreeTarget.Edge(hash.remainder() + i * hash.modulus(), branches.size()));
+        }
       }
       String sql = Partitions.condition(analysis.catalog, table, bound);
       branches.add(new TreeTarget.Branch(TreeBinder.condition(analysis, root, sql), below, part));
@@ -174,9 +187,7 @@ public final class TreeTargets {
                         expression(each.sql())))
             .toList(),
         branches,
-        first == 0
-            ? -1
-            : TreeBinder.columns(root, table).get(table.columns().indexOf(table.column(first))),
+        modulus,
         edges);
   }
 

@@ -77,16 +77,16 @@ public record TreeTarget(
    * @param table its name, for errors
    * @param key its partition key, for errors
    * @param branches its partitions, the default one last
-   * @param column the first column of the key
-   * @param edges where the values of partitions begin in that column, ascending; empty for a key
-   *     that cannot be searched
+   * @param modulus the greatest of its partitions; 0 unless it is partitioned by hash
+   * @param edges where partitions begin among the values of the key's first part, or among the
+   *     remainders of its hash, ascending; empty for a key that cannot be searched
    */
   public record Level(
       int tableOid,
       ErrorSubject table,
       List<KeyPart> key,
       List<Branch> branches,
-      int column,
+      int modulus,
       List<Edge> edges) {}
 
   /**
@@ -106,7 +106,7 @@ public record TreeTarget(
   public record Branch(@Nullable Expr condition, @Nullable Level below, int part) {}
 
   /**
-   * The least value of a range or a listed value.
+   * The least value of a range, a listed value or a remainder.
    *
    * @param low null for MINVALUE
    * @param branch the number of its partition

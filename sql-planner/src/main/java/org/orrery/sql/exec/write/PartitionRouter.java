@@ -18,10 +18,12 @@ import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.HashShare;
 import org.orrery.sql.exec.plan.TreeTarget.Branch;
 import org.orrery.sql.exec.plan.TreeTarget.Edge;
 import org.orrery.sql.exec.plan.TreeTarget.KeyPart;
 import org.orrery.sql.exec.plan.TreeTarget.Level;
+import org.orrery.storage.kernel.PartitionHash;
 
 /**
  * Finds the partitions of rows, level by level. A search in the sorted bounds proposes a partition
@@ -38,6 +40,7 @@ final class PartitionRouter {
   private final ExecutionContext context;
   private final ExpressionCompiler compiler;
   private final IdentityHashMap<Branch, Evaluator> conditions = new IdentityHashMap<>(4);
+  private final IdentityHashMap<KeyPart, Evaluator> keyParts = new IdentityHashMap<>(2);
 
   /** The part of each row of the batch, by position. */
   private int[] parts = {};
@@ -86,7 +89,8 @@ final class PartitionRouter {
 
   private void route(Level level, Batch rows) {
     if (!level.edges().isEmpty()) {
-      Vector keys = rows.column(level.column());
+      Vector keys =
+          level.modulus() == 0 ? values(level.key().getFirst(), rows) : remainders(level, rows);
       BatchViews.split(
           rows,
           position -> propose(level.edges(), keys, position),
@@ -103,6 +107,33 @@ final class PartitionRouter {
       strayLevel = level;
     }
     decide(left, NONE);
+  }
+
+  private Vector values(KeyPart part, Batch rows) {
+    return keyParts
+        .computeIfAbsent(part, _ -> compiler.compile(part.value()))
+        .evaluate(rows, rows.selection(), rows.size());
+  }
+
+  /** What the hash of each row's key leaves when divided by the greatest modulus. */
+  private Vector remainders(Level level, Batch rows) {
+    var result = new LongVector(rows.rowCount());
+    long[] hashes = result.values();
+    for (KeyPart part : level.key()) {
+      PartitionHash hash = Objects.requireNonNull(PartitionHash.of(part.value().type().base()));
+      Vector values = values(part, rows);
+      for (int i = 0; i < rows.size(); i++) {
+        int row = rows.position(i);
+        if (!values.isNull(row)) {
+          hashes[row] = HashShare.combined(hashes[row], hash.of(values, row, HashShare.SEED));
+        }
+      }
+    }
+    for (int i = 0; i < rows.size(); i++) {
+      int row = rows.position(i);
+      hashes[row] = Long.remainderUnsigned(hashes[row], level.modulus());
+    }
+    return result;
   }
 
   /** The branch of the last edge that is not above a row's key, or of the first edge. */
@@ -177,7 +208,7 @@ final class PartitionRouter {
     }
     var values = new StringJoiner(", ", "(", ").");
     for (KeyPart part : key) {
-      Vector value = compiler.compile(part.value()).evaluate(row, row.selection(), 1);
+      Vector value = values(part, row);
       values.add(RowConstraints.shown(part.value().type(), value, row.position(0), context));
     }
     return key.stream()
