@@ -30,8 +30,10 @@ INSERT INTO limited (query) VALUES
   ('SELECT id FROM users u WHERE NOT EXISTS (SELECT FROM parted p WHERE p.author = u.id)'),
   ('SELECT id FROM users u WHERE EXISTS (SELECT FROM posts p WHERE p.author = u.id AND p.code = u.code)'),
   ('SELECT id FROM users u WHERE id IN (SELECT author FROM parted)'),
+  ('SELECT id FROM users u WHERE NOT EXISTS (SELECT FROM posts p WHERE p.author = u.id - 100) AND NOT EXISTS (SELECT FROM posts p WHERE p.price = u.price - 51)'),
+  ('SELECT id FROM users u WHERE NOT EXISTS (SELECT FROM posts p WHERE p.author = u.id) FOR UPDATE SKIP LOCKED'),
   ('SELECT u.id + coalesce(p.id, 0) AS id FROM users u LEFT JOIN posts p ON p.author = u.id AND p.state <> u.id % 7');
---> 8 rows
+--> 10 rows
 SET enable_hashjoin = off;
 SELECT n, reads_few(query || ' LIMIT 5') FROM limited ORDER BY n;
 --> (n serial, reads_few bool)
@@ -43,6 +45,8 @@ SELECT n, reads_few(query || ' LIMIT 5') FROM limited ORDER BY n;
 --> 6 | t
 --> 7 | t
 --> 8 | t
+--> 9 | t
+--> 10 | t
 RESET enable_hashjoin;
 SELECT n, answer(query || ' LIMIT 100000') FROM limited ORDER BY n;
 --> (n serial, answer text)
@@ -53,7 +57,9 @@ SELECT n, answer(query || ' LIMIT 100000') FROM limited ORDER BY n;
 --> 5 | (2602,6744904)
 --> 6 | (2398,5757596)
 --> 7 | (2399,5757596)
---> 8 | (12884,93115387)
+--> 8 | (203,625059)
+--> 9 | (2602,6744904)
+--> 10 | (12884,93115387)
 CREATE TABLE firsts (key text, query text);
 INSERT INTO firsts SELECT key, format('SELECT x.id FROM (SELECT *, id AS author FROM users WHERE id <= 200) u LEFT JOIN LATERAL (SELECT id FROM posts p WHERE p.%s = u.%1$s AND state <> 3 ORDER BY state DESC, id LIMIT 1) x ON true', key)
   FROM unnest('{author,code,price}'::text[]) key;
@@ -80,7 +86,9 @@ SELECT n, answer(query || ' LIMIT 100000') FROM limited ORDER BY n;
 --> 5 | (2601,6744901)
 --> 6 | (2397,5757591)
 --> 7 | (2400,5757599)
---> 8 | (12877,93076943)
+--> 8 | (206,625323)
+--> 9 | (2603,6744909)
+--> 10 | (12877,93076943)
 SELECT key, answer(query) FROM firsts ORDER BY key;
 --> (key text, answer text)
 --> author | (201,333843)

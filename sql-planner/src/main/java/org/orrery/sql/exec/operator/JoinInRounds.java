@@ -155,7 +155,10 @@ final class JoinInRounds implements Operator {
 
   /** All rows of a plan, of which the first {@code rows} are likely to be enough. */
   static Operator of(PhysicalPlan plan, long rows, OperatorFactory factory) {
-    return suits(plan, factory) ? ofSuited(plan, rows, factory) : factory.create(plan);
+    if (suits(plan, factory)) {
+      return ofSuited(plan, rows, factory);
+    }
+    return RightRounds.suits(plan, factory) ? RightRounds.of(plan, factory) : factory.create(plan);
   }
 
   /** The same for a plan that {@link #suits}. */

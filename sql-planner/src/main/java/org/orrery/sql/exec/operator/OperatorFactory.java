@@ -560,10 +560,11 @@ public final class OperatorFactory implements Operators {
       return new LockRowsOperator(
           lock, needed -> new NeededRows(this, needed).of(lock.input()), context, rowsNeeded);
     }
+    boolean isFew = rowsNeeded < Long.MAX_VALUE;
     Operator input =
         isOverSort(lock.input())
             ? overSort(lock.input(), sort -> inOrder(sort, rowsNeeded))
-            : create(lock.input());
+            : isFew ? JoinInRounds.of(lock.input(), rowsNeeded, this) : create(lock.input());
     return new LockRowsOperator(lock, _ -> input, context, rowsNeeded);
   }
 

@@ -52,8 +52,12 @@ final class RightRounds implements Operator {
     this.join = join;
     this.roundRows = firstRows;
     this.factory = factory;
-    // The right input of a run may be such a join too.
-    this.right = new SliceOperator(anyRow(join.right(), factory), () -> allowed);
+    // The right input may be such a join too.
+    Operator rows =
+        Plans.readsAround(join.right())
+            ? anyRow(join.right(), factory)
+            : JoinInRounds.of(join.right(), firstRows, factory);
+    this.right = new SliceOperator(rows, () -> allowed);
     this.roundRowsMax = partners(join, factory).keysMax(TABLE_ROWS_A_KEY);
   }
 
