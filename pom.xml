@@ -36,9 +36,6 @@
     <version.grpc>1.85.1</version.grpc>
     <version.questdb>9.3.4</version.questdb>
     <version.google-java-format>1.36.1</version.google-java-format>
-    <!-- What google-java-format does and when: checks in verify; -Pformat repairs at once. -->
-    <format.phase>verify</format.phase>
-    <format.mode>--dry-run --set-exit-if-changed</format.mode>
     <!-- How often the crash tests kill the server. -->
     <it.kills>2</it.kills>
     <it.big.rows>1000000</it.big.rows>
@@ -528,78 +525,11 @@
           <name>!quick</name>
         </property>
       </activation>
+      <modules>
+        <module>format</module>
+      </modules>
       <build>
         <plugins>
-          <!--
-            google-java-format over every module, once, at the root. It needs javac's classes of the
-            JDK that the code is written for, so it runs on the toolchain's java and not in Maven's JVM.
-          -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.9.0</version>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>fetch-google-java-format</id>
-                <phase>${format.phase}</phase>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <configuration>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>com.google.googlejavaformat</groupId>
-                      <artifactId>google-java-format</artifactId>
-                      <version>${version.google-java-format}</version>
-                      <classifier>all-deps</classifier>
-                    </artifactItem>
-                  </artifactItems>
-                  <outputDirectory>${project.build.directory}/format</outputDirectory>
-                  <stripVersion>true</stripVersion>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>list-java-files</id>
-                <phase>${format.phase}</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <fileset id="java.files" dir="${project.basedir}" includes="*/src/**/*.java"/>
-                    <pathconvert property="java.list" refid="java.files" pathsep="${line.separator}"/>
-                    <echo file="${project.build.directory}/format/files" message="${java.list}"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>google-java-format</id>
-                <phase>${format.phase}</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>java</executable>
-                  <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xms1g -jar target/format/google-java-format-all-deps.jar ${format.mode} @target/format/files</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <!-- The bill of materials of everything that is built: target/bom.json and bom.xml. -->
           <plugin>
             <groupId>org.cyclonedx</groupId>
@@ -691,14 +621,6 @@
         <test.omitted/>
         <it.follower>*IT</it.follower>
         <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000 -Dorrery.keeping.seeds=200 -Dorrery.replica.points=2000 -Dorrery.chunk.seeds=50 -Dorrery.it.histories=20 -Dorrery.it.rest.millis=20 -Dorrery.it.psql.step=1 -Dorrery.it.endless.seconds=20</model.flags>
-      </properties>
-    </profile>
-    <!-- `./mvnw -N -Pformat validate` formats every Java file in place. -->
-    <profile>
-      <id>format</id>
-      <properties>
-        <format.phase>validate</format.phase>
-        <format.mode>--replace</format.mode>
       </properties>
     </profile>
   </profiles>

@@ -23,7 +23,7 @@ final class SourceTree {
           "benchmarks",
           "integration-tests");
 
-  /** Imported once; it takes a second or two. */
+  /** Imported once for each JVM. */
   private static final class Compiled {
     static final JavaClasses CLASSES =
         new ClassFileImporter()
