@@ -117,12 +117,32 @@ public final class Failures {
 
   /**
    * The conjuncts of a condition: first the conjuncts that cannot fail, which then guard the
-   * others.
+   * others. Users' functions, which cost most, let later ones pass that never fail.
    */
   public static List<RexNode> safeFirst(RexNode condition) {
     var conjuncts = new ArrayList<>(RelOptUtil.conjunctions(condition));
     conjuncts.sort(Comparator.comparing(each -> mayFail(each) || !RexUtil.isDeterministic(each)));
-    return conjuncts;
+    var ordered = new ArrayList<RexNode>();
+    var waiting = new ArrayList<RexNode>();
+    for (RexNode conjunct : conjuncts) {
+      if (callsRoutine(conjunct)
+          || (!waiting.isEmpty() && !(isTotal(conjunct) && Reevaluation.isRepeatable(conjunct)))) {
+        waiting.add(conjunct);
+      } else {
+        ordered.add(conjunct);
+      }
+    }
+    ordered.addAll(waiting);
+    return ordered;
+  }
+
+  /** Whether an expression calls a user's function with the values of a row. */
+  public static boolean callsRoutine(RexNode expression) {
+    return expression instanceof RexCall call
+        && ((call.getOperator() instanceof PgOperator operator
+                && operator.function().runsStatements()
+                && RexUtil.containsInputRef(call))
+            || call.getOperands().stream().anyMatch(Failures::callsRoutine));
   }
 
   /**

@@ -9,8 +9,8 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
 
 /**
- * Calls the volatile set-returning functions of a select list above its ORDER BY. So {@code SELECT
- * process(id) FROM jobs ORDER BY id LIMIT 3} processes three jobs, not all.
+ * Calls the set-returning functions of a select list that are volatile or a user's above its ORDER
+ * BY. So {@code SELECT process(id) FROM jobs ORDER BY id LIMIT 3} processes three jobs, not all.
  */
 final class LateSets {
 
@@ -49,7 +49,7 @@ final class LateSets {
       return false;
     }
     int width = sets.input().types().size();
-    return sets.calls().stream().anyMatch(Exprs::changesState)
+    return sets.calls().stream().anyMatch(Exprs::isCountedSet)
         && sort.keys().stream()
             .map(key -> outputs.get(key.column()))
             .allMatch(

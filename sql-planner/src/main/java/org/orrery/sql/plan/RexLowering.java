@@ -279,7 +279,7 @@ final class RexLowering {
       plan = Plans.first(plan, 1);
     } else if (subquery.kind() == Expr.Subquery.Kind.EXISTS
         && subquery.correlation() < 0
-        && isJoinedOrGrouped(plan)) {
+        && (isJoinedOrGrouped(plan) || Plans.hasExpression(plan, Exprs::isCallWithEffects))) {
       plan = plans.anyRow(plan);
     }
     List<Expr> captures = operands.subList(subquery.firstCaptured(), operands.size());

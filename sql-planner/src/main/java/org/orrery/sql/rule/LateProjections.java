@@ -9,6 +9,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -17,6 +18,7 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
 
@@ -24,9 +26,12 @@ import org.orrery.sql.algebra.Reevaluation;
  * Moves a projection above a join when one of its columns {@link Failures#needsGuard} or has a
  * subquery, and the join does not read that column. A view's cast is then computed only for the
  * rows that find a partner. A view's joins likewise come next to the inner join that reads the
- * view, so that all are ordered as one chain.
+ * view, so that all are ordered as one chain. Below a page of sorted rows, calls of users'
+ * functions move too, so that {@link LateOutputs} finds them.
  */
 final class LateProjections extends PlanShuttle {
+
+  private boolean isBelowPage;
 
   /** The plan with such projections moved; the same object when there are none. */
   static RelNode lifted(RelNode plan) {
@@ -35,7 +40,16 @@ final class LateProjections extends PlanShuttle {
 
   @Override
   public RelNode visit(RelNode node) {
+    boolean wasBelowPage = isBelowPage;
+    isBelowPage =
+        switch (node) {
+          case LimitRel limit -> LateOutputs.isSortedPage(limit);
+          case LogicalSort _, LogicalProject _, LogicalJoin _ -> wasBelowPage;
+          default -> false;
+        };
     RelNode visited = super.visit(node);
+    isBelowPage = wasBelowPage;
+
     if (!(visited instanceof LogicalJoin join) || !join.getVariablesSet().isEmpty()) {
       return visited;
     }
@@ -77,7 +91,7 @@ final class LateProjections extends PlanShuttle {
   }
 
   /** An input as a projection that is to be moved; its columns begin at {@code first}. */
-  private static @Nullable LogicalProject late(
+  private @Nullable LogicalProject late(
       LogicalJoin join, RelNode input, ImmutableBitSet read, int first) {
     if (!(input instanceof LogicalProject project)) {
       return null;
@@ -91,6 +105,9 @@ final class LateProjections extends PlanShuttle {
           : null;
     }
     List<RexNode> columns = project.getProjects();
+    if (isBelowPage && hasUnreadCalls(columns, read, first)) {
+      return project;
+    }
     List<Integer> risky =
         IntStream.range(0, columns.size())
             .filter(i -> Failures.needsGuard(columns.get(i)))
@@ -105,5 +122,12 @@ final class LateProjections extends PlanShuttle {
                     .noneMatch(i -> read.get(first + i) && !Failures.isSafe(columns.get(i)))
             : risky.stream().anyMatch(i -> !read.get(first + i));
     return isMoved ? project : null;
+  }
+
+  /** Whether some columns call users' functions, and the join reads plain columns only. */
+  private static boolean hasUnreadCalls(List<RexNode> columns, ImmutableBitSet read, int first) {
+    return columns.stream().anyMatch(Failures::callsRoutine)
+        && IntStream.range(0, columns.size())
+            .noneMatch(i -> read.get(first + i) && !(columns.get(i) instanceof RexInputRef));
   }
 }

@@ -12,10 +12,14 @@ final class CaseEvaluator implements Evaluator {
   private final Evaluator[] results;
   private final Evaluator otherwise;
   private final Scratch scratch;
+  private final @Nullable RepeatedCalls repeated;
   private int[] open = new int[0];
   private int[] taken = new int[0];
 
-  CaseEvaluator(Expr.Case branches, ExpressionCompiler compiler) {
+  CaseEvaluator(Expr.Case branches, ExpressionCompiler around) {
+    repeated = around.isSharing() ? null : RepeatedCalls.of(branches);
+    ExpressionCompiler compiler = repeated == null ? around : around.sharing(repeated);
+
     int count = branches.whens().size();
     conditions = new Evaluator[count];
     results = new Evaluator[count];
@@ -29,7 +33,11 @@ final class CaseEvaluator implements Evaluator {
 
   @Override
   public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
-    Vector result = scratch.cleared(Selections.extent(selection, count));
+    int extent = Selections.extent(selection, count);
+    if (repeated != null) {
+      repeated.begin(extent);
+    }
+    Vector result = scratch.cleared(extent);
     open = Scratch.positions(open, count);
     taken = Scratch.positions(taken, count);
     int openCount = Selections.minus(selection, count, taken, 0, open);

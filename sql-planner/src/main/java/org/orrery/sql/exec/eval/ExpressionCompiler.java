@@ -41,6 +41,9 @@ public final class ExpressionCompiler {
   /** The values of the {@link Expr.Let} whose body is compiled. */
   private Vector[] held = {};
 
+  /** The calls that are repeated in the CASE whose parts are compiled. */
+  private @Nullable RepeatedCalls repeated;
+
   private @Nullable KeptValues kept;
 
   private final SettledSubqueries settled;
@@ -85,6 +88,18 @@ public final class ExpressionCompiler {
     return inner;
   }
 
+  /** A compiler of the parts of a CASE. */
+  ExpressionCompiler sharing(RepeatedCalls calls) {
+    ExpressionCompiler inner = holding(held);
+    inner.kept = kept();
+    inner.repeated = calls;
+    return inner;
+  }
+
+  boolean isSharing() {
+    return repeated != null;
+  }
+
   /** The subqueries that are compiled as constants. */
   public SettledSubqueries settled() {
     return settled;
@@ -115,6 +130,10 @@ public final class ExpressionCompiler {
 
   /** An evaluator for an expression. */
   public Evaluator compile(Expr expression) {
+    return repeated == null ? own(expression) : repeated.of(expression, () -> own(expression));
+  }
+
+  private Evaluator own(Expr expression) {
     return switch (expression) {
       case Expr.Input(int index, SqlType _) -> (input, _, _) -> input.column(index);
       case Expr.Constant(var value, SqlType type) -> new ConstantEvaluator(type, value);

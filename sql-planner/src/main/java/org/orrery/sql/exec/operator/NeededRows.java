@@ -34,7 +34,7 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
       case PhysicalPlan.Filter filter -> matter(filter.condition()) || matter(filter.input());
       case PhysicalPlan.TableScan scan -> scan.filter() != null && matter(scan.filter());
       case PhysicalPlan.NestedLoop join ->
-          join.correlation() >= 0 && Plans.hasExpression(join.right(), Exprs::changesState);
+          join.correlation() >= 0 && Plans.hasExpression(join.right(), Exprs::isCountedSet);
       // Partitions all compute the same.
       case PhysicalPlan.Append append ->
           Plans.hasExpression(
@@ -44,7 +44,7 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
               Exprs::changesState);
       case PhysicalPlan.Sort sort -> testedInOrder(sort) != null;
       case PhysicalPlan.ProjectSet sets ->
-          sets.calls().stream().anyMatch(call -> Exprs.has(call, Exprs::changesState))
+          sets.calls().stream().anyMatch(call -> Exprs.has(call, Exprs::isCountedSet))
               || matter(sets.input());
       case PhysicalPlan.Values values ->
           Exprs.any(values.rows().expressions(), each -> Exprs.has(each, Exprs::changesState));

@@ -309,6 +309,11 @@ public final class Exprs {
     return isVolatileCall(node) && isCallWithEffects(node);
   }
 
+  /** Whether a node itself {@link #changesState}, or calls a user's function that returns a set. */
+  public static boolean isCountedSet(Expr node) {
+    return changesState(node) || calls(node, FunctionDef::isSetOfUser);
+  }
+
   /** Whether an expression calls a volatile function, apart from the plans of its subqueries. */
   public static boolean isVolatile(Expr expression) {
     return has(expression, Exprs::isVolatileCall);

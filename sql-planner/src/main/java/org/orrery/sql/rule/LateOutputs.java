@@ -1,0 +1,89 @@
+package org.orrery.sql.rule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.RelCollations;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.orrery.sql.algebra.Folding;
+import org.orrery.sql.algebra.LimitRel;
+import org.orrery.sql.algebra.SubqueryFinder;
+
+/**
+ * Computes a select list above its LIMIT, for the rows of the result only: always if it has a
+ * subquery, and else for a page of sorted rows. The keys of the sort stay below.
+ */
+final class LateOutputs {
+
+  /**
+   * For more rows, built-in calls do better below the sort: on all processors, and with less to
+   * carry.
+   */
+  private static final int PAGE_ROWS = 10_000;
+
+  private LateOutputs() {}
+
+  /** A limit below the projection that it has read; the same object where that gains nothing. */
+  static RelNode above(LimitRel limit) {
+    LogicalSort sort = limit.getInput() instanceof LogicalSort sorted ? sorted : null;
+    RelNode below = sort == null ? limit.getInput() : sort.getInput();
+    if (limit.fetch() == null
+        || !(below instanceof LogicalProject project)
+        || !project.getProjects().stream().allMatch(RexUtil::isDeterministic)
+        || (sort == null && limit.withTies())) {
+      return limit;
+    }
+    List<RelFieldCollation> order =
+        sort == null ? List.of() : sort.getCollation().getFieldCollations();
+    RelNode rows = project.getInput();
+    var early =
+        new ArrayList<RexNode>(
+            rows.getCluster().getRexBuilder().identityProjects(rows.getRowType()));
+    var late = new ArrayList<>(project.getProjects());
+    var keys = new ArrayList<RelFieldCollation>();
+    for (RelFieldCollation key : order) {
+      RexNode value = project.getProjects().get(key.getFieldIndex());
+      int place = value instanceof RexInputRef reference ? reference.getIndex() : early.size();
+      if (place == early.size()) {
+        early.add(value);
+      }
+      late.set(key.getFieldIndex(), new RexInputRef(place, value.getType()));
+      keys.add(key.withFieldIndex(place));
+    }
+    boolean isSortedPage = isSortedPage(limit);
+    if (late.stream()
+        .filter(each -> each instanceof RexCall && RexUtil.containsInputRef(each))
+        .noneMatch(each -> isSortedPage || SubqueryFinder.hasSubquery(each))) {
+      return limit;
+    }
+    if (early.size() > rows.getRowType().getFieldCount()) {
+      List<String> names = IntStream.range(0, early.size()).mapToObj(i -> "$" + i).toList();
+      rows = LogicalProject.create(rows, List.of(), early, names, Set.of());
+    }
+    if (sort != null) {
+      rows = LogicalSort.create(rows, RelCollations.of(keys), null, null);
+    }
+    return project.copy(
+        project.getTraitSet(),
+        limit.copy(limit.getTraitSet(), List.of(rows)),
+        late,
+        project.getRowType());
+  }
+
+  /** Whether a limit keeps few rows of a sort. A count that is not known yet is taken for small. */
+  static boolean isSortedPage(LimitRel limit) {
+    RexNode fetch = limit.fetch();
+    return limit.getInput() instanceof LogicalSort
+        && fetch != null
+        && (!Folding.isConstant(fetch)
+            || (Folding.value(fetch) instanceof Long count && count <= PAGE_ROWS));
+  }
+}
