@@ -41,7 +41,7 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
               append.choice() == null || append.inputs().isEmpty()
                   ? append
                   : append.inputs().getFirst(),
-              Exprs::changesState);
+              Exprs::isCallWithEffects);
       case PhysicalPlan.Sort sort -> testedInOrder(sort) != null;
       case PhysicalPlan.ProjectSet sets ->
           sets.calls().stream().anyMatch(call -> Exprs.has(call, Exprs::isCountedSet))
