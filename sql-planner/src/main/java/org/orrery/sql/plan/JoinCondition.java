@@ -109,6 +109,12 @@ record JoinCondition(
     return new JoinCondition(List.of(new Keys()), false, residual);
   }
 
+  /** A condition that no rows meet, as a key that is always NULL: no pair is looked at. */
+  static JoinCondition never() {
+    List<Expr> key = List.of(new Expr.Constant(null, BuiltinTypes.INT4));
+    return new JoinCondition(List.of(new Keys(key, key)), false, List.of());
+  }
+
   /** Whether no residual conjunct counts on another conjunct to keep rows from it. */
   boolean isUnguarded() {
     return residual.stream().noneMatch(Failures::needsGuard);

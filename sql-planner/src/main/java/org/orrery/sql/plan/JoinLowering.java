@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Interval;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Band;
@@ -83,7 +84,15 @@ final class JoinLowering {
     ImmutableBitSet used = needed.union(RelOptUtil.InputFinder.bits(join.getCondition()));
     Lowered left = plans.lower(join.getLeft(), used.get(0, leftWidth));
     Lowered right = plans.lower(join.getRight(), ofRight(used, leftWidth));
-    JoinCondition condition = condition(left, right, RelOptUtil.conjunctions(join.getCondition()));
+    // In other joins, a false condition has emptied an input.
+    boolean hasNoPairs =
+        join.getJoinType() == JoinRelType.FULL
+            && Folding.isConstant(join.getCondition())
+            && !Long.valueOf(1).equals(Folding.value(join.getCondition()));
+    JoinCondition condition =
+        hasNoPairs
+            ? JoinCondition.never()
+            : condition(left, right, RelOptUtil.conjunctions(join.getCondition()));
     return join(kind(join.getJoinType()), left, right, condition).narrowed(needed::get);
   }
 
