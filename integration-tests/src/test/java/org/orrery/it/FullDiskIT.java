@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.Commands;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.it.harness.SmallVolume;
@@ -127,6 +128,7 @@ class FullDiskIT {
   }
 
   @Test
+  @Lengthy
   void tablesCanBeDroppedFromADiskThatOthersHaveFilledToTheLastByte()
       throws IOException, SQLException {
     SmallVolume volume = SmallVolume.mount(DISK_MEGABYTES);

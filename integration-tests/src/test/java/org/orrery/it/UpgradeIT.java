@@ -15,6 +15,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.it.harness.GoldenFile;
 import org.orrery.it.harness.OrreryCluster;
@@ -39,6 +40,7 @@ class UpgradeIT {
   }
 
   @Test
+  @Lengthy
   void aDirectoryOfTheReleasedVersionFoundsAClusterThatOutlivesIt() throws Exception {
     unpack("rights");
 

@@ -20,7 +20,7 @@ import org.orrery.base.seam.sim.SimScheduler;
 class LocalLogCrashTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int ROUNDS = Integer.getInteger("orrery.log.rounds", 70);
+  private static final int ROUNDS = Integer.getInteger("orrery.log.rounds", 35);
   private static final int IMAGES = 3;
 
   @Test

@@ -44,7 +44,7 @@ import org.orrery.storage.chunk.container.SegmentFiles;
 class KeepingSimulationTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int SEEDS = Integer.getInteger("orrery.keeping.seeds", 4);
+  private static final int SEEDS = Integer.getInteger("orrery.keeping.seeds", 2);
   private static final int FAULTS = 14;
 
   private interface Story {

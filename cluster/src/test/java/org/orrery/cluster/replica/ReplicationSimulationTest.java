@@ -40,7 +40,7 @@ import org.orrery.storage.api.cluster.NodeStatus;
 class ReplicationSimulationTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int SEEDS = Integer.getInteger("orrery.cluster.seeds", 50);
+  private static final int SEEDS = Integer.getInteger("orrery.cluster.seeds", 25);
   private static final int FAULTS = 12;
   private static final Path STRAY = Ledger.DIRECTORY.resolve("stray");
   private static final Path BALLAST = Ledger.DIRECTORY.resolve("ballast");

@@ -10,12 +10,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.orrery.base.tier.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.RowSet;
@@ -116,11 +118,22 @@ class SpreadScansIT {
 
   @Test
   void othersReadTheirShare() throws SQLException {
+    assertShared(place -> place % 3 == 0);
+  }
+
+  @Test
+  @Lengthy
+  void othersReadTheirShareOfTheRemainingQueries() throws SQLException {
+    assertShared(place -> place % 3 != 0);
+  }
+
+  private static void assertShared(IntPredicate isChosen) throws SQLException {
     CLUSTER.awaitWhole();
+    List<SqlFile.Question> queries = SqlFile.read("cluster/spread_queries.sql");
     try (Connection session = connect()) {
-      for (SqlFile.Question query : SqlFile.read("cluster/spread_queries.sql")) {
-        awaitHelp(session, query.sql());
-        assertSameAnswers(session, query.sql());
+      for (int place : IntStream.range(0, queries.size()).filter(isChosen).toArray()) {
+        awaitHelp(session, queries.get(place).sql());
+        assertSameAnswers(session, queries.get(place).sql());
       }
     }
   }
