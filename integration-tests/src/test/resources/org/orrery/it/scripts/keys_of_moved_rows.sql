@@ -107,3 +107,16 @@ SELECT * FROM o ORDER BY a;
 --> 2 | 4
 --> 11 | 22
 --> 13 | 26
+-- It generates the partition key.
+CREATE TABLE chosen (a int, b int) PARTITION BY RANGE (a);
+CREATE TABLE chosen1 (a int GENERATED ALWAYS AS (b + 1) STORED, b int);
+CREATE TABLE chosen2 PARTITION OF chosen DEFAULT;
+ALTER TABLE chosen ATTACH PARTITION chosen1 FOR VALUES FROM (0) TO (10);
+INSERT INTO chosen VALUES (1, 1), (2, 2);
+--> 2 rows
+UPDATE chosen SET b = b * 6;
+--> 2 rows
+SELECT tableoid::regclass::text, * FROM chosen ORDER BY a;
+--> (tableoid text, a int4, b int4)
+--> chosen1 | 7 | 6
+--> chosen2 | 13 | 12

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.query.RelationBinder;
 import org.orrery.sql.bind.query.TreeBinder;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PartitionBound;
@@ -120,7 +122,14 @@ public final class TreeTargets {
         above = TableTree.parents(analysis.catalog, above.getFirst())) {
       tables.addAll(above);
     }
-    List<String> names = changed.stream().map(i -> root.columns().get(i).name()).toList();
+    var names = new HashSet<String>();
+    changed.forEach(i -> names.add(root.columns().get(i).name()));
+    // An attached partition may generate a column of the key.
+    for (TableEntry table : tables) {
+      table.columns().stream()
+          .filter(ColumnEntry::isGenerated)
+          .forEach(each -> names.add(each.name()));
+    }
     for (TableEntry table : tables) {
       PartitionKey key = analysis.catalog.partitionKey(table.oid());
       for (int column : key == null ? List.<Integer>of() : key.columns()) {

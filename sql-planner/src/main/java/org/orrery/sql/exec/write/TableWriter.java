@@ -228,7 +228,12 @@ final class TableWriter implements AutoCloseable {
     if (rows.size() < given.size()) {
       requireNewest(given);
     }
-    if (rows.size() > 0 && write.mayMove()) {
+    if (rows.size() == 0) {
+      return;
+    }
+    // This partition may generate what others merely store, even the key that chooses among them.
+    rows = generated(rows);
+    if (write.mayMove()) {
       Batch staying = constraints(Rows.UPDATED).inBounds(rows);
       if (staying.size() < rows.size()) {
         boolean[] stays = new boolean[rows.rowCount()];
@@ -249,9 +254,7 @@ final class TableWriter implements AutoCloseable {
         return;
       }
     }
-    if (rows.size() > 0) {
-      replace(rows, rows.size() == given.size() ? former : null);
-    }
+    replace(rows, rows.size() == given.size() ? former : null);
   }
 
   /** The rows of an UPDATE as BEFORE triggers leave them. */
@@ -279,8 +282,7 @@ final class TableWriter implements AutoCloseable {
    *
    * @param former what they replace, where that has been read
    */
-  private void replace(Batch rows, @Nullable Batch former) {
-    Batch now = computed(Kind.UPDATE).generated(rows);
+  private void replace(Batch now, @Nullable Batch former) {
     Batch stored = checkedUpdate(now);
     boolean keepsKeys = !write.hasRetired() && keepsKeys(now, former);
     if (keepsKeys && now.size() == 1 && target.hasOnlyKeysOfColumns()) {
@@ -435,8 +437,7 @@ final class TableWriter implements AutoCloseable {
     if (movedKeys == null) {
       movedKeys = new MovedKeys(target, layout, context);
     }
-    // The new partition may merely store what this one generates.
-    write.move(movedKeys, layout.named(former), layout.named(generated(rows)));
+    write.move(movedKeys, layout.named(former), layout.named(rows));
   }
 
   // ---- DELETE
