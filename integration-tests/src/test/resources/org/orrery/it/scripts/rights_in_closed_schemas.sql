@@ -45,6 +45,22 @@ SET CONSTRAINTS closed.t_a_key DEFERRED;
 --> ERROR | 42501 | permission denied for schema closed
 ROLLBACK;
 RESET ROLE;
+-- CREATE is enough to put an operator there.
+GRANT CREATE ON SCHEMA closed TO closed_owner;
+SET ROLE closed_owner;
+CREATE OPERATOR closed.### (FUNCTION = int4pl, LEFTARG = int, RIGHTARG = int);
+CREATE OPERATOR #+# (FUNCTION = int4pl, LEFTARG = int, RIGHTARG = int);
+ALTER OPERATOR #+# (int, int) SET SCHEMA closed;
+-- The session's own schema is open.
+CREATE TEMP TABLE closed_passing (a int UNIQUE DEFERRABLE, b int);
+BEGIN;
+SET CONSTRAINTS pg_temp.closed_passing_a_key DEFERRED;
+COMMIT;
+CREATE STATISTICS pg_temp.closed_joint ON a, b FROM closed_passing;
+DROP STATISTICS pg_temp.closed_joint;
+CREATE OPERATOR pg_temp.### (FUNCTION = int4pl, LEFTARG = int, RIGHTARG = int);
+DROP OPERATOR pg_temp.### (int, int);
+RESET ROLE;
 SET client_min_messages = warning;
 DROP OWNED BY closed_owner CASCADE;
 DROP ROLE closed_owner;

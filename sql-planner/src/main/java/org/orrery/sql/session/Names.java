@@ -68,6 +68,22 @@ public final class Names {
     }
   }
 
+  /**
+   * The schemas in which to look for a name: the search path, or its own if the role may use it.
+   */
+  public static List<Integer> searched(SessionAccess session, QualifiedName name) {
+    String schemaName = name.schema();
+    if (schemaName == null) {
+      return session.searchPath().schemaOids();
+    }
+    requireUsage(session, schemaName);
+    SchemaEntry schema = session.searchPath().schema(session.catalog(), schemaName);
+    if (schema == null) {
+      throw SchemaEntry.undefined(schemaName);
+    }
+    return List.of(schema.oid());
+  }
+
   private static void checkDatabase(SessionAccess session, QualifiedName name) {
     if (name.parts().size() == 3 && !name.parts().getFirst().equals(session.databaseName())) {
       throw OrreryException.notSupported(

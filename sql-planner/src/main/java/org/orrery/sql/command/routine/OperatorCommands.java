@@ -139,6 +139,7 @@ public final class OperatorCommands {
     var parts = new ArrayList<>(name.schema());
     parts.add(name.symbol());
     var qualified = new QualifiedName(parts, item.position());
+    Names.requireUsage(session, qualified.schema());
     if (find(qualified.schema(), name.symbol(), left, right) == null) {
       SchemaEntry schema = Names.creationSchema(session, qualified);
       var shell =
@@ -377,12 +378,13 @@ public final class OperatorCommands {
 
   private @Nullable OperatorDef find(
       @Nullable String schema, String symbol, @Nullable SqlType left, SqlType right) {
-    Names.requireUsage(session, schema);
     var types = new ArrayList<@Nullable SqlType>();
     types.add(left);
     types.add(right);
     var operators = new OperatorText(session.catalog(), session.searchPath());
-    OperatorDef found = operators.find(schema, symbol, types);
+    SchemaEntry meant =
+        schema == null ? null : session.searchPath().schema(session.catalog(), schema);
+    OperatorDef found = operators.find(meant == null ? schema : meant.name(), symbol, types);
     return found != null && operators.exists(found) ? found : null;
   }
 
@@ -398,6 +400,7 @@ public final class OperatorCommands {
             .map(each -> RoutineDeclaration.type(each, session))
             .toList();
     SqlType left = types.size() == 1 ? null : types.getFirst();
+    Names.requireUsage(session, name.schema());
     OperatorDef operator = find(name.schema(), name.name(), left, types.getLast());
     if (operator == null) {
       if (!isOptional) {

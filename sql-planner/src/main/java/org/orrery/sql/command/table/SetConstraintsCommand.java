@@ -9,7 +9,6 @@ import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
-import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.parser.ast.QualifiedName;
@@ -47,11 +46,7 @@ public final class SetConstraintsCommand {
 
   /** The constraints of a name in the first schema that has such. */
   private List<Integer> find(QualifiedName name, boolean isDeferred) {
-    String schemaName = name.schema();
-    Names.requireUsage(session, schemaName);
-    List<Integer> schemas =
-        schemaName == null ? session.searchPath().schemaOids() : List.of(schema(schemaName).oid());
-    for (int schema : schemas) {
+    for (int schema : Names.searched(session, name)) {
       var found = new ArrayList<Integer>();
       for (Relation relation : session.catalog().relations()) {
         if (relation.schemaOid() == schema
@@ -66,10 +61,6 @@ public final class SetConstraintsCommand {
     }
     throw OrreryException.of(
         SqlState.UNDEFINED_OBJECT, "constraint \"%s\" does not exist", name.name());
-  }
-
-  private SchemaEntry schema(String name) {
-    return Names.schema(session.catalog(), name, OrreryException.NO_POSITION);
   }
 
   private void addWithParts(int oid, List<Integer> found) {

@@ -251,12 +251,7 @@ public final class StatisticsCommands {
   }
 
   private @Nullable Found find(QualifiedName name) {
-    Names.requireUsage(session, name.schema());
-    List<Integer> schemas =
-        name.schema() == null
-            ? session.searchPath().schemaOids()
-            : List.of(Names.schema(session.catalog(), name.schema(), name.position()).oid());
-    for (int schema : schemas) {
+    for (int schema : Names.searched(session, name)) {
       Found found = find(schema, name.name());
       if (found != null) {
         return found;
