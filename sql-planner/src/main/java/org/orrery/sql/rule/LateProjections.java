@@ -1,6 +1,7 @@
 package org.orrery.sql.rule;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -31,7 +32,8 @@ import org.orrery.sql.algebra.Reevaluation;
  */
 final class LateProjections extends PlanShuttle {
 
-  private boolean isBelowPage;
+  /** The joins below a page of sorted rows, with their columns that are read before its LIMIT. */
+  private final IdentityHashMap<RelNode, ImmutableBitSet> belowPage = new IdentityHashMap<>();
 
   /** The plan with such projections moved; the same object when there are none. */
   static RelNode lifted(RelNode plan) {
@@ -40,28 +42,25 @@ final class LateProjections extends PlanShuttle {
 
   @Override
   public RelNode visit(RelNode node) {
-    boolean wasBelowPage = isBelowPage;
-    isBelowPage =
-        switch (node) {
-          case LimitRel limit -> LateOutputs.isSortedPage(limit);
-          case LogicalSort _, LogicalProject _, LogicalJoin _ -> wasBelowPage;
-          default -> false;
-        };
+    if (node instanceof LimitRel limit && LateOutputs.isSortedPage(limit)) {
+      notePage((LogicalSort) limit.getInput());
+    }
     RelNode visited = super.visit(node);
-    isBelowPage = wasBelowPage;
-
     if (!(visited instanceof LogicalJoin join) || !join.getVariablesSet().isEmpty()) {
       return visited;
     }
     int leftWidth = join.getLeft().getRowType().getFieldCount();
     ImmutableBitSet read = RelOptUtil.InputFinder.bits(join.getCondition());
+    ImmutableBitSet early = belowPage.get(node);
     // On the side that may have no row, a column must become NULL after it is computed.
     LogicalProject left =
-        join.getJoinType().generatesNullsOnLeft() ? null : late(join, join.getLeft(), read, 0);
+        join.getJoinType().generatesNullsOnLeft()
+            ? null
+            : late(join, join.getLeft(), read, early, 0);
     LogicalProject right =
         join.getJoinType().generatesNullsOnRight()
             ? null
-            : late(join, join.getRight(), read, leftWidth);
+            : late(join, join.getRight(), read, early, leftWidth);
     if ((left == null && right == null) || !Reevaluation.isRepeatable(join.getCondition())) {
       return visited;
     }
@@ -90,9 +89,43 @@ final class LateProjections extends PlanShuttle {
         joined, List.of(), columns, join.getRowType().getFieldNames(), Set.of());
   }
 
-  /** An input as a projection that is to be moved; its columns begin at {@code first}. */
-  private @Nullable LogicalProject late(
-      LogicalJoin join, RelNode input, ImmutableBitSet read, int first) {
+  private void notePage(LogicalSort sort) {
+    List<Integer> keys = sort.getCollation().getKeys();
+    if (!(sort.getInput() instanceof LogicalProject project)) {
+      noteJoins(sort.getInput(), ImmutableBitSet.of(keys));
+    } else if (project.getProjects().stream().allMatch(RexUtil::isDeterministic)) {
+      List<RexNode> values = keys.stream().map(project.getProjects()::get).toList();
+      noteJoins(project.getInput(), RelOptUtil.InputFinder.bits(values, null));
+    }
+  }
+
+  /** A call that stopped on its way to the LIMIT would be made for each of its row's partners. */
+  private void noteJoins(RelNode rows, ImmutableBitSet readAbove) {
+    if (!(rows instanceof LogicalJoin join) || !Reevaluation.isRepeatable(join.getCondition())) {
+      return;
+    }
+    ImmutableBitSet read = readAbove.union(RelOptUtil.InputFinder.bits(join.getCondition()));
+    belowPage.put(join, read);
+    int width = join.getLeft().getRowType().getFieldCount();
+    if (!join.getJoinType().generatesNullsOnLeft()) {
+      noteJoins(join.getLeft(), read.get(0, width));
+    }
+    if (!join.getJoinType().generatesNullsOnRight()) {
+      noteJoins(join.getRight(), read.except(ImmutableBitSet.range(width)).shift(-width));
+    }
+  }
+
+  /**
+   * An input as a projection that is to be moved; its columns begin at {@code first}.
+   *
+   * @param early the columns that are read before the LIMIT of a page; null below no page
+   */
+  private static @Nullable LogicalProject late(
+      LogicalJoin join,
+      RelNode input,
+      ImmutableBitSet read,
+      @Nullable ImmutableBitSet early,
+      int first) {
     if (!(input instanceof LogicalProject project)) {
       return null;
     }
@@ -105,7 +138,7 @@ final class LateProjections extends PlanShuttle {
           : null;
     }
     List<RexNode> columns = project.getProjects();
-    if (isBelowPage && hasUnreadCalls(columns, read, first)) {
+    if (early != null && hasUnreadCalls(columns, early, first)) {
       return project;
     }
     List<Integer> risky =
@@ -124,7 +157,7 @@ final class LateProjections extends PlanShuttle {
     return isMoved ? project : null;
   }
 
-  /** Whether some columns call users' functions, and the join reads plain columns only. */
+  /** Whether some columns call users' functions, and only plain columns are read. */
   private static boolean hasUnreadCalls(List<RexNode> columns, ImmutableBitSet read, int first) {
     return columns.stream().anyMatch(Failures::callsRoutine)
         && IntStream.range(0, columns.size())
