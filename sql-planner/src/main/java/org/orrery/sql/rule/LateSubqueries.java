@@ -17,6 +17,8 @@ import org.orrery.sql.algebra.SubqueryFinder;
 /**
  * Moves the subqueries of a projection to where fewer rows need them: above LIMIT, and into the one
  * expression that reads them. So a page of a table or view runs its subqueries for that page only.
+ * Projections that call users' functions merge too, so that {@link LateOutputs} moves them above
+ * the LIMIT.
  */
 final class LateSubqueries extends PlanShuttle {
 
