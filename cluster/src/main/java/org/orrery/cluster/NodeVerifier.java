@@ -163,11 +163,12 @@ public final class NodeVerifier {
 
   /**
    * Only the catalog knows a chunk's number, and the table and range that it has by now. A chunk
-   * that was moved to another table, as by a restore, may also have another time of creation there.
+   * that was moved to another table, as by a restore, may also have another time of creation there,
+   * and a merge gives a chunk a later one.
    */
   private static boolean isAnother(ChunkInfo listed, ChunkInfo stored) {
     return listed.storageId() == stored.storageId()
-        && listed.createdMicros() != stored.createdMicros();
+        && listed.createdMicros() < stored.createdMicros();
   }
 
   private String verifyShard(int shard, Watermarks marks) {

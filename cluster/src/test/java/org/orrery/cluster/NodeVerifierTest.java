@@ -50,6 +50,20 @@ class NodeVerifierTest {
   /** A restore moves chunks to their hypertable, with the times of creation that the dump gives. */
   @Test
   void aChunkThatWasPlacedIntoAnotherTableIsSound() {
+    place(TestTables.KEYED.storageId(), 42);
+
+    assertThat(damage(disk)).isEmpty();
+  }
+
+  /** A merge gives the chunk that stays the time of creation of the youngest. */
+  @Test
+  void aChunkThatHasBecomeYoungerIsSound() {
+    place(TestTables.SERIES.storageId(), Long.MAX_VALUE / 2);
+
+    assertThat(damage(disk)).isEmpty();
+  }
+
+  private void place(long storageId, long createdMicros) {
     Simulation.run(
         1,
         (scheduler, clock) -> {
@@ -60,20 +74,18 @@ class NodeVerifierTest {
                   node.tables().chunks(TestTables.SERIES.storageId(), moving.snapshot()).getFirst();
               ChunkInfo _ =
                   moving.place(
-                      TestTables.KEYED.storageId(),
+                      storageId,
                       chunk.chunkId(),
                       1,
                       Slice.ofTime(0, 1000),
                       List.of(),
-                      42);
+                      createdMicros);
               moving.commit();
             }
             node.sealAll();
           }
           return true;
         });
-
-    assertThat(damage(disk)).isEmpty();
   }
 
   @Test

@@ -227,7 +227,8 @@ public final class ChunkMerging {
   }
 
   /**
-   * Merges chunks, by range, of a locked hypertable. The result is converted if any of them was.
+   * Merges chunks, by range, of a locked hypertable. The result is converted if any of them was. It
+   * counts as made when the youngest was, so that a retention by creation drops no row early.
    */
   private void merge(TableEntry table, List<ChunkRelation> chunks) {
     ChunkInfo first = chunks.getFirst().info();
@@ -250,11 +251,19 @@ public final class ChunkMerging {
             .findFirst()
             .orElse(null);
     Snapshot snapshot = session.transaction().newest();
+    long created =
+        chunks.stream().mapToLong(each -> each.info().createdMicros()).max().orElseThrow();
     drop(others);
     ChunkInfo merged =
         session
             .transaction()
-            .place(table.storageId(), first.chunkId(), first.number(), union.getFirst(), beside);
+            .place(
+                table.storageId(),
+                first.chunkId(),
+                first.number(),
+                union.getFirst(),
+                beside,
+                created);
     session.apply(new CatalogChange(session.catalog()).placed(new PlacedChunk(merged, beside)));
     copy(table, others, snapshot);
     keepConverted(merged, settings);
