@@ -93,3 +93,68 @@ SELECT (config ->> 'drop_after')::interval AS age FROM timescaledb_information.j
 --> (age interval)
 --> -1 days -02:00:00
 DROP TABLE signed_ages;
+
+-- An age that is ambiguous, of the wrong sort or beyond 64 bits is refused, and drops nothing.
+CALL run('retention', 'counted', '{"drop_after": 1000, "drop_created_before": "0 s"}');
+--> ERROR | 22023 | "drop_after" and "drop_created_before" cannot be used together
+CALL run('retention', 'counted', '{"drop_after": 18446744073709551000}');
+--> ERROR | 22023 | invalid value for drop_after in config for job
+SELECT * FROM counted;
+--> (t int8)
+--> 5
+CREATE VIEW aged_jobs AS SELECT job_id, hypertable_name::text || ' ' || proc_name AS what FROM timescaledb_information.jobs;
+SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"drop_created_before": "1 hour"}') WHERE what = 'wall policy_retention';
+--> ERROR | 22023 | "drop_after" and "drop_created_before" cannot be used together
+SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"drop_after": 10}') WHERE what = 'wall policy_retention';
+--> ERROR | 22023 | invalid value for drop_after in config for job
+SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"compress_after": "1 day"}') WHERE what = 'counted policy_compression';
+--> ERROR | 22023 | invalid value for compress_after in config for job
+SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"maxchunks_to_compress": "all"}') WHERE what = 'counted policy_compression';
+--> ERROR | 22023 | invalid value for maxchunks_to_compress in config for job
+SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"start_offset": 600000000000}') WHERE what LIKE '% policy_refresh%';
+--> ERROR | 22023 | invalid value for start_offset in config for job
+
+-- An offset of an integer time may stand in quotes.
+CREATE MATERIALIZED VIEW tens WITH (timescaledb.continuous) AS SELECT time_bucket(10, t) AS ten, count(*) FROM counted GROUP BY 1 WITH NO DATA;
+DO $$ DECLARE job int := add_continuous_aggregate_policy('tens', 100, NULL, '1 day', initial_start => '2100-01-01'); BEGIN PERFORM alter_job(job, config_merge => '{"start_offset": "50"}'); CALL run_job(job); END $$;
+SELECT * FROM tens;
+--> (ten int8, count int8)
+--> 0 | 1
+
+-- A policy whose index is gone can be paused.
+SELECT add_reorder_policy('wall', 'wall_t_idx', initial_start => '2100-01-01') > 0 AS added;
+--> (added bool)
+--> t
+DROP INDEX wall_t_idx;
+SELECT altered.scheduled FROM aged_jobs j, alter_job(j.job_id, scheduled => false) altered WHERE what = 'wall policy_reorder';
+--> (scheduled bool)
+--> f
+SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{}') WHERE what = 'wall policy_reorder';
+--> ERROR | 22023 | invalid reorder index
+--> hint: The index must by an index on hypertable "wall".
+
+-- A merged chunk is as young as its youngest part, so a retention by creation drops no row early.
+CREATE TABLE rolled (t int NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 't', tsdb.chunk_interval = 10);
+ALTER TABLE rolled SET (timescaledb.compress_chunk_time_interval = 20);
+INSERT INTO rolled VALUES (1), (21), (41);
+--> 3 rows
+CREATE TABLE rolled_before AS SELECT max(chunk_creation_time) + interval '1 microsecond' AS at FROM timescaledb_information.chunks;
+--> 1 rows
+SELECT pg_sleep(0.002);
+--> (pg_sleep void)
+-->
+INSERT INTO rolled VALUES (11), (31);
+--> 2 rows
+DO $$ DECLARE two regclass[] := ARRAY(SELECT show_chunks('rolled', older_than => 40, newer_than => 20)); BEGIN CALL merge_chunks(two); END $$;
+SELECT count(compress_chunk(c)) FROM show_chunks('rolled', older_than => 20) c;
+--> (count int8)
+--> 2
+SELECT count(*) FROM rolled_before, drop_chunks('rolled', created_before => at);
+--> (count int8)
+--> 1
+SELECT t FROM rolled ORDER BY t;
+--> (t int4)
+--> 1
+--> 11
+--> 21
+--> 31

@@ -58,7 +58,12 @@ final class JobAlteration {
     }
     Job before = changes.owned(id, "alter");
     Job after = changed(before, a);
-    changes.check(after);
+    JobChanges.checkSchedule(after);
+    // A policy that cannot run any more, as when its index is gone, can still be paused.
+    boolean isKept = a[6] == null && a[9] == null && a[14] == null;
+    if (!isKept || !JobFunctions.INTERNAL.equals(after.text(Column.CHECK_SCHEMA))) {
+      changes.checkConfig(after);
+    }
     store.replace(after);
     setNextStart(before, after, a[7]);
     return row(after);

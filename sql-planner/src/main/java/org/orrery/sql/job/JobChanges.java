@@ -83,7 +83,8 @@ public final class JobChanges {
    * @return the job's number
    */
   public int add(Job unnamed, String title) {
-    check(unnamed);
+    checkSchedule(unnamed);
+    checkConfig(unnamed);
     Roles.keep(session, unnamed.ownerOid());
     Job job = unnamed.named(store.nextId(), title);
     new Extensions(session).ensureTimescaledb();
@@ -95,8 +96,8 @@ public final class JobChanges {
     return job.id();
   }
 
-  /** Checks what is to become of a job; the configuration by its own function. */
-  void check(Job job) {
+  /** Refuses a schedule that no job can have. */
+  static void checkSchedule(Job job) {
     Interval interval = job.interval(Column.SCHEDULE_INTERVAL);
     if (interval.compareTo(NO_TIME) <= 0) {
       throw Errors.invalidParameter("schedule interval must be greater than 0");
@@ -107,6 +108,10 @@ public final class JobChanges {
       throw OrreryException.notSupported("month intervals cannot have day or time component")
           .withHint("Fixed schedule jobs do not support such schedule intervals.");
     }
+  }
+
+  /** Has a job's own function check its configuration. */
+  void checkConfig(Job job) {
     String check = JobCall.checkOf(session.catalog(), job);
     if (check != null) {
       JobCall.run(session, check);

@@ -1,5 +1,6 @@
 package org.orrery.sql.job;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,19 +114,24 @@ public record JobConfig(Map<String, JsonValue> members) {
     return number;
   }
 
-  /** A whole number, which may stand in quotes, or null. */
+  /** A whole number of 64 bits, which may stand in quotes, or null. */
   public @Nullable Long numberOrNull(String key) {
     if (!has(key)) {
       return null;
     }
     if (members.get(key) instanceof JsonNumber(var number)
-        && number.value().stripTrailingZeros().scale() <= 0) {
+        && number.value().stripTrailingZeros().scale() <= 0
+        && number.value().compareTo(BigDecimal.valueOf(number.value().longValue())) == 0) {
       return number.value().longValue();
     }
     if (members.get(key) instanceof JsonString(String quoted) && quoted.matches("-?[0-9]{1,18}")) {
       return Long.valueOf(quoted);
     }
-    throw Errors.invalidParameter("invalid value for " + key + " in config for job");
+    throw invalid(key);
+  }
+
+  private static OrreryException invalid(String key) {
+    return Errors.invalidParameter("invalid value for " + key + " in config for job");
   }
 
   /** A text, or null. */
@@ -146,7 +152,7 @@ public record JobConfig(Map<String, JsonValue> members) {
   public Interval interval(String key) {
     String text = text(key);
     if (text == null) {
-      throw missing(key);
+      throw has(key) ? invalid(key) : missing(key);
     }
     return interval(text.getBytes(StandardCharsets.UTF_8));
   }

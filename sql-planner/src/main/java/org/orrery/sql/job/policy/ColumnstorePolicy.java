@@ -122,9 +122,8 @@ public final class ColumnstorePolicy {
     SessionAccess session = SessionAccess.of(context);
     session.refuseBlock("policy_compression()");
     PolicyTarget target = PolicyTarget.owned(session, config.number("hypertable_id"));
-    Long limit = config.numberOrNull("maxchunks_to_compress");
+    long most = chunksMax(config);
     boolean isAgain = config.isOn("recompress", true);
-    long most = limit == null || limit == 0 ? Long.MAX_VALUE : limit;
     int converted = 0;
     int failed = 0;
     for (long oid : chunks(context, target, config, isAgain)) {
@@ -151,6 +150,17 @@ public final class ColumnstorePolicy {
       }
       session.notice(Notice.warning(SqlState.WARNING, message).withDetail(detail));
     }
+  }
+
+  /** Refuses a configuration that no run could follow. */
+  static void check(SessionAccess session, JobConfig config) {
+    AGE.check(session, config);
+    long _ = chunksMax(config);
+  }
+
+  private static long chunksMax(JobConfig config) {
+    Long limit = config.numberOrNull("maxchunks_to_compress");
+    return limit == null || limit == 0 ? Long.MAX_VALUE : limit;
   }
 
   /** Whether it went well. What ends the whole run, such as a cancellation, is thrown. */

@@ -40,13 +40,7 @@ record PolicyAge(String byTime, String byCreation) {
       SqlType type,
       @Nullable Object createdBefore) {
     if ((after == null) == (createdBefore == null)) {
-      throw OrreryException.of(
-          SqlState.INVALID_PARAMETER_VALUE,
-          after == null
-              ? "need to specify one of \"%s\" or \"%s\""
-              : "\"%s\" and \"%s\" cannot be used together",
-          byTime,
-          byCreation);
+      throw notOne(after != null);
     }
     var config = JobConfig.EMPTY.with("hypertable_id", Long.valueOf(target.id()), context.format());
     if (after == null) {
@@ -61,6 +55,16 @@ record PolicyAge(String byTime, String byCreation) {
       target.integerNow(SessionAccess.of(context));
     }
     return config.with(byTime, after, context.format());
+  }
+
+  private OrreryException notOne(boolean isBoth) {
+    return OrreryException.of(
+        SqlState.INVALID_PARAMETER_VALUE,
+        isBoth
+            ? "\"%s\" and \"%s\" cannot be used together"
+            : "need to specify one of \"%s\" or \"%s\"",
+        byTime,
+        byCreation);
   }
 
   private OrreryException wrongType(PolicyTarget target, SqlType type) {
@@ -85,14 +89,11 @@ record PolicyAge(String byTime, String byCreation) {
 
   /** Checks that a configuration says of which hypertable and of what age. */
   void check(SessionAccess session, JobConfig config) {
-    PolicyTarget _ = PolicyTarget.of(session.catalog(), config.number("hypertable_id"));
-    if (config.has(byCreation)) {
-      config.interval(byCreation);
-    } else if (config.text(byTime) != null) {
-      config.interval(byTime);
-    } else {
-      config.number(byTime);
-    }
+    Object _ = age(PolicyTarget.of(session.catalog(), config.number("hypertable_id")), config);
+  }
+
+  private Object age(PolicyTarget target, JobConfig config) {
+    return isByCreation(config) ? config.interval(byCreation) : target.age(config, byTime);
   }
 
   /** The members of a configuration that may hold the age. */
@@ -100,18 +101,23 @@ record PolicyAge(String byTime, String byCreation) {
     return List.of(byTime, byCreation);
   }
 
-  /** Whether chunks are chosen by their creation. */
+  /**
+   * Whether chunks are chosen by their creation.
+   *
+   * @throws OrreryException {@code 22023} for two ages: either may drop what the other keeps
+   */
   boolean isByCreation(JobConfig config) {
+    if (config.has(byCreation) && config.has(byTime)) {
+      throw notOne(true);
+    }
     return config.has(byCreation);
   }
 
   /** The time until which chunks are old enough: µs of creation, or in the time column's unit. */
   long bound(EvaluationContext context, PolicyTarget target, JobConfig config) {
-    if (isByCreation(config)) {
-      return TimeDimension.creationBound(
-          context, config.interval(byCreation), BuiltinTypes.INTERVAL);
-    }
-    return target.ago(
-        context, target.isInteger() ? (Object) config.number(byTime) : config.interval(byTime));
+    Object age = age(target, config);
+    return isByCreation(config)
+        ? TimeDimension.creationBound(context, age, BuiltinTypes.INTERVAL)
+        : target.ago(context, age);
   }
 }

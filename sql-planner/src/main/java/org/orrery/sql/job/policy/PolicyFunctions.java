@@ -51,8 +51,8 @@ public final class PolicyFunctions {
     declareReorder(list);
     var internal = new FunctionList(JobFunctions.INTERNAL, INTERNAL_OID_FIRST);
     body(internal, "policy_retention", RetentionPolicy::run, PolicyAge.OF_RETENTION::check);
-    body(internal, "policy_compression", ColumnstorePolicy::run, PolicyAge.OF_COLUMNSTORE::check);
-    body(internal, "policy_recompression", ColumnstorePolicy::run, PolicyAge.OF_COLUMNSTORE::check);
+    body(internal, "policy_compression", ColumnstorePolicy::run, ColumnstorePolicy::check);
+    body(internal, "policy_recompression", ColumnstorePolicy::run, ColumnstorePolicy::check);
     body(internal, "policy_refresh_continuous_aggregate", RefreshPolicy::run, RefreshPolicy::check);
     body(internal, "policy_reorder", ReorderPolicy::run, ReorderPolicy::check);
     internal

@@ -13,6 +13,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.SessionAccess;
@@ -128,6 +129,15 @@ record PolicyTarget(TableEntry table, String name) {
       aggregate = catalog.aggregateKeptIn(source.oid());
     }
     return source;
+  }
+
+  /**
+   * The age in a member of a configuration: a number where time is one, else an interval.
+   *
+   * @throws OrreryException {@code 22023} when there is none of that sort
+   */
+  Object age(JobConfig config, String key) {
+    return isInteger() ? (Object) config.number(key) : config.interval(key);
   }
 
   /**

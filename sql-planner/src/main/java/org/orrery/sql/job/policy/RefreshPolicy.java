@@ -124,6 +124,11 @@ final class RefreshPolicy {
                     + " bucket.");
   }
 
+  /** An offset of a configuration; null for no limit. */
+  private static @Nullable Object offset(PolicyTarget target, JobConfig config, String key) {
+    return config.has(key) ? target.age(config, key) : null;
+  }
+
   /** How long ago an offset is, in µs or the unit of an integer time. */
   private static long width(@Nullable Object offset, long none) {
     if (offset instanceof Interval interval) {
@@ -204,7 +209,7 @@ final class RefreshPolicy {
   static void check(SessionAccess session, JobConfig config) {
     PolicyTarget target = PolicyTarget.of(session.catalog(), config.number("mat_hypertable_id"));
     int _ = viewOid(session, target);
-    checkWidth(session, target, config.age(START), config.age(END));
+    checkWidth(session, target, offset(target, config, START), offset(target, config, END));
     RefreshOptions _ = AggregateFunctions.options(config, false);
   }
 
@@ -215,8 +220,8 @@ final class RefreshPolicy {
     PolicyTarget target = target(session, config.number("mat_hypertable_id"));
     var window =
         new Window(
-            bound(context, target, config.age(START), Window.ALL.start()),
-            bound(context, target, config.age(END), Window.ALL.end()));
+            bound(context, target, offset(target, config, START), Window.ALL.start()),
+            bound(context, target, offset(target, config, END), Window.ALL.end()));
     int viewOid = viewOid(session, target);
     var refresh = new AggregateRefresh(session, viewOid);
     RefreshOptions options = AggregateFunctions.options(config, false);
