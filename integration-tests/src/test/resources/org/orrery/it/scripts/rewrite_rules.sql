@@ -319,3 +319,21 @@ CREATE RULE x AS ON DELETE TO amounts DO ALSO INSERT INTO amounts VALUES (max(ol
 CREATE RULE x AS ON DELETE TO amounts DO ALSO INSERT INTO amounts VALUES (1), (rank() OVER ());
 --> ERROR | 42P20 | window functions are not allowed in VALUES
 --> position: 80
+
+-- A subquery sees OLD and NEW also inside a join.
+CREATE TABLE ordered (item int, amount int);
+CREATE TABLE shelf (item int, amount int);
+CREATE TABLE asked (item int, known bool);
+INSERT INTO shelf VALUES (1, 10), (2, 10);
+--> 2 rows
+CREATE RULE a AS ON INSERT TO ordered DO ALSO INSERT INTO asked
+  SELECT item, shelf.amount IS NOT NULL FROM shelf RIGHT JOIN (SELECT new.item) s USING (item);
+CREATE RULE b AS ON INSERT TO ordered DO ALSO UPDATE shelf SET amount = shelf.amount - s.amount
+  FROM (SELECT new.item, new.amount) s JOIN asked ON asked.item = s.item WHERE shelf.item = s.item;
+INSERT INTO ordered VALUES (1, 3), (5, 4);
+--> 2 rows
+SELECT * FROM asked FULL JOIN shelf USING (item) ORDER BY item;
+--> (item int4, known bool, amount int4)
+--> 1 | t | 7
+--> 2 | NULL | 10
+--> 5 | f | NULL

@@ -240,18 +240,28 @@ public final class RuleActions {
     };
   }
 
-  /** Subqueries in FROM see OLD and NEW without saying LATERAL. */
   private static List<TableRef> before(TableRef rows, List<TableRef> from) {
-    var all = new ArrayList<>(List.of(rows));
-    for (TableRef item : from) {
-      all.add(
-          item instanceof TableRef.Subquery inner
-                  && !inner.lateral()
-                  && !rowsNamed(inner.query()).isEmpty()
-              ? new TableRef.Subquery(inner.query(), true, inner.alias(), inner.position())
-              : item);
-    }
-    return all;
+    return Stream.concat(Stream.of(rows), from.stream().map(RuleActions::seeingRows)).toList();
+  }
+
+  /** Subqueries in FROM see OLD and NEW without saying LATERAL. */
+  private static TableRef seeingRows(TableRef item) {
+    return switch (item) {
+      case TableRef.Subquery inner when !inner.lateral() && !rowsNamed(inner.query()).isEmpty() ->
+          new TableRef.Subquery(inner.query(), true, inner.alias(), inner.position());
+      case TableRef.Join j ->
+          new TableRef.Join(
+              j.type(),
+              j.natural(),
+              seeingRows(j.left()),
+              seeingRows(j.right()),
+              j.using(),
+              j.usingAlias(),
+              j.condition(),
+              j.alias(),
+              j.position());
+      default -> item;
+    };
   }
 
   private static SelectStatement query(SelectStatement query, TableRef rows) {
