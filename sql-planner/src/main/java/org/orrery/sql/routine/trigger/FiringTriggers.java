@@ -347,7 +347,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
       row =
           event == Event.DELETE
               ? before(event, row, null, null)
-              : before(event, old, ungenerated(row), isInPartition);
+              : before(event, old, ungenerated(event, row), isInPartition);
       if (row != null) {
         passed[count++] = rows.position(i);
         for (int column = 0; event != Event.DELETE && column < types.size(); column++) {
@@ -360,9 +360,12 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
     return result;
   }
 
-  /** A new row as BEFORE triggers see it: nothing is generated yet. */
-  private Row ungenerated(Row row) {
-    for (int i = 0; i < types.size(); i++) {
+  /**
+   * A new row as BEFORE triggers see it: nothing is generated yet. An inserted row has such values
+   * only if it brings them along, as from another partition.
+   */
+  private Row ungenerated(Event event, Row row) {
+    for (int i = 0; event == Event.UPDATE && i < types.size(); i++) {
       if (table.columns().get(i).isGenerated()) {
         row.values()[i] = null;
       }
@@ -397,7 +400,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
             && !isInPartition.test(new Batch(returned.vectors(), 1))) {
           throw leftPartition(trigger);
         }
-        row = table instanceof ViewEntry ? returned : ungenerated(returned);
+        row = table instanceof ViewEntry ? returned : ungenerated(event, returned);
       }
     }
     return row == null ? former : row;
