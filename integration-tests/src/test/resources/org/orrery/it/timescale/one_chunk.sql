@@ -111,6 +111,11 @@ SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgrelid = 'first_day'::regcl
 --> CREATE TRIGGER a_first BEFORE INSERT ON one_chunk.first_day FOR EACH ROW EXECUTE FUNCTION tell()
 --> CREATE TRIGGER b_all BEFORE INSERT ON one_chunk.first_day FOR EACH ROW EXECUTE FUNCTION tell()
 DROP TRIGGER b_all ON tap;
+CREATE CONSTRAINT TRIGGER c_late AFTER DELETE ON first_day DEFERRABLE FOR EACH ROW EXECUTE FUNCTION tell();
+SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'first_day'::regclass AND contype = 't';
+--> (conname name, pg_get_constraintdef text)
+--> c_late | TRIGGER DEFERRABLE
+DROP TRIGGER c_late ON first_day;
 
 -- All of it stays when the rows are written anew, and goes with the chunk.
 ALTER TABLE tap ALTER COLUMN device TYPE bigint;

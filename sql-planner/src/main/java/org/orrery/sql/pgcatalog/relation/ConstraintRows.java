@@ -82,7 +82,8 @@ final class ConstraintRows {
     ForeignKeyRows.constraints(catalog, rows);
     for (TriggerEntry trigger : catalog.triggers()) {
       TriggerEntry.Constraint own = trigger.constraint();
-      if (own != null && catalog.relation(trigger.tableOid()) instanceof TableEntry table) {
+      Relation table = own == null ? null : catalog.relation(trigger.tableOid());
+      if (own != null && table != null) {
         constraint(
                 rows, trigger.oid(), Objects.requireNonNull(trigger.constraintName()), 't', table)
             .set("condeferrable", own.isDeferrable())
