@@ -57,3 +57,17 @@ do $$ declare tags hstore; begin tags[null] := 1; end $$;
 --> context: PL/pgSQL function inline_code_block line 1 at assignment
 drop extension hstore cascade;
 --> NOTICE | 00000 | drop cascades to 2 other objects | drop cascades to column tags of table tagged¶drop cascades to function changed(hstore,point,box)
+
+-- A part of a document has no fields.
+CREATE TABLE documents (doc jsonb);
+UPDATE documents SET doc['a'].b = '5';
+--> ERROR | 42804 | cannot assign to field "b" of column "doc" because its type jsonb is not a composite type
+--> position: 22
+
+-- A variable's array ends below the greatest integer, as any array does.
+DO $$ DECLARE a int[]; BEGIN a[2147483647] := 1; END $$;
+--> ERROR | 54000 | array lower bound is too large: 2147483647
+--> context: PL/pgSQL function inline_code_block line 1 at assignment
+DO $$ DECLARE a int[]; BEGIN a[2147483646] := 1; a := a || 2; END $$;
+--> ERROR | 54000 | array lower bound is too large: 2147483646
+--> context: PL/pgSQL function inline_code_block line 1 at assignment

@@ -105,10 +105,11 @@ public final class ExpandedArray {
    * Replaces an element. An array of one dimension grows to have it.
    *
    * @throws OrreryException {@code 2202E} for a place that an array of several dimensions lacks,
-   *     {@code 54000} for too many elements
+   *     {@code 54000} for too many elements or too great a subscript
    */
   public void put(long[] subscripts, @Nullable Object element) {
     if (sizes.length == 0) {
+      Arrays.stream(subscripts).forEach(each -> ArrayValue.checkBounds(each, 1));
       sizes = new int[subscripts.length];
       Arrays.fill(sizes, 1);
       lowerBounds = Arrays.stream(subscripts).mapToInt(each -> (int) each).toArray();
@@ -133,6 +134,7 @@ public final class ExpandedArray {
     long before = Math.max(0, -place);
     long newCount = Math.max(before + count, place + 1);
     ArrayValue.checkCount(newCount);
+    ArrayValue.checkBounds(lowerBounds[0] - before, newCount);
     if (newCount > elements.length || before > 0) {
       @Nullable Object[] larger =
           room((int) Math.min(ArrayValue.ELEMENTS_MAX, newCount + newCount / 2 + 8));

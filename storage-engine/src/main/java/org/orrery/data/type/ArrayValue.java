@@ -208,6 +208,14 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
     }
   }
 
+  /** Refuses a dimension that reaches the greatest integer with {@code 54000}. */
+  public static void checkBounds(long lowerBound, long size) {
+    if (lowerBound + size > Integer.MAX_VALUE) {
+      throw OrreryException.of(
+          SqlState.PROGRAM_LIMIT_EXCEEDED, "array lower bound is too large: %d", lowerBound);
+    }
+  }
+
   public static OrreryException tooManyDimensions(int dimensions) {
     return OrreryException.of(
         SqlState.PROGRAM_LIMIT_EXCEEDED,
@@ -287,10 +295,7 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
   /** Stores the array in a row, which becomes not NULL. */
   public void store(BytesVector target, int row) {
     for (int i = 0; i < sizes.length; i++) {
-      if ((long) lowerBounds[i] + sizes[i] > Integer.MAX_VALUE) {
-        throw OrreryException.of(
-            SqlState.PROGRAM_LIMIT_EXCEEDED, "array lower bound is too large: %d", lowerBounds[i]);
-      }
+      checkBounds(lowerBounds[i], sizes[i]);
     }
     var sink = new ByteSink(64);
     if (elements instanceof BytesVector strings) {

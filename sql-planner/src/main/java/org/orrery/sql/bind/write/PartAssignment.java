@@ -131,6 +131,10 @@ final class PartAssignment {
     var operands = new ArrayList<RexNode>();
     operands.add(whole.rex());
     if (whole.type() == BuiltinTypes.JSONB) {
+      if (!rest.isEmpty()) {
+        // A part of a document is a document, which has no fields.
+        return replaced(whole, rest, value);
+      }
       operands.add(converted(value, BuiltinTypes.JSONB, -1, requires, whole.position()));
       operands.addAll(binder.arrays().assignedKeys(indexes));
       return analysis.call(JsonbAssignment.PUT, BuiltinTypes.JSONB, operands);

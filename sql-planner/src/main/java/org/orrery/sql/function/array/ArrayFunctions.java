@@ -347,10 +347,7 @@ public final class ArrayFunctions {
       ArrayValue.checkCount(count);
     }
     for (int i = 0; i < sizes.length && count > 0; i++) {
-      if ((long) bounds[i] + sizes[i] > Integer.MAX_VALUE) {
-        throw OrreryException.of(
-            SqlState.PROGRAM_LIMIT_EXCEEDED, "array lower bound is too large: %d", bounds[i]);
-      }
+      ArrayValue.checkBounds(bounds[i], sizes[i]);
     }
     return count;
   }
