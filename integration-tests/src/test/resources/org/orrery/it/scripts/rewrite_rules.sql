@@ -337,3 +337,15 @@ SELECT * FROM asked FULL JOIN shelf USING (item) ORDER BY item;
 --> 1 | t | 7
 --> 2 | NULL | 10
 --> 5 | f | NULL
+
+-- A rule that only takes rows away leaves one statement, which may stand in WITH.
+CREATE RULE keeps AS ON DELETE TO shelf WHERE old.amount = 10 DO INSTEAD NOTHING;
+WITH gone AS (DELETE FROM shelf) SELECT count(*) FROM shelf;
+--> (count int8)
+--> 2
+WITH gone AS (DELETE FROM shelf RETURNING item) SELECT * FROM gone;
+--> ERROR | 0A000 | cannot perform DELETE RETURNING on relation "shelf"
+--> hint: You need an unconditional ON DELETE DO INSTEAD rule with a RETURNING clause.
+SELECT * FROM shelf;
+--> (item int4, amount int4)
+--> 2 | 10

@@ -277,16 +277,12 @@ public final class RuleBinder {
   }
 
   private static void checkInWith(RuleEntry rule) {
-    String sort =
-        !rule.isInstead()
-            ? rule.actions().isEmpty() ? null : "DO ALSO"
-            : !rule.isReplacing()
-                ? "conditional DO INSTEAD"
-                : rule.actions().isEmpty()
-                    ? "DO INSTEAD NOTHING"
-                    : rule.actions().size() > 1 ? "multi-statement DO INSTEAD" : null;
-    if (sort != null) {
-      throw notInWith(sort);
+    int actions = rule.actions().size();
+    if (rule.isReplacing() && actions != 1) {
+      throw notInWith(actions == 0 ? "DO INSTEAD NOTHING" : "multi-statement DO INSTEAD");
+    }
+    if (!rule.isReplacing() && actions > 0) {
+      throw notInWith(rule.isInstead() ? "conditional DO INSTEAD" : "DO ALSO");
     }
   }
 
