@@ -117,7 +117,7 @@ final class PartAssignment {
     return analysis.form(new PgForm.RowOf(names), whole.type(), fields);
   }
 
-  private RexNode subscripted(Bound.Value whole, List<Indirection> path, Bound value) {
+  private static List<Expression.Index> leadingIndexes(List<Indirection> path) {
     var indexes = new ArrayList<Expression.Index>();
     for (Indirection step : path) {
       Expression.Index index = step.index();
@@ -126,6 +126,11 @@ final class PartAssignment {
       }
       indexes.add(index);
     }
+    return indexes;
+  }
+
+  private RexNode subscripted(Bound.Value whole, List<Indirection> path, Bound value) {
+    List<Expression.Index> indexes = leadingIndexes(path);
     List<Indirection> rest = path.subList(indexes.size(), path.size());
     String requires = "subscripted assignment to \"" + column + "\" requires";
     var operands = new ArrayList<RexNode>();
