@@ -313,6 +313,16 @@ public final class DoubleVector extends Vector {
     return 8L * values.length + 4L * mantissas.length;
   }
 
+  /** A long that is ordered as {@link #compare} orders doubles. */
+  public static long sortable(double value) {
+    return flipNegative(Double.doubleToLongBits(value + 0.0));
+  }
+
+  /** Turns the bits of doubles into longs that ascend with them, -0 before 0; and back. */
+  public static long flipNegative(long bits) {
+    return bits ^ ((bits >> (Long.SIZE - 1)) & Long.MAX_VALUE);
+  }
+
   /** Compares doubles: NaN is equal to itself and greatest, -0 equals 0. */
   public static int compare(double a, double b) {
     if (a < b) {

@@ -1,5 +1,7 @@
 package org.orrery.data.term;
 
+import static org.orrery.data.DoubleVector.sortable;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,12 +107,6 @@ public final class Spans {
       case NEGATIVE_INFINITY -> Long.MIN_VALUE;
       case INFINITY, NAN -> Long.MAX_VALUE;
     };
-  }
-
-  /** A number in the order of doubles. */
-  public static long sortable(double value) {
-    long bits = Double.doubleToLongBits(value + 0.0);
-    return bits ^ (bits >> 63 & Long.MAX_VALUE);
   }
 
   /** A network as it is in memory: family, network, bits, address. */

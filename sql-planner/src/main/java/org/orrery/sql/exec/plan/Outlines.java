@@ -6,7 +6,6 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.form.Ascii;
-import org.orrery.data.term.Spans;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.GeometricTypes;
 import org.orrery.data.type.Oids;
@@ -99,7 +98,7 @@ record Outlines(Expr first, Expr second, Expr reach) {
             int row = selection == null ? i : selection[i];
             double further = Math.abs(((DoubleVector) arguments[1]).getDouble(row));
             double end = end(type, (BytesVector) arguments[0], row, axis, direction, further);
-            ((LongVector) result).values()[row] = Spans.sortable(direction * end);
+            ((LongVector) result).values()[row] = DoubleVector.sortable(direction * end);
           }
         },
         shape,

@@ -134,11 +134,11 @@ final class Ranks {
   private static long rank(Vector values, int row) {
     return switch (values) {
       case LongVector longs -> longs.getLong(row);
-      case DoubleVector doubles -> Spans.sortable(doubles.getDouble(row));
+      case DoubleVector doubles -> DoubleVector.sortable(doubles.getDouble(row));
       case NumericVector numerics ->
           numerics.isBig(row)
               ? Spans.number(numerics.getNumeric(row))
-              : Spans.sortable(
+              : DoubleVector.sortable(
                   SmallNumerics.toDouble(numerics.mantissas()[row], numerics.scales()[row]));
       case IntervalVector intervals -> {
         // Milliseconds: the microseconds of the longest intervals do not fit a long.

@@ -53,7 +53,7 @@ final class OrderedBytes {
     if (values instanceof LongVector longs) {
       key.writeLong(longs.getLong(row) ^ Long.MIN_VALUE);
     } else if (values instanceof DoubleVector doubles) {
-      key.writeLong(RankedColumn.rank(doubles.getDouble(row)) ^ Long.MIN_VALUE);
+      key.writeLong(DoubleVector.sortable(doubles.getDouble(row)) ^ Long.MIN_VALUE);
     } else if (type.isArray()) {
       writeArray(
           ArrayValue.read(Objects.requireNonNull(type.element()), (BytesVector) values, row), key);

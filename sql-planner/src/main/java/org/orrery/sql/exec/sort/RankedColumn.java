@@ -150,24 +150,18 @@ final class RankedColumn {
       if (page instanceof LongVector longs) {
         rank = longs.values()[at];
       } else if (page instanceof DoubleVector doubles) {
-        rank = rank(doubles.getDouble(at));
+        rank = DoubleVector.sortable(doubles.getDouble(at));
       } else if (page instanceof BytesVector strings) {
         rank = rank(strings, at, skipped);
       } else if (page instanceof IntervalVector intervals) {
         rank = intervals.getInterval(at).clampedMicros();
       } else if (scale == NO_SCALE) {
-        rank = rank(Numerics.nearestDouble(((NumericVector) page).getNumeric(at)));
+        rank = DoubleVector.sortable(Numerics.nearestDouble(((NumericVector) page).getNumeric(at)));
       } else {
         rank = scaled((NumericVector) page, at, scale);
       }
       ranks[i] = rank ^ flipped;
     }
-  }
-
-  /** There is one zero; NaN is greatest. */
-  static long rank(double value) {
-    long bits = Double.doubleToLongBits(value + 0.0);
-    return bits ^ ((bits >> (Long.SIZE - 1)) & Long.MAX_VALUE);
   }
 
   private long rank(BytesVector strings, int at, int skipped) {

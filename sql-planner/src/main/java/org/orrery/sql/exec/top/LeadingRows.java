@@ -8,7 +8,6 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
-import org.orrery.data.term.Spans;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.ExecutionContext;
@@ -158,7 +157,7 @@ public final class LeadingRows implements Operator {
     long value =
         values instanceof LongVector longs
             ? longs.getLong(row)
-            : Spans.sortable(((DoubleVector) values).getDouble(row));
+            : DoubleVector.sortable(((DoubleVector) values).getDouble(row));
     return key.isDescending() ? ~value : value;
   }
 

@@ -174,7 +174,7 @@ public final class ColumnOrder {
         long signed =
             switch (vector) {
               case LongVector v -> v.getLong(i);
-              case DoubleVector v -> sortable(v.getDouble(i));
+              case DoubleVector v -> DoubleVector.sortable(v.getDouble(i));
               default -> throw Invariant.broken("kind of a number");
             };
         ranks[from + i] = vector.isNull(i) ? OF_NULL : signed ^ Long.MIN_VALUE;
@@ -184,11 +184,6 @@ public final class ColumnOrder {
       }
     }
     return ranks;
-  }
-
-  private static long sortable(double value) {
-    long bits = Double.doubleToLongBits(value + 0.0);
-    return bits ^ (bits >> 63 & Long.MAX_VALUE);
   }
 
   private static long[] textRanks(Column column, int rowCount) {
