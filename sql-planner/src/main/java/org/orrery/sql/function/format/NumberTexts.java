@@ -12,8 +12,6 @@ import org.orrery.sql.function.kernel.Numerics;
 /** {@code to_char} of numbers: makes the digits that a template asks for and prints them. */
 final class NumberTexts {
 
-  private static final int FLOAT4_DIGITS = 6;
-  private static final int FLOAT8_DIGITS = 15;
   private static final int ROMAN_MAX = 3999;
   private static final int[] ROMAN_VALUES = {1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1};
   private static final String[] ROMAN_DIGITS = {
@@ -82,12 +80,12 @@ final class NumberTexts {
 
   /** A real; only its first 6 digits mean something. */
   static String ofFloat4(NumberTemplate template, double value) {
-    return ofDouble(template, value, FLOAT4_DIGITS);
+    return ofDouble(template, value, Numerics.FLOAT4_DIGITS);
   }
 
   /** A double precision number; only its first 15 digits mean something. */
   static String ofFloat8(NumberTemplate template, double value) {
-    return ofDouble(template, value, FLOAT8_DIGITS);
+    return ofDouble(template, value, Numerics.FLOAT8_DIGITS);
   }
 
   private static String ofDouble(NumberTemplate template, double value, int significantDigits) {

@@ -16,6 +16,12 @@ import org.orrery.data.number.NumericText;
  */
 public final class Numerics {
 
+  /** The significant digits that a float8 keeps as numeric. */
+  public static final int FLOAT8_DIGITS = 15;
+
+  /** The significant digits that a float4 keeps as numeric. */
+  public static final int FLOAT4_DIGITS = 6;
+
   /** Significant digits that a quotient has at least. */
   public static final int SIGNIFICANT_DIGITS_MIN = 16;
 
@@ -266,17 +272,13 @@ public final class Numerics {
     return (upper + (lower < 0 ? 1 : 0)) * 0x1p64 + (double) lower;
   }
 
-  /** A double as numeric: 15 significant digits, as PostgreSQL casts float8. */
+  /** A double as numeric, as PostgreSQL casts float8. */
   public static Numeric fromDouble(double value) {
-    return fromFloating(value, 15);
+    return fromFloating(value, FLOAT8_DIGITS);
   }
 
-  /** A float as numeric: 6 significant digits, as PostgreSQL casts float4. */
-  public static Numeric fromFloat(double value) {
-    return fromFloating(value, 6);
-  }
-
-  private static Numeric fromFloating(double value, int digits) {
+  /** A double as numeric, rounded to some significant digits. */
+  static Numeric fromFloating(double value, int digits) {
     if (Double.isNaN(value)) {
       return Numeric.NAN;
     }

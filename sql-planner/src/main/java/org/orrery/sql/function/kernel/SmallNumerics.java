@@ -27,6 +27,7 @@ public final class SmallNumerics {
   /** Division rounds a quotient by less than the quotient divided by this: it keeps 16 digits. */
   private static final long QUOTIENT_PRECISION = 10_000_000_000_000_000L;
 
+  private static final double LOG_OF_TWO = Math.log10(2);
   private static final int DIGITS_MAX = 18;
   private static final long[] POWERS = powers();
 
@@ -265,6 +266,54 @@ public final class SmallNumerics {
         ((NumericVector) result).setSmall(row, values[row], 0);
       }
     };
+  }
+
+  /**
+   * A double as numeric, rounded to some significant digits as {@link Numerics#fromFloating} does.
+   */
+  public static ScalarKernel ofFloating(int digits) {
+    return (_, arguments, selection, count, result) -> {
+      double[] values = ((DoubleVector) arguments[0]).values();
+      var target = (NumericVector) result;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        double magnitude = Math.abs(values[row]);
+        // The value has as many digits before the point as its power of two, or one more.
+        int scale = digits - 1 - (int) Math.floor(Math.getExponent(magnitude) * LOG_OF_TWO);
+        if (magnitude == 0) {
+          target.setSmall(row, 0, 0);
+        } else if (scale < 1 || scale > DIGITS_MAX) {
+          target.setNumeric(row, Numerics.fromFloating(values[row], digits));
+        } else {
+          scale -= magnitude * POWERS[scale] >= POWERS[digits] ? 1 : 0;
+          setTrimmed(target, row, roundedProduct(values[row], (double) POWERS[scale]), scale);
+        }
+      }
+    };
+  }
+
+  /** The whole number nearest to an exact product below 2^52; of two the even one. */
+  private static long roundedProduct(double a, double b) {
+    double product = a * b;
+    double whole = Math.rint(product);
+    if (Math.abs(product - whole) != 0.5) {
+      return (long) whole;
+    }
+    double lost = Math.fma(a, b, -product);
+    return (long) (lost == 0 ? whole : product + Math.copySign(0.5, lost));
+  }
+
+  /** Sets a number without the zeros at the end of its fraction. */
+  private static void setTrimmed(NumericVector target, int row, long allDigits, int fullScale) {
+    long mantissa = allDigits;
+    int scale = fullScale;
+    for (; scale >= 4 && mantissa % 10_000 == 0; scale -= 4) {
+      mantissa /= 10_000;
+    }
+    for (; scale > 0 && mantissa % 10 == 0; scale--) {
+      mantissa /= 10;
+    }
+    target.setSmall(row, mantissa, scale);
   }
 
   /** The order of the values at two rows of numeric vectors. */

@@ -1,7 +1,6 @@
 package org.orrery.sql.function.scalar;
 
 import static org.orrery.sql.function.kernel.Kernels.boolAt;
-import static org.orrery.sql.function.kernel.Kernels.doubleAt;
 import static org.orrery.sql.function.kernel.Kernels.intAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.numericAt;
@@ -125,12 +124,8 @@ public final class Casts {
 
   private static void bindNumerics(Bindings to) {
     to.scalar(SmallNumerics.ofInteger(), "numeric(int2)", "numeric(int4)", "numeric(int8)");
-    to.scalar(
-        Kernels.toNumeric((_, a, row) -> Numerics.fromDouble(doubleAt(a, 0, row))),
-        "numeric(float8)");
-    to.scalar(
-        Kernels.toNumeric((_, a, row) -> Numerics.fromFloat(doubleAt(a, 0, row))),
-        "numeric(float4)");
+    to.scalar(SmallNumerics.ofFloating(Numerics.FLOAT8_DIGITS), "numeric(float8)");
+    to.scalar(SmallNumerics.ofFloating(Numerics.FLOAT4_DIGITS), "numeric(float4)");
   }
 
   private static void bindBooleansAndOids(Bindings to) {

@@ -101,6 +101,42 @@ class SmallNumericsTest {
 
   @Test
   @SuppressWarnings("NullAway") // arithmetic asks nothing of a statement
+  void doublesKeepTheDigitsThatBigDecimalsRoundThemTo() {
+    for (int round = 0; round < 20; round++) {
+      int digits = round % 2 == 0 ? Numerics.FLOAT8_DIGITS : Numerics.FLOAT4_DIGITS;
+      var doubles = new DoubleVector(ROWS);
+      for (int row = 0; row < ROWS; row++) {
+        doubles.setDouble(row, (random.nextBoolean() ? 1 : -1) * nearATurn(digits));
+      }
+      var numerics = new NumericVector(ROWS);
+
+      SmallNumerics.ofFloating(digits).evaluate(null, new Vector[] {doubles}, null, ROWS, numerics);
+
+      for (int row = 0; row < ROWS; row++) {
+        assertThat(numerics.getNumeric(row))
+            .hasToString(Numerics.fromFloating(doubles.getDouble(row), digits).toString());
+      }
+    }
+  }
+
+  /** Mostly a double at or beside a tie, a power of ten, or a short decimal. */
+  private double nearATurn(int digits) {
+    String exponent = "e" + random.nextInt(-25, 10);
+    long least = (long) Math.pow(10, digits - 1);
+    double value =
+        switch (random.nextInt(6)) {
+          case 0 -> Double.parseDouble(random.nextLong(least, 10 * least) + ".5" + exponent);
+          case 1 -> Double.parseDouble(10 * least + exponent);
+          case 2 -> Double.parseDouble(random.nextInt(1000) + exponent);
+          case 3 -> Math.scalb((double) random.nextLong(4 * least), -random.nextInt(20));
+          case 4 -> Double.longBitsToDouble(random.nextLong());
+          default -> random.nextDouble(100);
+        };
+    return value + random.nextInt(-1, 2) * Math.ulp(value);
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // arithmetic asks nothing of a statement
   void roundingAndConvertingGiveWhatBigDecimalsGive() {
     var scales = new LongVector(random.longs(ROWS, -2, 22).toArray());
     var rounded = new NumericVector(ROWS);
