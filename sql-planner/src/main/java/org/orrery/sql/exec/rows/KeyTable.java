@@ -26,8 +26,8 @@ public final class KeyTable {
   /** Tables with fewer slots keep most of them free, so that nearly all keys are in their first. */
   private static final int SPARSE_SLOTS_MAX = 1 << 14;
 
-  /** Fewer keys are in the processor's cache anyway. */
-  private static final int DENSE_KEYS_MIN = 64;
+  /** Room for keys by value that even the first few get, so that the next ones fit too. */
+  private static final int DENSE_ROOM_MIN = 32;
 
   /** Keys count as close together if their range is at most so many times their number. */
   private static final int DENSE_SPREAD_MAX = 16;
@@ -364,7 +364,7 @@ public final class KeyTable {
 
   /** Makes room for more keys: by value if they lie close together, else in more slots. */
   private void rebuild() {
-    dense = (columns == 1 && count >= DENSE_KEYS_MIN) ? newDense() : null;
+    dense = columns == 1 ? newDense() : null;
     int slotCount = SLOTS_MIN;
     while (dense == null && isFull(slotCount)) {
       slotCount *= slotCount < SPARSE_SLOTS_MAX ? 4 : 2;
@@ -404,7 +404,7 @@ public final class KeyTable {
       return null;
     }
     denseBase = min - range / 8;
-    return ints((int) (range + range * 5 / 8 + 1));
+    return ints((int) (range + range * 5 / 8 + DENSE_ROOM_MIN));
   }
 
   private static int[] ints(int length) {
