@@ -31,6 +31,14 @@ public interface AggregateFunction {
     return null;
   }
 
+  /**
+   * For a call that is sorted by its last argument, a form that takes rows in any order and can be
+   * merged; null if there is none for the type.
+   */
+  default @Nullable AggregateFunction unsorted(SqlType valueType, boolean isDescending) {
+    return null;
+  }
+
   /** The same aggregate for frames of windows that rows leave again. */
   default AggregateFunction moving() {
     return this;

@@ -67,11 +67,12 @@ public final class GroupedCall implements AutoCloseable {
     for (int argument : call.arguments()) {
       types.add(inputTypes.get(argument));
     }
-    AggregateFunction exact = isExact ? aggregate.exact() : null;
-    this.accumulator = (exact == null ? aggregate : exact).accumulator(context, types, call.type());
+    AggregateFunction unsorted = unsorted(call, inputTypes);
+    AggregateFunction form = unsorted == null && isExact ? aggregate.exact() : unsorted;
+    this.accumulator = (form == null ? aggregate : form).accumulator(context, types, call.type());
     this.arguments = new Vector[types.size()];
     this.one = Vector.allocate(types.isEmpty() ? PhysicalKind.LONG : types.getFirst().kind(), 1);
-    if (!call.isDistinct() && call.order().isEmpty()) {
+    if (!call.isDistinct() && (call.order().isEmpty() || unsorted != null)) {
       this.distinct = null;
       this.buffered = null;
       return;
@@ -166,10 +167,9 @@ public final class GroupedCall implements AutoCloseable {
     long[] booleans = ((LongVector) admits).values();
     for (int i = 0; i < batch.size(); i++) {
       int row = batch.position(i);
-      if (booleans[row] != 0 && !admits.isNull(row)) {
-        filteredGroups[kept] = groups[i];
-        selection[kept++] = row;
-      }
+      filteredGroups[kept] = groups[i];
+      selection[kept] = row;
+      kept += admits.isNull(row) ? 0 : (int) booleans[row];
     }
     if (kept > 0) {
       addFiltered(batch, selection, kept, filteredGroups);
@@ -333,7 +333,27 @@ public final class GroupedCall implements AutoCloseable {
   }
 
   /** Whether parts of the input may be aggregated apart and merged. */
-  public static boolean isMergeable(AggregateCall call) {
+  public static boolean isMergeable(AggregateCall call, List<SqlType> inputTypes) {
+    return ignoresOrder(call) || unsorted(call, inputTypes) != null;
+  }
+
+  private static @Nullable AggregateFunction unsorted(
+      AggregateCall call, List<SqlType> inputTypes) {
+    // An order by a user's operator has a column of its own.
+    if (call.order().size() != 1
+        || call.isDistinct()
+        || call.arguments().isEmpty()
+        || call.order().getFirst().column() != call.arguments().getLast()) {
+      return null;
+    }
+    return call.function().implementation()
+            instanceof FunctionDef.Implementation.Aggregate(var aggregate)
+        ? aggregate.unsorted(
+            inputTypes.get(call.arguments().getLast()), call.order().getFirst().isDescending())
+        : null;
+  }
+
+  private static boolean ignoresOrder(AggregateCall call) {
     return call.order().isEmpty()
         && !(call.function().implementation()
                 instanceof FunctionDef.Implementation.Aggregate(var aggregate)
@@ -342,7 +362,7 @@ public final class GroupedCall implements AutoCloseable {
 
   /** Whether a call keeps none of its values, and takes them in any order. */
   public static boolean isFolding(AggregateCall call) {
-    return !call.isDistinct() && isMergeable(call);
+    return !call.isDistinct() && ignoresOrder(call);
   }
 
   /** Whether a call is merged only in its {@link AggregateFunction#exact} form. */

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
@@ -204,7 +205,9 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   }
 
   private List<Grouping> readAll(@Nullable TopBound bound) {
-    boolean isMergeable = plan.calls().stream().allMatch(GroupedCall::isMergeable);
+    List<SqlType> types = plan.input().types();
+    boolean isMergeable =
+        plan.calls().stream().allMatch(call -> GroupedCall.isMergeable(call, types));
     if (!isMergeable && filters.isEmpty() && bound == null) {
       return read(factory.create(plan.input()));
     }

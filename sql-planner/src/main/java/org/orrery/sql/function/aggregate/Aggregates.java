@@ -3,9 +3,9 @@ package org.orrery.sql.function.aggregate;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.IntervalVector;
-import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.FoldedText;
@@ -16,6 +16,7 @@ import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.aggregate.ExtremeAccumulator.RowOrder;
+import org.orrery.sql.function.kernel.SmallNumerics;
 import org.orrery.sql.function.math.MoneyFunctions;
 import org.orrery.sql.function.time.TimetzFunctions;
 
@@ -114,20 +115,41 @@ public final class Aggregates {
 
   private static void bindOrderedSets(Bindings to) {
     to.aggregate(
-        sorted(OrderedSetAccumulator.Result.CONTINUOUS),
+        new Percentile(OrderedSetAccumulator.Result.CONTINUOUS),
         "percentile_cont(float8,float8)",
         "percentile_cont(float8,interval)",
         "percentile_cont(_float8,float8)",
         "percentile_cont(_float8,interval)");
     to.aggregate(
-        sorted(OrderedSetAccumulator.Result.DISCRETE),
+        new Percentile(OrderedSetAccumulator.Result.DISCRETE),
         "percentile_disc(float8,anyelement)",
         "percentile_disc(_float8,anyelement)");
-    to.aggregate(sorted(OrderedSetAccumulator.Result.MODE), "mode(anyelement)");
+    to.aggregate(
+        AggregateFunction.ordered(
+            (_, types, _) -> new OrderedSetAccumulator(OrderedSetAccumulator.Result.MODE, types)),
+        "mode(anyelement)");
   }
 
-  private static AggregateFunction sorted(OrderedSetAccumulator.Result result) {
-    return AggregateFunction.ordered((_, types, _) -> new OrderedSetAccumulator(result, types));
+  private record Percentile(OrderedSetAccumulator.Result result) implements AggregateFunction {
+    @Override
+    public Accumulator accumulator(
+        EvaluationContext context, List<SqlType> types, SqlType resultType) {
+      return new OrderedSetAccumulator(result, types);
+    }
+
+    @Override
+    public boolean keepsOrder() {
+      return true;
+    }
+
+    @Override
+    public @Nullable AggregateFunction unsorted(SqlType valueType, boolean isDescending) {
+      var percentiles =
+          new Percentiles(result == OrderedSetAccumulator.Result.CONTINUOUS, valueType);
+      return PercentileAccumulator.suits(valueType)
+          ? (_, _, _) -> new PercentileAccumulator(percentiles, isDescending)
+          : null;
+    }
   }
 
   private static void bindFolds(Bindings to) {
@@ -232,12 +254,7 @@ public final class Aggregates {
             new ExtremeAccumulator.OfRows(
                 isMax,
                 PhysicalKind.NUMERIC,
-                RowOrder.preferringLast(
-                    isMax,
-                    (a, rowA, b, rowB) ->
-                        ((NumericVector) a)
-                            .getNumeric(rowA)
-                            .compareTo(((NumericVector) b).getNumeric(rowB)))),
+                RowOrder.preferringLast(isMax, SmallNumerics::compare)),
         name + "(numeric)");
     to.aggregate(
         (_, _, _) ->

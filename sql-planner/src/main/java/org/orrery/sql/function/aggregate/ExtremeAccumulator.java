@@ -141,8 +141,11 @@ public final class ExtremeAccumulator {
       for (int i = 0; i < count; i++) {
         int group = groups[i];
         double value = input.getDouble(selection == null ? i : selection[i]);
-        values[group] = better(values[group], value);
-        isSet[group] = true;
+        // Most values are plainly worse, which none is than the value of an empty group.
+        if (!(isMax ? value < values[group] : value > values[group])) {
+          values[group] = better(values[group], value);
+          isSet[group] = true;
+        }
       }
     }
 

@@ -6,19 +6,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
-import org.orrery.base.setting.ValueWriter;
-import org.orrery.data.BytesVector;
-import org.orrery.data.Interval;
 import org.orrery.data.Vector;
-import org.orrery.data.type.ArrayValue;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.RowAccumulator;
-import org.orrery.sql.function.time.TimeArithmetic;
 
 /**
  * Ordered-set aggregates: {@code percentile_cont}, {@code percentile_disc} and {@code mode}. Rows
@@ -37,7 +29,7 @@ final class OrderedSetAccumulator implements RowAccumulator {
 
   private final Result result;
   private final SqlType valueType;
-  private final boolean isArray;
+
   private final SqlType firstType;
   private final Vector lastKey;
   private @Nullable List<Object>[] values = lists(0);
@@ -48,7 +40,7 @@ final class OrderedSetAccumulator implements RowAccumulator {
     this.result = result;
     this.valueType = argumentTypes.getLast();
     this.firstType = argumentTypes.getFirst();
-    this.isArray = firstType.isArray() && argumentTypes.size() == 2;
+
     this.lastKey = Vector.allocate(firstType.kind(), 1);
   }
 
@@ -105,57 +97,9 @@ final class OrderedSetAccumulator implements RowAccumulator {
   }
 
   private @Nullable Object result(List<Object> list, @Nullable Object fraction) {
-    if (result == Result.MODE) {
-      return mode(list);
-    }
-    if (fraction == null) {
-      return null;
-    }
-    return isArray ? array(list, (byte[]) fraction) : at(list, (Double) fraction);
-  }
-
-  /** An array of the shape of the fractions, NULL where they are. */
-  private Object array(List<Object> list, byte[] fractionArray) {
-    ArrayValue given = ArrayValue.read(BuiltinTypes.FLOAT8, fractionArray, 0, fractionArray.length);
-    SqlType type = result == Result.CONTINUOUS ? resultType() : valueType;
-    Vector elements = Vector.allocate(type.kind(), given.count());
-    for (int i = 0; i < given.count(); i++) {
-      Object fraction = given.elements().get(i);
-      elements.set(i, fraction == null ? null : at(list, (Double) fraction));
-    }
-    var stored = new BytesVector(1);
-    new ArrayValue(type, given.sizes(), given.lowerBounds(), elements).store(stored, 0);
-    return stored.getBytes(0);
-  }
-
-  private SqlType resultType() {
-    return valueType == BuiltinTypes.INTERVAL ? valueType : BuiltinTypes.FLOAT8;
-  }
-
-  private Object at(List<Object> list, double fraction) {
-    if (!(fraction >= 0 && fraction <= 1)) {
-      throw OrreryException.of(
-          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-          "percentile value %s is not between 0 and 1",
-          ValueWriter.significant(fraction));
-    }
-    if (result == Result.DISCRETE) {
-      return list.get((int) Math.max(0, Math.ceil(fraction * list.size()) - 1));
-    }
-    double place = fraction * (list.size() - 1);
-    int first = (int) Math.floor(place);
-    int second = (int) Math.ceil(place);
-    Object low = list.get(first);
-    return first == second ? low : between(low, list.get(second), place - first);
-  }
-
-  private static Object between(Object low, Object high, double proportion) {
-    if (low instanceof Interval from && high instanceof Interval to) {
-      return TimeArithmetic.plus(
-          from, TimeArithmetic.multiply(TimeArithmetic.minus(to, from), proportion));
-    }
-    double from = (Double) low;
-    return from + proportion * ((Double) high - from);
+    return result == Result.MODE
+        ? mode(list)
+        : new Percentiles(result == Result.CONTINUOUS, valueType).of(list, fraction);
   }
 
   /** The most frequent value; of several the first in the order. */

@@ -1,0 +1,139 @@
+package org.orrery.sql.function.aggregate;
+
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
+import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.RowAccumulator;
+
+/**
+ * Percentiles of values that compare as longs or doubles. Rows come in any order, so threads can
+ * share them; a value takes a long, and only the places that the fractions name are searched for.
+ * The first argument is the fraction or array of fractions, the second the value.
+ */
+final class PercentileAccumulator implements RowAccumulator {
+
+  private static final long[] NONE = new long[0];
+  private static final int GROUP_BYTES = 48;
+
+  private final Percentiles percentiles;
+  private final boolean isDouble;
+  private final boolean isDescending;
+
+  /** For each group its values, doubles after {@link DoubleVector#flipNegative}. */
+  private long[][] values = new long[0][];
+
+  private int[] counts = new int[0];
+  private @Nullable Object[] fractions = new Object[0];
+  private long valueBytes;
+
+  PercentileAccumulator(Percentiles percentiles, boolean isDescending) {
+    this.percentiles = percentiles;
+    this.isDouble = percentiles.valueType().kind() == PhysicalKind.DOUBLE;
+    this.isDescending = isDescending;
+  }
+
+  /** Whether values of a type can be taken. */
+  static boolean suits(SqlType type) {
+    return type.kind() == PhysicalKind.DOUBLE
+        || (type.kind() == PhysicalKind.LONG && !TypeOrder.isUnsigned(type));
+  }
+
+  @Override
+  public void ensureGroups(int count) {
+    int known = values.length;
+    if (count > known) {
+      int size = Accumulator.grown(known, count);
+      values = Arrays.copyOf(values, size);
+      Arrays.fill(values, known, size, NONE);
+      counts = Arrays.copyOf(counts, size);
+      fractions = Arrays.copyOf(fractions, size);
+    }
+  }
+
+  @Override
+  public void addRow(Vector[] arguments, int row, int group) {
+    Vector input = arguments[1];
+    if (input.isNull(row)) {
+      return;
+    }
+    int count = counts[group];
+    if (count == values[group].length) {
+      if (count == 0) {
+        fractions[group] = arguments[0].get(row);
+      }
+      resize(group, Accumulator.grown(count, count + 1));
+    }
+    values[group][count] =
+        isDouble
+            ? DoubleVector.flipNegative(
+                Double.doubleToLongBits(((DoubleVector) input).getDouble(row)))
+            : ((LongVector) input).getLong(row);
+    counts[group] = count + 1;
+  }
+
+  private void resize(int group, int length) {
+    long[] before = values[group];
+    values[group] = HeapGuard.allocate(8L * length, () -> Arrays.copyOf(before, length));
+    valueBytes += 8L * (length - before.length);
+  }
+
+  @Override
+  public void merge(Accumulator other, int[] groups) {
+    var from = (PercentileAccumulator) other;
+    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+      int group = groups[i];
+      int more = from.counts[i];
+      if (more > 0) {
+        int total = Math.addExact(counts[group], more);
+        if (total > values[group].length) {
+          resize(group, total);
+        }
+        System.arraycopy(from.values[i], 0, values[group], counts[group], more);
+        counts[group] = total;
+        fractions[group] = from.fractions[i];
+        from.values[i] = NONE;
+      }
+    }
+  }
+
+  @Override
+  public void results(int firstGroup, int count, Vector target) {
+    for (int row = 0; row < count; row++) {
+      int group = firstGroup + row;
+      target.set(row, counts[group] == 0 ? null : percentiles.of(sorted(group), fractions[group]));
+    }
+  }
+
+  private List<Object> sorted(int group) {
+    int count = counts[group];
+    var unsorted = new UnsortedValues(values[group], count);
+    return new AbstractList<>() {
+      @Override
+      public Object get(int index) {
+        long value = unsorted.at(isDescending ? count - 1 - index : index);
+        return isDouble
+            ? (Object) Double.longBitsToDouble(DoubleVector.flipNegative(value))
+            : (Object) value;
+      }
+
+      @Override
+      public int size() {
+        return count;
+      }
+    };
+  }
+
+  @Override
+  public long retainedBytes() {
+    return (long) GROUP_BYTES * values.length + valueBytes;
+  }
+}
