@@ -113,7 +113,7 @@ public final class ColumnstorePolicy {
   }
 
   /**
-   * One run. A chunk that another session holds is skipped, and the other chunks are converted; the
+   * One run. A chunk whose conversion fails is skipped, and the other chunks are converted; the
    * next run finds it again.
    *
    * @throws OrreryException when none could be

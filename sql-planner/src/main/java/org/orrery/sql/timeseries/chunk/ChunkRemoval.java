@@ -90,11 +90,16 @@ public final class ChunkRemoval {
     change.dropChunk(chunk.info().chunkId());
   }
 
+  /** The objects that cannot do without a chunk, such as views that name it. */
+  public static List<Cascade.Target> needing(SessionAccess session, ChunkRelation chunk) {
+    return new Cascade(session.catalog(), List.of(ObjectAddress.relation(chunk.oid()))).needing();
+  }
+
   /** Refuses with {@code 2BP01} to do without chunks that other objects need. */
   public static void requireUnneeded(SessionAccess session, List<ChunkRelation> chunks) {
     for (ChunkRelation chunk : chunks) {
       var address = ObjectAddress.relation(chunk.oid());
-      List<Cascade.Target> needing = new Cascade(session.catalog(), List.of(address)).needing();
+      List<Cascade.Target> needing = needing(session, chunk);
       if (!needing.isEmpty()) {
         var names = new ObjectDescriptions(session);
         throw OrreryException.of(

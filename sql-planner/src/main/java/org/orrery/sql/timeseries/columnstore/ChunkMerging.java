@@ -26,12 +26,14 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkEntry;
+import org.orrery.sql.catalog.ChunkIndexes;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkObjects;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ChunkSlices;
 import org.orrery.sql.catalog.Columnstore;
 import org.orrery.sql.catalog.CompressedChunkEntry;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -39,6 +41,7 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.pgcatalog.LateRows;
 import org.orrery.sql.reference.PendingWork;
+import org.orrery.sql.reference.ReferentialIntegrity;
 import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.AlteredTables;
@@ -267,6 +270,14 @@ public final class ChunkMerging {
     session.apply(new CatalogChange(session.catalog()).placed(new PlacedChunk(merged, beside)));
     copy(table, others, snapshot);
     keepConverted(merged, settings);
+    ownKeys(chunks.getFirst()).forEach(ReferentialIntegrity.of(session)::validate);
+  }
+
+  /** The keys that a chunk has alone. Storage takes rows without asking them. */
+  private List<IndexEntry> ownKeys(ChunkRelation chunk) {
+    return ChunkIndexes.checkedOfChunks(session.catalog(), chunk.table().oid()).stream()
+        .filter(index -> index.tableOid() == chunk.oid())
+        .toList();
   }
 
   /** Has a chunk count as converted with some settings, if there are any. */
@@ -294,7 +305,7 @@ public final class ChunkMerging {
   /**
    * Puts a converted chunk together with the converted one before it, unless that one is frozen,
    * both would hold more time than the columnstore's chunks may, a statement is writing the table,
-   * or the transaction has altered it.
+   * or the transaction has altered it. Nor does a chunk's own key or a view of it give way.
    *
    * @return the chunk that has its rows now
    */
@@ -327,7 +338,12 @@ public final class ChunkMerging {
       if (each.rangeEnd() == chunk.info().rangeStart()) {
         boolean fits = chunk.info().rangeEnd() - each.rangeStart() <= widest;
         boolean isFrozen = chunk.hypertable().frozen().contains(each.chunkId());
-        return fits && !isFrozen && session.catalog().compressedChunk(found.oid()) != null
+        return fits
+                && !isFrozen
+                && session.catalog().compressedChunk(found.oid()) != null
+                && ownKeys(found).isEmpty()
+                && ownKeys(chunk).isEmpty()
+                && ChunkRemoval.needing(session, chunk).isEmpty()
             ? found
             : null;
       }

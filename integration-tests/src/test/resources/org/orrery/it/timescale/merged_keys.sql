@@ -1,0 +1,31 @@
+-- Merges of chunks that have a unique index of their own, or that a view names.
+
+CREATE TABLE keyed (t int NOT NULL, v int) WITH (tsdb.hypertable, tsdb.partition_column = 't', tsdb.chunk_interval = 10);
+INSERT INTO keyed VALUES (1, 1), (11, 1), (21, 1), (31, 1), (41, 1), (51, 1), (61, 1);
+--> 7 rows
+CREATE FUNCTION chunk_at(int) RETURNS regclass LANGUAGE sql AS 'SELECT tableoid::regclass FROM keyed WHERE t = $1';
+DO $$ BEGIN EXECUTE format('CREATE UNIQUE INDEX keyed_first ON %s (v)', chunk_at(1)); END $$;
+CALL merge_chunks(chunk_at(1), chunk_at(11));
+--> ERROR | 23505 | could not create unique index "keyed_first"
+--> detail: Key (v)=(1) is duplicated.
+UPDATE keyed SET v = 2 WHERE t = 11;
+--> 1 rows
+CALL merge_chunks(chunk_at(1), chunk_at(11));
+INSERT INTO keyed VALUES (12, 2);
+--> ERROR | 23505 | duplicate key value violates unique constraint "keyed_first"
+--> detail: Key (v)=(2) already exists.
+
+-- Conversion neither fails nor takes a key away: it leaves such chunks apart.
+DO $$ BEGIN EXECUTE format('CREATE UNIQUE INDEX keyed_fourth ON %s (v)', chunk_at(31)); EXECUTE format('CREATE VIEW sixth AS TABLE %s', chunk_at(51)); END $$;
+ALTER TABLE keyed SET (timescaledb.compress_chunk_time_interval = 100);
+SELECT count(compress_chunk(c)) FROM show_chunks('keyed') c;
+--> (count int8)
+--> 6
+SELECT range_start_integer, range_end_integer, is_compressed FROM timescaledb_information.chunks WHERE hypertable_name = 'keyed' ORDER BY 1;
+--> (range_start_integer int8, range_end_integer int8, is_compressed bool)
+--> 0 | 20 | t
+--> 20 | 30 | t
+--> 30 | 40 | t
+--> 40 | 50 | t
+--> 50 | 70 | t
+DROP VIEW sixth;
