@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.stream;
 
+import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
@@ -23,6 +24,9 @@ public final class ValuesOperator implements Operator {
   private final @Nullable Expr[] compiled;
 
   private final @Nullable Evaluator[] evaluators;
+
+  /** All evaluators, once the rows are computed again, as for each left row of a LATERAL. */
+  private @Nullable IdentityHashMap<Expr, Evaluator> ofReruns;
 
   public ValuesOperator(PhysicalPlan.Values values, ExpressionCompiler expressions) {
     this(values, expressions, Batch.ROWS_MAX);
@@ -78,7 +82,10 @@ public final class ValuesOperator implements Operator {
   private Evaluator evaluator(int column, Expr expression) {
     Evaluator known = evaluators[column];
     if (known == null || compiled[column] != expression) {
-      known = expressions.compile(expression);
+      known =
+          ofReruns == null
+              ? expressions.compile(expression)
+              : ofReruns.computeIfAbsent(expression, expressions::compile);
       compiled[column] = expression;
       evaluators[column] = known;
     }
@@ -88,6 +95,9 @@ public final class ValuesOperator implements Operator {
   @Override
   public boolean rewind() {
     nextRow = 0;
+    if (ofReruns == null && rows.size() > 1) {
+      ofReruns = new IdentityHashMap<>();
+    }
     return true;
   }
 
