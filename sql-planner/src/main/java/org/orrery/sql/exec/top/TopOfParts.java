@@ -19,6 +19,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
@@ -169,7 +170,14 @@ public final class TopOfParts {
     var waiting = new ArrayList<Part>(chosen.size());
     chosen.forEach(position -> waiting.add(part(position)));
     waiting.sort(Comparator.comparing(Part::best, Comparator.nullsFirst(order)));
-    return new BestFirst(waiting.iterator(), factory);
+    Operator first = new BestFirst(waiting.iterator(), factory);
+    // The union and the nodes above it do not run themselves; they count the parts' first rows.
+    for (PhysicalPlan link = sort.input(); ; link = Plans.inputs(link).getFirst()) {
+      first = MeasuredOperator.of(link, first, factory.context(), null);
+      if (link instanceof PhysicalPlan.Append) {
+        return first;
+      }
+    }
   }
 
   /** Reads parts until enough rows are known to come before all rows of the remaining parts. */
