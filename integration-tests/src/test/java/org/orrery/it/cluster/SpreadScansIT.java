@@ -173,13 +173,21 @@ class SpreadScansIT {
   }
 
   @Test
+  void explainCountsTheUnionBelowFirstRows() throws SQLException {
+    try (Connection session = connect()) {
+      assertThat(explain(session, AT_ONCE, "SELECT id FROM all_readings ORDER BY value LIMIT 3"))
+          .noneMatch(line -> line.contains("Append  (") && line.contains("never executed"));
+    }
+  }
+
+  @Test
   void leaderReadsWhatOthersCannot() throws SQLException {
     try (Connection session = connect()) {
       for (SqlFile.Question query : SqlFile.read("cluster/unspread_queries.sql")) {
         assertSameAnswers(session, query.sql());
       }
-      assertThat(nodeLines(session, "SELECT state, count(*) FROM readings GROUP BY 1"))
-          .containsExactly("Read by Leader: type mood is not built in");
+      assertThat(nodeLines(session, "SELECT count(nullif(name, name)::span) FROM readings"))
+          .containsExactly("Read by Leader: type span is not built in");
       assertThat(
               nodeLines(
                   session,

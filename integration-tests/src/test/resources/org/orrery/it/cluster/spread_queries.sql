@@ -100,3 +100,13 @@ SELECT * FROM (SELECT device, id, row_number() OVER (PARTITION BY device ORDER B
 SELECT * FROM (SELECT device, id, rank() OVER (PARTITION BY device ORDER BY value DESC NULLS LAST, id % 7) n FROM readings) r WHERE n <= 2 ORDER BY 1, 2;
 SELECT * FROM (SELECT device, id, rank() OVER (PARTITION BY device ORDER BY value DESC NULLS LAST, id % 7) n FROM all_readings) r WHERE n <= 2 ORDER BY 1, 2;
 SELECT DISTINCT ON (name) name, id, value FROM all_readings ORDER BY name, value, id;
+
+-- Enums and composite types travel.
+SELECT state, upper(state::text), ARRAY[state], max(state), count(*) FROM readings WHERE id % 9 = 0 AND state >= 'calm' GROUP BY 1, 2, 3 ORDER BY 1;
+SELECT d, max(to_jsonb(r)::text) FROM readings r JOIN devices d ON d.id = device WHERE r.id % 99 = 0 GROUP BY 1 ORDER BY 1;
+SELECT * FROM readings ORDER BY state DESC, price, id LIMIT 5;
+
+-- The elements of arrays and documents, and columns that become rows.
+SELECT tag, n, key, count(*) FROM readings LEFT JOIN unnest(tags) WITH ORDINALITY t (tag, n) ON tag > device % 5, jsonb_each(doc) WHERE id % 19 = 0 GROUP BY 1, 2, 3 ORDER BY 1, 2;
+SELECT d.id, count(tag) FROM devices d LEFT JOIN (SELECT unnest(tags) + id / 100000 AS tag FROM readings WHERE id % 19 = 0) t ON d.id = tag GROUP BY 1 ORDER BY 1;
+SELECT metric, sum(x) FROM readings, LATERAL (VALUES ('value', value), (current_user::text, small), (NULL, 1)) v (metric, x) WHERE id % 19 = 0 GROUP BY 1 ORDER BY 1;

@@ -1,6 +1,7 @@
 -- Three chunks of 100,000 sealed rows, some deleted and some changed, with hot rows beside them.
 CREATE EXTENSION IF NOT EXISTS timescaledb_toolkit CASCADE;
 CREATE TYPE mood AS ENUM ('calm', 'busy');
+CREATE TYPE span AS RANGE (subtype = int);
 CREATE TABLE devices (id int PRIMARY KEY, site text NOT NULL, factor numeric);
 INSERT INTO devices SELECT i, 'site ' || i % 7, i / 4.0 FROM generate_series(0, 44) i;
 CREATE TABLE readings (
@@ -17,6 +18,7 @@ DELETE FROM readings WHERE id % 101 = 0;
 UPDATE readings SET value = value + 1 WHERE id % 997 = 0;
 ALTER TABLE readings ADD COLUMN added int DEFAULT 7, ADD COLUMN since timestamp DEFAULT '2024-03-01';
 CREATE FUNCTION twice(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN 2 * $1; END';
+CREATE FUNCTION once(int) RETURNS SETOF int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN NEXT $1; END';
 CREATE VIEW all_readings AS
   SELECT time, id, device, name, value, price FROM readings WHERE id % 3 = 0
   UNION ALL SELECT '2024-03-30', -id, id, site, 1.5, factor::numeric(10, 2) FROM devices

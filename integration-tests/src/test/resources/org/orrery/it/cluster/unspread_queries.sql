@@ -1,5 +1,6 @@
 -- Queries that only the leader can read, or that fail.
-SELECT state, count(*) FROM readings GROUP BY 1 ORDER BY 1;
+SELECT span(0, device), count(*) FROM readings WHERE id % 9 = 0 GROUP BY 1 ORDER BY 1;
+SELECT sum(n) FROM readings, once(device) n WHERE id % 999 = 0;
 SELECT sum(twice(device)) FROM readings WHERE id < 500;
 SELECT count(CASE WHEN id < 0 THEN current_setting('no.such') END) FROM readings;
 SELECT count(CASE WHEN id = 7 THEN current_setting('no.such') END) FROM readings;

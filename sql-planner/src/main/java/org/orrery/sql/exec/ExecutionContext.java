@@ -117,6 +117,14 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return again;
   }
 
+  /** The same execution for another thread, which binds outer rows of its own and closes it. */
+  public ExecutionContext ofReader() {
+    var own =
+        new ExecutionContext(session, access, transaction, snapshot, parameters, scheduler, memory);
+    own.measures = measures;
+    return own;
+  }
+
   /** Undoes what the statement has written since its savepoint, so that it can run again. */
   public void undo(int savepoint) {
     transaction().rollbackTo(savepoint);

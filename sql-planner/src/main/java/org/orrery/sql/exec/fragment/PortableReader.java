@@ -16,6 +16,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.zone.TimeZones;
 import org.orrery.base.zone.ZoneAbbreviations;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.reflect.RecordClass;
@@ -34,6 +35,7 @@ public final class PortableReader {
   private final ByteBuffer source;
   private final FunctionRegistry builtins;
   private final List<Class<?>> classes = new ArrayList<>();
+  private final List<SqlType> types = new ArrayList<>(0);
 
   public PortableReader(ByteBuffer source, FunctionRegistry builtins) {
     this.source = source;
@@ -80,7 +82,13 @@ public final class PortableReader {
         yield type.make(values(type.componentCount()));
       }
       case TYPE -> Objects.requireNonNull(BuiltinTypes.find(source.getInt()));
+      case NEW_TYPE -> {
+        types.add(read(TypeRecipe.class).make());
+        yield types.getLast();
+      }
+      case EARLIER_TYPE -> types.get(source.getInt());
       case FUNCTION -> Objects.requireNonNull(builtins.function(source.getInt()));
+      case VALUES -> read(ListedRows.class).values();
       case ZONE -> Objects.requireNonNull(TimeZones.named(text()));
       case ABBREVIATIONS -> Objects.requireNonNull(ZoneAbbreviations.named(text()));
       case NAMES -> FragmentSession.NO_NAMES;

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.fragment;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.orrery.data.form.ObjectNames;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.reflect.RecordClass;
@@ -23,7 +25,8 @@ import org.orrery.sql.reflect.RecordClass;
 /**
  * Writes plans and values for a node of the same build: a {@link Tag}, then the value. A record is
  * its class and its components, so a new sort of plan needs no code here. Built-in types and
- * functions are their OIDs. {@link PortableReader} reads them.
+ * functions are their OIDs, users' types their {@link TypeRecipe}s. {@link PortableReader} reads
+ * them.
  */
 public final class PortableWriter {
   private final ByteSink sink;
@@ -31,6 +34,9 @@ public final class PortableWriter {
   private final UnaryOperator<Expr> known;
   private final long bytesMax;
   private final Map<Class<?>, Integer> classes = new HashMap<>();
+
+  /** Users' types so far. The reader makes each once, for types are compared by identity. */
+  private final List<SqlType> types = new ArrayList<>(0);
 
   /** A writer that writes each expression as {@code known} gives it. */
   public PortableWriter(ByteSink sink, FunctionRegistry builtins, UnaryOperator<Expr> known) {
@@ -88,6 +94,10 @@ public final class PortableWriter {
       case SqlType type -> type(type);
       case FunctionDef function -> function(function);
       case Expr expression -> components((Record) known.apply(expression));
+      case PhysicalPlan.Values values -> {
+        tag(Tag.VALUES);
+        write(ListedRows.of(values));
+      }
       case Enum<?> constant -> {
         ofClass(Tag.ENUM, constant.getDeclaringClass());
         write(constant.name());
@@ -99,10 +109,15 @@ public final class PortableWriter {
 
   @SuppressWarnings("ReferenceEquality") // a type is one object
   private void type(SqlType type) {
-    if (BuiltinTypes.find(type.oid()) != type) {
-      throw new NotPortable("type " + type.name() + " is not built in");
+    if (BuiltinTypes.find(type.oid()) == type) {
+      tag(Tag.TYPE).writeInt(type.oid());
+    } else if (types.contains(type)) {
+      tag(Tag.EARLIER_TYPE).writeInt(types.indexOf(type));
+    } else {
+      tag(Tag.NEW_TYPE);
+      write(TypeRecipe.of(type));
+      types.add(type);
     }
-    tag(Tag.TYPE).writeInt(type.oid());
   }
 
   /** A function that the binder has made travels if its kernel is a record or a constant. */

@@ -217,6 +217,7 @@ public final class FragmentRunner {
                     !(link instanceof PhysicalPlan.TableScan
                         || link instanceof PhysicalPlan.Filter
                         || link instanceof PhysicalPlan.Project
+                        || link instanceof PhysicalPlan.ProjectSet
                         || link instanceof PhysicalPlan.HashJoin
                         || link instanceof PhysicalPlan.NestedLoop))
             .map(link -> measures.of(link).counts())

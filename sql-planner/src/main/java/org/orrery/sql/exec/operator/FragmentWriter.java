@@ -112,6 +112,15 @@ final class FragmentWriter {
           join.with(
               withWorkTables(join.left(), nextTable + 1),
               new PhysicalPlan.WorkTable(nextTable, join.right().types()));
+      case PhysicalPlan.ProjectSet sets ->
+          new PhysicalPlan.ProjectSet(withWorkTables(sets.input(), nextTable), sets.calls());
+      case PhysicalPlan.NestedLoop join when join.correlation() >= 0 ->
+          new PhysicalPlan.NestedLoop(
+              join.kind(),
+              withWorkTables(join.left(), nextTable),
+              join.right(),
+              join.correlation(),
+              join.condition());
       case PhysicalPlan.NestedLoop join ->
           new PhysicalPlan.NestedLoop(
               join.kind(),

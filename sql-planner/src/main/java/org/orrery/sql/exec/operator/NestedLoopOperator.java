@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.join.JoinCandidates;
 import org.orrery.sql.exec.join.JoinPairs;
@@ -14,6 +15,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.exec.top.AskedFirstRows;
 
@@ -112,6 +114,25 @@ final class NestedLoopOperator implements Operator {
             join.left().types(),
             join.right().types(),
             condition == null ? null : factory.expressions().compile(condition));
+  }
+
+  /** A join that {@link Pipelines#expands}, for one of several readers: each binds its own rows. */
+  static Operator ofReader(PhysicalPlan.NestedLoop join, ExecutionContext context, Operator left) {
+    ExecutionContext own = context.ofReader();
+    var loop = new NestedLoopOperator(join, new OperatorFactory(own), left);
+    return new Operator() {
+      @Override
+      public @Nullable Batch next() {
+        return loop.next();
+      }
+
+      @Override
+      public void close() {
+        try (own) {
+          loop.close();
+        }
+      }
+    };
   }
 
   private boolean isCorrelated() {

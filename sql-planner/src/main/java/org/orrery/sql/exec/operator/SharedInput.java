@@ -51,7 +51,8 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
  * A plan that is ready to be read, where possible by several threads that share the splits of one
- * scan. Between the scan and the readers there may be filters, projections and joins.
+ * scan. Between the scan and the readers there may be filters, projections, joins, and functions
+ * that give sets.
  *
  * <p>Preparing goes from the top down. Each join reads its right input, then hands its keys to the
  * plan below as {@link KeyFilter}s.
@@ -316,6 +317,8 @@ final class SharedInput implements AutoCloseable {
             null);
       }
       case GapFill filling when !filters.isEmpty() -> filled(filling, filters);
+      case PhysicalPlan.ProjectSet sets when isLargeExpansion(sets) -> expanded(sets, filters);
+      case PhysicalPlan.NestedLoop join when isLargeExpansion(join) -> expanded(join, filters);
       case PhysicalPlan.ProjectSet sets
           when !filters.isEmpty() && sets.calls().stream().allMatch(Pipelines::isStable) -> {
         List<KeyFilter> ofInput = KeyFilter.moved(filters, i -> KeySources.inputColumn(sets, i));
@@ -332,6 +335,20 @@ final class SharedInput implements AutoCloseable {
       }
       default -> null;
     };
+  }
+
+  private boolean isLargeExpansion(PhysicalPlan plan) {
+    return Pipelines.expands(plan) && isOverLargeScan(plan, factory);
+  }
+
+  private Chain expanded(PhysicalPlan.ProjectSet sets, List<KeyFilter> filters) {
+    return chain(sets.input(), KeyFilter.moved(filters, i -> KeySources.inputColumn(sets, i)), null)
+        .below(true, rows -> new ProjectSetOperator(sets, factory, rows));
+  }
+
+  private Chain expanded(PhysicalPlan.NestedLoop join, List<KeyFilter> filters) {
+    return chain(join.left(), KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i)), null)
+        .below(true, left -> NestedLoopOperator.ofReader(join, factory.context(), left));
   }
 
   /** Whether several readers may compute an expression, be it only after its subqueries ran. */

@@ -22,6 +22,7 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** Chains of filters and projections over one table scan, which several threads may run at once. */
@@ -82,16 +83,62 @@ public final class Pipelines {
     };
   }
 
-  /** The scan below filters, projections and the left inputs of joins; else null. */
+  /**
+   * The scan below filters, projections, {@link #expands expansions} and the left inputs of joins;
+   * else null.
+   */
   public static PhysicalPlan.@Nullable TableScan joinedScan(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan -> scan;
       case PhysicalPlan.Filter filter -> joinedScan(filter.input());
       case PhysicalPlan.Project project -> joinedScan(project.input());
       case PhysicalPlan.HashJoin join -> joinedScan(join.left());
-      case PhysicalPlan.NestedLoop join -> join.correlation() < 0 ? joinedScan(join.left()) : null;
-      default -> null;
+      case PhysicalPlan.NestedLoop join when join.correlation() < 0 -> joinedScan(join.left());
+      default -> expands(plan) ? joinedScan(Plans.inputs(plan).getFirst()) : null;
     };
+  }
+
+  /**
+   * Whether a node makes rows of each row of its first input and of nothing else, as {@code unnest}
+   * does in a select list or in FROM, and any thread may do so.
+   */
+  public static boolean expands(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.ProjectSet sets ->
+          sets.calls().stream().allMatch(call -> isPure(call) && isParallelSafe(call));
+      case PhysicalPlan.NestedLoop join ->
+          join.correlation() >= 0
+              && isListOf(join.correlation(), join.right())
+              && Plans.expressions(join).stream().allMatch(Pipelines::isParallelSafe);
+      default -> false;
+    };
+  }
+
+  private static boolean isListOf(int correlation, PhysicalPlan rows) {
+    boolean isList =
+        switch (rows) {
+          case PhysicalPlan.Filter filter -> isListOf(correlation, filter.input());
+          case PhysicalPlan.Project project -> isListOf(correlation, project.input());
+          case PhysicalPlan.ProjectSet sets ->
+              sets.calls().stream().allMatch(Pipelines::isPure)
+                  && isListOf(correlation, sets.input());
+          case PhysicalPlan.FunctionScan scan -> scan.calls().stream().allMatch(Pipelines::isPure);
+          case PhysicalPlan.Values _ -> true;
+          default -> false;
+        };
+    Predicate<Expr> isOfOthers =
+        node ->
+            node instanceof Expr.Outer outer
+                ? outer.correlation() != correlation
+                : node instanceof Expr.Subquery || isOfOneThread(node);
+    return isList
+        && Plans.expressions(rows).stream().noneMatch(each -> Exprs.has(each, isOfOthers));
+  }
+
+  /** Other functions that give sets may use the session, which belongs to its own thread. */
+  private static boolean isPure(Expr.Call call) {
+    FunctionDef function = call.function();
+    return function.volatility() == FunctionDef.Volatility.IMMUTABLE && !function.isSetOfUser();
   }
 
   /** The nodes of a plan along its first inputs, down to a table scan. */

@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,9 @@ import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.DefinedTypes;
+import org.orrery.data.type.EnumLabels;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -85,6 +89,27 @@ class PortableValuesTest {
 
     assertThat(known.read(bytesOf(new Fragment(plan, List.of(), FormatSettings.DEFAULT.at(2)))))
         .isSameAs(first);
+  }
+
+  @Test
+  void usersTypesAreMadeOnceWithTheirArrays() {
+    var labels = new EnumLabels(EnumLabels.numbered(List.of("calm", "busy")));
+    SqlType mood = DefinedTypes.enumeration(20_000, "mood", labels, 20_001, "_mood");
+    SqlType moods = Objects.requireNonNull(mood.array());
+    SqlType pair =
+        DefinedTypes.composite(
+            20_002, "pair", List.of(SqlType.Attribute.of(1, "all", moods, -1)), 20_003, "_pair");
+
+    List<SqlType> types =
+        ((List<?>) read(bytesOf(List.of(pair, mood, moods, pair))))
+            .stream().map(SqlType.class::cast).toList();
+
+    assertThat(types).extracting(SqlType::oid).containsExactly(20_002, 20_000, 20_001, 20_002);
+    assertThat(types.get(3)).isSameAs(types.get(0));
+    assertThat(types.get(2))
+        .isSameAs(types.get(1).array())
+        .isSameAs(types.get(0).attributes().getFirst().type());
+    assertThat(Objects.requireNonNull(EnumLabels.of(types.get(1))).all()).isEqualTo(labels.all());
   }
 
   @Test
