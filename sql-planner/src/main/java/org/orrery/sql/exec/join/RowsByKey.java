@@ -56,6 +56,9 @@ public final class RowsByKey implements Subplans.Keyed {
   private boolean isRead;
   private boolean isHopeless;
 
+  /** See {@link #takeOver}. */
+  private boolean isUrged;
+
   /** Whether the keys of a batch are looked up together; not after that has failed once. */
   private boolean isListing;
 
@@ -125,7 +128,7 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(double count) {
     runs += count;
-    if (!isRead && !isHopeless && runs > 1 && isDue()) {
+    if (!isRead && !isHopeless && runs > 1 && (isUrged || isDue())) {
       isRead = readAll();
       isHopeless = !isRead;
       if (isHopeless) {
@@ -133,6 +136,15 @@ public final class RowsByKey implements Subplans.Keyed {
       }
     }
     return isRead;
+  }
+
+  /**
+   * Reads the rows for all keys at the next start, because the runs would otherwise read them for
+   * themselves. False when it cannot.
+   */
+  public boolean takeOver() {
+    isUrged = true;
+    return !isHopeless;
   }
 
   /** Whether the runs so far have cost as much as reading the rows for all keys does. */

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
@@ -16,6 +18,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.PhysicalPlan.NestedLoop;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.stream.MeasuredOperator;
@@ -25,6 +28,7 @@ import org.orrery.sql.exec.stream.SliceOperator;
 /**
  * A hash join of large tables of which a limit wants any few rows. Each round takes some more left
  * rows and looks their partners up by an index. The last round joins the rest with all right rows.
+ * A LATERAL gets its first left rows in such rounds, since it runs for all that it is given.
  */
 final class JoinInRounds implements Operator {
   private static final int GROWTH = 8;
@@ -40,6 +44,9 @@ final class JoinInRounds implements Operator {
 
   /** With more left rows for each right one, the right keys may spare the left scan much. */
   private static final int CURSOR_LEFT_ROWS_MAX = 4;
+
+  /** A LATERAL gets whole batches instead of more left rows: these may be served all at once. */
+  private static final int LOOP_ROWS_MAX = 128;
 
   private static final long ALL = Long.MAX_VALUE;
 
@@ -90,9 +97,14 @@ final class JoinInRounds implements Operator {
 
   /** Whether a plan is such a join, maybe below projections. */
   static boolean suits(PhysicalPlan plan, OperatorFactory factory) {
-    return belowProjections(plan) instanceof HashJoin join
-        && hasIndexedPartners(turned(join), factory)
-        && Plans.isPure(plan);
+    boolean isSuited =
+        switch (belowProjections(plan)) {
+          case HashJoin join -> hasIndexedPartners(turned(join), factory);
+          // In a subquery the loop is started over, which rounds cannot be.
+          case NestedLoop loop -> loop.correlation() >= 0 && factory.context().isParallelSafe();
+          default -> false;
+        };
+    return isSuited && Plans.isPure(plan);
   }
 
   static PhysicalPlan belowProjections(PhysicalPlan plan) {
@@ -167,13 +179,26 @@ final class JoinInRounds implements Operator {
       return factory.create(plan);
     }
     Operator operator =
-        plan instanceof PhysicalPlan.Project project
-            ? new ProjectOperator(
-                ofSuited(project.input(), rows, factory),
-                project.expressions(),
-                factory.expressions())
-            : joined((HashJoin) plan, rows, factory);
+        switch (plan) {
+          case PhysicalPlan.Project project ->
+              new ProjectOperator(
+                  ofSuited(project.input(), rows, factory),
+                  project.expressions(),
+                  factory.expressions());
+          case NestedLoop loop -> looped(loop, rows, factory);
+          default -> joined((HashJoin) plan, rows, factory);
+        };
     return MeasuredOperator.of(plan, operator, factory.context(), null);
+  }
+
+  private static Operator looped(NestedLoop loop, long rows, OperatorFactory factory) {
+    LongSupplier sizes =
+        LongStream.iterate(Math.max(1, rows), size -> size <= LOOP_ROWS_MAX ? size * GROWTH : size)
+                .map(size -> size <= LOOP_ROWS_MAX ? size : ALL)
+                .iterator()
+            ::nextLong;
+    var left = new SliceOperator(of(loop.left(), rows, factory), sizes);
+    return new NestedLoopOperator(loop, factory, left);
   }
 
   private static Operator joined(HashJoin join, long rows, OperatorFactory factory) {

@@ -317,7 +317,7 @@ public final class OperatorFactory implements Operators {
 
   @Override
   public RowsByKey keyed(PhysicalPlan.KeyedRows rows) {
-    return keyed.computeIfAbsent(rows, _ -> new RowsByKey(rows, this));
+    return keyed.computeIfAbsent(rows, _ -> KeyedLimits.rowsOf(rows, this));
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -107,6 +108,9 @@ public final class RepeatedOrder {
   /** The same by look-ups, where storage knows no first rows. */
   private @Nullable AskedFirstRows listedFirsts;
 
+  /** See {@link #giveWayTo}. */
+  private BooleanSupplier rival = () -> false;
+
   private @Nullable Run current;
   private @Nullable Groups groups;
 
@@ -173,6 +177,11 @@ public final class RepeatedOrder {
         || expression instanceof Expr.Parameter;
   }
 
+  /** Asks {@code takesOver} when it is time to read all rows, and reads none if that agrees. */
+  public void giveWayTo(BooleanSupplier takesOver) {
+    rival = takesOver;
+  }
+
   /** The limit's rows for the row around that is bound now; null when a plain run is better. */
   public @Nullable Operator start() {
     starts++;
@@ -222,7 +231,8 @@ public final class RepeatedOrder {
     }
     if (groups == null
         && allRows >= 0
-        && (bounds.isDue(starts - STARTS_MIN, allRows, rowsAStart, factory) || hasFewRows())) {
+        && (bounds.isDue(starts - STARTS_MIN, allRows, rowsAStart, factory) || hasFewRows())
+        && !rival.getAsBoolean()) {
       groups = read(TableScanOperator.splits(bounds.alone(), factory), Long.MAX_VALUE);
       isHopeless = groups == null;
     }
