@@ -392,7 +392,7 @@ final class PlanLowering {
     Lowered input = lower(project.getInput(), used);
     List<Expr> lowered =
         expressions.lowerAll(kept, input::column).stream().map(RexLowering::asColumn).toList();
-    PhysicalPlan projected = new PhysicalPlan.Project(input.plan(), lowered);
+    PhysicalPlan projected = FirstOfKeys.of(new PhysicalPlan.Project(input.plan(), lowered));
     return new Lowered(
         input.plan() instanceof PhysicalPlan.KeyedRows keyed
                 && kept.stream().allMatch(OuterKeys::isOfRowsAlone)

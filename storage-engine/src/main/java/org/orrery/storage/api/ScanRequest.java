@@ -148,12 +148,43 @@ public record ScanRequest(
    * Storage may give others as well.
    *
    * @param keys positions in {@link TableSchema#columns()}
+   * @param valueCount so many of the first keys are told apart by value, the others by being NULL
    * @param column position of a column of kind LONG
-   * @param isDescending whether the greatest is wanted
    */
-  public record FirstOf(List<Integer> keys, int column, boolean isDescending) {
+  public record FirstOf(List<Integer> keys, int valueCount, int column, End end) {
+
+    /** Which value of the column is wanted. */
+    public enum End {
+      LEAST,
+      GREATEST,
+      BOTH;
+
+      public static End of(boolean isGreatest) {
+        return isGreatest ? GREATEST : LEAST;
+      }
+
+      /** Whether this is a single end, or has it. */
+      public boolean has(End single) {
+        return this == single || this == BOTH;
+      }
+    }
+
     public FirstOf {
       keys = List.copyOf(keys);
+    }
+
+    /** One end of keys that are all told apart by value. */
+    public FirstOf(List<Integer> keys, int column, boolean isDescending) {
+      this(keys, keys.size(), column, End.of(isDescending));
+    }
+
+    /** Whether the greatest is wanted. */
+    public boolean isDescending() {
+      return end.has(End.GREATEST);
+    }
+
+    public FirstOf with(End other) {
+      return new FirstOf(keys, valueCount, column, other);
     }
   }
 

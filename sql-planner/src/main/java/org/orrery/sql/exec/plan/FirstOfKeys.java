@@ -2,9 +2,13 @@ package org.orrery.sql.exec.plan;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.Oids;
@@ -12,8 +16,10 @@ import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.PlanColumns.Origin;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.storage.api.ScanRequest.FirstOf;
+import org.orrery.storage.api.ScanRequest.FirstOf.End;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -28,14 +34,14 @@ public final class FirstOfKeys {
   /** Stands for aggregates that need more than one row of a group. */
   public static final Edge NO_EDGE = new Edge(-1, false);
 
-  private final boolean isDescending;
+  private final End end;
   private final boolean nullsFirst;
 
   /** What the rows wanted satisfy, beside the scan's own bounds. */
   private final List<Bound> further;
 
-  private FirstOfKeys(boolean isDescending, boolean nullsFirst, List<Bound> further) {
-    this.isDescending = isDescending;
+  private FirstOfKeys(End end, boolean nullsFirst, List<Bound> further) {
+    this.end = end;
     this.nullsFirst = nullsFirst;
     this.further = further;
   }
@@ -71,14 +77,92 @@ public final class FirstOfKeys {
             && plan.input() instanceof TableScan
             && plan.calls().stream().allMatch(call -> call.arguments().size() == 1);
     // Statistics of blocks know the least and greatest values of all rows.
-    if (edge == null || edge.equals(NO_EDGE) || plan.groupingSets().size() != 1 || isSummary) {
+    if (plan.groupingSets().size() != 1 || isSummary) {
       return plan;
+    }
+    if (edge == null || edge.equals(NO_EDGE)) {
+      return ofSeries(plan, _ -> false);
     }
     if (plan.keys().isEmpty() && isInFirstChunk(plan.input(), edge.column())) {
       return plan;
     }
     PhysicalPlan input = below(plan.input(), plan.keys(), edge.column(), edge.isLast(), false);
     return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
+  }
+
+  /** Columns of groups, where these read arrays only as {@code (array_agg(v ORDER BY time))[1]}. */
+  public static PhysicalPlan.Project of(PhysicalPlan.Project plan) {
+    if (!(plan.input() instanceof PhysicalPlan.HashAggregate groups)
+        || groups.calls().stream().allMatch(call -> call.order().isEmpty())) {
+      return plan;
+    }
+    var read = new TreeSet<Integer>();
+    plan.expressions()
+        .forEach(each -> addInputs(each, FirstOfKeys::firstOf, read, new TreeSet<>()));
+    return new PhysicalPlan.Project(
+        ofSeries(groups, call -> !read.contains(groups.keys().size() + call)), plan.expressions());
+  }
+
+  /** The array of which an expression is the first element; else null. */
+  private static @Nullable Expr firstOf(Expr node) {
+    return node instanceof Expr.Subscript(Expr array, List<Expr> indexes, var _)
+            && indexes.size() == 1
+            && indexes.getFirst() instanceof Expr.Constant(Long index, var _)
+            && index == 1
+        ? array
+        : null;
+  }
+
+  /**
+   * Groups of a hypertable whose aggregates come from either end of its time, also with FILTER.
+   *
+   * @param isFirstEnough whether only the first element of a call's array is read
+   */
+  private static PhysicalPlan.HashAggregate ofSeries(
+      PhysicalPlan.HashAggregate plan, IntPredicate isFirstEnough) {
+    var keys = new TreeSet<>(plan.keys());
+    var edges = new HashSet<Edge>();
+    for (int i = 0; i < plan.calls().size(); i++) {
+      AggregateCall call = plan.calls().get(i);
+      boolean isCut = isFirstEnough.test(i) && !call.order().isEmpty();
+      edges.add(isCut ? edgeOfArray(call, plan.input()) : edgeOfAdmitted(call));
+      if (call.filter() >= 0) {
+        keys.add(call.filter());
+      }
+    }
+    Edge edge = edges.iterator().next();
+    if (plan.keys().isEmpty()
+        || plan.groupingSets().size() != 1
+        || edges.stream().anyMatch(each -> each.column() < 0 || each.column() != edge.column())
+        || !(PlanColumns.origin(plan.input(), edge.column()) instanceof Origin(var scan, int time))
+        || time != timeOf(scan.table())
+        || isLookup(scan, time)) {
+      return plan;
+    }
+    End end = edges.size() == 1 ? End.of(edge.isLast()) : End.BOTH;
+    PhysicalPlan told =
+        new FirstOfKeys(end, false, List.of()).told(plan.input(), keys, edge.column());
+    return told == null
+        ? plan
+        : new PhysicalPlan.HashAggregate(told, plan.keys(), plan.groupingSets(), plan.calls());
+  }
+
+  /** Where the first element of a sorted aggregate comes from, if its first key is never NULL. */
+  private static Edge edgeOfArray(AggregateCall call, PhysicalPlan input) {
+    SortKey key = call.order().getFirst();
+    // An outer join makes times NULL. Arrays of arrays fail unless all are of one length.
+    return Oids.isBuiltIn(call.function().oid())
+            && call.function().name().equals("array_agg")
+            && !call.type().equals(input.types().get(call.arguments().getFirst()))
+            && (!key.nullsFirst() || !Plans.has(input, PhysicalPlan.HashJoin.class::isInstance))
+        ? new Edge(key.column(), key.isDescending())
+        : NO_EDGE;
+  }
+
+  /** The position of a hypertable's time; -1 for other tables. */
+  private static int timeOf(TableSchema table) {
+    TableSchema.Partitioning partitioning = table.partitioning();
+    return partitioning == null ? -1 : table.indexOf(partitioning.timeColumnId());
   }
 
   /**
@@ -98,12 +182,13 @@ public final class FirstOfKeys {
       return plan;
     }
     TableSchema table = scan.table();
-    TableSchema.Partitioning partitioning = table.partitioning();
-    int time = partitioning == null ? -1 : table.indexOf(partitioning.timeColumnId());
+    int time = timeOf(table);
     if (time < 0 || table.columns().get(time).kind() != PhysicalKind.LONG || isLookup(scan, time)) {
       return plan;
     }
-    TableScan told = new FirstOfKeys(true, false, List.of()).by(scan, new TreeSet<>(keys), time);
+    TableScan told =
+        new FirstOfKeys(End.GREATEST, false, List.of())
+            .by(scan, new TreeSet<>(keys), List.of(), time);
     FirstOf first = told == null ? null : told.indexes().firstOf();
     return told != null && first != null && isInOneIndex(table, first.keys()) ? told : plan;
   }
@@ -133,13 +218,9 @@ public final class FirstOfKeys {
 
   /** Whether the first row of all by a column is in the first or last chunk, as times are. */
   private static boolean isInFirstChunk(PhysicalPlan input, int column) {
-    if (!(input instanceof TableScan scan)) {
-      return false;
-    }
-    TableSchema.Partitioning partitioning = scan.table().partitioning();
-    return partitioning != null
+    return input instanceof TableScan scan
         && column < scan.columns().size()
-        && scan.columns().get(column) == scan.table().indexOf(partitioning.timeColumnId());
+        && scan.columns().get(column) == timeOf(scan.table());
   }
 
   /**
@@ -184,7 +265,7 @@ public final class FirstOfKeys {
     Edge edge = NO_EDGE;
     for (int i = 0; i < columns.size(); i++) {
       int output = PlanColumns.below(other, otherColumns.get(i), groups.groups());
-      PlanColumns.Origin origin = PlanColumns.origin(plan, columns.get(i));
+      Origin origin = PlanColumns.origin(plan, columns.get(i));
       if (output < 0 || origin == null || !groups.isSame(output, origin)) {
         continue;
       }
@@ -199,19 +280,25 @@ public final class FirstOfKeys {
     if (ordered < 0 || covered.size() < groups.groups().keys().size()) {
       return null;
     }
-    PlanColumns.Origin time = PlanColumns.origin(plan, ordered);
+    Origin time = PlanColumns.origin(plan, ordered);
     List<Bound> bounds = time == null ? null : groups.boundsOf(time.position());
     boolean isOfOneScan =
         keys.stream().allMatch(key -> PlanColumns.isSameScan(PlanColumns.origin(plan, key), time));
     return bounds == null || !isOfOneScan
         ? null
-        : new FirstOfKeys(edge.isLast(), false, bounds).told(plan, new TreeSet<>(keys), ordered);
+        : new FirstOfKeys(End.of(edge.isLast()), false, bounds)
+            .told(plan, new TreeSet<>(keys), ordered);
   }
 
   /** The end of a group by a column that an aggregate comes from; NO_EDGE for other aggregates. */
   public static Edge edge(AggregateCall call) {
+    return call.filter() < 0 ? edgeOfAdmitted(call) : NO_EDGE;
+  }
+
+  /** The same among the rows that the call's FILTER admits. */
+  private static Edge edgeOfAdmitted(AggregateCall call) {
     FunctionDef function = call.function();
-    boolean isPlain = call.filter() < 0 && !call.isDistinct() && call.order().isEmpty();
+    boolean isPlain = !call.isDistinct() && call.order().isEmpty();
     boolean isUsers = !Oids.isBuiltIn(function.oid());
     if (!isPlain || isUsers) {
       return NO_EDGE;
@@ -237,7 +324,7 @@ public final class FirstOfKeys {
       boolean isDescending,
       boolean nullsFirst) {
     PhysicalPlan told =
-        new FirstOfKeys(isDescending, nullsFirst, List.of())
+        new FirstOfKeys(End.of(isDescending), nullsFirst, List.of())
             .told(plan, new TreeSet<>(keys), column);
     return told == null ? plan : told;
   }
@@ -248,7 +335,7 @@ public final class FirstOfKeys {
       return null;
     }
     return switch (plan) {
-      case TableScan scan -> told(scan, keys, column);
+      case TableScan scan -> told(scan, keys, List.of(), column);
       case PhysicalPlan.Filter filter -> {
         PhysicalPlan input =
             addInputs(filter.condition(), keys) ? told(filter.input(), keys, column) : null;
@@ -272,16 +359,17 @@ public final class FirstOfKeys {
     };
   }
 
-  private @Nullable PhysicalPlan told(TableScan scan, Set<Integer> keys, int column) {
+  private @Nullable PhysicalPlan told(
+      TableScan scan, Set<Integer> keys, List<Expr> computed, int column) {
     if (scan.withRowIds()) {
       return null;
     }
     if (TypeOrder.isOfLongs(scan.columnTypes().get(column))) {
-      return by(scan, keys, scan.columns().get(column));
+      return by(scan, keys, computed, scan.columns().get(column));
     }
     // The first UUID of version 7 is among those of the first time.
     int time = timeOfUuid(scan, scan.columns().get(column));
-    TableScan told = time < 0 ? null : by(scan, keys, time);
+    TableScan told = time < 0 ? null : by(scan, keys, computed, time);
     return keys.contains(column) ? null : told;
   }
 
@@ -299,8 +387,13 @@ public final class FirstOfKeys {
     return -1;
   }
 
-  /** The scan, told to go by a column of its table that it need not read; else null. */
-  private @Nullable TableScan by(TableScan scan, Set<Integer> keys, int ordered) {
+  /**
+   * The scan, told to go by a column of its table that it need not read; else null.
+   *
+   * @param computed further keys
+   */
+  private @Nullable TableScan by(
+      TableScan scan, Set<Integer> keys, List<Expr> computed, int ordered) {
     TableSchema.Partitioning partitioning = scan.table().partitioning();
     ColumnSchema order = scan.table().columns().get(ordered);
     boolean isNeverNull =
@@ -310,22 +403,27 @@ public final class FirstOfKeys {
       return null;
     }
     List<Expr> conditions = scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter());
+    var alike = new ArrayList<>(computed);
     for (Expr condition : conditions) {
       // Storage gives the first rows of those within the bounds.
       Bound bound = LongBounds.saying(condition, scan);
-      boolean isOfOrder = bound != null && bound.column() == ordered;
-      if (!isOfOrder && !addInputs(condition, keys)) {
-        return null;
+      if (bound == null || bound.column() != ordered) {
+        alike.add(condition);
       }
     }
-    List<Integer> tableKeys = keys.stream().map(scan.columns()::get).toList();
-    if (tableKeys.contains(ordered)) {
+    var tested = new TreeSet<Integer>();
+    alike.forEach(each -> addInputs(each, FirstOfKeys::testedForNull, keys, tested));
+    tested.removeAll(keys);
+    List<Integer> tableKeys =
+        Stream.concat(keys.stream(), tested.stream()).map(scan.columns()::get).toList();
+    if (tableKeys.subList(0, keys.size()).contains(ordered)
+        || !alike.stream().allMatch(Exprs::isRepeatable)) {
       return null;
     }
     List<Bound> bounds = new ArrayList<>(scan.bounds());
     bounds.addAll(further);
     return scan.withBounds(bounds)
-        .withIndexes(scan.indexes().with(new FirstOf(tableKeys, ordered, isDescending)));
+        .withIndexes(scan.indexes().with(new FirstOf(tableKeys, keys.size(), ordered, end)));
   }
 
   private @Nullable PhysicalPlan told(PhysicalPlan.Project project, Set<Integer> keys, int column) {
@@ -334,12 +432,14 @@ public final class FirstOfKeys {
       return null;
     }
     var inputs = new TreeSet<Integer>();
-    for (int key : keys) {
-      if (!addInputs(project.expressions().get(key), inputs)) {
-        return null;
-      }
+    List<Expr> computed = keys.stream().map(project.expressions()::get).toList();
+    PhysicalPlan input;
+    if (project.input() instanceof TableScan scan) {
+      input = told(scan, inputs, computed, below);
+    } else {
+      computed.forEach(each -> inputs.addAll(Exprs.inputs(each)));
+      input = told(project.input(), inputs, below);
     }
-    PhysicalPlan input = told(project.input(), inputs, below);
     return input == null ? null : new PhysicalPlan.Project(input, project.expressions());
   }
 
@@ -372,6 +472,29 @@ public final class FirstOfKeys {
     return side == null
         ? null
         : isLeft ? join.with(side, join.right()) : join.with(join.left(), side);
+  }
+
+  private static @Nullable Expr testedForNull(Expr node) {
+    return node instanceof Expr.IsNull test ? test.operand() : null;
+  }
+
+  /**
+   * Notes the columns that an expression reads.
+   *
+   * @param operandOf what a node reads only a part of; null for other nodes
+   */
+  private static void addInputs(
+      Expr node,
+      Function<Expr, @Nullable Expr> operandOf,
+      Set<Integer> whole,
+      Set<Integer> inPart) {
+    if (node instanceof Expr.Input input) {
+      whole.add(input.index());
+    } else if (operandOf.apply(node) instanceof Expr.Input input) {
+      inPart.add(input.index());
+    } else {
+      Exprs.children(node).forEach(each -> addInputs(each, operandOf, whole, inPart));
+    }
   }
 
   /** Makes what an expression reads part of a key; false when it may differ for equal rows. */

@@ -1,14 +1,23 @@
 package org.orrery.storage.chunk.container;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.storage.api.ScanRequest.FirstOf.End;
 
-/** For each key the rows with the least or greatest time; NULL is worse than any. One thread. */
+/**
+ * For each key the rows with the least or greatest time, or both; NULL is the worst. One thread.
+ */
 final class BestRows {
 
   private static final int NOBODY = -1;
 
   private final boolean isDescending;
   private final int limit;
+
+  /** The rows with the least time, where those with the greatest are wanted too. */
+  private final @Nullable BestRows least;
+
   private long[] times = new long[64];
   private boolean[] areNull = new boolean[64];
 
@@ -23,17 +32,21 @@ final class BestRows {
   private int count;
 
   /** No rows; more than {@code limit} are not wanted. */
-  BestRows(boolean isDescending, int limit) {
-    this.isDescending = isDescending;
+  BestRows(End end, int limit) {
+    this.isDescending = end.has(End.GREATEST);
+    this.least = end == End.BOTH ? new BestRows(End.LEAST, limit) : null;
     this.limit = limit;
   }
 
   /** Whether there are too many rows. */
   boolean isFull() {
-    return count > limit;
+    return count + (least == null ? 0 : least.count) > limit;
   }
 
   void add(int key, int row, boolean isNull, long time) {
+    if (least != null) {
+      least.add(key, row, isNull, time);
+    }
     if (key >= heads.length) {
       int length = Math.max(64, 2 * key);
       int known = heads.length;
@@ -64,11 +77,12 @@ final class BestRows {
     areNull[key] = isNull;
   }
 
-  /** Whether a key has a row with a better time than this one. */
+  /** Whether a key has a row with a better time than this one, at each end. */
   boolean beats(int key, boolean isNull, long time) {
     return key < heads.length
         && heads[key] != NOBODY
-        && compare(isNull, time, areNull[key], times[key]) > 0;
+        && compare(isNull, time, areNull[key], times[key]) > 0
+        && (least == null || least.beats(key, isNull, time));
   }
 
   /** Negative when the first time is better. */
@@ -90,6 +104,11 @@ final class BestRows {
     }
     int[] all = Arrays.copyOf(found, size);
     Arrays.sort(all);
-    return all;
+    return least == null
+        ? all
+        : IntStream.concat(Arrays.stream(all), Arrays.stream(least.rows()))
+            .sorted()
+            .distinct()
+            .toArray();
   }
 }

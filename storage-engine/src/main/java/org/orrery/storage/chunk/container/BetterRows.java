@@ -41,7 +41,7 @@ public final class BetterRows {
 
   private final List<ColumnSchema> keys;
   private final ColumnSchema order;
-  private final boolean isDescending;
+  private final ScanRequest.FirstOf wanted;
   private final ReentrantLock lock = new ReentrantLock();
 
   /** Rows that were met, and are not in {@link #best} yet. */
@@ -59,10 +59,9 @@ public final class BetterRows {
 
   /** No segments yet. */
   public BetterRows(ScanRequest request) {
-    ScanRequest.FirstOf wanted = Objects.requireNonNull(request.firstOf());
+    this.wanted = Objects.requireNonNull(request.firstOf());
     this.keys = wanted.keys().stream().map(request.schema().columns()::get).toList();
     this.order = request.schema().columns().get(wanted.column());
-    this.isDescending = wanted.isDescending();
   }
 
   /**
@@ -101,8 +100,8 @@ public final class BetterRows {
       return new Rest(null, new Object(), first, compared);
     }
     if (best == null || numbers == null) {
-      best = new BestRows(isDescending, Integer.MAX_VALUE);
-      numbers = new KeyNumbers(keys.size());
+      best = new BestRows(wanted.end(), Integer.MAX_VALUE);
+      numbers = new KeyNumbers(wanted);
     }
     for (Rest rest : unread) {
       add(rest, numbers, best);

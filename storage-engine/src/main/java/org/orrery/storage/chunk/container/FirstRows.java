@@ -2,9 +2,11 @@ package org.orrery.storage.chunk.container;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -12,6 +14,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.FirstOf.End;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.mvcc.StagedDeletes;
@@ -36,8 +39,8 @@ public final class FirstRows {
   /** The latest first. When two threads add one at once, one addition may be lost. */
   private volatile List<BetterRows.Rest> rests = List.of();
 
-  /** The best time of all rows, once a scan has asked; the worst long if all are NULL. */
-  private volatile @Nullable Long bestTime;
+  /** The least and the greatest time of the rows, once a scan has asked. */
+  private volatile @Nullable LongSummaryStatistics span;
 
   /**
    * Some rows.
@@ -73,20 +76,33 @@ public final class FirstRows {
 
   /** Whether one of the rows is better than any that is wanted. */
   public boolean hasRowBeyond(
-      long edge, ScanRequest request, ScanRequest.FirstOf wanted, SealedRows.Reader reader) {
-    Long known = bestTime;
+      ScanRequest request, ScanRequest.FirstOf wanted, SealedRows.Reader reader) {
+    return isBeyond(
+        request, wanted, () -> span(request.schema().columns().get(wanted.column()), reader));
+  }
+
+  private LongSummaryStatistics span(ColumnSchema order, SealedRows.Reader reader) {
+    LongSummaryStatistics known = span;
     if (known == null) {
-      var times = (LongVector) column(request.schema().columns().get(wanted.column()), reader);
-      long best = wanted.isDescending() ? Long.MIN_VALUE : Long.MAX_VALUE;
+      var times = (LongVector) column(order, reader);
+      known = new LongSummaryStatistics();
       for (int row = 0; row < rows.length; row++) {
-        if (!times.isNull(row) && isBeyond(times.getLong(row), best, wanted)) {
-          best = times.getLong(row);
+        if (!times.isNull(row)) {
+          known.accept(times.getLong(row));
         }
       }
-      known = best;
-      bestTime = known;
+      span = known;
     }
-    return isBeyond(known, edge, wanted);
+    return known;
+  }
+
+  /** Whether some times reach beyond a request's range at an end that is wanted. */
+  static boolean isBeyond(
+      ScanRequest request, ScanRequest.FirstOf wanted, Supplier<LongSummaryStatistics> times) {
+    Long low = wanted.end().has(End.LEAST) ? edge(request, wanted.column(), false) : null;
+    Long high = wanted.end().has(End.GREATEST) ? edge(request, wanted.column(), true) : null;
+    return (low != null && times.get().getMin() < low)
+        || (high != null && times.get().getMax() > high);
   }
 
   static boolean isBeyond(long time, long edge, ScanRequest.FirstOf wanted) {
@@ -157,10 +173,10 @@ public final class FirstRows {
   }
 
   /** Where the rows begin that are too good to be wanted; null when none are. */
-  public static @Nullable Long edge(ScanRequest request, ScanRequest.FirstOf wanted) {
+  public static @Nullable Long edge(ScanRequest request, int column, boolean isDescending) {
     for (ScanRequest.ColumnRange range : request.ranges()) {
-      if (range.column() == wanted.column()) {
-        return (Long) (wanted.isDescending() ? range.high() : range.low());
+      if (range.column() == column) {
+        return (Long) (isDescending ? range.high() : range.low());
       }
     }
     return null;
@@ -172,7 +188,7 @@ public final class FirstRows {
     for (int i = 0; i < keys.length; i++) {
       keys[i] = schema.columns().get(wanted.keys().get(i)).columnId();
     }
-    return new ScanRequest.FirstOf(
-        List.of(keys), schema.columns().get(wanted.column()).columnId(), wanted.isDescending());
+    int column = schema.columns().get(wanted.column()).columnId();
+    return new ScanRequest.FirstOf(List.of(keys), wanted.valueCount(), column, wanted.end());
   }
 }

@@ -12,6 +12,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.FirstOf.End;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.mvcc.DeletedRows;
 
@@ -34,6 +35,7 @@ public final class FirstRowsSearch {
   private final List<ColumnSchema> keys;
   private final int orderColumnId;
   private final boolean isDescending;
+  private final boolean isOfBothEnds;
   private final BestRows best;
   private final KeyNumbers numbers;
   private final List<Vector> values;
@@ -48,8 +50,9 @@ public final class FirstRowsSearch {
     this.keys = wanted.keys().stream().map(request.schema().columns()::get).toList();
     this.orderColumnId = request.schema().columns().get(wanted.column()).columnId();
     this.isDescending = wanted.isDescending();
-    this.best = new BestRows(isDescending, Math.min(ROWS_MAX, segment.rowCount() / SHARE_MIN));
-    this.numbers = new KeyNumbers(keys.size());
+    this.isOfBothEnds = wanted.end() == End.BOTH;
+    this.best = new BestRows(wanted.end(), Math.min(ROWS_MAX, segment.rowCount() / SHARE_MIN));
+    this.numbers = new KeyNumbers(wanted);
     this.values = keys.stream().map(key -> Vector.allocate(key.kind(), Batch.ROWS_MAX)).toList();
   }
 
@@ -62,7 +65,7 @@ public final class FirstRowsSearch {
     int blockCount = Math.ceilDiv(segment.rowCount(), Batch.ROWS_MAX);
     for (int i = 0; i < blockCount; i++) {
       int block = isDescending ? blockCount - 1 - i : i;
-      Long time = bestTime(block);
+      Long time = isOfBothEnds ? null : bestTime(block);
       if (time == null || !isOneKeyBeaten(block, time)) {
         readKeys(block);
         if (time == null || !isDictionaryBeaten(time)) {

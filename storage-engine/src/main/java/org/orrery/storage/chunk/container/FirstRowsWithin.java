@@ -72,8 +72,8 @@ public final class FirstRowsWithin {
     this.wanted = wanted;
     this.keys = wanted.keys().stream().map(request.schema().columns()::get).toList();
     this.order = request.schema().columns().get(wanted.column());
-    this.numbers = new KeyNumbers(keys.size());
-    this.best = new BestRows(wanted.isDescending(), Integer.MAX_VALUE);
+    this.numbers = new KeyNumbers(wanted);
+    this.best = new BestRows(wanted.end(), Integer.MAX_VALUE);
   }
 
   /**

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.container;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -66,12 +67,14 @@ public final class HotFirstRows {
   public static @Nullable WantedRows find(
       HotView view, ScanRequest request, StagedDeletes ownDeletes) {
     FirstOf asked = request.firstOf();
-    if (asked == null || view.rowCount() < TABLE_ROWS_MIN) {
+    if (asked == null
+        || view.rowCount() < TABLE_ROWS_MIN
+        || !KeyNumbers.areOf(request.schema(), asked)) {
       return null;
     }
     for (int position : asked.keys()) {
       var column = request.schema().columns().get(position);
-      if (!KeyNumbers.isOf(column) || view.rows().column(column.columnId()) == null) {
+      if (view.rows().column(column.columnId()) == null) {
         return null;
       }
     }
@@ -84,7 +87,7 @@ public final class HotFirstRows {
     Known known = first.follow(view, timestamp);
     if (known == null
         || !(ownDeletes.isEmpty() || areSeen(known, SeenRows.of(view, timestamp, ownDeletes)))
-        || first.hasRowBeyond(known, FirstRows.edge(request, asked))) {
+        || FirstRows.isBeyond(request, asked, () -> first.span(known))) {
       return null;
     }
     int[] rows = withLater(known, view.rowCount());
@@ -147,8 +150,8 @@ public final class HotFirstRows {
 
   /** The first of some rows; null when they are too many. */
   private int @Nullable [] best(int[] rows, @Nullable DeletedRows deleted) {
-    var best = new BestRows(wanted.isDescending(), ROWS_MAX);
-    var numbers = new KeyNumbers(wanted.keys().size());
+    var best = new BestRows(wanted.end(), ROWS_MAX);
+    var numbers = new KeyNumbers(wanted);
     List<Vector> keys = new ArrayList<>();
     for (int columnId : wanted.keys()) {
       keys.add(Vector.allocate(column(columnId).kind(), Batch.ROWS_MAX));
@@ -175,21 +178,19 @@ public final class HotFirstRows {
     return best.rows();
   }
 
-  /** Whether one of the rows is better than any that is wanted. */
-  private boolean hasRowBeyond(Known known, @Nullable Long edge) {
-    if (edge == null) {
-      return false;
-    }
+  /** The least and the greatest time of the rows. */
+  private LongSummaryStatistics span(Known known) {
+    var span = new LongSummaryStatistics();
     HotColumn times = column(wanted.column());
     var time = new LongVector(1);
     for (int row : known.rows) {
       time.clear();
       times.readRow(row, time, 0);
-      if (!time.isNull(0) && FirstRows.isBeyond(time.getLong(0), edge, wanted)) {
-        return true;
+      if (!time.isNull(0)) {
+        span.accept(time.getLong(0));
       }
     }
-    return false;
+    return span;
   }
 
   private HotColumn column(int columnId) {

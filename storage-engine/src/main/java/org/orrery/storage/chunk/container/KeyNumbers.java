@@ -9,7 +9,8 @@ import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
-import org.orrery.storage.api.schema.ColumnSchema;
+import org.orrery.storage.api.ScanRequest.FirstOf;
+import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.hot.SeriesDictionary;
 
 /**
@@ -22,18 +23,26 @@ public final class KeyNumbers {
   private static final int BY_TEXT = 0xff;
 
   private final Column[] columns;
+  private final int valueCount;
   private final int[] numbers = new int[Batch.ROWS_MAX];
 
-  KeyNumbers(int columnCount) {
-    columns = new Column[columnCount];
-    for (int i = 0; i < columnCount; i++) {
+  KeyNumbers(FirstOf wanted) {
+    columns = new Column[wanted.keys().size()];
+    valueCount = wanted.valueCount();
+    for (int i = 0; i < columns.length; i++) {
       columns[i] = new Column();
     }
   }
 
-  /** Whether keys of a column can be numbered. */
-  public static boolean isOf(ColumnSchema column) {
-    return column.kind() != PhysicalKind.DOUBLE && column.kind() != PhysicalKind.INTERVAL;
+  /** Whether the keys can be numbered. */
+  public static boolean areOf(TableSchema schema, FirstOf wanted) {
+    for (int i = 0; i < wanted.valueCount(); i++) {
+      PhysicalKind kind = schema.columns().get(wanted.keys().get(i)).kind();
+      if (kind == PhysicalKind.DOUBLE || kind == PhysicalKind.INTERVAL) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -45,7 +54,7 @@ public final class KeyNumbers {
       numbers[row] = 0;
     }
     for (int i = 0; i < columns.length; i++) {
-      columns[i].number(keys.get(i), from, rowCount, numbers);
+      columns[i].number(keys.get(i), i < valueCount, from, rowCount, numbers);
     }
     return numbers;
   }
@@ -63,14 +72,14 @@ public final class KeyNumbers {
 
     private int count;
 
-    void number(Vector vector, int from, int rowCount, int[] numbers) {
+    void number(Vector vector, boolean isByValue, int from, int rowCount, int[] numbers) {
       int number = -1;
       int lastPrefix = 0;
       long lastValue = 0;
       for (int row = 0; row < rowCount; row++) {
         boolean isNull = vector.isNull(from + row);
         int prefix = 2 * numbers[row] + (isNull ? 1 : 0);
-        long value = isNull ? 0 : value(vector, from + row);
+        long value = isNull || !isByValue ? 0 : value(vector, from + row);
         if (number < 0 || value != lastValue || prefix != lastPrefix) {
           number = number(prefix, value);
           lastValue = value;

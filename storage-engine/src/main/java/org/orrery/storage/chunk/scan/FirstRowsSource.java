@@ -11,6 +11,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.FirstOf.End;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.BetterRows;
@@ -61,8 +62,11 @@ final class FirstRowsSource extends BlockSource {
       return null;
     }
     FirstRows enough = known;
-    Long edge = FirstRows.edge(request, wanted);
-    if (edge != null && known.hasRowBeyond(edge, request, wanted, reader)) {
+    if (known.hasRowBeyond(request, wanted, reader)) {
+      Long edge = FirstRows.edge(request, wanted.column(), wanted.isDescending());
+      if (edge == null || wanted.end() == End.BOTH) {
+        return null;
+      }
       enough = within(known, edge, segment, reader, request, wanted, ownDeletes);
     } else {
       for (BetterRows better : rivals) {
@@ -87,7 +91,7 @@ final class FirstRowsSource extends BlockSource {
     if (known != null && known.isFor(segment, timestamp, ownDeletes)) {
       return known;
     }
-    var opposite = new ScanRequest.FirstOf(wanted.keys(), wanted.column(), !wanted.isDescending());
+    var opposite = wanted.with(End.of(!wanted.isDescending()));
     FirstRows last = known(segment, reader, request.with(opposite), opposite, ownDeletes);
     FirstRows found =
         FirstRowsWithin.of(first, last, edge, segment, reader, request, wanted, ownDeletes);
@@ -124,12 +128,13 @@ final class FirstRowsSource extends BlockSource {
       SegmentView segment, ScanRequest request, ScanRequest.FirstOf wanted) {
     for (int position : wanted.keys()) {
       ColumnSchema column = request.schema().columns().get(position);
-      if (!KeyNumbers.isOf(column) || !segment.rows().hasColumn(column.columnId())) {
+      if (!segment.rows().hasColumn(column.columnId())) {
         return false;
       }
     }
     int order = request.schema().columns().get(wanted.column()).columnId();
-    return segment.rows().hasColumn(order)
+    return KeyNumbers.areOf(request.schema(), wanted)
+        && segment.rows().hasColumn(order)
         && segment.file().maxCsn() <= request.snapshot().readTimestamp();
   }
 
