@@ -63,6 +63,21 @@ class SubqueryReadsIT extends HypertableSession {
         .isBetween(600L, 4000L);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "id NOT IN (SELECT length(body) FROM docs)",
+        "id < 0 OR id IN (SELECT length(body) FROM docs)",
+        "id > ALL (SELECT length(body) FROM docs)"
+      })
+  void runsOfLateralShareTheRowsOfItsCondition(String condition) throws SQLException {
+    assertThat(
+            documentsRead(
+                "SELECT * FROM generate_series(1, 30) n, LATERAL (SELECT id FROM users"
+                    + " WHERE org = n AND (%s) ORDER BY -id LIMIT 2) u".formatted(condition)))
+        .isEqualTo(12_000L);
+  }
+
   @Test
   void wideRowsAreReadOnceWhereNoIndexFindsThem() throws SQLException {
     assertThat(

@@ -34,9 +34,6 @@ final class SubqueryEvaluator implements Evaluator {
   /** In errors. */
   static final String WHAT = "A subquery";
 
-  /** Fewer runs take about as long as counting the rows for all keys does. */
-  private static final int COUNTED_RUNS_MIN = 8;
-
   /** So many rows that an index finds are read in the time of one run, roughly. */
   private static final int COUNTED_ROWS_A_RUN = 128;
 
@@ -63,19 +60,14 @@ final class SubqueryEvaluator implements Evaluator {
   private @Nullable SubqueryResults results;
   private @Nullable ConstantEvaluator value;
   private @Nullable ScalarKernel comparison;
-  private @Nullable RowStore kept;
-  private @Nullable MemberRows members;
+  private @Nullable SubqueryFindings findings;
   private final double rowsARun;
 
   /** What the rows cost that EXISTS would reject in reading for all keys. */
   private final double searchCost;
 
-  private double runs;
   private long singleRunCount;
   private long emptyRunCount;
-
-  /** After how many runs storage is next asked how many rows there are for all keys. */
-  private double runsAtCount = COUNTED_RUNS_MIN;
 
   /** Whether EXISTS looks the keys of a batch up together; not after that has failed once. */
   private boolean isListing;
@@ -255,13 +247,13 @@ final class SubqueryEvaluator implements Evaluator {
 
   /** Whether the result of a subquery that {@link SettledSubqueries#maySettle} is known. */
   boolean hasRun() {
-    return value != null || members != null;
+    return value != null || (findings != null && findings.members != null);
   }
 
   /** That result as an expression; null when it is too large. */
   @Nullable Expr settled() {
     if (value == null) {
-      return Objects.requireNonNull(members).listed(subquery.operands().getFirst());
+      return Objects.requireNonNull(findings().members).listed(subquery.operands().getFirst());
     }
     return value.value() instanceof byte[] bytes && bytes.length > SettledSubqueries.BYTES_MAX
         ? null
@@ -334,23 +326,33 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   private MemberRows members(Supplier<MemberRows> rows) {
-    if (members == null) {
-      members = rows.get();
-      remember(members.retainedBytes());
+    SubqueryFindings found = findings();
+    if (found.members == null) {
+      found.members = rows.get();
+      remember(found.members.retainedBytes());
     }
-    return members;
+    return found.members;
+  }
+
+  private SubqueryFindings findings() {
+    findings = findings == null ? SubqueryFindings.of(subquery, context) : findings;
+    return findings;
   }
 
   /** Reads the rows of EXISTS for all keys; false when one of them fails. */
   private boolean readAll(Expr.Subquery.Membership membership) {
+    if (findings().hasFailed) {
+      return false;
+    }
     try {
-      members = members(() -> allRows(membership.plan()));
+      MemberRows _ = members(() -> allRows(membership.plan()));
       return true;
     } catch (OrreryException e) {
       if (!ValueErrors.mayWaitForRow(e)) {
         throw e;
       }
       // The runs for each row tell whether any outer row asks for the failing row.
+      findings().hasFailed = true;
       together = null;
       return false;
     }
@@ -358,19 +360,21 @@ final class SubqueryEvaluator implements Evaluator {
 
   /** Whether EXISTS should read its rows for all keys, now that more rows ask. */
   private boolean isWorthAll(Expr.Subquery.Membership membership, int count) {
-    boolean mayList = isListing && count >= Subplans.LISTED_MIN;
-    runs += mayList ? Plans.runsOfListed(count, rowsARun) : count;
     if (membership.residual() != null) {
       return false;
     }
-    if (members != null || runs * rowsARun >= membership.rows() + searchCost) {
+    boolean mayList = isListing && count >= Subplans.LISTED_MIN;
+    SubqueryFindings found = findings();
+    found.runs += mayList ? Plans.runsOfListed(count, rowsARun) : count;
+    double runs = found.runs;
+    if (found.members != null || runs * rowsARun >= membership.rows() + searchCost) {
       return true;
     }
-    if (runs < runsAtCount) {
+    if (runs < found.runsAtCount) {
       return false;
     }
     // Estimates take all values of a column to be equally frequent, but 'open' may be rare.
-    runsAtCount = 4 * runs;
+    found.runsAtCount = 4 * runs;
     return operators.findsAtMost(membership.plan(), (long) (runs * COUNTED_ROWS_A_RUN));
   }
 
@@ -384,7 +388,7 @@ final class SubqueryEvaluator implements Evaluator {
         && emptyRunCount >= EMPTY_RUNS_MIN
         && membership.residual() == null
         && membership.rowsPassing() < membership.rows()
-        && runs * ROWS_AN_EMPTY_RUN >= membership.rowsPassing();
+        && findings().runs * ROWS_AN_EMPTY_RUN >= membership.rowsPassing();
   }
 
   /** Answers EXISTS from its rows for the keys of a batch; false when it must run for each row. */
@@ -468,11 +472,12 @@ final class SubqueryEvaluator implements Evaluator {
 
   private RowStore rows(Batch captured, int row, @Nullable EarlyAnswer early) {
     if (subquery.correlation() < 0) {
-      if (kept == null) {
-        kept = run();
-        remember(kept.retainedBytes());
+      SubqueryFindings found = findings();
+      if (found.rows == null) {
+        found.rows = run();
+        remember(found.rows.retainedBytes());
       }
-      return kept;
+      return found.rows;
     }
     if (!context.reruns(subquery.plan()).isRepeatable()) {
       return runFor(captured, row, null);
@@ -510,7 +515,7 @@ final class SubqueryEvaluator implements Evaluator {
 
   /** Counts what is kept up to the execution's end; not what each row of a query around makes. */
   private void remember(long bytes) {
-    if (context.isParallelSafe()) {
+    if (context.isParallelSafe() || (findings != null && findings.areShared)) {
       context.shareOfExecution(WHAT).set(bytes);
     }
   }
