@@ -298,11 +298,17 @@ public final class KeyTable {
       hash = mix(hash, value(column, row, nulls));
     }
     int mask = slots.length - 1;
-    int slot = fold(hash) & mask;
+    int home = fold(hash) & mask;
+    int slot = home;
     while (true) {
       int number = slots[slot] - 1;
-      if (number < 0) {
-        return isAdding ? add(row, nulls, slot) : -1;
+      if (number < 0 && isAdding) {
+        // Where time is part of the key the newest keys are asked for, so they take their first
+        // slot.
+        slots[slot] = slots[home];
+        return add(row, nulls, home);
+      } else if (number < 0) {
+        return -1;
       }
       if (matches(number, row, nulls)) {
         return number;
