@@ -54,6 +54,9 @@ final class UddSketch implements Summary<UddSketch> {
   private long[] counts = new long[8];
   private int size;
 
+  /** Where a value has last found its bucket. */
+  private int lastFound;
+
   private UddSketch(int sizeMax, double error) {
     this.sizeMax = sizeMax;
     setError(error);
@@ -149,8 +152,12 @@ final class UddSketch implements Summary<UddSketch> {
   }
 
   private void add(long bucket, long more) {
-    int at = Arrays.binarySearch(buckets, 0, size, bucket);
+    // Most values fall where no bucket is missing.
+    long guess = lastFound + bucket - buckets[lastFound];
+    boolean isGuessed = guess >= 0 && guess < size && buckets[(int) guess] == bucket;
+    int at = isGuessed ? (int) guess : Arrays.binarySearch(buckets, 0, size, bucket);
     if (at >= 0) {
+      lastFound = at;
       counts[at] += more;
       return;
     }
