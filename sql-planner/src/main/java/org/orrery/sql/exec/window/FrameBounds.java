@@ -42,6 +42,9 @@ final class FrameBounds {
   private final @Nullable SortKey key;
   private final @Nullable ValueOrder order;
 
+  /** What {@link #limited} has found last for a start and for an end. */
+  private final int[] lastLimited = new int[2];
+
   /**
    * The bounds of a call's frame.
    *
@@ -205,17 +208,23 @@ final class FrameBounds {
     if (rows.store().columnOf(row, limits.getFirst()).isNull(position)) {
       return isStart ? rows.peerStart(row) : rows.peerEnd(row);
     }
+    int side = isStart ? 0 : 1;
     int low = rows.partitionStart(partition);
     int high = rows.partitionEnd(partition);
-    while (low < high) {
-      int middle = (low + high) >>> 1;
+    // The search begins before the last answer, with steps that double until they are past the
+    // limit.
+    int probe = Math.max(low, lastLimited[side] - 1);
+    for (long step = 1; low < high; step *= 2) {
+      int middle = probe >= low && probe < high ? probe : (low + high) >>> 1;
       int order = compare(rows, middle, limit, position);
       if (isStart ? order >= 0 : order > 0) {
         high = middle;
       } else {
         low = middle + 1;
       }
+      probe = (int) Math.min(high, probe + step);
     }
+    lastLimited[side] = low;
     return low;
   }
 

@@ -13,12 +13,14 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
+import org.orrery.sql.function.Extreme;
 import org.orrery.sql.function.FunctionDef;
 
 /**
  * An aggregate over frames. Frames that only grow share one state, which grows from row to row, and
- * so do frames that move, where the aggregate can take rows out again; others are added up anew for
- * each row, as PostgreSQL does for aggregates without an inverse, so they cost their width.
+ * so do frames that move, where the aggregate can take rows out again or is a {@link
+ * MovingExtreme}; others are added up anew for each row, as PostgreSQL does for aggregates without
+ * an inverse, so they cost their width.
  */
 final class WindowAggregate implements WindowEvaluator {
 
@@ -38,7 +40,16 @@ final class WindowAggregate implements WindowEvaluator {
   private final Vector[] arguments;
   private final int[] selection = new int[Batch.ROWS_MAX];
 
-  WindowAggregate(
+  /** The evaluator for a call of an aggregate. */
+  static WindowEvaluator of(
+      WindowCall call, FrameBounds frame, List<SqlType> inputTypes, ExecutionContext context) {
+    var any = new WindowAggregate(call, frame, inputTypes, context);
+    return any.growing instanceof Extreme extreme && frame.isWhole() && !frame.onlyGrows()
+        ? new MovingExtreme(extreme, call, frame, context)
+        : any;
+  }
+
+  private WindowAggregate(
       WindowCall call, FrameBounds frame, List<SqlType> inputTypes, ExecutionContext context) {
     if (!(call.function().implementation()
         instanceof FunctionDef.Implementation.Aggregate(var aggregate))) {
@@ -117,10 +128,12 @@ final class WindowAggregate implements WindowEvaluator {
       context.checkCancelled();
       int start = frame.start(rows, partition, row);
       int end = Math.max(start, frame.end(rows, partition, row));
-      if (start < from || end < to || !remove(rows.store(), from, Math.min(start, to), partition)) {
+      // A frame of days or months can move back; then all its rows are taken out.
+      boolean isBack = start < from || end < to;
+      if (!remove(rows.store(), from, isBack ? to : Math.min(start, to), partition)) {
         return row;
       }
-      add(growing, rows.store(), Math.max(start, to), end, partition);
+      add(growing, rows.store(), isBack ? start : Math.max(start, to), end, partition);
       from = start;
       to = end;
       single.clear();

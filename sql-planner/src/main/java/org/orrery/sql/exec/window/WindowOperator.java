@@ -109,7 +109,7 @@ public final class WindowOperator implements Operator {
     var frame = new FrameBounds(call, plan.order(), plan.input().types(), factory.expressions());
     return switch (call.function().implementation()) {
       case Implementation.Aggregate _ ->
-          new WindowAggregate(call, frame, plan.input().types(), context);
+          WindowAggregate.of(call, frame, plan.input().types(), context);
       case Implementation.Window window ->
           switch (window.function()) {
             case ROW_NUMBER, RANK, DENSE_RANK, PERCENT_RANK, CUME_DIST ->

@@ -78,6 +78,13 @@ public final class ExtremeAccumulator {
     }
 
     @Override
+    public boolean replaces(Vector later, int laterRow, Vector earlier, int earlierRow) {
+      long value = ((LongVector) later).getLong(laterRow);
+      long best = ((LongVector) earlier).getLong(earlierRow);
+      return isMax ? value > best : value < best;
+    }
+
+    @Override
     public void merge(Accumulator other, int[] groups) {
       var from = (OfLongs) other;
       for (int i = 0; i < groups.length && i < from.values.length; i++) {
@@ -221,8 +228,18 @@ public final class ExtremeAccumulator {
     }
 
     private boolean improves(double value, int group) {
-      double best = values[group];
-      return !isSet[group] || Double.compare(better(best, value), best) != 0;
+      return !isSet[group] || replaces(value, values[group]);
+    }
+
+    @Override
+    public boolean replaces(Vector later, int laterRow, Vector earlier, int earlierRow) {
+      return replaces(
+          ((DoubleVector) later).getDouble(laterRow),
+          ((DoubleVector) earlier).getDouble(earlierRow));
+    }
+
+    private boolean replaces(double value, double best) {
+      return Double.compare(better(best, value), best) != 0;
     }
 
     @Override
@@ -274,7 +291,7 @@ public final class ExtremeAccumulator {
   }
 
   /** {@code min} or {@code max} of other types; holds one object per group. */
-  static final class OfRows extends ColumnAccumulator implements PortableAccumulator {
+  static final class OfRows extends ColumnAccumulator implements Extreme, PortableAccumulator {
 
     private final boolean isMax;
     private final PhysicalKind kind;
@@ -307,14 +324,19 @@ public final class ExtremeAccumulator {
       }
     }
 
+    @Override
+    public boolean replaces(Vector later, int laterRow, Vector earlier, int earlierRow) {
+      int comparison = order.compare(later, laterRow, earlier, earlierRow);
+      return isMax ? comparison > 0 : comparison < 0;
+    }
+
     private void offer(Vector input, int row, int group) {
       Vector current = best[group];
       if (current == null) {
         current = Vector.allocate(kind, 1);
         best[group] = current;
       } else {
-        int comparison = order.compare(input, row, current, 0);
-        if (isMax ? comparison <= 0 : comparison >= 0) {
+        if (!replaces(input, row, current, 0)) {
           return;
         }
         valueBytes -= bytes(current);
