@@ -143,10 +143,26 @@ public final class FloatText {
     }
     if (magnitude < 1e6f && magnitude == (int) magnitude) {
       sink.writeDecimal((int) magnitude);
+    } else if (magnitude < 1e6f && magnitude >= 1e-4) {
+      writeFewestDecimals(magnitude, sink);
     } else {
       var digits = Digits.parse(Float.toString(magnitude));
       writeShortest(correct(digits, magnitude), 6, sink);
     }
+  }
+
+  /**
+   * Writes a float that needs no exponent. It has at most 12 decimals, so that all products here
+   * are exact doubles.
+   */
+  private static void writeFewestDecimals(float magnitude, ByteSink sink) {
+    double reach = Math.ulp(magnitude) / 2.0;
+    int decimals = 0;
+    double scaled;
+    do {
+      scaled = magnitude * POWERS[++decimals];
+    } while (Math.abs(Math.rint(scaled) - scaled) >= reach * POWERS[decimals]);
+    writeFixed((long) Math.rint(scaled), decimals, sink);
   }
 
   private static boolean isNegative(double value) {

@@ -29,6 +29,29 @@ class FloatTextTest {
   }
 
   @Test
+  void floatsHaveTheFewestDigits() {
+    var random = new SplittableRandom(3);
+    for (int i = 0; i < ROUNDS; i++) {
+      float power = Math.scalb(1f, i % 34 - 14);
+      checkFloat(power);
+      checkFloat(Math.nextDown(power));
+      checkFloat(power * (1 + random.nextFloat()));
+      checkFloat(power * (1 + random.nextInt(1024) / 1024f));
+      checkFloat((float) (random.nextInt(100_000) / FloatText.power(random.nextInt(9))));
+    }
+  }
+
+  private static void checkFloat(float value) {
+    if (value >= 1e-4f && value < 1e6) {
+      var sink = new ByteSink(32);
+      FloatText.writeFloat(-value, 1, sink);
+
+      assertThat(sink.toString())
+          .isEqualTo(new BigDecimal(Float.toString(-value)).stripTrailingZeros().toPlainString());
+    }
+  }
+
+  @Test
   void aStoredDecimalIsWrittenAsItsDoubleIs() {
     var random = new SplittableRandom(2);
     for (int i = 0; i < ROUNDS; i++) {
