@@ -31,7 +31,7 @@ public final class InetText {
     }
     int bits = 8 * address.length;
     if (slash >= 0) {
-      bits = number(text.substring(slash + 1), 8 * address.length);
+      bits = number(text, slash + 1, text.length(), 8 * address.length);
     } else if (isNetwork && !isV6) {
       bits = networkBits(address, octets);
     }
@@ -45,31 +45,38 @@ public final class InetText {
     return first == 224 && octets == 1 ? 4 : Math.max(bits, 8 * octets);
   }
 
-  /** A decimal number up to a maximum; -1 for anything else. */
-  private static int number(String digits, int max) {
-    if (digits.isEmpty()
-        || digits.length() > 3
-        || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
+  /** A part of a text as a decimal number up to a maximum; -1 for anything else. */
+  private static int number(String text, int start, int end, int max) {
+    if (start == end || end - start > 3) {
       return -1;
     }
-    int value = Integer.parseInt(digits);
+    int value = 0;
+    for (int at = start; at < end; at++) {
+      char c = text.charAt(at);
+      if (c < '0' || c > '9') {
+        return -1;
+      }
+      value = 10 * value + (c - '0');
+    }
     return value > max ? -1 : value;
   }
 
   /** How many octets there are; 0 for a text that is not an address. */
   private static int parseV4(String text, byte[] address) {
-    String[] parts = text.split("\\.", -1);
-    if (parts.length > 4) {
-      return 0;
-    }
-    for (int i = 0; i < parts.length; i++) {
-      int octet = number(parts[i], 255);
+    int start = 0;
+    for (int i = 0; i < 4; i++) {
+      int dot = text.indexOf('.', start);
+      int octet = number(text, start, dot < 0 ? text.length() : dot, 255);
       if (octet < 0) {
         return 0;
       }
       address[i] = (byte) octet;
+      if (dot < 0) {
+        return i + 1;
+      }
+      start = dot + 1;
     }
-    return parts.length;
+    return 0;
   }
 
   /** How many octets hexadecimal digits begin. */
