@@ -1,5 +1,6 @@
 package org.orrery.sql.function.json;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -92,27 +93,15 @@ final class JsonPrinter {
       sink.writeDecimal(((LongVector) vector).getLong(row));
       return;
     }
-    if (type.category() == 'D') {
-      JsonWriter.writeString(text(type, vector, row), sink);
-      return;
-    }
-    // Most texts are JSON as they are, so they are written in place and only then looked at.
-    int start = sink.length();
     if (isFraction(type)) {
+      int start = sink.length();
       type.codec().formatText(vector, row, settings, sink);
       if (Ascii.isDigit(sink.array()[sink.length() - 1])) {
         return;
       }
-    } else {
-      sink.writeByte('"');
-      type.codec().formatText(vector, row, settings, sink);
-      if (JsonWriter.isPlain(sink.array(), start + 1, sink.length())) {
-        sink.writeByte('"');
-        return;
-      }
+      sink.truncate(start);
     }
-    sink.truncate(start);
-    JsonWriter.writeString(text(type, vector, row), sink);
+    writeQuoted(type, vector, row, sink);
   }
 
   private static boolean isFraction(SqlType type) {
@@ -121,23 +110,41 @@ final class JsonPrinter {
         || type == BuiltinTypes.NUMERIC;
   }
 
-  private String text(SqlType type, Vector vector, int row) {
-    var sink = new ByteSink(32);
+  /** Most texts are JSON as they are, so they are written in place and only then looked at. */
+  private void writeQuoted(SqlType type, Vector vector, int row, ByteSink sink) {
+    sink.writeByte('"');
+    int start = sink.length();
     type.codec().formatText(vector, row, type.category() == 'D' ? iso : settings, sink);
-    String text = sink.toString();
-    boolean isTimestamp = type == BuiltinTypes.TIMESTAMP || type == BuiltinTypes.TIMESTAMPTZ;
-    int blank = isTimestamp ? text.indexOf(' ') : -1;
-    if (blank < 0) {
-      return text;
+    if (type == BuiltinTypes.TIMESTAMP || type == BuiltinTypes.TIMESTAMPTZ) {
+      makeStrictIso(sink, start);
     }
-    var changed = new StringBuilder(text);
-    changed.setCharAt(blank, 'T');
-    int end = text.endsWith(" BC") ? text.length() - 3 : text.length();
-    if (text.charAt(end - 3) == '+' || text.charAt(end - 3) == '-') {
-      // ISO 8601 wants the minutes of a zone's offset, which PostgreSQL's own style leaves out.
-      changed.insert(end, ":00");
+    if (JsonWriter.isPlain(sink.array(), start, sink.length())) {
+      sink.writeByte('"');
+      return;
     }
-    return changed.toString();
+    var text = new String(sink.array(), start, sink.length() - start, StandardCharsets.UTF_8);
+    sink.truncate(start - 1);
+    JsonWriter.writeString(text, sink);
+  }
+
+  /** ISO 8601 wants a T and the minutes of an offset, which PostgreSQL's own style leaves out. */
+  private static void makeStrictIso(ByteSink sink, int start) {
+    byte[] text = sink.array();
+    int blank = start;
+    while (blank < sink.length() && text[blank] != ' ') {
+      blank++;
+    }
+    if (blank == sink.length()) {
+      return;
+    }
+    text[blank] = 'T';
+    String era = text[sink.length() - 1] == 'C' ? " BC" : "";
+    int end = sink.length() - era.length();
+    if (text[end - 3] == '+' || text[end - 3] == '-') {
+      sink.truncate(end);
+      sink.writeString(":00");
+      sink.writeString(era);
+    }
   }
 
   /** Appends a value as the key of an object. */
@@ -150,7 +157,7 @@ final class JsonPrinter {
     if (type == BuiltinTypes.BOOL) {
       sink.writeString(((LongVector) vector).getLong(row) != 0 ? "\"true\"" : "\"false\"");
     } else {
-      JsonWriter.writeString(text(type, vector, row), sink);
+      writeQuoted(type, vector, row, sink);
     }
   }
 
