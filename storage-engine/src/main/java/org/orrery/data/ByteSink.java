@@ -138,7 +138,8 @@ public final class ByteSink {
     }
   }
 
-  private static int digitsOf(long positive) {
+  /** How many decimal digits a number has that is not negative; none for zero. */
+  public static int digitsOf(long positive) {
     // 1233 / 4096 is a little more than the logarithm of 2.
     int guess = ((Long.SIZE - Long.numberOfLeadingZeros(positive)) * 1233) >>> 12;
     return positive >= POWERS[guess] ? guess + 1 : guess;

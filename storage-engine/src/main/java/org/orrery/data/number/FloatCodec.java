@@ -12,16 +12,18 @@ import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.TypeErrors;
 
 /**
- * float4 and float8. Numbers of at most 15 digits and a small exponent are read exactly with one
- * multiplication or division (Clinger, "How to read floating point numbers accurately", 1990).
+ * float4 and float8. Numbers of at most 18 digits without an exponent are read by {@link
+ * NearestDouble}.
  */
 public final class FloatCodec implements TypeCodec {
 
-  /** Largest mantissa that a float holds exactly, and largest exact power of ten as a float. */
-  private static final long FLOAT_MANTISSA_MAX = 1 << 24;
+  private static final int PLAIN_DIGITS_MAX = 18;
 
-  private static final int FLOAT_POWER_MAX = 10;
-  private static final int DOUBLE_POWER_MAX = 22;
+  /** With no more decimals, a number is far from the least float. */
+  private static final int PLAIN_DECIMALS_MAX = 22;
+
+  /** The bits of a double's mantissa that a float lacks. */
+  private static final int FLOAT_LOST_BITS = 29;
 
   private final boolean isSingle;
   private final String typeName;
@@ -74,23 +76,23 @@ public final class FloatCodec implements TypeCodec {
       } else {
         break;
       }
-      if (digits > 15) {
+      if (digits > PLAIN_DIGITS_MAX) {
         break;
       }
     }
     boolean isPlain = at == end && at - first > (hasPoint ? 1 : 0);
-    if (!isPlain || decimals > DOUBLE_POWER_MAX || !isFast(mantissa, decimals)) {
+    if (!isPlain || decimals > PLAIN_DECIMALS_MAX) {
       return parseSlowly(text, start, end, offset, length);
     }
-    double value =
-        isSingle
-            ? (float) mantissa / (float) FloatText.power(decimals)
-            : mantissa / FloatText.power(decimals);
-    return isNegative ? -value : value;
-  }
-
-  private boolean isFast(long mantissa, int decimals) {
-    return !isSingle || (mantissa <= FLOAT_MANTISSA_MAX && decimals <= FLOAT_POWER_MAX);
+    double value = NearestDouble.of(mantissa, decimals);
+    double signed = isNegative ? -value : value;
+    if (!isSingle) {
+      return signed;
+    }
+    // Rounding twice errs only if the double lies in the middle between two floats.
+    return Long.numberOfTrailingZeros(Double.doubleToRawLongBits(value)) == FLOAT_LOST_BITS - 1
+        ? parseSlowly(text, start, end, offset, length)
+        : (float) signed;
   }
 
   private double parseSlowly(byte[] text, int start, int end, int offset, int length) {

@@ -38,7 +38,7 @@ public final class NumericText {
   private NumericText() {}
 
   /** 10 to the power of {@code exponent}, 0 … 18. */
-  static long power(int exponent) {
+  public static long power(int exponent) {
     return POWERS[exponent];
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.number.NumericText;
 import org.orrery.data.time.Dates;
 import org.orrery.sql.function.format.DateTemplate.Part;
 
@@ -16,7 +17,7 @@ final class DatePrinter {
   private static final int ROMAN_WIDTH = 4;
 
   private final Moment moment;
-  private final StringBuilder text = new StringBuilder();
+  private final StringBuilder text = new StringBuilder(32);
 
   private DatePrinter(Moment moment) {
     this.moment = moment;
@@ -149,7 +150,7 @@ final class DatePrinter {
       case MICROSECOND -> fraction(micros, 6, part);
       case FRACTION -> {
         int digits = part.text().charAt(2) - '0';
-        fraction(micros / (int) Math.pow(10, 6 - digits), digits, part);
+        fraction(micros / (int) NumericText.power(6 - digits), digits, part);
       }
       default -> number(moment.hour() * 3600 + moment.minute() * 60L + moment.second(), 0, part);
     }
@@ -157,7 +158,7 @@ final class DatePrinter {
 
   /** Fractions keep their width under FM. */
   private void fraction(int value, int width, Part part) {
-    ordinal(zeroPadded(value, width), part);
+    zeroPadded(value, width, text.length(), part);
   }
 
   private void year(DateField field, Part part) {
@@ -170,12 +171,14 @@ final class DatePrinter {
     }
     int shown = moment.shownYear();
     if (field == DateField.YEAR_COMMA) {
-      ordinal(shown / 1000 + "," + zeroPadded(shown % 1000, 3), part);
+      int start = text.length();
+      text.append(shown / 1000).append(',');
+      zeroPadded(shown % 1000, 3, start, part);
       return;
     }
     int year = field == DateField.ISO_YEAR ? moment.shownIsoYear() : shown;
     int digits = part.text().length();
-    int modulus = digits == 4 ? Integer.MAX_VALUE : (int) Math.pow(10, digits);
+    int modulus = digits == 4 ? Integer.MAX_VALUE : (int) NumericText.power(digits);
     number(year % modulus, digits == 1 ? 1 : shown >= 0 ? digits : digits + 1, part);
   }
 
@@ -208,20 +211,26 @@ final class DatePrinter {
   }
 
   private void number(long value, int width, Part part) {
-    ordinal(zeroPadded(value, part.isFilled() ? 0 : width), part);
+    zeroPadded(value, part.isFilled() ? 0 : width, text.length(), part);
   }
 
-  /** In C's {@code %0*d}: the sign counts to the width. */
-  private static String zeroPadded(long value, int width) {
-    String digits = Long.toString(Math.abs(value));
-    String sign = value < 0 ? "-" : "";
-    return sign + "0".repeat(Math.max(0, width - sign.length() - digits.length())) + digits;
-  }
-
-  private void ordinal(String number, Part part) {
-    text.append(number);
+  /**
+   * As C's {@code %0*d}: the sign counts to the width.
+   *
+   * @param start where the number begins that an ordinal suffix belongs to
+   */
+  private void zeroPadded(long value, int width, int start, Part part) {
+    if (value < 0) {
+      text.append('-');
+    }
+    long magnitude = Math.abs(value);
+    int digits = value < 0 ? width - 1 : width;
+    for (; digits > 1 && magnitude < NumericText.power(digits - 1); digits--) {
+      text.append('0');
+    }
+    text.append(magnitude);
     if (!part.ordinal().isEmpty()) {
-      text.append(TemplateNames.ordinal(number, part.ordinal()));
+      text.append(TemplateNames.ordinal(text.substring(start), part.ordinal()));
     }
   }
 }

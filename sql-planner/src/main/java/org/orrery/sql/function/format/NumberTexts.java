@@ -6,8 +6,10 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 import org.orrery.data.Numeric;
+import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.kernel.SmallNumerics;
 
 /** {@code to_char} of numbers: makes the digits that a template asks for and prints them. */
 final class NumberTexts {
@@ -106,10 +108,15 @@ final class NumberTexts {
       String name = Double.isNaN(value) ? "NaN" : "Infinity";
       return placed(template, name, value < 0, fraction);
     }
-    var exact = new BigDecimal(shifted);
-    int length = exact.abs().setScale(0, RoundingMode.HALF_EVEN).toPlainString().length();
-    int shown = Math.max(0, Math.min(fraction, significantDigits - length));
-    String digits = exact.abs().setScale(shown, RoundingMode.HALF_EVEN).toPlainString();
+    double magnitude = Math.abs(shifted);
+    var whole = new BigDecimal(Math.rint(magnitude));
+    int shown = Math.max(0, Math.min(fraction, significantDigits - whole.precision()));
+    double power = (double) NumericText.power(shown);
+    BigDecimal rounded =
+        shown == 0
+            ? whole
+            : BigDecimal.valueOf(SmallNumerics.roundedProduct(magnitude, power), shown);
+    String digits = rounded.toPlainString();
     boolean isNegative = shifted < 0 || (shifted == 0 && 1 / shifted < 0);
     return placed(template, digits, isNegative, shown);
   }

@@ -8,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Numeric;
 import org.orrery.data.Numeric.Kind;
+import org.orrery.data.number.NearestDouble;
 import org.orrery.data.number.NumericText;
 
 /**
@@ -28,7 +29,7 @@ public final class Numerics {
   /** Digits after the point that a computed (not exact) result has at most. */
   public static final int DISPLAY_SCALE_MAX = 1000;
 
-  private static final int BASE_DIGITS = 4;
+  static final int BASE_DIGITS = 4;
 
   /** Squares of up to so many bits have a root that a long holds with room to round. */
   private static final int LONG_SQUARE_BITS = 124;
@@ -129,17 +130,21 @@ public final class Numerics {
     return a.divide(b, divisionScale(a, b), RoundingMode.HALF_UP);
   }
 
-  /** The scale of a quotient: 16 significant digits, counted in base 10,000, or the operands'. */
   private static int divisionScale(BigDecimal a, BigDecimal b) {
     int weightA = weight(a);
     int weightB = weight(b);
-    int weight = weightA - weightB;
-    if (firstDigit(a, weightA) <= firstDigit(b, weightB)) {
-      weight--;
-    }
-    int scale = SIGNIFICANT_DIGITS_MIN - weight * BASE_DIGITS;
-    return Math.min(
-        Math.max(Math.max(scale, 0), Math.max(a.scale(), b.scale())), DISPLAY_SCALE_MAX);
+    boolean isBelow = firstDigit(a, weightA) <= firstDigit(b, weightB);
+    return divisionScale(weightA - weightB, isBelow, Math.max(a.scale(), b.scale()));
+  }
+
+  /**
+   * The scale of a quotient: 16 significant digits, counted in base 10,000, or the operands'.
+   *
+   * @param isBelow whether the dividend's first digit in that base is at most the divisor's
+   */
+  static int divisionScale(int weightDifference, boolean isBelow, int operandScale) {
+    int scale = SIGNIFICANT_DIGITS_MIN - (weightDifference - (isBelow ? 1 : 0)) * BASE_DIGITS;
+    return Math.min(Math.max(Math.max(scale, 0), operandScale), DISPLAY_SCALE_MAX);
   }
 
   /** The power of 10,000 of the first digit in that base; 0 for zero. */

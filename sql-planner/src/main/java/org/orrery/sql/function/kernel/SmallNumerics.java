@@ -9,6 +9,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.number.NearestDouble;
 import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.ScalarKernel;
 
@@ -21,8 +22,8 @@ public final class SmallNumerics {
   /** What {@link #shifted} gives when the result needs more than a long. */
   public static final long TOO_LARGE = Long.MIN_VALUE;
 
-  /** Integers below this are doubles. */
-  private static final long EXACT_MAX = 1L << 53;
+  /** Only a number of a greater scale can be too small for a double. */
+  private static final int UNDERFLOW_SCALE = 300;
 
   /** Division rounds a quotient by less than the quotient divided by this: it keeps 16 digits. */
   private static final long QUOTIENT_PRECISION = 10_000_000_000_000_000L;
@@ -293,7 +294,7 @@ public final class SmallNumerics {
   }
 
   /** The whole number nearest to an exact product below 2^52; of two the even one. */
-  private static long roundedProduct(double a, double b) {
+  public static long roundedProduct(double a, double b) {
     double product = a * b;
     double whole = Math.rint(product);
     if (Math.abs(product - whole) != 0.5) {
@@ -366,11 +367,9 @@ public final class SmallNumerics {
 
   /** The double nearest to {@code mantissa × 10^-scale}. */
   public static double toDouble(long mantissa, int scale) {
-    if (scale <= DIGITS_MAX && mantissa < EXACT_MAX && mantissa > -EXACT_MAX) {
-      // Both operands are exact doubles, so the division rounds once.
-      return (double) mantissa / (double) POWERS[scale];
-    }
-    return Numerics.toDouble(Numeric.of(BigDecimal.valueOf(mantissa, scale)));
+    return scale <= UNDERFLOW_SCALE
+        ? NearestDouble.of(mantissa, scale)
+        : Numerics.toDouble(Numeric.of(BigDecimal.valueOf(mantissa, scale)));
   }
 
   /** {@code round(a, scale)}: half away from zero. */

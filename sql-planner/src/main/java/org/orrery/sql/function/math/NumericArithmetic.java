@@ -10,6 +10,7 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.kernel.SmallQuotients;
 
 /** Operators and rounding functions of numeric. */
 public final class NumericArithmetic {
@@ -20,7 +21,7 @@ public final class NumericArithmetic {
     to.scalar(SmallNumerics.sum(false), "numeric_add(numeric,numeric)");
     to.scalar(SmallNumerics.sum(true), "numeric_sub(numeric,numeric)");
     to.scalar(SmallNumerics.product(), "numeric_mul(numeric,numeric)");
-    to.scalar(binary(Numerics::divide), "numeric_div(numeric,numeric)");
+    to.scalar(SmallQuotients.quotient(), "numeric_div(numeric,numeric)");
     to.scalar(
         binary(Numerics::divideTruncated),
         "numeric_div_trunc(numeric,numeric)",

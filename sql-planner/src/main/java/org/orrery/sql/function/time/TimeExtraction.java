@@ -293,7 +293,9 @@ public final class TimeExtraction {
               + 365.25 * 86_400 * year
               + 30.0 * 86_400 * month
               + 86_400.0 * interval.days();
-      return new Field(0, 0, Numeric.of(epoch(interval)), rounded);
+      return interval.months() == 0 && interval.days() == 0
+          ? new Field(interval.micros(), 6, null, rounded)
+          : new Field(0, 0, Numeric.of(epoch(interval)), rounded);
     }
     if (field == null) {
       throw TimeUnit.notSupported(name.text, INTERVAL);

@@ -65,6 +65,21 @@ class SmallNumericsTest {
   }
 
   @Test
+  void aQuotientHasTheDigitsAndScaleOfBigDecimals() {
+    for (int row = 0; row < ROWS; row++) {
+      if (row % 5 == 0 || b.getNumeric(row).compareTo(Numeric.ZERO) == 0) {
+        // Such divisors leave halves to round.
+        b.setSmall(row, 1L << random.nextInt(40), random.nextInt(4));
+      } else if (row % 5 == 1) {
+        long power = Math.powExact(10L, random.nextInt(19));
+        a.setSmall(row, power + random.nextInt(-1, 2), random.nextInt(40));
+      }
+    }
+
+    check(SmallQuotients.quotient(), Numerics::divide);
+  }
+
+  @Test
   void aFlooredQuotientIsTheFloorOfTheRoundedQuotient() {
     for (int row = 0; row < ROWS; row++) {
       if (row % 2 == 0) {

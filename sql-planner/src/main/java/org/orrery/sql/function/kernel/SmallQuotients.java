@@ -1,0 +1,109 @@
+package org.orrery.sql.function.kernel;
+
+import static org.orrery.data.ByteSink.digitsOf;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import org.orrery.data.Numeric;
+import org.orrery.data.NumericVector;
+import org.orrery.data.number.NumericText;
+import org.orrery.sql.function.ScalarKernel;
+
+/**
+ * Division of numerics whose digits fit a long, by long division into two longs: a quotient has up
+ * to 20 digits or so. Other rows go through {@link Numerics#divide}.
+ */
+public final class SmallQuotients {
+
+  private static final int LONG_DIGITS = 18;
+
+  /** So many digits fit two longs. */
+  private static final int WIDE_DIGITS = 37;
+
+  private SmallQuotients() {}
+
+  /** {@code a / b}. */
+  public static ScalarKernel quotient() {
+    return (_, arguments, selection, count, result) -> {
+      var a = (NumericVector) arguments[0];
+      var b = (NumericVector) arguments[1];
+      var target = (NumericVector) result;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        if (!isSmall(a, row) || !isSmall(b, row) || !divide(a, b, row, target)) {
+          target.setNumeric(row, Numerics.divide(a.getNumeric(row), b.getNumeric(row)));
+        }
+      }
+    };
+  }
+
+  private static boolean isSmall(NumericVector values, int row) {
+    return !values.isBig(row)
+        && values.mantissas()[row] != Long.MIN_VALUE
+        && values.scales()[row] <= WIDE_DIGITS;
+  }
+
+  /** Sets a row's quotient, unless the divisor is zero or has too many digits, or the quotient. */
+  private static boolean divide(NumericVector a, NumericVector b, int row, NumericVector target) {
+    long x = Math.abs(a.mantissas()[row]);
+    long y = Math.abs(b.mantissas()[row]);
+    int scaleX = a.scales()[row];
+    int scaleY = b.scales()[row];
+    int weightX = weight(x, scaleX);
+    int weightY = weight(y, scaleY);
+    boolean isBelow = firstDigit(x, scaleX, weightX) <= firstDigit(y, scaleY, weightY);
+    int scale = Numerics.divisionScale(weightX - weightY, isBelow, Math.max(scaleX, scaleY));
+    int appended = scale - scaleX + scaleY;
+    int stepMax = LONG_DIGITS - digitsOf(y);
+    if (y == 0 || stepMax < 1 || digitsOf(x) + appended - digitsOf(y) >= WIDE_DIGITS) {
+      return false;
+    }
+    int room = Math.clamp(LONG_DIGITS - digitsOf(x), 0, appended);
+    x *= NumericText.power(room);
+    appended -= room;
+    long high = 0;
+    long low = x / y;
+    long rest = x - low * y;
+    while (appended > 0) {
+      int step = Math.min(appended, stepMax);
+      long power = NumericText.power(step);
+      long next = rest * power / y;
+      rest = rest * power - next * y;
+      high = high * power + Math.unsignedMultiplyHigh(low, power);
+      low = low * power + next;
+      high += Long.compareUnsigned(low, next) < 0 ? 1 : 0;
+      appended -= step;
+    }
+    if (2 * rest >= y) {
+      low++;
+      high += low == 0 ? 1 : 0;
+    }
+    int sign = (a.mantissas()[row] ^ b.mantissas()[row]) < 0 ? -1 : 1;
+    if (high == 0 && low >= 0) {
+      target.setSmall(row, sign * low, scale);
+    } else {
+      byte[] magnitude = ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array();
+      target.setNumeric(row, Numeric.of(new BigDecimal(new BigInteger(sign, magnitude), scale)));
+    }
+    return true;
+  }
+
+  /** As {@link Numerics#weight}. */
+  private static int weight(long magnitude, int scale) {
+    return magnitude == 0
+        ? 0
+        : Math.floorDiv(digitsOf(magnitude) - scale - 1, Numerics.BASE_DIGITS);
+  }
+
+  /** The first digit in base 10,000. */
+  private static long firstDigit(long magnitude, int scale, int weight) {
+    int dropped = magnitude == 0 ? 0 : scale + weight * Numerics.BASE_DIGITS;
+    if (dropped <= 0) {
+      return magnitude * NumericText.power(-dropped);
+    }
+    long power = NumericText.power(dropped);
+    // Ints divide several times as fast as longs.
+    return magnitude <= Integer.MAX_VALUE ? (int) magnitude / (int) power : magnitude / power;
+  }
+}
