@@ -63,6 +63,18 @@ class FirstRowsIT extends HypertableSession {
   }
 
   @Test
+  void rowsThatTieAndAreBeatenLaterDoNotCountAsFirstRows() throws SQLException {
+    execute(
+        "CREATE TABLE ticks (time int NOT NULL, region int)",
+        "SELECT create_hypertable('ticks', 'time', chunk_time_interval => 10000)",
+        "INSERT INTO ticks SELECT i / 8, i % 2 FROM generate_series(0, 19999) i",
+        "CHECKPOINT");
+    String ends = "SELECT region, min(time), max(time) FROM ticks GROUP BY 1";
+
+    assertThat(rowsRead("ticks", ends)).isEqualTo(16);
+  }
+
+  @Test
   void answersAreThoseOfAllRows() throws SQLException {
     assertSameAnswers();
     execute("CHECKPOINT");

@@ -29,7 +29,11 @@ final class BestRows {
   /** For each row the next one of the same key and time. */
   private int[] next = new int[64];
 
+  /** How many places of {@link #rows} were ever taken. */
   private int count;
+
+  /** The first of these whose row was beaten; {@link #next} links the others. */
+  private int free = NOBODY;
 
   /** No rows; more than {@code limit} are not wanted. */
   BestRows(End end, int limit) {
@@ -61,20 +65,38 @@ final class BestRows {
       return;
     }
     if (order < 0 && head != NOBODY) {
-      // Its place is used again; what was equal to it is no longer linked to.
       rows[head] = row;
-      next[head] = NOBODY;
+      freeAfter(head);
     } else {
-      if (count == rows.length) {
-        rows = Arrays.copyOf(rows, 2 * count);
-        next = Arrays.copyOf(next, 2 * count);
-      }
-      rows[count] = row;
-      next[count] = head;
-      heads[key] = count++;
+      int place = takePlace();
+      rows[place] = row;
+      next[place] = head;
+      heads[key] = place;
     }
     times[key] = time;
     areNull[key] = isNull;
+  }
+
+  private void freeAfter(int head) {
+    while (next[head] != NOBODY) {
+      int place = next[head];
+      next[head] = next[place];
+      next[place] = free;
+      free = place;
+    }
+  }
+
+  private int takePlace() {
+    int place = free;
+    if (place != NOBODY) {
+      free = next[place];
+      return place;
+    }
+    if (count == rows.length) {
+      rows = Arrays.copyOf(rows, 2 * count);
+      next = Arrays.copyOf(next, 2 * count);
+    }
+    return count++;
   }
 
   /** Whether a key has a row with a better time than this one, at each end. */
