@@ -68,3 +68,15 @@ select in_german('2024-02-01');
 --> ["2024-02-01", "[01.02.2024,)"]
 select * from jsonb_populate_recordset('a'::text, '[]');
 --> ERROR | 42804 | first argument of jsonb_populate_recordset must be a row type
+
+-- A NULL is written without the cast, even if that takes NULLs.
+create type tone as enum ('low');
+create function tone_json(tone) returns json language sql immutable as $$select json_build_array($1::text)$$;
+create cast (tone as json) with function tone_json(tone);
+create table notes (id int, t tone);
+insert into notes values (1, 'low'), (2, null);
+--> 2 rows
+select t::json, to_json(t), to_jsonb(array[t]), row_to_json(notes), json_build_array(t::json, t, null::tone) from notes order by id;
+--> (t json, to_json json, to_jsonb jsonb, row_to_json json, json_build_array json)
+--> ["low"] | ["low"] | [["low"]] | {"id":1,"t":["low"]} | [["low"], ["low"], null]
+--> [null] | NULL | [null] | {"id":2,"t":null} | [[null], null, null]

@@ -216,6 +216,17 @@ public record FunctionDef(
     return copy.build();
   }
 
+  /** The same function, not called for NULL. Its name tells it from the one that is. */
+  public FunctionDef asStrict() {
+    if (isStrict) {
+      return this;
+    }
+    var copy = new Copy();
+    copy.name = name + " strict";
+    copy.isStrict = true;
+    return copy.build();
+  }
+
   /** {@code pg_proc.prokind}. */
   public char kind() {
     return switch (implementation) {

@@ -17,7 +17,7 @@ import org.orrery.sql.function.FunctionDef;
 
 /**
  * Users' casts to {@code json}. The functions that write any value as JSON get their arguments with
- * these casts made, also in the elements of arrays and the fields of rows.
+ * these casts made, also in the elements of arrays and the fields of rows. A NULL stays NULL.
  */
 final class JsonCasts {
 
@@ -58,7 +58,7 @@ final class JsonCasts {
     SqlType type = PgRelType.typeOf(value.getType());
     FunctionDef cast = castOf(type);
     if (cast != null) {
-      return analysis.call(cast, BuiltinTypes.JSON, List.of(value));
+      return analysis.call(cast.asStrict(), BuiltinTypes.JSON, List.of(value));
     }
     SqlType element = type.element();
     if (type.isArray() && element != null) {
