@@ -37,6 +37,7 @@ import org.orrery.sql.bind.query.RelationBinder;
 import org.orrery.sql.bind.query.XminColumn;
 import org.orrery.sql.bind.stored.StoredExpressions;
 import org.orrery.sql.catalog.ColumnCollations;
+import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.RowExclusion;
@@ -216,6 +217,13 @@ final class OnConflictBinder {
       if (index.exclusion() != null
           && (written == null || index.name().equals(written.constraint()))) {
         requireEnforced(index);
+        if (written != null) {
+          // An expression counts as the whole row.
+          reads(
+              index.columns().contains(0)
+                  ? target.columns().stream().map(ColumnEntry::number).toList()
+                  : index.columns());
+        }
         found.add(index.oid());
       }
     }
@@ -231,6 +239,7 @@ final class OnConflictBinder {
   private void reads(Collection<Integer> columns) {
     columns.forEach(
         column -> analysis.accesses.needs(target.relation().oid(), column, Privilege.SELECT));
+    target.readsKeys();
   }
 
   private UniqueKey keyOf(String constraint) {

@@ -169,6 +169,11 @@ public final class WriteTarget {
   /** The statement looks for rows of the table even where it names no column. */
   void reads() {
     analysis.accesses.needs(relation, Privilege.SELECT);
+    readsKeys();
+  }
+
+  /** The statement reads the table by a key, whose columns a view may not have. */
+  void readsKeys() {
     readBefore = -1;
   }
 
