@@ -29,3 +29,17 @@ SELECT range_start_integer, range_end_integer, is_compressed FROM timescaledb_in
 --> 40 | 50 | t
 --> 50 | 70 | t
 DROP VIEW sixth;
+
+-- Both halves of a split chunk have its own indexes and triggers.
+CREATE FUNCTION keyed_doubles() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.v := NEW.v * 2; RETURN NEW; END';
+DO $$ BEGIN EXECUTE format('CREATE TRIGGER doubles BEFORE INSERT ON %s FOR EACH ROW EXECUTE FUNCTION keyed_doubles()', chunk_at(1)); END $$;
+CALL split_chunk(chunk_at(1), 10);
+DO $$ BEGIN INSERT INTO keyed VALUES (12, 1); RAISE 'stored'; EXCEPTION WHEN unique_violation THEN END $$;
+INSERT INTO keyed VALUES (2, 1), (12, 3);
+--> 2 rows
+SELECT * FROM keyed WHERE t < 20 ORDER BY t;
+--> (t int4, v int4)
+--> 1 | 1
+--> 2 | 2
+--> 11 | 2
+--> 12 | 6

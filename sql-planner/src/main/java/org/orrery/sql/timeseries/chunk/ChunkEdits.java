@@ -12,6 +12,7 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.role.SecuredObject;
@@ -58,6 +59,33 @@ public final class ChunkEdits {
     }
   }
 
+  /** Gives a chunk copies of the valid indexes and the triggers that another chunk has alone. */
+  public void copyOwn(ChunkRelation from, ChunkRelation to) {
+    for (IndexEntry index : session.catalog().indexes(from.oid())) {
+      if (!index.isInvalid() && ChunkIndexes.whole(session.catalog(), from, index) == null) {
+        String name =
+            Names.choose(
+                to.name(),
+                index.name(),
+                "idx",
+                each -> Names.isTaken(session.catalog(), to.schemaOid(), each));
+        add(to, ChunkIndexes.copy(index, newOid(), to.oid()).withPlace(to.schemaOid(), name));
+      }
+    }
+    for (TriggerEntry trigger : session.catalog().triggers(from.oid())) {
+      CatalogChange change =
+          change(to)
+              .dependOn(Objects.requireNonNull(session.catalog().routine(trigger.functionOid())))
+              .put(trigger.on(newOid(), to.oid(), trigger.columns()));
+      guard(to, change);
+      session.apply(change);
+    }
+  }
+
+  private int newOid() {
+    return (int) session.tables().catalog().allocateOids(1);
+  }
+
   /**
    * An index by name, for its owner to change; null when there is none. A chunk's part of a
    * hypertable's index becomes an entry of its own first.
@@ -84,8 +112,7 @@ public final class ChunkEdits {
     if (whole == null || !ChunkIndexes.isOid(index.oid())) {
       return index;
     }
-    IndexEntry own =
-        ChunkIndexes.copy(index, (int) session.tables().catalog().allocateOids(1), chunk.oid());
+    IndexEntry own = ChunkIndexes.copy(index, newOid(), chunk.oid());
     session.apply(
         new CatalogChange(session.catalog())
             .dependOn(whole)

@@ -46,6 +46,7 @@ import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkCreation;
+import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
 import org.orrery.sql.timeseries.chunk.ChunkRemoval;
 import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
@@ -402,6 +403,10 @@ public final class ChunkMerging {
       keepConverted(later, converted.settings());
       EncodedNumbers.skipChunk(session);
     }
+    new ChunkEdits(session)
+        .copyOwn(
+            Objects.requireNonNull(session.catalog().chunk(earlier)),
+            Objects.requireNonNull(session.catalog().chunk(later)));
     return null;
   }
 
