@@ -11,6 +11,7 @@ import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Timestamps;
@@ -57,9 +58,19 @@ public final class ColumnstorePolicy {
 
   /**
    * Adds the policy that a new hypertable with a columnstore gets: chunks are converted when they
-   * are as old as they are long, once a day, from tomorrow on.
+   * are as old as they are long, once a day, from tomorrow on. There is none if the owner may not
+   * log in, as no job could run.
    */
   public static void addDefault(EvaluationContext context, TableEntry table) {
+    RoleEntry owner = SessionAccess.of(context).catalog().role(table.ownerOid());
+    if (owner != null && !owner.canLogin()) {
+      context.notice(
+          Notice.warning(
+                  SqlState.WARNING,
+                  "no columnstore policy was added to hypertable \"%s\"".formatted(table.name()))
+              .withHint("Hypertable owner must have LOGIN permission to run background tasks."));
+      return;
+    }
     var target = new PolicyTarget(table, table.name());
     long width = Hypertables.of(table).chunkInterval();
     Object after =
