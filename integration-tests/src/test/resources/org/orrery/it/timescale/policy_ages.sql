@@ -94,17 +94,30 @@ SELECT (config ->> 'drop_after')::interval AS age FROM timescaledb_information.j
 --> -1 days -02:00:00
 DROP TABLE signed_ages;
 
--- An age that is ambiguous, of the wrong sort or beyond 64 bits is refused, and drops nothing.
-CALL run('retention', 'counted', '{"drop_after": 1000, "drop_created_before": "0 s"}');
---> ERROR | 22023 | "drop_after" and "drop_created_before" cannot be used together
+-- With two ages, a retention drops what neither keeps, and a conversion goes by creation.
+INSERT INTO counted VALUES (-2000), (-500);
+--> 2 rows
+CALL run('retention', 'counted', '{"drop_after": 1000, "drop_created_before": "1 hour"}');
+SELECT min(t) FROM counted;
+--> (min int8)
+--> -2000
+CALL run('retention', 'counted', '{"drop_after": 1000, "drop_created_before": "-1 hour"}');
+CALL run('compression', 'counted', '{"compress_after": 1000, "compress_created_before": "-1 hour"}');
+SELECT range_start_integer, is_compressed FROM timescaledb_information.chunks WHERE hypertable_name = 'counted' ORDER BY 1;
+--> (range_start_integer int8, is_compressed bool)
+--> -500 | t
+--> 0 | t
+CALL run('retention', 'counted', '{"drop_after": 100}');
+
+-- An age of the wrong sort or beyond 64 bits is refused, and drops nothing.
 CALL run('retention', 'counted', '{"drop_after": 18446744073709551000}');
 --> ERROR | 22023 | invalid value for drop_after in config for job
 SELECT * FROM counted;
 --> (t int8)
 --> 5
 CREATE VIEW aged_jobs AS SELECT job_id, hypertable_name::text || ' ' || proc_name AS what FROM timescaledb_information.jobs;
-SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"drop_created_before": "1 hour"}') WHERE what = 'wall policy_retention';
---> ERROR | 22023 | "drop_after" and "drop_created_before" cannot be used together
+SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"drop_created_before": "1 hour", "drop_after": 10}') WHERE what = 'wall policy_retention';
+--> ERROR | 22023 | invalid value for drop_after in config for job
 SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"drop_after": 10}') WHERE what = 'wall policy_retention';
 --> ERROR | 22023 | invalid value for drop_after in config for job
 SELECT config FROM aged_jobs, alter_job(aged_jobs.job_id, config_merge => '{"compress_after": "1 day"}') WHERE what = 'counted policy_compression';

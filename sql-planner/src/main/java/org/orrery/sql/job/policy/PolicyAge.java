@@ -40,7 +40,13 @@ record PolicyAge(String byTime, String byCreation) {
       SqlType type,
       @Nullable Object createdBefore) {
     if ((after == null) == (createdBefore == null)) {
-      throw notOne(after != null);
+      throw OrreryException.of(
+          SqlState.INVALID_PARAMETER_VALUE,
+          after == null
+              ? "need to specify one of \"%s\" or \"%s\""
+              : "\"%s\" and \"%s\" cannot be used together",
+          byTime,
+          byCreation);
     }
     var config = JobConfig.EMPTY.with("hypertable_id", Long.valueOf(target.id()), context.format());
     if (after == null) {
@@ -55,16 +61,6 @@ record PolicyAge(String byTime, String byCreation) {
       target.integerNow(SessionAccess.of(context));
     }
     return config.with(byTime, after, context.format());
-  }
-
-  private OrreryException notOne(boolean isBoth) {
-    return OrreryException.of(
-        SqlState.INVALID_PARAMETER_VALUE,
-        isBoth
-            ? "\"%s\" and \"%s\" cannot be used together"
-            : "need to specify one of \"%s\" or \"%s\"",
-        byTime,
-        byCreation);
   }
 
   private OrreryException wrongType(PolicyTarget target, SqlType type) {
@@ -101,15 +97,8 @@ record PolicyAge(String byTime, String byCreation) {
     return List.of(byTime, byCreation);
   }
 
-  /**
-   * Whether chunks are chosen by their creation.
-   *
-   * @throws OrreryException {@code 22023} for two ages: either may drop what the other keeps
-   */
+  /** Whether chunks are chosen by their creation. */
   boolean isByCreation(JobConfig config) {
-    if (config.has(byCreation) && config.has(byTime)) {
-      throw notOne(true);
-    }
     return config.has(byCreation);
   }
 

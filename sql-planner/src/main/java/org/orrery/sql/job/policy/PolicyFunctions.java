@@ -50,7 +50,7 @@ public final class PolicyFunctions {
     declareRefresh(list);
     declareReorder(list);
     var internal = new FunctionList(JobFunctions.INTERNAL, INTERNAL_OID_FIRST);
-    body(internal, "policy_retention", RetentionPolicy::run, PolicyAge.OF_RETENTION::check);
+    body(internal, "policy_retention", RetentionPolicy::run, RetentionPolicy::check);
     body(internal, "policy_compression", ColumnstorePolicy::run, ColumnstorePolicy::check);
     body(internal, "policy_recompression", ColumnstorePolicy::run, ColumnstorePolicy::check);
     body(internal, "policy_refresh_continuous_aggregate", RefreshPolicy::run, RefreshPolicy::check);

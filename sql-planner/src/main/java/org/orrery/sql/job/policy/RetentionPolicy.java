@@ -5,13 +5,16 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Interval;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.job.Job;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.timeseries.chunk.ChunkRemoval;
 import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
+import org.orrery.sql.timeseries.hypertable.Hypertables;
 
 /** Drops chunks that are old enough. */
 final class RetentionPolicy {
@@ -48,6 +51,10 @@ final class RetentionPolicy {
   static void run(EvaluationContext context, JobConfig config) {
     SessionAccess session = SessionAccess.of(context);
     PolicyTarget target = PolicyTarget.owned(session, config.number("hypertable_id"));
+    if (hasBothAges(config)) {
+      dropByBothAges(context, target, config);
+      return;
+    }
     boolean isByCreation = AGE.isByCreation(config);
     String bound = isByCreation ? "created_before" : "older_than";
     SqlType type =
@@ -61,5 +68,35 @@ final class RetentionPolicy {
             "SELECT public.drop_chunks($1, " + bound + " => $2)", BuiltinTypes.REGCLASS, type),
         List.of(Integer.toUnsignedLong(target.table().oid()), value),
         session.snapshot());
+  }
+
+  /** Refuses a configuration that no run could follow. */
+  static void check(SessionAccess session, JobConfig config) {
+    AGE.check(session, config);
+    if (hasBothAges(config)) {
+      PolicyTarget target = PolicyTarget.of(session.catalog(), config.number("hypertable_id"));
+      Object _ = target.age(config, AGE.byTime());
+    }
+  }
+
+  private static boolean hasBothAges(JobConfig config) {
+    return config.has(AGE.byTime()) && config.has(AGE.byCreation());
+  }
+
+  /** Drops what neither age keeps. {@code drop_chunks} takes only one sort of bound. */
+  private static void dropByBothAges(
+      EvaluationContext context, PolicyTarget target, JobConfig config) {
+    SessionAccess session = SessionAccess.of(context);
+    session.checkWritable("drop_chunks()");
+    long created = AGE.bound(context, target, config);
+    long end = target.ago(context, target.age(config, AGE.byTime()));
+    Hypertables.lockToDropChunks(session, target.table());
+    TableEntry table =
+        Hypertables.withChunks(session, Integer.toUnsignedLong(target.table().oid()));
+    ChunkRemoval.drop(
+        session,
+        Hypertables.chunks(session, table).stream()
+            .filter(each -> each.info().createdMicros() < created && each.info().rangeEnd() <= end)
+            .toList());
   }
 }
