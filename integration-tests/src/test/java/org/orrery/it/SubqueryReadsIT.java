@@ -78,6 +78,23 @@ class SubqueryReadsIT extends HypertableSession {
         .isEqualTo(12_000L);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "EXISTS (SELECT %s AND d.id = n)",
+        "NOT EXISTS (SELECT %s AND d.id = n AND d.id <> n + u.id)",
+        "n IN (SELECT d.id %s AND d.id > n)"
+      })
+  void lateralThatOuterRowsOnlyTestRunsOnce(String condition) throws SQLException {
+    String lateral =
+        "FROM users u, LATERAL (SELECT id FROM docs WHERE author = u.id ORDER BY -id LIMIT 2) d"
+            + " WHERE org = 1";
+    assertThat(
+            documentsRead(
+                "SELECT * FROM generate_series(1, 200) n WHERE " + condition.formatted(lateral)))
+        .isBetween(300L, 13_000L);
+  }
+
   @Test
   void wideRowsAreReadOnceWhereNoIndexFindsThem() throws SQLException {
     assertThat(

@@ -45,3 +45,22 @@ DELETE FROM triggers t WHERE EXISTS (SELECT 1 FROM functions f, items i WHERE f.
 SELECT count(*), sum(id) FROM triggers;
 --> (count int8, sum int8)
 --> 670 | 236620
+-- Conditions on the results of a LATERAL may read its left row as well as the outer one.
+SELECT o FROM generate_series(1, 12) o WHERE EXISTS (SELECT FROM generate_series(1, 4) x, LATERAL (SELECT y FROM generate_series(x, 3 * x) y ORDER BY y DESC LIMIT 2) l WHERE y - x = o AND y <> o + 2) ORDER BY 1;
+--> (o int4)
+--> 1
+--> 2
+--> 5
+--> 6
+--> 7
+--> 8
+SELECT o FROM generate_series(1, 12) o WHERE NOT EXISTS (SELECT FROM generate_series(1, 4) x, LATERAL (SELECT count(*) c, max(y) m FROM generate_series(3, x) y) l WHERE c + x = o AND (m IS NULL OR m < o)) ORDER BY 1;
+--> (o int4)
+--> 3
+--> 5
+--> 7
+--> 8
+--> 9
+--> 10
+--> 11
+--> 12

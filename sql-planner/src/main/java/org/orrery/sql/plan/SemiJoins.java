@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -185,6 +186,7 @@ final class SemiJoins {
       }
       boolean mayEndEarly =
           SubqueryJoin.read(subquery) instanceof LogicalJoin
+              || SubqueryJoin.read(subquery) instanceof LogicalCorrelate
               || (subquery.kind() == Expr.Subquery.Kind.EXISTS
                   && (isIndexed(right.plan(), condition)
                       || (isFirstEnough && right.plan() instanceof PhysicalPlan.Append)

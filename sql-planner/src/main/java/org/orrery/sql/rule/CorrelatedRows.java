@@ -32,6 +32,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.PgAggregate;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
@@ -82,6 +83,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
       case LogicalProject project -> project(project, outer);
       case LogicalJoin join -> join(join, outer);
       case LogicalCorrelate lateral when outer.isTried && isOfAny -> lateral(lateral);
+      case LogicalCorrelate lateral when !isOfAny -> aboveLateral(lateral, outer);
       // Readers of keys find groups in their own way.
       case LogicalAggregate groups when !isOfAny -> groups(groups, outer);
       case DistinctOnRel first when outer.isTried -> distinctOn(first, outer);
@@ -423,6 +425,43 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
         ? null
         : new CorrelatedRows(rows, left.conditions)
             .inOrderOf(lateral, column -> column < leftWidth ? column : column + further);
+  }
+
+  /**
+   * Conditions that only test what a LATERAL has cut or summed up go back above it. They find no
+   * rows for it, so all its rows cost as much as a run that none of them passes.
+   */
+  private static @Nullable CorrelatedRows aboveLateral(LogicalCorrelate lateral, Outer outer) {
+    RelNode left = lateral.getLeft();
+    RelNode tested = lateral.getRight();
+    while (tested instanceof LogicalFilter || tested instanceof LogicalProject) {
+      tested = tested.getInput(0);
+    }
+    boolean isOnlyTested =
+        lateral.getJoinType() == JoinRelType.INNER
+            && (tested instanceof LimitRel || tested instanceof LogicalAggregate)
+            && !OuterValues.isReadBy(tested, outer.correlation)
+            && !OuterValues.isReadBy(left, outer.correlation)
+            && depth(lateral) <= LATERALS_MAX;
+    CorrelatedRows right = isOnlyTested ? of(lateral.getRight(), outer) : null;
+    if (right == null) {
+      return null;
+    }
+    var ofLeft =
+        new ArrayList<RexNode>(
+            left.getCluster().getRexBuilder().identityProjects(left.getRowType()));
+    var conditions = new ArrayList<RexNode>();
+    for (RexNode each : right.conditions) {
+      RexNode condition =
+          OuterValues.replaced(
+              RexUtil.shift(each, ofLeft.size()), lateral.getCorrelationId().getId(), ofLeft);
+      if (condition == null) {
+        return null;
+      }
+      conditions.add(condition);
+    }
+    return new CorrelatedRows(
+        lateral.copy(lateral.getTraitSet(), List.of(left, right.rows)), conditions);
   }
 
   /** How deep the right sides of LATERALs are nested. */
