@@ -38,6 +38,7 @@ public final class JoinPairs {
   private @Nullable BitSet copied;
   private @Nullable List<PagedColumn> rightColumns;
   private int count;
+  private @Nullable PaddedInOrder inOrder;
 
   public JoinPairs(
       JoinKind kind,
@@ -61,6 +62,14 @@ public final class JoinPairs {
     rightColumns = right;
   }
 
+  /**
+   * Has left rows without a partner keep their places; pairs must then come in the left rows'
+   * order.
+   */
+  public void keepLeftOrder() {
+    inOrder = kind == JoinKind.LEFT ? new PaddedInOrder(types, leftWidth) : null;
+  }
+
   /** The right rows that have found a partner, where the kind of join needs to know. */
   BitSet rightMatched() {
     return rightMatched;
@@ -70,6 +79,9 @@ public final class JoinPairs {
   public void startLeft() {
     count = 0;
     leftMatched.clear();
+    if (inOrder != null) {
+      inOrder.start();
+    }
   }
 
   /** Whether a further pair of a left row could change nothing. */
@@ -132,6 +144,10 @@ public final class JoinPairs {
 
   /** Applies the condition to the pairs; returns those to output, or null for none. */
   public @Nullable Batch flush() {
+    Batch waiting = inOrder == null ? null : inOrder.waiting();
+    if (waiting != null) {
+      return waiting;
+    }
     int rows = count;
     count = 0;
     if (rows == 0) {
@@ -151,7 +167,12 @@ public final class JoinPairs {
         rightMatched.set(rightRows[pair]);
       }
     }
-    return kind.givesPairs() && batch.size() > 0 ? batch : null;
+    if (!kind.givesPairs() || batch.size() == 0) {
+      return null;
+    }
+    return inOrder == null
+        ? batch
+        : inOrder.merged(Objects.requireNonNull(leftRows), batch, leftPositions);
   }
 
   private Batch pairs(int rows) {
@@ -207,7 +228,7 @@ public final class JoinPairs {
   private @Nullable Batch leftRows(Batch left, boolean isMatched) {
     makeRoom(left.size());
     int kept = 0;
-    for (int i = 0; i < left.size(); i++) {
+    for (int i = inOrder == null ? 0 : inOrder.givenCount(); i < left.size(); i++) {
       int row = left.position(i);
       if (leftMatched.get(row) == isMatched) {
         selection[kept++] = row;

@@ -114,6 +114,7 @@ final class NestedLoopOperator implements Operator {
             join.left().types(),
             join.right().types(),
             condition == null ? null : factory.expressions().compile(condition));
+    pairs.keepLeftOrder();
   }
 
   /** A join that {@link Pipelines#expands}, for one of several readers: each binds its own rows. */
