@@ -64,3 +64,15 @@ SELECT o FROM generate_series(1, 12) o WHERE NOT EXISTS (SELECT FROM generate_se
 --> 10
 --> 11
 --> 12
+-- A select list is computed only for the rows that an outer row asks for.
+CREATE TABLE guarded_texts AS SELECT i, i % 5 g, CASE WHEN i % 5 = 0 THEN 'x' ELSE i::text END s FROM generate_series(1, 300) i;
+--> 300 rows
+SELECT count(*) FROM guarded_texts o WHERE i IN (SELECT s::int FROM guarded_texts a WHERE a.g = o.i);
+--> (count int8)
+--> 4
+SELECT count(*) FROM guarded_texts o WHERE g IN (SELECT 10 / g FROM guarded_texts a WHERE a.g >= o.i);
+--> (count int8)
+--> 2
+SELECT count(*) FROM guarded_texts o WHERE g IN (SELECT q FROM guarded_texts a, LATERAL (SELECT 10 / c q FROM (SELECT count(*) c FROM guarded_texts b WHERE b.i < a.g) z WHERE c = o.i) l);
+--> (count int8)
+--> 1

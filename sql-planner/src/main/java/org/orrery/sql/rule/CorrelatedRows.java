@@ -434,7 +434,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
   private static @Nullable CorrelatedRows aboveLateral(LogicalCorrelate lateral, Outer outer) {
     RelNode left = lateral.getLeft();
     RelNode tested = lateral.getRight();
-    while (tested instanceof LogicalFilter || tested instanceof LogicalProject) {
+    while (tested instanceof LogicalFilter
+        || (tested instanceof LogicalProject && !needsGuard(tested))) {
       tested = tested.getInput(0);
     }
     boolean isOnlyTested =
@@ -462,6 +463,12 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     }
     return new CorrelatedRows(
         lateral.copy(lateral.getTraitSet(), List.of(left, right.rows)), conditions);
+  }
+
+  /** Whether a select list may fail for the rows that the conditions below it leave out. */
+  static boolean needsGuard(RelNode rows) {
+    return rows instanceof LogicalProject project
+        && project.getProjects().stream().anyMatch(Failures::needsGuard);
   }
 
   /** How deep the right sides of LATERALs are nested. */

@@ -46,7 +46,9 @@ public record SubqueryJoin(
     boolean isKnown =
         switch (subquery.kind()) {
           // NOT would have to tell FALSE from unknown.
-          case ANY -> !isNegated;
+          case ANY ->
+              !isNegated
+                  && (subquery.correlation() < 0 || !CorrelatedRows.needsGuard(subquery.plan()));
           case EXISTS -> subquery.correlation() >= 0;
           case SCALAR, ALL, ARRAY -> false;
         };
