@@ -76,3 +76,6 @@ SELECT count(*) FROM guarded_texts o WHERE g IN (SELECT 10 / g FROM guarded_text
 SELECT count(*) FROM guarded_texts o WHERE g IN (SELECT q FROM guarded_texts a, LATERAL (SELECT 10 / c q FROM (SELECT count(*) c FROM guarded_texts b WHERE b.i < a.g) z WHERE c = o.i) l);
 --> (count int8)
 --> 1
+SELECT count(*) FROM guarded_texts o WHERE (i, g) IN (SELECT s::int + o.g - a.g, g FROM guarded_texts a WHERE a.g = o.i);
+--> (count int8)
+--> 4

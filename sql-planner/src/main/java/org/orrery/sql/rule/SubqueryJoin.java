@@ -1,6 +1,7 @@
 package org.orrery.sql.rule;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -13,6 +14,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Failures;
@@ -46,15 +48,15 @@ public record SubqueryJoin(
     boolean isKnown =
         switch (subquery.kind()) {
           // NOT would have to tell FALSE from unknown.
-          case ANY ->
-              !isNegated
-                  && (subquery.correlation() < 0 || !CorrelatedRows.needsGuard(subquery.plan()));
+          case ANY -> !isNegated;
           case EXISTS -> subquery.correlation() >= 0;
           case SCALAR, ALL, ARRAY -> false;
         };
     CorrelatedRows inner =
         isKnown && OuterValues.isRepeatable(subquery.plan())
-            ? CorrelatedRows.of(read(subquery), subquery.correlation())
+            ? CorrelatedRows.of(
+                isGuarded(subquery) ? subquery.plan().getInput(0) : read(subquery),
+                subquery.correlation())
             : null;
     if (inner == null) {
       return null;
@@ -117,6 +119,13 @@ public record SubqueryJoin(
     return plan;
   }
 
+  /** Whether the select list of ANY may fail for rows that no outer row asks for. */
+  private static boolean isGuarded(PgForm.Subquery subquery) {
+    return subquery.kind() == Expr.Subquery.Kind.ANY
+        && subquery.correlation() >= 0
+        && CorrelatedRows.needsGuard(subquery.plan());
+  }
+
   /** The condition that alone makes a CASE true, as comparisons of rows with ANY are written. */
   private static RexNode deciding(RexNode conjunct) {
     if (conjunct.getKind() != SqlKind.CASE) {
@@ -151,14 +160,22 @@ public record SubqueryJoin(
       FunctionDef function = subquery.operators().get(i);
       SqlKind kind =
           context.ordering(function) == Comparison.EQUAL ? SqlKind.EQUALS : SqlKind.OTHER_FUNCTION;
-      RexNode field = context.rexBuilder().makeInputRef(inner.rows(), i);
+      RexNode field =
+          isGuarded(subquery)
+              ? ((LogicalProject) subquery.plan()).getProjects().get(i)
+              : context.rexBuilder().makeInputRef(inner.rows(), i);
+      RexNode value =
+          OuterValues.replaced(RexUtil.shift(field, width), subquery.correlation(), captured);
+      if (value == null) {
+        return null;
+      }
       conditions.add(
           context
               .rexBuilder()
               .makeCall(
                   new PgOperator(function, kind, context.types().of(BuiltinTypes.BOOL)),
                   call.getOperands().get(i),
-                  RexUtil.shift(field, width)));
+                  value));
     }
     for (RexNode condition : inner.conditions()) {
       RexNode shifted = RexUtil.shift(condition, width);
@@ -168,6 +185,15 @@ public record SubqueryJoin(
       }
       conditions.add(replaced);
     }
+    if (isGuarded(subquery)) {
+      // The comparisons come behind the conditions that guard them, in a form that gives no key.
+      conditions
+          .subList(0, first)
+          .replaceAll(each -> context.rexBuilder().makeCall(SqlStdOperatorTable.IS_TRUE, each));
+
+      Collections.rotate(conditions, -first);
+    }
+
     return conditions;
   }
 }
