@@ -79,3 +79,9 @@ SELECT count(*) FROM guarded_texts o WHERE g IN (SELECT q FROM guarded_texts a, 
 SELECT count(*) FROM guarded_texts o WHERE (i, g) IN (SELECT s::int + o.g - a.g, g FROM guarded_texts a WHERE a.g = o.i);
 --> (count int8)
 --> 4
+-- Many rows for each key, of which one key's cannot be cast.
+SELECT count(*) FROM guarded_texts o WHERE g > 0 AND i + 5 IN (SELECT s::int FROM guarded_texts a WHERE a.g = o.g);
+--> (count int8)
+--> 236
+SELECT count(*) FROM guarded_texts o WHERE i + 5 IN (SELECT s::int FROM guarded_texts a WHERE a.g = o.g);
+--> ERROR | 22P02 | invalid input syntax for type integer: "x"

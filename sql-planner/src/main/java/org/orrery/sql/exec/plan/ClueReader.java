@@ -119,6 +119,9 @@ final class ClueReader {
       case Expr.Quantified(Expr value, Expr array, FunctionDef equality, boolean isAll, var _)
           when !isAll && array.type().element() != null ->
           equal(equality, new Side(value, Reading.VALUE), new Side(array, Reading.ELEMENTS));
+      case Expr.IsBoolean(Expr operand, boolean value, boolean isNegated)
+          when value && !isNegated ->
+          terms(operand);
       default -> null;
     };
   }
