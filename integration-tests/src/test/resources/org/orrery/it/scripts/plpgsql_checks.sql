@@ -387,3 +387,44 @@ do $$ declare c refcursor; r record; begin open c for execute 'call gives_five($
 do $$ declare c refcursor; begin open c for execute 'call gives_nothing()'; end $$;
 --> ERROR | 42P11 | cannot open CALL query as cursor
 --> context: PL/pgSQL function inline_code_block line 1 at OPEN
+-- %TYPE finds a table's column although a type or a row variable has the table's name.
+create table line(id int8, label varchar(2) collate "C");
+create table "time"(day date);
+create sequence counted_lines;
+create domain line_number as int2;
+do $$ declare a line.id%type; b time.day%type; c counted_lines.is_called%type; d line.ctid%type; e line_number%type;
+begin raise notice '% % % % %', pg_typeof(a), pg_typeof(b), pg_typeof(c), pg_typeof(d), pg_typeof(e); end $$;
+--> NOTICE | 00000 | bigint date boolean tid line_number
+do $$ declare line record; a line.label%type := 'ab '; begin raise notice '% %', length(a), pg_collation_for(a); end $$;
+--> NOTICE | 00000 | 2 "C"
+-- Variables may be named like directions, like SQL's reserved words and like the end of a list of statements.
+do $$ declare c scroll cursor for select generate_series(1, 3); first int; last int; next int; exception int;
+begin
+  open c; fetch last from c into last; fetch first from c into first; fetch next from c into next;
+  exception := 4;
+  raise notice '% % % %', first, next, last, exception;
+end $$;
+--> NOTICE | 00000 | 1 2 3 4
+create function gives_user() returns text language plpgsql as $$ declare user text := 'mine'; begin return user; end $$;
+create function gives_desc() returns setof text language plpgsql as $$ declare desc text := 'd'; begin return next desc; end $$;
+select gives_user(), gives_desc();
+--> (gives_user text, gives_desc text)
+--> mine | d
+do $$ begin create function takes_begin(begin int) returns int language sql as 'select 1'; end $$;
+do $$ declare c refcursor; d refcursor := 'five'; r record; begin open d for select 5; open c for fetch all from five; fetch c into r; raise notice '%', r; end $$;
+--> NOTICE | 00000 | (5)
+do $$ declare c refcursor; begin open c for drop table line; end $$;
+--> ERROR | 42P11 | cannot open DROP TABLE query as cursor
+--> context: PL/pgSQL function inline_code_block line 1 at OPEN
+do $$ declare c cursor for select 1; begin for r in c loop c := 'other'; end loop; raise notice '%', c; end $$;
+--> NOTICE | 00000 | other
+do $$ begin raise string_data_right_truncation; exception when data_exception then raise notice '%', sqlstate; end $$;
+--> NOTICE | 00000 | 22001
+do $$ begin raise notice 'about' using table = 't', column = 'c'; raise 'about' using constraint = 'k'; end $$;
+--> NOTICE | 00000 | about
+--> ERROR | P0001 | about
+--> context: PL/pgSQL function inline_code_block line 1 at RAISE
+--> constraint: k
+-- INTO computes one row, whatever LIMIT allows.
+do $$ declare n int; begin select nextval('counted_lines') into n from generate_series(1, 9) limit 5; raise notice '%', currval('counted_lines'); end $$;
+--> NOTICE | 00000 | 1

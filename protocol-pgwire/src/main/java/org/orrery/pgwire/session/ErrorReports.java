@@ -76,7 +76,7 @@ final class ErrorReports {
         notice.hint(),
         0,
         notice.context(),
-        null,
+        notice.subject(),
         null);
   }
 

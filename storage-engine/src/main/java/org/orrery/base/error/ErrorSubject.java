@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * and {@code n}, so that clients need not read messages.
  */
 public record ErrorSubject(
-    String schema,
+    @Nullable String schema,
     @Nullable String table,
     @Nullable String column,
     @Nullable String dataType,
@@ -19,7 +19,7 @@ public record ErrorSubject(
   }
 
   /** A relation's column. */
-  public static ErrorSubject column(String schema, String table, String column) {
+  public static ErrorSubject column(@Nullable String schema, String table, String column) {
     return new ErrorSubject(schema, table, column, null, null);
   }
 
@@ -29,7 +29,7 @@ public record ErrorSubject(
   }
 
   /** A relation's constraint, or a unique index of it. */
-  public static ErrorSubject constraint(String schema, String table, String constraint) {
+  public static ErrorSubject constraint(@Nullable String schema, String table, String constraint) {
     return new ErrorSubject(schema, table, null, null, constraint);
   }
 }

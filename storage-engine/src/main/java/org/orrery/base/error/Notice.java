@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail DETAIL sentence
  * @param hint HINT sentence
  * @param context where routines were that it comes from, from the innermost on; null for none
+ * @param subject the object that it is about; null for none
  */
 public record Notice(
     Severity severity,
@@ -18,7 +19,8 @@ public record Notice(
     String message,
     @Nullable String detail,
     @Nullable String hint,
-    @Nullable String context) {
+    @Nullable String context,
+    @Nullable ErrorSubject subject) {
 
   /** A notice that comes from no routine. */
   public Notice(
@@ -27,7 +29,7 @@ public record Notice(
       String message,
       @Nullable String detail,
       @Nullable String hint) {
-    this(severity, state.code(), message, detail, hint, null);
+    this(severity, state.code(), message, detail, hint, null, null);
   }
 
   /** PostgreSQL's message levels below ERROR, from quiet to loud. */
@@ -56,16 +58,16 @@ public record Notice(
 
   /** A copy with a DETAIL sentence. */
   public Notice withDetail(String newDetail) {
-    return new Notice(severity, code, message, newDetail, hint, context);
+    return new Notice(severity, code, message, newDetail, hint, context, subject);
   }
 
   /** A copy with a HINT sentence. */
   public Notice withHint(String newHint) {
-    return new Notice(severity, code, message, detail, newHint, context);
+    return new Notice(severity, code, message, detail, newHint, context, subject);
   }
 
   /** A copy with the place that it comes from. */
   public Notice withContext(String newContext) {
-    return new Notice(severity, code, message, detail, hint, newContext);
+    return new Notice(severity, code, message, detail, hint, newContext, subject);
   }
 }

@@ -48,11 +48,14 @@ public record SelectStatement(
   }
 
   /**
-   * The query for a reader that takes only its first rows; itself when it has a limit or no FROM.
+   * The query for a reader that takes only its first rows; itself when it has no FROM, or a limit
+   * that may be lower.
    */
   public SelectStatement first(int count) {
     boolean isShort =
-        limit != null || (body instanceof QueryBody.Select select && select.from().isEmpty());
+        (limit != null
+                && !(limit instanceof Expression.IntegerLiteral(int rows, int _) && rows > count))
+            || (body instanceof QueryBody.Select select && select.from().isEmpty());
     return isShort
         ? this
         : new SelectStatement(

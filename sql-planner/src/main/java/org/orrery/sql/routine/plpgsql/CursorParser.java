@@ -17,6 +17,8 @@ import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Target;
 /** Parses OPEN, FETCH, MOVE and CLOSE, and the cursor of a FOR loop. */
 final class CursorParser {
   private static final Set<String> FROM = Set.of("from", "in");
+  private static final Set<String> DIRECTIONS =
+      Set.of("next", "prior", "first", "last", "absolute", "relative", "forward", "backward");
 
   private final SourceReader reader;
   private final TokenCursor cursor;
@@ -148,13 +150,26 @@ final class CursorParser {
     return OrreryException.of(SqlState.SYNTAX_ERROR, "%s", message).at(at);
   }
 
+  /** Whether the cursor comes without a direction. Variables may be called {@code last} too. */
+  private boolean isOnlyCursor(VariableScope scope) {
+    Variable named = peek(scope);
+    if (named == null || !cursor.isPlainWord() || !DIRECTIONS.contains(cursor.text())) {
+      return named != null;
+    }
+    int mark = cursor.mark();
+    var _ = reader.dottedName();
+    boolean isLast = reader.isWord("into") || cursor.is(';');
+    cursor.reset(mark);
+    return isLast;
+  }
+
   /** FETCH or MOVE behind its first word, which is at {@code start}. */
   PlpgsqlStatement fetch(VariableScope scope, int line, int start, boolean isMove) {
     FetchDirection direction = FetchDirection.FORWARD;
     long count = 1;
     SqlFragment computed = null;
     boolean isMany = false;
-    String word = peek(scope) != null ? "from" : cursor.isPlainWord() ? cursor.text() : "";
+    String word = isOnlyCursor(scope) ? "from" : cursor.isPlainWord() ? cursor.text() : "";
     switch (word) {
       case "from", "in" -> {
         // The next row.

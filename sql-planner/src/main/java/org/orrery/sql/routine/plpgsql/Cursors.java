@@ -86,6 +86,9 @@ final class Cursors {
     if (givesRowsWithoutPlan(query.statement())) {
       return open(how, query.sql(), queries.run(query, 0));
     }
+    if (!(query.statement() instanceof PreparableStatement)) {
+      throw Queries.noCursor(Contexts.command(query.statement(), query.sql()));
+    }
     SqlFragment.Planned planned;
     List<@Nullable Object> parameters;
     try {
@@ -101,6 +104,7 @@ final class Cursors {
     return statement instanceof UtilityStatement.Explain
         || statement instanceof UtilityStatement.ShowVariable
         || statement instanceof UtilityStatement.Execute
+        || statement instanceof UtilityStatement.Fetch
         || statement instanceof UtilityStatement.Call;
   }
 
@@ -141,7 +145,7 @@ final class Cursors {
       return open(how, composed.sql(), queries.run(composed, 0));
     }
     if (!(all.getFirst().statement() instanceof PreparableStatement statement)) {
-      throw Queries.noCursor("non-SELECT");
+      throw Queries.noCursor(Contexts.command(all.getFirst().statement(), composed.sql().strip()));
     }
     TransitionTables tables = frame.transitionTables();
     PlannedStatement plan =

@@ -14,8 +14,11 @@ import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.ColumnCollations;
+import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
+import org.orrery.sql.catalog.SystemColumn;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.QualifiedName;
@@ -311,10 +314,15 @@ final class DeclarationParser {
 
   /** The composite type of a name, which a table's is too; null for none. */
   private @Nullable SqlType composite(List<String> names, int start) {
+    SqlType type = plainType(names, start);
+    return type != null && type.variety() == SqlType.Variety.COMPOSITE ? type : null;
+  }
+
+  /** The type of a name; null for none. */
+  private @Nullable SqlType plainType(List<String> names, int start) {
     String quoted = names.stream().map(Deparser::identifier).collect(Collectors.joining("."));
     try {
-      SqlType type = named(quoted, start).type();
-      return type.variety() == SqlType.Variety.COMPOSITE ? type : null;
+      return named(quoted, start).type();
     } catch (OrreryException e) {
       if (e.state() == SqlState.UNDEFINED_OBJECT || e.state() == SqlState.INVALID_SCHEMA_NAME) {
         return null;
@@ -323,7 +331,7 @@ final class DeclarationParser {
     }
   }
 
-  /** {@code variable%TYPE} and {@code table.column%TYPE}; null when there is no such thing. */
+  /** {@code %TYPE} of a variable, a column, a variable's field or a type; null for none of them. */
   private @Nullable TypeReference typeOf(List<String> names, VariableScope scope, int start) {
     VariableScope.Found found = scope.find(names);
     if (found != null && found.rest().isEmpty()) {
@@ -331,15 +339,37 @@ final class DeclarationParser {
       copiedCollation = variable.collationOid();
       return new TypeReference(variable.type(), variable.typmod());
     }
-    SqlType row =
-        found != null
-            ? variables.get(found.variable()).type().base()
-            : names.size() > 1 ? composite(names.subList(0, names.size() - 1), start) : null;
-    if (row == null) {
-      return null;
+    if (names.size() == 1) {
+      SqlType type = plainType(names, start);
+      return type == null || type.isRow() ? null : new TypeReference(type, -1);
     }
+    TypeReference column = ofColumn(names.subList(0, names.size() - 1), names.getLast(), start);
+    return column != null || found == null
+        ? column
+        : ofField(variables.get(found.variable()).type().base(), names.getLast());
+  }
+
+  /** The type of a column. A relation comes before a type of its name, such as {@code point}. */
+  private @Nullable TypeReference ofColumn(List<String> table, String name, int start) {
+    Relation relation = Names.find(session, new QualifiedName(table, start));
+    if (relation == null) {
+      SqlType row = composite(table, start);
+      return row == null ? null : ofField(row, name);
+    }
+    ColumnEntry column = relation.column(name);
+    if (column == null) {
+      SystemColumn system = relation instanceof TableEntry ? SystemColumn.named(name) : null;
+      return system == null ? null : new TypeReference(system.type(), -1);
+    }
+    copiedCollation = column.collationOid();
+    return new TypeReference(
+        Objects.requireNonNullElse(session.catalog().type(column.declaredOid()), column.type()),
+        column.declaredTypmod());
+  }
+
+  private @Nullable TypeReference ofField(SqlType row, String name) {
     for (SqlType.Attribute field : row.attributes()) {
-      if (field.name().equals(names.getLast())) {
+      if (field.name().equals(name)) {
         copiedCollation = ColumnCollations.ofAttribute(session.catalog(), row, field.name());
         SqlType declared =
             Objects.requireNonNullElse(session.catalog().type(field.declaredOid()), field.type());

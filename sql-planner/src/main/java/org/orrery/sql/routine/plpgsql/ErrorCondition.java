@@ -15,6 +15,9 @@ record ErrorCondition(List<String> codes) {
 
   static final ErrorCondition OTHERS = new ErrorCondition(List.of());
 
+  /** The class of SQLSTATEs that warnings have. */
+  private static final String WARNINGS = "01";
+
   /**
    * The condition of a name.
    *
@@ -35,6 +38,8 @@ record ErrorCondition(List<String> codes) {
       boolean isIt =
           state.name().equals(wanted) || state.name().equals(wanted + "_" + state.code());
       if (isIt && !codes.contains(state.code())) {
+        // RAISE takes the first code, and string_data_right_truncation is a warning's name too.
+        codes.removeIf(code -> code.startsWith(WARNINGS));
         codes.add(state.code());
       }
     }

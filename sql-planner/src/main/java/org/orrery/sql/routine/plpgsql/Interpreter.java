@@ -402,7 +402,9 @@ final class Interpreter {
       return rows(loop, cursor, 1);
     } finally {
       frame.session().runner().closeCursor(cursor);
-      frame.put(query.cursor(), before);
+      if (before == null) {
+        frame.put(query.cursor(), null);
+      }
     }
   }
 

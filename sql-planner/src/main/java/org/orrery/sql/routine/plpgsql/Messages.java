@@ -69,6 +69,12 @@ final class Messages {
       }
     }
 
+    @Nullable ErrorSubject subject() {
+      return Stream.of(schema, table, column, dataType, constraint).allMatch(Objects::isNull)
+          ? null
+          : new ErrorSubject(schema, table, column, dataType, constraint);
+    }
+
     private static String codeOf(String value) {
       return value.matches("[0-9A-Z]{5}") ? value : ErrorCondition.codes(value).getFirst();
     }
@@ -110,7 +116,8 @@ final class Messages {
                   message,
                   said.detail,
                   said.hint,
-                  null));
+                  null,
+                  said.subject()));
       return;
     }
     throw error(said, code == null ? SqlState.RAISE_EXCEPTION.code() : code, message);
@@ -163,21 +170,8 @@ final class Messages {
     if (said.hint != null) {
       error = error.withHint(said.hint);
     }
-    boolean isAbout =
-        said.schema != null
-            || said.table != null
-            || said.column != null
-            || said.dataType != null
-            || said.constraint != null;
-    return isAbout
-        ? error.about(
-            new ErrorSubject(
-                Objects.requireNonNullElse(said.schema, ""),
-                said.table,
-                said.column,
-                said.dataType,
-                said.constraint))
-        : error;
+    ErrorSubject subject = said.subject();
+    return subject == null ? error : error.about(subject);
   }
 
   /** A format with its {@code %} replaced; NULL is shown as such. */

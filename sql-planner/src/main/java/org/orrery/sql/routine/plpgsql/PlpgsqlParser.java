@@ -273,13 +273,30 @@ final class PlpgsqlParser {
   /** Statements up to one of the words, which is not consumed. */
   private List<PlpgsqlStatement> statements(VariableScope scope, Set<String> ends) {
     var statements = new ArrayList<PlpgsqlStatement>();
-    while (!(cursor.isPlainWord() && ends.contains(cursor.text()))) {
+    while (!(cursor.isPlainWord() && ends.contains(cursor.text())) || isAssignedWord()) {
       if (cursor.isEnd()) {
         throw cursor.syntaxError();
       }
       statements.add(statement(scope));
     }
     return statements;
+  }
+
+  /** Whether an assignment begins with a word that is not reserved, such as {@code exception}. */
+  private boolean isAssignedWord() {
+    if (!reader.isName()) {
+      return false;
+    }
+    int mark = cursor.mark();
+    cursor.advance();
+    boolean isAssigned = isBehindTarget();
+    cursor.reset(mark);
+    return isAssigned;
+  }
+
+  /** Whether the token here makes the name before it the target of an assignment. */
+  private boolean isBehindTarget() {
+    return cursor.isText(":=") || cursor.isText("=") || cursor.is('[') || cursor.is('.');
   }
 
   private PlpgsqlStatement statement(VariableScope scope) {
@@ -315,7 +332,7 @@ final class PlpgsqlParser {
     int mark = cursor.mark();
     int at = cursor.position();
     List<String> names = reader.dottedName();
-    if (!cursor.isText(":=") && !cursor.isText("=") && !cursor.is('[') && !cursor.is('.')) {
+    if (!isBehindTarget()) {
       cursor.reset(mark);
       return null;
     }

@@ -217,8 +217,7 @@ final class SimpleStatementParser {
                 "RETURN NEXT cannot have a parameter in function with OUT parameters")
             .at(cursor.position());
       }
-      return new PlpgsqlStatement.ReturnNext(
-          line, hasOutputs ? null : reader.expression(scope, ";", END));
+      return new PlpgsqlStatement.ReturnNext(line, hasOutputs ? null : reader.returned(scope));
     }
     if (reader.isWord("query")) {
       requireSet("RETURN QUERY", start);
@@ -227,7 +226,7 @@ final class SimpleStatementParser {
     }
     String refused = refused();
     if (refused == null) {
-      return new PlpgsqlStatement.Return(line, reader.expression(scope, ";", END));
+      return new PlpgsqlStatement.Return(line, reader.returned(scope));
     }
     if (!cursor.is(';')) {
       OrreryException error =

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.parser.lexer.TokenCursor;
 import org.orrery.sql.routine.plpgsql.SqlFragment.Kind;
 
@@ -167,6 +168,19 @@ final class SourceReader {
     return fragment(Kind.EXPRESSION, cursor.position(), scope, wanted, ends);
   }
 
+  /** The value of RETURN. A variable by itself may have a name of SQL's, such as {@code user}. */
+  SqlFragment returned(VariableScope scope) {
+    int mark = cursor.mark();
+    int start = cursor.position();
+    String name = isName() ? name() : null;
+    if (name != null && cursor.is(';') && scope.find(List.of(name)) != null) {
+      String shown = text(start, cursor.previousEnd());
+      return new SqlFragment(Kind.EXPRESSION, Deparser.identifier(name), shown, start, scope);
+    }
+    cursor.reset(mark);
+    return expression(scope, ";", Set.of(";"));
+  }
+
   /** A query up to one of {@code ends}. */
   SqlFragment query(VariableScope scope, String wanted, Set<String> ends) {
     return fragment(Kind.STATEMENT, cursor.position(), scope, wanted, ends);
@@ -260,10 +274,11 @@ final class SourceReader {
     @Nullable String previous = null;
     boolean isFound = false;
     int depth = 0;
+    int blocks = 0;
     boolean isImport = isWord("import");
     boolean isCreate = isWord("create");
     boolean isRoutine = false;
-    while (!cursor.is(';') || depth > 0) {
+    while (!cursor.is(';') || depth > 0 || blocks > 0) {
       if (cursor.isEnd()) {
         throw cursor.syntaxError("unexpected end of function definition");
       }
@@ -272,8 +287,8 @@ final class SourceReader {
           isCreate
               && ("create".equals(previous) || "replace".equals(previous))
               && (isWord("function") || isWord("procedure"));
-      if (isRoutine) {
-        depth += isWord("begin") || isWord("case") ? 1 : isWord("end") ? -1 : 0;
+      if (isRoutine && depth == 0) {
+        blocks += isWord("begin") || isWord("case") ? 1 : isWord("end") ? -1 : 0;
       }
       boolean isInto =
           isWord("into") && !isImport && !"insert".equals(previous) && !"merge".equals(previous);
