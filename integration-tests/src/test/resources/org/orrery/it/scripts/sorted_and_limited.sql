@@ -266,3 +266,16 @@ with w as (select 1) select * from w tablesample system (1);
 select count(*) from (values (0),(100)) v(p), lateral (select * from a tablesample system (p)) s;
 --> (count int8)
 --> 5
+-- FOR UPDATE does not keep a function of the select list below the LIMIT.
+CREATE TABLE locked_page AS SELECT i, i % 5 g FROM generate_series(1, 100) i;
+--> 100 rows
+CREATE FUNCTION only_of_page(i int) RETURNS int STABLE LANGUAGE plpgsql AS 'BEGIN ASSERT i < 15; RETURN 2 * i; END';
+SELECT i, only_of_page(i) FROM locked_page ORDER BY g DESC, i LIMIT 3 FOR UPDATE;
+--> (i int4, only_of_page int4)
+--> 4 | 8
+--> 9 | 18
+--> 14 | 28
+SELECT a.i, only_of_page(b.i), (SELECT count(*) FROM locked_page WHERE i < a.i) FROM locked_page a JOIN locked_page b USING (i) ORDER BY a.g, i LIMIT 2 FOR SHARE;
+--> (i int4, only_of_page int4, count int8)
+--> 5 | 10 | 4
+--> 10 | 20 | 9

@@ -52,6 +52,11 @@ public final class LockRowsRel extends SingleRel {
     return isOfWith;
   }
 
+  /** The same locks over an input that names the rows in other columns. */
+  public LockRowsRel over(RelNode input, List<Table> moved) {
+    return new LockRowsRel(input, moved, isOfWith);
+  }
+
   /** The tables. */
   public List<Table> tables() {
     return tables;

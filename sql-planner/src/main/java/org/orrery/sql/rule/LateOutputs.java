@@ -15,11 +15,14 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.LimitRel;
+import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.SubqueryFinder;
+import org.orrery.sql.exec.plan.RowIdColumns;
 
 /**
  * Computes a select list above its LIMIT, for the rows of the result only: always if it has a
- * subquery, and else for a page of sorted rows. The keys of the sort stay below.
+ * subquery, and else for a page of sorted rows. The keys of the sort stay below, and so does FOR
+ * UPDATE.
  */
 final class LateOutputs {
 
@@ -33,8 +36,10 @@ final class LateOutputs {
 
   /** A limit below the projection that it has read; the same object where that gains nothing. */
   static RelNode above(LimitRel limit) {
-    LogicalSort sort = limit.getInput() instanceof LogicalSort sorted ? sorted : null;
-    RelNode below = sort == null ? limit.getInput() : sort.getInput();
+    LockRowsRel lock = limit.getInput() instanceof LockRowsRel locked ? locked : null;
+    RelNode ordered = lock == null ? limit.getInput() : lock.getInput();
+    LogicalSort sort = ordered instanceof LogicalSort sorted ? sorted : null;
+    RelNode below = sort == null ? ordered : sort.getInput();
     if (limit.fetch() == null
         || !(below instanceof LogicalProject project)
         || !project.getProjects().stream().allMatch(RexUtil::isDeterministic)
@@ -58,7 +63,8 @@ final class LateOutputs {
       late.set(key.getFieldIndex(), new RexInputRef(place, value.getType()));
       keys.add(key.withFieldIndex(place));
     }
-    boolean isSortedPage = isSortedPage(limit);
+    List<LockRowsRel.Table> tables = lock == null ? List.of() : named(lock, early, late);
+    boolean isSortedPage = sort != null && isPage(limit);
     if (late.stream()
         .filter(each -> each instanceof RexCall && RexUtil.containsInputRef(each))
         .noneMatch(each -> isSortedPage || SubqueryFinder.hasSubquery(each))) {
@@ -71,6 +77,9 @@ final class LateOutputs {
     if (sort != null) {
       rows = LogicalSort.create(rows, RelCollations.of(keys), null, null);
     }
+    if (lock != null) {
+      rows = lock.over(rows, tables);
+    }
     return project.copy(
         project.getTraitSet(),
         limit.copy(limit.getTraitSet(), List.of(rows)),
@@ -78,11 +87,29 @@ final class LateOutputs {
         project.getRowType());
   }
 
-  /** Whether a limit keeps few rows of a sort. A count that is not known yet is taken for small. */
+  /** Moves the names of the locked rows to the early columns; gives the tables that read them. */
+  private static List<LockRowsRel.Table> named(
+      LockRowsRel lock, List<RexNode> early, List<RexNode> late) {
+    var tables = new ArrayList<LockRowsRel.Table>();
+    for (LockRowsRel.Table each : lock.tables()) {
+      RowIdColumns names = each.names();
+      tables.add(new LockRowsRel.Table(names.at(early.size()), each.lock(), each.policy()));
+      for (int column = names.column(); column < names.column() + names.width(); column++) {
+        early.add(late.set(column, new RexInputRef(early.size(), late.get(column).getType())));
+      }
+    }
+    return tables;
+  }
+
+  /** Whether a limit keeps few rows of a sort. */
   static boolean isSortedPage(LimitRel limit) {
+    return limit.getInput() instanceof LogicalSort && isPage(limit);
+  }
+
+  /** A count that is not known yet is taken for small. */
+  private static boolean isPage(LimitRel limit) {
     RexNode fetch = limit.fetch();
-    return limit.getInput() instanceof LogicalSort
-        && fetch != null
+    return fetch != null
         && (!Folding.isConstant(fetch)
             || (Folding.value(fetch) instanceof Long count && count <= PAGE_ROWS));
   }
