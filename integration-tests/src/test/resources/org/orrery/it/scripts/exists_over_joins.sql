@@ -85,3 +85,23 @@ SELECT count(*) FROM guarded_texts o WHERE g > 0 AND i + 5 IN (SELECT s::int FRO
 --> 236
 SELECT count(*) FROM guarded_texts o WHERE i + 5 IN (SELECT s::int FROM guarded_texts a WHERE a.g = o.g);
 --> ERROR | 22P02 | invalid input syntax for type integer: "x"
+-- Without an equality to the outer row, the comparison itself finds the partners.
+SELECT count(*) FROM generate_series(1, 500) o WHERE o * 7 % 500 IN (SELECT i::text::int FROM generate_series(1, 500) i WHERE i < o);
+--> (count int8)
+--> 249
+-- Conditions on the outer row also guard the WHERE of IN, and what is computed above a derived table.
+SELECT count(*) FROM guarded_texts o WHERE g > 0 AND g IN (SELECT g FROM guarded_texts a WHERE a.i = o.i AND s::int > 100);
+--> (count int8)
+--> 160
+SELECT count(*) FROM guarded_texts o WHERE i IN (SELECT s::int FROM guarded_texts a WHERE a.g = o.i ORDER BY 1);
+--> (count int8)
+--> 4
+SELECT count(*) FROM guarded_texts o WHERE EXISTS (SELECT FROM (SELECT s::int v FROM guarded_texts a WHERE a.g = o.i) z WHERE v > 297);
+--> (count int8)
+--> 2
+SELECT count(*) FROM guarded_texts o WHERE NOT EXISTS (SELECT FROM (SELECT * FROM guarded_texts a WHERE a.g >= o.i) z WHERE s::int = o.i + 1);
+--> (count int8)
+--> 297
+SELECT count(*) FROM guarded_texts o WHERE EXISTS (SELECT FROM (SELECT s::int v FROM guarded_texts a WHERE a.g = o.i) z JOIN guarded_texts b ON b.i = v + 298);
+--> (count int8)
+--> 2

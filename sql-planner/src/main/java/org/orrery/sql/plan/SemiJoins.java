@@ -203,7 +203,7 @@ final class SemiJoins {
           ? orRowByRow(joined, conjunct, inner, input, right.plan())
           : joined;
     }
-    if (subquery.kind() != Expr.Subquery.Kind.EXISTS) {
+    if (subquery.kind() != Expr.Subquery.Kind.EXISTS && !inner.isCorrelatedIn(context)) {
       return null;
     }
     Lowered joined = joins.join(kind, input, right, condition);

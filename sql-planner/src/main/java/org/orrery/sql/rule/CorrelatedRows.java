@@ -132,7 +132,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
 
   private static @Nullable CorrelatedRows filter(LogicalFilter filter, Outer outer) {
     CorrelatedRows input = of(filter.getInput(), outer);
-    if (input == null) {
+    if (input == null || input.guards(Failures.needsGuard(filter.getCondition()), outer)) {
       return null;
     }
     var conditions = new ArrayList<RexNode>(input.conditions);
@@ -144,11 +144,17 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
   private static @Nullable CorrelatedRows project(LogicalProject project, Outer outer) {
     CorrelatedRows input = of(project.getInput(), outer);
     if (input == null
+        || input.guards(needsGuard(project), outer)
         || project.getProjects().stream()
             .anyMatch(e -> OuterValues.isReadBy(e, outer.correlation))) {
       return null;
     }
     return input.projected(project.getProjects(), project.getRowType().getFieldNames());
+  }
+
+  /** Whether the conditions must stay below a node, which may fail for the rows they leave out. */
+  private boolean guards(boolean needsGuard, Outer outer) {
+    return needsGuard && !outer.isTried && !conditions.isEmpty();
   }
 
   /** Equalities of keys choose whole groups. */

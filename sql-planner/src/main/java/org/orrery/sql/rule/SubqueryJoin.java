@@ -1,7 +1,6 @@
 package org.orrery.sql.rule;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -52,16 +51,15 @@ public record SubqueryJoin(
           case EXISTS -> subquery.correlation() >= 0;
           case SCALAR, ALL, ARRAY -> false;
         };
-    CorrelatedRows inner =
-        isKnown && OuterValues.isRepeatable(subquery.plan())
-            ? CorrelatedRows.of(
-                isGuarded(subquery) ? subquery.plan().getInput(0) : read(subquery),
-                subquery.correlation())
-            : null;
+    if (!isKnown || !OuterValues.isRepeatable(subquery.plan())) {
+      return null;
+    }
+    GuardedSubquery parts = GuardedSubquery.of(read(subquery), subquery.correlation());
+    CorrelatedRows inner = CorrelatedRows.of(parts.rows(), subquery.correlation());
     if (inner == null) {
       return null;
     }
-    List<RexNode> conditions = conditions(call, subquery, inner, width, context);
+    List<RexNode> conditions = conditions(call, subquery, parts, inner, width, context);
     return conditions == null
         ? null
         : new SubqueryJoin(subquery, isNegated, inner.rows(), conditions);
@@ -119,11 +117,13 @@ public record SubqueryJoin(
     return plan;
   }
 
-  /** Whether the select list of ANY may fail for rows that no outer row asks for. */
-  private static boolean isGuarded(PgForm.Subquery subquery) {
-    return subquery.kind() == Expr.Subquery.Kind.ANY
-        && subquery.correlation() >= 0
-        && CorrelatedRows.needsGuard(subquery.plan());
+  /**
+   * Whether it is an IN that reads the outer row. Its equality finds partners even without keys.
+   */
+  public boolean isCorrelatedIn(PlanContext context) {
+    return subquery.correlation() >= 0
+        && subquery.operators().stream()
+            .anyMatch(each -> context.ordering(each) == Comparison.EQUAL);
   }
 
   /** The condition that alone makes a CASE true, as comparisons of rows with ANY are written. */
@@ -150,50 +150,38 @@ public record SubqueryJoin(
   private static @Nullable List<RexNode> conditions(
       RexCall call,
       PgForm.Subquery subquery,
+      GuardedSubquery parts,
       CorrelatedRows inner,
       int width,
       PlanContext context) {
+    RexBuilder rex = context.rexBuilder();
     int first = subquery.firstCaptured();
-    List<RexNode> captured = call.getOperands().subList(first, call.getOperands().size());
-    var conditions = new ArrayList<RexNode>();
+    var early = new ArrayList<RexNode>();
+    var late = new ArrayList<RexNode>();
+    parts.tests().forEach(each -> late.add(RexUtil.shift(each, width)));
     for (int i = 0; i < first; i++) {
       FunctionDef function = subquery.operators().get(i);
       SqlKind kind =
           context.ordering(function) == Comparison.EQUAL ? SqlKind.EQUALS : SqlKind.OTHER_FUNCTION;
-      RexNode field =
-          isGuarded(subquery)
-              ? ((LogicalProject) subquery.plan()).getProjects().get(i)
-              : context.rexBuilder().makeInputRef(inner.rows(), i);
-      RexNode value =
-          OuterValues.replaced(RexUtil.shift(field, width), subquery.correlation(), captured);
-      if (value == null) {
-        return null;
-      }
-      conditions.add(
-          context
-              .rexBuilder()
-              .makeCall(
-                  new PgOperator(function, kind, context.types().of(BuiltinTypes.BOOL)),
-                  call.getOperands().get(i),
-                  value));
+      RexNode field = RexUtil.shift(parts.fields().get(i), width);
+      var operator = new PgOperator(function, kind, context.types().of(BuiltinTypes.BOOL));
+      (Failures.isSafe(field) && !OuterValues.isReadBy(field, subquery.correlation())
+              ? early
+              : late)
+          .add(rex.makeCall(operator, call.getOperands().get(i), field));
     }
-    for (RexNode condition : inner.conditions()) {
-      RexNode shifted = RexUtil.shift(condition, width);
-      RexNode replaced = OuterValues.replaced(shifted, subquery.correlation(), captured);
+    inner.conditions().forEach(each -> early.add(RexUtil.shift(each, width)));
+    // These come behind the conditions that guard them, in a form that gives no key.
+    late.forEach(each -> early.add(rex.makeCall(SqlStdOperatorTable.IS_TRUE, each)));
+    List<RexNode> captured = call.getOperands().subList(first, call.getOperands().size());
+    var conditions = new ArrayList<RexNode>();
+    for (RexNode each : early) {
+      RexNode replaced = OuterValues.replaced(each, subquery.correlation(), captured);
       if (replaced == null) {
         return null;
       }
       conditions.add(replaced);
     }
-    if (isGuarded(subquery)) {
-      // The comparisons come behind the conditions that guard them, in a form that gives no key.
-      conditions
-          .subList(0, first)
-          .replaceAll(each -> context.rexBuilder().makeCall(SqlStdOperatorTable.IS_TRUE, each));
-
-      Collections.rotate(conditions, -first);
-    }
-
     return conditions;
   }
 }

@@ -164,6 +164,9 @@ final class SubqueryRewriter {
       if (kind == Expr.Subquery.Kind.EXISTS && OuterValues.isRepeatable(plan)) {
         plan = existing(plan);
       }
+      if (isCorrelated && (kind == Expr.Subquery.Kind.EXISTS || kind == Expr.Subquery.Kind.ANY)) {
+        plan = GuardedSubquery.withBarrier(plan, correlation, kind == Expr.Subquery.Kind.ANY);
+      }
       operands.addAll(captures.fields.values());
       RelDataType type = type(kind, plan, subquery);
       var form = new PgForm.Subquery(kind, plan, isCorrelated ? correlation : -1, operators);

@@ -303,6 +303,7 @@ class PlanTest {
         "SELECT * FROM t WHERE EXISTS (SELECT FROM dev WHERE id = t.a AND name < t.b); SEMI hash",
         "SELECT * FROM t WHERE EXISTS (SELECT FROM dev WHERE id = t.a OR name = t.b); SEMI hash",
         "SELECT * FROM t WHERE EXISTS (SELECT FROM dev WHERE id > t.a); SEMI loop",
+        "SELECT * FROM t WHERE a IN (SELECT name::int FROM dev WHERE id < t.a); SEMI loop",
         "SELECT * FROM t JOIN dev ON t.a = dev.id; INNER hash",
         "SELECT * FROM t JOIN dev ON NOT (t.a <> dev.id OR t.b < dev.name); INNER hash",
         "SELECT * FROM t JOIN dev ON NOT t.a IS DISTINCT FROM dev.id; INNER hash",
