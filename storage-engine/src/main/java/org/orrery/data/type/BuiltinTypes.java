@@ -437,12 +437,12 @@ public final class BuiltinTypes {
 
   /** The type of an OID, or null. */
   public static @Nullable SqlType find(int oid) {
-    return TypeRegistry.BY_OID.get(oid);
+    return TypeRegistry.find(oid);
   }
 
   /** The type of an OID that is known to be built in. */
   public static SqlType byOid(int oid) {
-    SqlType type = TypeRegistry.BY_OID.get(oid);
+    SqlType type = find(oid);
     Invariant.check(type != null, "no built-in type has this OID");
     return Objects.requireNonNull(type);
   }
@@ -454,7 +454,7 @@ public final class BuiltinTypes {
 
   /** All types in the order of declaration. */
   static Collection<SqlType> all() {
-    return Collections.unmodifiableCollection(TypeRegistry.BY_OID.values());
+    return Collections.unmodifiableCollection(TypeRegistry.ALL);
   }
 
   /** The array type over an element type, or null for types that have none. */

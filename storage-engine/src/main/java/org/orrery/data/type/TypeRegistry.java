@@ -1,9 +1,10 @@
 package org.orrery.data.type;
 
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.form.TypeCodec;
 import org.orrery.data.text.TextCodec;
@@ -12,10 +13,17 @@ import org.orrery.data.text.TextCodec;
 final class TypeRegistry {
 
   // Filled by the declarations of types while their classes initialise, never after.
-  static final Map<Integer, SqlType> BY_OID = new LinkedHashMap<>();
+  static final List<SqlType> ALL = new ArrayList<>();
   static final Map<String, SqlType> BY_NAME = new HashMap<>();
 
+  private static final @Nullable SqlType[] BY_OID = new SqlType[Oids.FIRST_OF_USERS];
+
   private TypeRegistry() {}
+
+  /** Asked for each array and each field of a record that is read. */
+  static @Nullable SqlType find(int oid) {
+    return oid >= 0 && oid < BY_OID.length ? BY_OID[oid] : null;
+  }
 
   static SqlType base(
       int oid,
@@ -95,7 +103,8 @@ final class TypeRegistry {
   }
 
   private static SqlType register(SqlType type) {
-    BY_OID.put(type.oid(), type);
+    ALL.add(type);
+    BY_OID[type.oid()] = type;
     BY_NAME.put(type.name(), type);
     return type;
   }

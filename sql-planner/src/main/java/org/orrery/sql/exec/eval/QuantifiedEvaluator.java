@@ -4,11 +4,13 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.ElementBytes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.EvaluationContext;
@@ -42,6 +44,10 @@ final class QuantifiedEvaluator implements Evaluator {
   private final boolean isStable;
   private final boolean isFixed;
   private final boolean isHashed;
+
+  /** Where the operand is written as an element, if arrays are searched for its bytes. */
+  private final @Nullable ByteSink sought;
+
   private final Scratch scratch = new Scratch(PhysicalKind.LONG);
   private final int[] first = new int[1];
   private byte @Nullable [] known;
@@ -69,6 +75,8 @@ final class QuantifiedEvaluator implements Evaluator {
     this.isStable = operator.volatility() != Volatility.VOLATILE;
     this.isFixed = isSameArray && isStable;
     this.isHashed = quantified.isMembership();
+    this.sought =
+        isHashed && ElementBytes.tellEquality(operandType, elementType) ? new ByteSink(16) : null;
   }
 
   @Override
@@ -88,6 +96,14 @@ final class QuantifiedEvaluator implements Evaluator {
       int row = selection == null ? i : selection[i];
       if (arrays.isNull(row)) {
         result.setNull(row);
+        continue;
+      }
+      if (sought != null && !operands.isNull(row)) {
+        boolean isFound = ElementBytes.has(elementType, arrays, operands, row, sought);
+        result.setLong(row, isFound == isAll ? 0 : 1);
+        if (!isFound && ElementBytes.hasNull(arrays, row)) {
+          result.setNull(row);
+        }
         continue;
       }
       ArrayValue elements = ArrayValue.read(elementType, arrays, row);

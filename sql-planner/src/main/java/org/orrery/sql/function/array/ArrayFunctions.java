@@ -51,27 +51,9 @@ public final class ArrayFunctions {
                       (_, a, b, row) -> TypeOrder.compare(types.getFirst(), a, row, b, row))),
           "array_" + comparison.suffix() + "(anyarray,anyarray)");
     }
-    to.scalar(
-        WholeRows.of(
-            Kernels.testPairs(
-                (a, row) -> new ElementSet(read(a, 0, row)),
-                (a, row) -> read(a, 1, row),
-                ElementSet::hasAll)),
-        "arraycontains(anyarray,anyarray)");
-    to.scalar(
-        WholeRows.of(
-            Kernels.testPairs(
-                (a, row) -> read(a, 0, row),
-                (a, row) -> new ElementSet(read(a, 1, row)),
-                (inner, outer) -> outer.hasAll(inner))),
-        "arraycontained(anyarray,anyarray)");
-    to.scalar(
-        WholeRows.of(
-            Kernels.testPairs(
-                (a, row) -> new ElementSet(read(a, 0, row)),
-                (a, row) -> new ElementSet(read(a, 1, row)),
-                ElementSet::overlaps)),
-        "arrayoverlap(anyarray,anyarray)");
+    to.scalar(WholeRows.of(Containment.CONTAINS), "arraycontains(anyarray,anyarray)");
+    to.scalar(WholeRows.of(Containment.IS_CONTAINED), "arraycontained(anyarray,anyarray)");
+    to.scalar(WholeRows.of(Containment.OVERLAPS), "arrayoverlap(anyarray,anyarray)");
   }
 
   private static ArrayValue read(Vector[] arguments, int index, int row) {

@@ -84,10 +84,10 @@ final class ElementSet {
     return false;
   }
 
-  /** Whether all elements of another array are in the set; NULL never is. */
-  boolean hasAll(ArrayValue other) {
-    Vector elements = other.elements();
-    for (int i = 0; i < other.count(); i++) {
+  /** Whether all elements of another set are in the set; NULL never is. */
+  boolean hasAll(ElementSet other) {
+    Vector elements = other.array.elements();
+    for (int i = 0; i < other.array.count(); i++) {
       if (elements.isNull(i) || !has(elements, i)) {
         return false;
       }
