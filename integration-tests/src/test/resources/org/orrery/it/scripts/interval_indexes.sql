@@ -44,3 +44,18 @@ SELECT c.id, d.id FROM calls c LEFT JOIN calls d ON d.took = c.took * 2 WHERE c.
 --> 120 | 0
 --> 120 | 240
 --> 120 | 241
+
+-- Many first rows are equal to a bound that is written differently.
+CREATE TABLE equal_spans (id int, span interval, level float8);
+INSERT INTO equal_spans SELECT g, CASE WHEN g % 2 = 0 THEN interval '24 h' ELSE '-1 s' END, -(g % 2) FROM generate_series(1, 3000) g;
+--> 3000 rows
+CREATE INDEX ON equal_spans (span);
+CREATE INDEX ON equal_spans (level);
+SELECT id FROM equal_spans WHERE span <= '1 day' ORDER BY span DESC, id LIMIT 2;
+--> (id int4)
+--> 2
+--> 4
+SELECT id FROM equal_spans WHERE level <= '-0' ORDER BY level DESC, id LIMIT 2;
+--> (id int4)
+--> 2
+--> 4

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -180,6 +181,9 @@ final class IndexOrders {
     return column < 0 ? Pipelines.keptColumn(chain, key.column()) : scan.columns().get(column);
   }
 
+  /**
+   * Whether a column has one value, of which the ends of its range may be two forms, as 0 and -0.
+   */
   private boolean isFixed(int column) {
     ColumnRange range = range(column);
     if (range == null) {
@@ -187,7 +191,7 @@ final class IndexOrders {
     }
     return range.low() != null
         && range.high() != null
-        && Objects.deepEquals(range.low(), range.high());
+        && PlainOrder.compare(range.low(), range.high()) == 0;
   }
 
   private @Nullable ColumnRange range(int column) {
