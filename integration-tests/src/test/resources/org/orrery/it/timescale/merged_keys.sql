@@ -43,3 +43,15 @@ SELECT * FROM keyed WHERE t < 20 ORDER BY t;
 --> 2 | 2
 --> 11 | 2
 --> 12 | 6
+
+-- They have its privileges, comments and settings, too.
+DO $$ BEGIN EXECUTE format($f$GRANT SELECT (v) ON %1$s TO PUBLIC; COMMENT ON TABLE %1$s IS 'checked';
+  ALTER TABLE %1$s SET (fillfactor = 50), ALTER v SET STATISTICS 7, CLUSTER ON keyed_first$f$, chunk_at(1)); END $$;
+CALL split_chunk(chunk_at(1), 2);
+SELECT t, has_column_privilege('public', c.oid, 'v', 'SELECT') AS readable, obj_description(c.oid) AS note, reloptions, attstattarget,
+  (SELECT indisunique FROM pg_index WHERE indrelid = c.oid AND indisclustered) AS clustered
+FROM keyed JOIN pg_class c ON c.oid = keyed.tableoid JOIN pg_attribute ON attrelid = c.oid AND attname = 'v' WHERE t < 12 ORDER BY t;
+--> (t int4, readable bool, note text, reloptions _text, attstattarget int4, clustered bool)
+--> 1 | t | checked | {fillfactor=50} | 7 | t
+--> 2 | t | checked | {fillfactor=50} | 7 | t
+--> 11 | f | null | null | -1 | null

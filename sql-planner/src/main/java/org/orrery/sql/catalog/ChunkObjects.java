@@ -47,6 +47,30 @@ public final class ChunkObjects {
     return entries;
   }
 
+  /** Copies for another chunk of a chunk's privileges, comments and settings. */
+  public static List<CatalogEntry> copiedTo(Catalog catalog, int from, int to) {
+    var copies = new ArrayList<CatalogEntry>();
+    for (CatalogEntry entry : of(catalog, from)) {
+      switch (entry) {
+        case AclEntry acl -> copies.add(new AclEntry(acl.classOid(), to, acl.lists()));
+        case CommentEntry comment when comment.oid() == from ->
+            copies.add(new CommentEntry(comment.classOid(), to, comment.texts()));
+        case StorageSettingsEntry settings ->
+            copies.add(
+                StorageSettingsEntry.none(to)
+                    .withParameters(settings.parameters())
+                    .withToast(settings.toastParameters()));
+        case RelationStorageEntry(var _, var isUnlogged, var columns, var tablespaceOid) ->
+            copies.add(new RelationStorageEntry(to, isUnlogged, columns, tablespaceOid));
+
+        default -> {
+          // The others name the chunk, tell of its rows, or need names of their own.
+        }
+      }
+    }
+    return copies;
+  }
+
   /** The entries of all chunks of a hypertable. */
   static List<CatalogEntry> ofTable(Catalog catalog, int tableOid) {
     Set<Integer> oids = new LinkedHashSet<>();

@@ -6,6 +6,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ChunkEntry;
 import org.orrery.sql.catalog.ChunkIndexes;
+import org.orrery.sql.catalog.ChunkObjects;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -59,17 +60,19 @@ public final class ChunkEdits {
     }
   }
 
-  /** Gives a chunk copies of the valid indexes and the triggers that another chunk has alone. */
+  /**
+   * Gives a new chunk copies of what another chunk has alone: privileges, comments, settings, valid
+   * indexes and triggers.
+   */
   public void copyOwn(ChunkRelation from, ChunkRelation to) {
+    CatalogChange facts = change(to);
+    ChunkObjects.copiedTo(session.catalog(), from.oid(), to.oid()).forEach(facts::put);
+    session.apply(facts);
+    StorageSettingsEntry settings = session.catalog().storageSettings(from.oid());
     for (IndexEntry index : session.catalog().indexes(from.oid())) {
-      if (!index.isInvalid() && ChunkIndexes.whole(session.catalog(), from, index) == null) {
-        String name =
-            Names.choose(
-                to.name(),
-                index.name(),
-                "idx",
-                each -> Names.isTaken(session.catalog(), to.schemaOid(), each));
-        add(to, ChunkIndexes.copy(index, newOid(), to.oid()).withPlace(to.schemaOid(), name));
+      IndexEntry copy = index.isInvalid() ? null : copyIndex(from, index, to);
+      if (copy != null && settings != null && settings.clusterIndex() == index.oid()) {
+        cluster(to, copy);
       }
     }
     for (TriggerEntry trigger : session.catalog().triggers(from.oid())) {
@@ -80,6 +83,23 @@ public final class ChunkEdits {
       guard(to, change);
       session.apply(change);
     }
+  }
+
+  /** The counterpart of an index in another chunk, which is made unless the hypertable gives it. */
+  private @Nullable IndexEntry copyIndex(ChunkRelation from, IndexEntry index, ChunkRelation to) {
+    IndexEntry whole = ChunkIndexes.whole(session.catalog(), from, index);
+    if (whole != null) {
+      return ChunkIndexes.part(session.catalog(), to, whole.oid());
+    }
+    String name =
+        Names.choose(
+            to.name(),
+            index.name(),
+            "idx",
+            each -> Names.isTaken(session.catalog(), to.schemaOid(), each));
+    IndexEntry copy = ChunkIndexes.copy(index, newOid(), to.oid()).withPlace(to.schemaOid(), name);
+    add(to, copy);
+    return copy;
   }
 
   private int newOid() {
