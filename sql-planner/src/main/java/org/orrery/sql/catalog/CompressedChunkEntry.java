@@ -11,7 +11,7 @@ import org.orrery.sql.catalog.codec.WhenAbsent;
  * @param tableOid its hypertable
  * @param plainBytes what the chunk's values took without encoding when it was converted
  * @param settings how its rows were sorted then
- * @param rowCount how many rows it had then; -1 when that is not known
+ * @param rowCount how many rows it held then, deleted ones too; -1 when that is not known
  * @param hadOpenRows whether rows stayed unsealed, as the converting transaction's rows do
  * @param load how rows were loaded into it since a function last converted it
  */

@@ -33,13 +33,19 @@ public final class LateRows {
     }
     // Rows that were open at the conversion are unsealed without being late.
     return (hasUnsealed(chunk) && !entry.hadOpenRows())
-        || (entry.rowCount() >= 0 && count(chunk) > entry.rowCount());
+        || (entry.rowCount() >= 0 && held(chunk) > entry.rowCount());
   }
 
-  /** Whether converting a converted chunk again has work to do: it has late or unsorted rows. */
+  /**
+   * Whether converting a converted chunk again has work to do: it has late or unsorted rows, or its
+   * files were written anew without deleted rows, so that their number may hide late ones.
+   */
   public boolean needConversion(ChunkRelation chunk) {
     CompressedChunkEntry entry = catalog.compressedChunk(chunk.oid());
-    return entry != null && (entry.load() == CompressedChunkEntry.Load.UNSORTED || areIn(chunk));
+    return entry != null
+        && (entry.load() == CompressedChunkEntry.Load.UNSORTED
+            || areIn(chunk)
+            || held(chunk) < entry.rowCount());
   }
 
   /** What the catalog is to say of a chunk that is converted now. */
@@ -49,7 +55,7 @@ public final class LateRows {
         chunk.table().oid(),
         plainBytes,
         settings,
-        count(chunk),
+        held(chunk),
         hasUnsealed(chunk),
         CompressedChunkEntry.Load.NONE);
   }
@@ -62,11 +68,15 @@ public final class LateRows {
     return tables.hasOpenChanges(chunk.info().chunkId(), snapshot);
   }
 
+  /** The rows that a chunk holds, deleted ones too: every INSERT and UPDATE adds to them. */
+  private long held(ChunkRelation chunk) {
+    TableAccess.ChunkSize size = tables.size(chunk.info().chunkId());
+    long live = isOpen(chunk) ? Math.max(size.rowCount(), count(chunk)) : size.rowCount();
+    return live + size.deletedCount();
+  }
+
   private long count(ChunkRelation chunk) {
     long chunkId = chunk.info().chunkId();
-    if (!isOpen(chunk)) {
-      return tables.size(chunkId).rowCount();
-    }
     var request =
         new ScanRequest(
             catalog.storageSchema(chunk.table()),

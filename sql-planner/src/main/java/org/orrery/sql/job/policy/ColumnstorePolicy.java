@@ -133,6 +133,13 @@ public final class ColumnstorePolicy {
     SessionAccess session = SessionAccess.of(context);
     session.refuseBlock("policy_compression()");
     PolicyTarget target = PolicyTarget.owned(session, config.number("hypertable_id"));
+    if (!Hypertables.of(target.table()).columnstore().isEnabled()) {
+      // The policy stays: scripts disable the columnstore to alter a table, and enable it again.
+      session.notice(
+          Notice.notice(
+              "columnstore not enabled on " + target.described(session.catalog()) + ", skipping"));
+      return;
+    }
     long most = chunksMax(config);
     boolean isAgain = config.isOn("recompress", true);
     int converted = 0;
