@@ -13,6 +13,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Continuous aggregates as users see them: results, notices and errors of TimescaleDB 2.28. */
 class AggregatesIT extends HypertableSession {
@@ -190,6 +192,36 @@ class AggregatesIT extends HypertableSession {
 
       refresh.get();
     }
+    assertRows("SELECT count(*), sum(s) FROM days", "5|145");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anAggregateThatIsCreatedWhileTheLastIsDroppedLearnsOfChanges(boolean isDropFirst)
+      throws Exception {
+    String create = DAYS.formatted("true", "");
+    String drop = "DROP MATERIALIZED VIEW former";
+    execute(create.replace("VIEW days", "VIEW former"));
+    try (Connection other = subject().connect();
+        Statement waiting = other.createStatement();
+        ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      execute("BEGIN", isDropFirst ? drop : create);
+      Future<Boolean> second = thread.submit(() -> waiting.execute(isDropFirst ? create : drop));
+      try {
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(
+                () -> second.isDone() || !rows("SELECT FROM pg_locks WHERE NOT granted").isEmpty());
+      } finally {
+        execute("COMMIT");
+      }
+      second.get();
+    }
+
+    execute(
+        "INSERT INTO readings VALUES ('2026-01-01', 'a', 100)",
+        "CALL refresh_continuous_aggregate('days', NULL, NULL)");
+
     assertRows("SELECT count(*), sum(s) FROM days", "5|145");
   }
 

@@ -304,15 +304,18 @@ public final class AggregateChanges {
 
   /** A hypertable goes, maybe with an aggregate whose rows it keeps. */
   public void dropped(TableEntry table) {
+    ContinuousAggregateEntry aggregate = session.catalog().aggregateKeptIn(table.oid());
+    if (aggregate != null
+        && session.catalog().relation(aggregate.sourceOid()) instanceof TableEntry source) {
+      // A new aggregate needs the threshold, and its creation waits for this lock. Writers do not.
+      session.lock(source, LockMode.SHARE_UPDATE_EXCLUSIVE);
+      if (session.catalog().aggregatesOver(source.oid()).size() == 1) {
+        AggregateCreation.forgetWriters(session, source, session.transaction().newest());
+      }
+    }
     Snapshot newest = session.transaction().newest();
     AggregateCreation.forget(session, table, newest);
     AggregateCreation.forgetWriters(session, table, newest);
-    ContinuousAggregateEntry aggregate = session.catalog().aggregateKeptIn(table.oid());
-    if (aggregate != null
-        && session.catalog().aggregatesOver(aggregate.sourceOid()).size() == 1
-        && session.catalog().relation(aggregate.sourceOid()) instanceof TableEntry source) {
-      AggregateCreation.forgetWriters(session, source, newest);
-    }
   }
 
   /**
