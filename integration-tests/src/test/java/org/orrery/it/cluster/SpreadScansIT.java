@@ -173,6 +173,52 @@ class SpreadScansIT {
   }
 
   @Test
+  void explainCountsTheLoopsOfAllNodes() throws SQLException {
+    CLUSTER.awaitWhole();
+    try (Connection session = connect()) {
+      String all = CLUSTER.ask("a", "SELECT count(*) FROM readings").getFirst();
+      eventually(
+          "the function has run once for each row",
+          () -> {
+            List<String> plan =
+                explain(session, AT_ONCE, "SELECT sum(tag) FROM readings, unnest(tags) tag");
+            return plan.stream().filter(line -> line.contains("Bytes Sent")).count() == 2
+                && plan.stream()
+                    .anyMatch(
+                        line ->
+                            line.contains("Function Scan")
+                                && line.endsWith("rows=2 loops=" + all + ")"));
+          });
+    }
+  }
+
+  @Test
+  void distinctValuesOfAllNodesAreSorted() throws SQLException {
+    CLUSTER.awaitWhole();
+    String query =
+        """
+        SELECT array_agg(DISTINCT nullif(id / 100000, 1) ORDER BY nullif(id / 100000, 1) DESC)::text,
+          string_agg(DISTINCT state::text, '+') FROM readings WHERE id < 300000
+        """;
+    try (Connection session = connect()) {
+      awaitHelp(session, query);
+      assertThat(RowSet.of(session, query).rows())
+          .containsExactly(List.of("{NULL,2,0}", "busy+calm"));
+    }
+  }
+
+  @Test
+  void rowsOfPercentilesTravelOnlyIfTheyAreFew() throws SQLException {
+    CLUSTER.awaitWhole();
+    String median = "SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY value) FROM readings";
+    try (Connection session = connect()) {
+      assertThat(nodeLines(session, 200, median + " WHERE id % 100 = 1"))
+          .anyMatch(line -> line.startsWith("Node: "));
+      assertThat(nodeLines(session, 200, median)).isEmpty();
+    }
+  }
+
+  @Test
   void explainCountsTheUnionBelowFirstRows() throws SQLException {
     try (Connection session = connect()) {
       assertThat(explain(session, AT_ONCE, "SELECT id FROM all_readings ORDER BY value LIMIT 3"))

@@ -110,3 +110,11 @@ SELECT * FROM readings ORDER BY state DESC, price, id LIMIT 5;
 SELECT tag, n, key, count(*) FROM readings LEFT JOIN unnest(tags) WITH ORDINALITY t (tag, n) ON tag > device % 5, jsonb_each(doc) WHERE id % 19 = 0 GROUP BY 1, 2, 3 ORDER BY 1, 2;
 SELECT d.id, count(tag) FROM devices d LEFT JOIN (SELECT unnest(tags) + id / 100000 AS tag FROM readings WHERE id % 19 = 0) t ON d.id = tag GROUP BY 1 ORDER BY 1;
 SELECT metric, sum(x) FROM readings, LATERAL (VALUES ('value', value), (current_user::text, small), (NULL, 1)) v (metric, x) WHERE id % 19 = 0 GROUP BY 1 ORDER BY 1;
+
+-- For aggregates that hold all their values the others send rows.
+SELECT d.site, percentile_cont(0.5) WITHIN GROUP (ORDER BY value), count(*) FROM readings r RIGHT JOIN devices d ON d.id = r.device AND r.id % 100 = 1 GROUP BY 1 ORDER BY 1;
+SELECT lttb(time, id % 1000, 10), delta(counter_agg(time, id % 1000)), average(time_weight('locf', time, value)) FROM readings WHERE id % 50 = 1 AND id < 300000;
+SELECT state, percentile_disc(0.9) WITHIN GROUP (ORDER BY tag + id) FROM readings, unnest(tags) tag WHERE id % 70 < 2 GROUP BY 1 ORDER BY 1;
+
+-- The chunk of a row is known wherever it is read.
+SELECT tableoid::regclass, count(*), sum(value) FROM readings GROUP BY 1 ORDER BY 1;

@@ -5,7 +5,7 @@ SELECT sum(twice(device)) FROM readings WHERE id < 500;
 SELECT count(CASE WHEN id < 0 THEN current_setting('no.such') END) FROM readings;
 SELECT count(CASE WHEN id = 7 THEN current_setting('no.such') END) FROM readings;
 SELECT max((1259 + device * 0)::regclass::text) FROM readings WHERE id % 1000 = 1;
-SELECT count(DISTINCT name), percentile_disc(0.5) WITHIN GROUP (ORDER BY value) FROM readings;
+SELECT count(DISTINCT name), mode() WITHIN GROUP (ORDER BY value) FROM readings;
 SELECT sum(1 / (id - 299990)) FROM readings;
 SELECT sum(1 / (id - 150001)) FROM readings;
 SELECT tableoid::regclass, count(ctid) FROM readings GROUP BY 1 ORDER BY 1;
@@ -14,9 +14,6 @@ SELECT id FROM readings WHERE 1 / (id - 150001) > 5;
 -- A user's mistake with the code XX000 is no fault of the node that meets it.
 SELECT max(length(setweight(name::tsvector, (CASE id WHEN 150001 THEN 'x' ELSE 'A' END)::"char"))) FROM readings;
 SELECT max(length(setweight(name::tsvector, (CASE id WHEN 299990 THEN 'x' ELSE 'A' END)::"char"))) FROM readings;
-
--- Summaries of neighbouring rows cannot be made in parts.
-SELECT lttb(time, id % 1000, 10), delta(counter_agg(time, id % 1000)) FROM readings WHERE id % 50 = 1 AND id < 300000;
 
 -- A subquery runs only when a row reaches it; a large result stays on the leader.
 SELECT count(CASE WHEN value < 0 THEN (SELECT id FROM devices) END) FROM readings;

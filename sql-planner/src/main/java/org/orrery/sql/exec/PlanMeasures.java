@@ -72,6 +72,12 @@ public final class PlanMeasures {
                   rowsOfChunks.computeIfAbsent(chunkId, _ -> new LongAdder()).add(kept));
     }
 
+    /** What another node's operators have counted in loops of their own. */
+    public synchronized void addLoops(Counts other) {
+      add(other);
+      loops += other.loops();
+    }
+
     /** Notes what became of a node's part of a scan. Parts that fared alike are summed. */
     public synchronized void add(NodeWork work) {
       for (int i = 0; i < nodes.size(); i++) {
@@ -87,7 +93,7 @@ public final class PlanMeasures {
     public Counts counts() {
       var ofChunks = new TreeMap<Long, Long>();
       rowsOfChunks.forEach((chunkId, kept) -> ofChunks.put(chunkId, kept.sum()));
-      return new Counts(rows(), removed(), blocks(), ofChunks);
+      return new Counts(rows(), loops(), removed(), blocks(), ofChunks);
     }
 
     /** See {@link #add(NodeWork)}. */
@@ -166,7 +172,8 @@ public final class PlanMeasures {
   }
 
   /** The counts of a {@link Measure}. */
-  public record Counts(long rows, long removed, long blocks, Map<Long, Long> rowsOfChunks) {}
+  public record Counts(
+      long rows, int loops, long removed, long blocks, Map<Long, Long> rowsOfChunks) {}
 
   /**
    * What a node of the cluster did for a scan.

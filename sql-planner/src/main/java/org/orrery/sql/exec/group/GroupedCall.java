@@ -12,6 +12,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Selections;
@@ -271,8 +272,12 @@ public final class GroupedCall implements AutoCloseable {
     var renumbered = new int[rows.size()];
     Arrays.setAll(renumbered, i -> groups[(int) ofOther[rows.position(i)]]);
     setGroups(rows.selection(), rows.size(), renumbered);
-    Vector[] columns = rows.columns().clone();
+    Vector[] columns = Arrays.copyOf(rows.columns(), 1 + arguments.length + call.order().size());
     columns[0] = groupVector;
+    for (int i = 0; i < call.order().size(); i++) {
+      int argument = call.arguments().indexOf(call.order().get(i).column());
+      columns[1 + arguments.length + i] = columns[1 + argument];
+    }
     var values = new Batch(columns, Selections.extent(rows.selection(), rows.size()));
     values.select(rows.selection(), rows.size());
     deliver(Objects.requireNonNull(distinct).firstOf(values));
@@ -286,7 +291,7 @@ public final class GroupedCall implements AutoCloseable {
   /** Writes what {@link #merge} needs. */
   void write(StateWriter states) {
     if (distinct == null) {
-      portable().transfer(states);
+      ((PortableAccumulator) accumulator).transfer(states);
     } else if (distinct.hasFiles()) {
       throw new NotPortable("too many distinct values");
     } else {
@@ -297,28 +302,15 @@ public final class GroupedCall implements AutoCloseable {
   /** Reads what {@link #write} has written. */
   void read(StateReader states) {
     if (distinct == null) {
-      portable().transfer(states);
+      ((PortableAccumulator) accumulator).transfer(states);
     } else {
       received = states.rows(distinct.keys().types());
     }
   }
 
-  /**
-   * Checks that another node can write its part.
-   *
-   * @throws NotPortable when it cannot
-   */
-  void requirePortable() {
-    if (distinct == null) {
-      var _ = portable();
-    }
-  }
-
-  private PortableAccumulator portable() {
-    if (accumulator instanceof PortableAccumulator portable) {
-      return portable;
-    }
-    throw new NotPortable("aggregate " + call.function().name() + " runs only on the leader");
+  /** Whether another node can write its part. */
+  boolean isPortable() {
+    return distinct != null || accumulator instanceof PortableAccumulator;
   }
 
   void results(int firstGroup, int count, Vector target) {
@@ -334,7 +326,18 @@ public final class GroupedCall implements AutoCloseable {
 
   /** Whether parts of the input may be aggregated apart and merged. */
   public static boolean isMergeable(AggregateCall call, List<SqlType> inputTypes) {
-    return ignoresOrder(call) || unsorted(call, inputTypes) != null;
+    return ignoresOrder(call) || sortsDistinctValues(call) || unsorted(call, inputTypes) != null;
+  }
+
+  /**
+   * Whether the distinct values alone say in which order they are added. A user's aggregate needs
+   * the session's thread even to begin.
+   */
+  private static boolean sortsDistinctValues(AggregateCall call) {
+    return call.isDistinct()
+        && !call.order().isEmpty()
+        && Oids.isBuiltIn(call.function().oid())
+        && call.order().stream().allMatch(key -> call.arguments().contains(key.column()));
   }
 
   private static @Nullable AggregateFunction unsorted(

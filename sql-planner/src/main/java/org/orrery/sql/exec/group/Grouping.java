@@ -299,9 +299,9 @@ public final class Grouping {
     return Objects.requireNonNull(table).keys();
   }
 
-  /** See {@code PartReader.requirePortable}. */
-  public void requirePortable() {
-    calls.forEach(GroupedCall::requirePortable);
+  /** Whether {@link #write} can write the states of all calls. */
+  public boolean isPortable() {
+    return calls.stream().allMatch(GroupedCall::isPortable);
   }
 
   /** Writes the keys and the states. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -12,12 +13,15 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.group.BlockSummaries;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.group.Grouping;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillPartitions;
 import org.orrery.sql.exec.scan.KeyFilter;
@@ -26,6 +30,7 @@ import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.spool.SpillScanOperator;
+import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 
 /**
@@ -51,6 +56,11 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
    * Whether calls with DISTINCT find too many values for parts; counts while there is one reader.
    */
   private boolean hasManyValues;
+
+  /** Whether other nodes answer with rows, because the states of some call hold all its values. */
+  private boolean takesRows;
+
+  private final AtomicLong addedRows = new AtomicLong();
 
   /** Filters on the keys of the groups, which the input gets too. */
   private final List<KeyFilter> filters;
@@ -242,7 +252,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   private List<Grouping> readParts(UnionParts parts) {
     Total all = total == null ? new Total(newGroupings(), newMemory()) : total;
     for (PhysicalPlan input = parts.next(); input != null; input = parts.next()) {
-      try (var part = new AggregateOperator(over(input), factory, List.of())) {
+      try (var part = new AggregateOperator(with(input), factory, List.of())) {
         part.isBySteps = false;
         part.total = all;
         part.begun.set(all);
@@ -253,14 +263,22 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     return all.groupings();
   }
 
-  @Override
-  public PhysicalPlan.HashAggregate over(PhysicalPlan input) {
+  private PhysicalPlan.HashAggregate with(PhysicalPlan input) {
     return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
   }
 
   @Override
-  public void requirePortable() {
-    newGrouping(0).requirePortable();
+  public PhysicalPlan over(PhysicalPlan input) {
+    return takesRows ? input : with(input);
+  }
+
+  @Override
+  public boolean isWorthSharing(long blocksRead) {
+    takesRows = !newGrouping(0).isPortable();
+    // The batch under way counts, lest a scan that has given nothing yet seem sparse.
+    return !takesRows
+        || factory.context().session(ScanSpread.class).blocksMin() == 0
+        || SpreadScanOperator.areFew(addedRows.get() + Batch.ROWS_MAX, plan.input(), blocksRead);
   }
 
   @Override
@@ -297,6 +315,10 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
 
   @Override
   public List<Grouping> decode(PortableReader source) {
+    if (takesRows) {
+      RowStore rows = BatchBytes.readAll(plan.input().types(), source.source());
+      return aggregate(new StoredRowsOperator(rows), newGroupings(), 0);
+    }
     List<Grouping> read = newGroupings();
     read.forEach(grouping -> grouping.read(source));
     newMemory().set(read.stream().mapToLong(Grouping::retainedBytes).sum());
@@ -354,6 +376,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
           grouping.add(batch);
         }
         count(target, memory, level);
+        addedRows.addAndGet(batch.size());
         if (hasDistinct) {
           rows += batch.size();
           hasManyValues = ParallelParts.areMany(distinctCount(target) - valuesBefore, rows);

@@ -7,6 +7,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -63,7 +64,8 @@ public final class FragmentRunner {
    * The head of an answer; {@link UnfinishedJoins} and the result follow.
    *
    * @param rows the rows that the scan read
-   * @param counts for each operator down to the scan; none unless the fragment is measured
+   * @param counts for each operator down to the scan, then for those that they {@link
+   *     Pipelines#repeated repeat}; none unless the fragment is measured
    */
   record Work(long rows, long nanos, List<PlanMeasures.Counts> counts) {}
 
@@ -148,11 +150,10 @@ public final class FragmentRunner {
               (PhysicalPlan.Sort) limit.input(),
               (int) LimitOperator.rowsNeeded(limit, factory.expressions()),
               factory);
-      case PhysicalPlan.TableScan _, PhysicalPlan.HashJoin _, PhysicalPlan.NestedLoop _ ->
-          new SpreadScanOperator(plan, factory);
+
       case PhysicalPlan.Window window ->
           new SpreadScanOperator(window.input(), factory, FirstRanks.Wanted.in(window));
-      default -> throw Invariant.broken("not a fragment");
+      default -> new SpreadScanOperator(plan, factory);
     };
   }
 
@@ -209,9 +210,11 @@ public final class FragmentRunner {
 
   private static List<PlanMeasures.Counts> counts(
       PhysicalPlan top, @Nullable PlanMeasures measures) {
-    return measures == null
-        ? List.of()
-        : Pipelines.links(top).stream()
+    if (measures == null) {
+      return List.of();
+    }
+    List<PhysicalPlan> links =
+        Pipelines.links(top).stream()
             .dropWhile(
                 link ->
                     !(link instanceof PhysicalPlan.TableScan
@@ -220,7 +223,9 @@ public final class FragmentRunner {
                         || link instanceof PhysicalPlan.ProjectSet
                         || link instanceof PhysicalPlan.HashJoin
                         || link instanceof PhysicalPlan.NestedLoop))
-            .map(link -> measures.of(link).counts())
             .toList();
+    return Stream.concat(links.stream(), Pipelines.repeated(links).stream())
+        .map(node -> measures.of(node).counts())
+        .toList();
   }
 }

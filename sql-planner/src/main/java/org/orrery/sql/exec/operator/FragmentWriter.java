@@ -92,7 +92,7 @@ final class FragmentWriter {
             context.statementMicros(),
             Math.min(ANSWER_BYTES_MAX, context.memory().hashBytes() / nodeCount),
             context.measures() != null));
-    reader.requirePortable();
+
     tables.forEach(rows -> BatchBytes.writeAll(rows, sink));
     if (sink.length() >= HeapGuard.REQUEST_BYTES_MIN) {
       // The head, and for each node a request and its copy.

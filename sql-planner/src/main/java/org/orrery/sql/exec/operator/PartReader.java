@@ -15,12 +15,10 @@ interface PartReader<T> {
   /** The operator's own plan over some input, which is what another node runs. */
   PhysicalPlan over(PhysicalPlan input);
 
-  /**
-   * Checks that results can be written.
-   *
-   * @throws NotPortable when they cannot
-   */
-  default void requirePortable() {}
+  /** Whether other nodes should help, after so many blocks of columns were read here. */
+  default boolean isWorthSharing(long blocksRead) {
+    return true;
+  }
 
   /** Reads all of the input. */
   T readAll();

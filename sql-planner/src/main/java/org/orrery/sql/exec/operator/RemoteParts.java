@@ -3,6 +3,7 @@ package org.orrery.sql.exec.operator;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,7 +13,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ import org.orrery.sql.exec.PlanMeasures.NodeWork;
 import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.ScanSpread;
-import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanRequest;
@@ -92,21 +92,21 @@ final class RemoteParts<T> implements AutoCloseable {
   }
 
   /** Has the scan dealt once it proves large, if that is worth it then. */
-  void watch(BooleanSupplier isWorth) {
-    watch(isWorth, null);
+  void watch() {
+    watch(null);
   }
 
-  private void watch(BooleanSupplier isWorth, @Nullable LongSupplier awayReads) {
+  private void watch(@Nullable LongSupplier awayReads) {
     ScanRequest request = splits.request();
     // Terms are looked up, which costs less than asking a node. Row ids must come from one cursor.
     if (request != null
         && request.lookups().terms().isEmpty()
-        && !((PhysicalPlan.TableScan) input.links().getLast()).withRowIds()) {
+        && !Pipelines.readsRowIds(input.links())) {
       splits.onVeryMuch(
           spread.blocksMin(),
           awayReads,
           () -> {
-            if (isWorth.getAsBoolean()) {
+            if (reader.isWorthSharing(splits.blocksRead())) {
               send(request);
             }
           });
@@ -116,7 +116,7 @@ final class RemoteParts<T> implements AutoCloseable {
   /** Reads and merges all parts. */
   T readAll() {
     long readsBefore = nodes.awayReads();
-    watch(() -> true, () -> nodes.awayReads() - readsBefore);
+    watch(() -> nodes.awayReads() - readsBefore);
     var parts = new ArrayList<>(readHere());
     for (Sent each = awaitNext(true); each != null; each = awaitNext(true)) {
       parts.addAll(partsOf(each));
@@ -314,10 +314,9 @@ final class RemoteParts<T> implements AutoCloseable {
     patience.noteCost(part.share().rows(), work.nanos());
     PlanMeasures measures = context.measures();
     if (measures != null) {
-      List<PhysicalPlan> links = input.links();
-      for (int link = 0; link < links.size(); link++) {
-        measures.of(links.get(link)).add(work.counts().get(link));
-      }
+      Iterator<PlanMeasures.Counts> counts = work.counts().iterator();
+      input.links().forEach(link -> measures.of(link).add(counts.next()));
+      Pipelines.repeated(input.links()).forEach(each -> measures.of(each).addLoops(counts.next()));
       note(
           new NodeWork(
               part.node(), part.share().chunks(), work.rows(), work.nanos(), answer.length, null));

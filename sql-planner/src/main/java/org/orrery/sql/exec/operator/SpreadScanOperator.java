@@ -112,16 +112,21 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
     input = input == null ? prepare() : input;
     if (input.splits() != null) {
       ScanSpread spread = context.session(ScanSpread.class);
-      int width = plan.types().size();
       remote = new RemoteParts<>(input, this, spread, Objects.requireNonNull(spread.nodes()));
-      remote.watch(
-          () -> passingCount() * width * SENT_VALUE_COST <= spread.blocksMin() * Batch.ROWS_MAX);
+      remote.watch();
     }
     return input.start();
   }
 
-  private long passingCount() {
-    return leading == null ? kept : Math.min(kept, leading.passingCount());
+  @Override
+  public boolean isWorthSharing(long blocksRead) {
+    long passing = leading == null ? kept : Math.min(kept, leading.passingCount());
+    return areFew(passing, plan, context.session(ScanSpread.class).blocksMin());
+  }
+
+  /** Whether sending so many rows of a plan costs less than reading so many blocks of columns. */
+  static boolean areFew(long rows, PhysicalPlan plan, long blocks) {
+    return rows * plan.types().size() * SENT_VALUE_COST <= blocks * Batch.ROWS_MAX;
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.PhysicalKind;
@@ -148,6 +149,30 @@ public final class Pipelines {
       links.add(Plans.inputs(links.getLast()).getFirst());
     }
     return links;
+  }
+
+  /** The nodes that run once for each left row of the {@link #expands expansions} among links. */
+  public static List<PhysicalPlan> repeated(List<PhysicalPlan> links) {
+    var nodes = new ArrayList<PhysicalPlan>();
+    for (PhysicalPlan link : links) {
+      if (link instanceof PhysicalPlan.NestedLoop join && join.correlation() >= 0) {
+        Plans.visit(join.right(), nodes::add);
+      }
+    }
+    return nodes;
+  }
+
+  /** Whether the scan among links gives row ids that something may read. */
+  public static boolean readsRowIds(List<PhysicalPlan> links) {
+    var scan = (PhysicalPlan.TableScan) links.getLast();
+    if (!scan.withRowIds() || links.size() == 1) {
+      return scan.withRowIds();
+    }
+    // They come with the ids of chunks, which are all that tableoid needs.
+    int column = scan.types().size() - 1;
+    return !(links.get(links.size() - 2) instanceof PhysicalPlan.Project project)
+        || Stream.concat(Plans.expressions(scan).stream(), project.expressions().stream())
+            .anyMatch(each -> Exprs.hasSubquery(each) || Exprs.inputs(each).contains(column));
   }
 
   /** Whether some rows of such a chain may be computed twice, or never. */

@@ -214,6 +214,11 @@ public final class ScanSplits {
     }
   }
 
+  /** About how many blocks of columns were read before {@link #onVeryMuch} acted. */
+  public long blocksRead() {
+    return loadedForSpread;
+  }
+
   /**
    * Takes the splits that were given as a sample of all, and as if they were read to their ends.
    */
@@ -291,6 +296,11 @@ public final class ScanSplits {
       pieces = new ArrayDeque<>();
     }
     pieces.addAll(more);
+  }
+
+  /** Whether the scan was cut up for several nodes. Its row ids mean nothing from then on. */
+  synchronized boolean hasPieces() {
+    return pieces != null;
   }
 
   /** Begins again with other pieces, after all readers have ended. */

@@ -339,7 +339,9 @@ public final class TableScanOperator implements Operator {
   private LongVector chunkIds(ScanCursor block) {
     long chunkId = Objects.requireNonNull(reading).chunkOfBlock();
     if (chunkIds.capacity() < block.rowCount() || chunkIds.values()[0] != chunkId) {
-      context.named(chunkId, block.naming());
+      if (!splits.hasPieces()) {
+        context.named(chunkId, block.naming());
+      }
       chunkIds = new LongVector(block.rowCount() <= SMALL_ROWS ? block.rowCount() : Batch.ROWS_MAX);
       Arrays.fill(chunkIds.values(), chunkId);
     }
