@@ -67,6 +67,7 @@ final class JoinLowering {
   private final PlanLowering plans;
   private final RexLowering expressions;
   private final LookupLoops loops;
+  private final LateLaterals laterals;
 
   JoinLowering(
       PlanContext context, PlanLowering plans, RexLowering expressions, LookupLoops loops) {
@@ -74,6 +75,7 @@ final class JoinLowering {
     this.context = context;
     this.plans = plans;
     this.expressions = expressions;
+    this.laterals = new LateLaterals(this, context.estimates());
   }
 
   Lowered join(LogicalJoin join, ImmutableBitSet needed) {
@@ -84,6 +86,9 @@ final class JoinLowering {
     ImmutableBitSet used = needed.union(RelOptUtil.InputFinder.bits(join.getCondition()));
     Lowered left = plans.lower(join.getLeft(), used.get(0, leftWidth));
     Lowered right = plans.lower(join.getRight(), ofRight(used, leftWidth));
+    if (join.getJoinType() == JoinRelType.INNER) {
+      return inner(left, right, RelOptUtil.conjunctions(join.getCondition())).narrowed(needed::get);
+    }
     // In other joins, a false condition has emptied an input.
     boolean hasNoPairs =
         join.getJoinType() == JoinRelType.FULL
@@ -94,6 +99,14 @@ final class JoinLowering {
             ? JoinCondition.never()
             : condition(left, right, RelOptUtil.conjunctions(join.getCondition()));
     return join(kind(join.getJoinType()), left, right, condition).narrowed(needed::get);
+  }
+
+  /** An inner join by conditions over the columns of two inputs. */
+  Lowered inner(Lowered left, Lowered right, List<RexNode> conjuncts) {
+    Lowered early = laterals.join(left, right, conjuncts);
+    return early == null
+        ? join(JoinKind.INNER, left, right, condition(left, right, conjuncts))
+        : early;
   }
 
   /** The right input's columns among a join's columns. */
@@ -420,7 +433,7 @@ final class JoinLowering {
   }
 
   /** Places of the columns of two inputs whose columns begin at these places in a pair. */
-  private static int[] columns(int[] left, int leftFirst, int[] right, int rightFirst) {
+  static int[] columns(int[] left, int leftFirst, int[] right, int rightFirst) {
     return IntStream.concat(
             Arrays.stream(left).map(i -> i == Lowered.ABSENT ? i : leftFirst + i),
             Arrays.stream(right).map(i -> i == Lowered.ABSENT ? i : rightFirst + i))
@@ -487,6 +500,7 @@ final class JoinLowering {
     if (plain != null) {
       return joined(left, plain, needed);
     }
+    laterals.add(correlation);
     JoinKind kind = kind(correlate.getJoinType());
     int[] places = IntStream.range(0, types.size()).toArray();
     return new Lowered(

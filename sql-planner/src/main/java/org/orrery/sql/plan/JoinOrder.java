@@ -17,7 +17,6 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.RulePlanner;
-import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.plan.estimate.ColumnSource;
 import org.orrery.sql.plan.estimate.JoinGraph;
 import org.orrery.sql.plan.estimate.RowEstimates;
@@ -208,12 +207,7 @@ final class JoinOrder {
         graph.conditions(part.left.columns, part.right.columns).stream()
             .map(each -> CorrelatedRows.moved(each, column -> places[column]))
             .toList();
-    Lowered joined =
-        joins.join(
-            JoinKind.INNER,
-            left.lowered,
-            right.lowered,
-            joins.condition(left.lowered, right.lowered, conditions));
+    Lowered joined = joins.inner(left.lowered, right.lowered, conditions);
     estimates.assume(joined.plan(), part.rows);
     ImmutableBitSet kept = needed.union(graph.readLater(part.columns));
     return new Built(joined.narrowed(column -> kept.get(both.get(column))), both);
