@@ -40,6 +40,7 @@ import org.orrery.sql.exec.plan.WindowFrame;
 import org.orrery.sql.exec.rows.MemoryPool;
 import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillFiles;
+import org.orrery.sql.exec.rows.SpillPartitions;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** Queries that need more memory than they may have give the answers of those that have enough. */
@@ -55,11 +56,15 @@ class SpillTest {
 
   /** A table of several chunks with rows of all kinds, NULLs among them. */
   private PhysicalPlan.TableScan table(int number, int keyCount) {
+    return table(number, keyCount, ROWS);
+  }
+
+  private PhysicalPlan.TableScan table(int number, int keyCount, int rowCount) {
     TableSchema table =
         FakeTables.schema(number, "t" + number, List.of("a", "b", "c", "d", "e"), TYPES);
     for (int chunk = 0; chunk < 3; chunk++) {
       var rows = new ArrayList<String>();
-      for (int i = 0; i < ROWS / 3; i++) {
+      for (int i = 0; i < rowCount / 3; i++) {
         int key = random.nextInt(keyCount);
         rows.add(
             String.join(
@@ -202,8 +207,10 @@ class SpillTest {
   @ParameterizedTest
   @EnumSource(JoinKind.class)
   void joinsOfPartitionsAreTheJoin(JoinKind kind) {
-    PhysicalPlan left = table(1, 9_000);
-    PhysicalPlan right = table(2, 9_000);
+    // More than a batch for each partition; a key has no row, one or several.
+    int rowCount = SpillPartitions.COUNT * 1_100;
+    PhysicalPlan left = table(1, rowCount, rowCount);
+    PhysicalPlan right = table(2, rowCount, rowCount);
     for (boolean nullsMatch : new boolean[] {false, true}) {
       var join =
           new PhysicalPlan.HashJoin(
@@ -214,7 +221,7 @@ class SpillTest {
               nullsMatch,
               nullsMatch ? null : residual());
 
-      assertSameWithLittleMemory(join, 700_000, false);
+      assertSameWithLittleMemory(join, 500_000, false);
     }
   }
 

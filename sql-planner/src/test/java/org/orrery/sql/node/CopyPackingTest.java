@@ -23,9 +23,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.tier.Lengthy;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
-import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.copy.RowPacker;
-import org.orrery.sql.timeseries.TimeseriesFunctions;
 
 /** A COPY that another node packs ends exactly as the same COPY that the session parses. */
 class CopyPackingTest {
@@ -39,9 +37,7 @@ class CopyPackingTest {
   private long packedRows;
 
   private static TestClient client() {
-    return TestClient.of(
-        TestClient.node(
-            new FakeStorage(), BuiltinFunctions.with(TimeseriesFunctions.management())));
+    return TestClient.of(TestClient.node(new FakeStorage(), TestClient.MANAGING));
   }
 
   @BeforeEach

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.orrery.sql.builtin.BuiltinFunctions;
 
 class DdlTest {
 
@@ -105,7 +104,7 @@ class DdlTest {
     client.run("CREATE TABLE u (a int, b varchar(5) NOT NULL DEFAULT 'q'); CREATE INDEX ON u (b)");
     client.run("INSERT INTO u (a) VALUES (1)");
 
-    TestClient again = TestClient.of(TestClient.node(tables, BuiltinFunctions.create()));
+    TestClient again = TestClient.of(TestClient.node(tables));
     again.session().reportedSettings();
 
     assertThat(again.run("SELECT * FROM u")).endsWith("1|q / SELECT 1");

@@ -12,7 +12,6 @@ import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
-import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
@@ -20,6 +19,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.exec.FakeTables;
+import org.orrery.sql.exec.Lab;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -516,7 +516,7 @@ final class FakePlanner implements StatementPlanner {
         if (table.columns().get(i).name().equals(column.names().getLast())) {
           SqlType type = table.columns().get(i).type();
           var operator =
-              BuiltinFunctions.create().operators(call.operator().symbol()).stream()
+              Lab.FUNCTIONS.operators(call.operator().symbol()).stream()
                   .filter(op -> op.left() == type && op.right() == type)
                   .findFirst()
                   .orElseThrow();

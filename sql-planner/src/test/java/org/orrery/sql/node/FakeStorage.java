@@ -308,8 +308,9 @@ public final class FakeStorage extends TablesDouble implements CatalogStore {
         created.add(row);
         undo.add(
             () -> {
-              chunk.rows.remove(row);
-              created.remove(row);
+              // The newest rows are undone first, and stand last.
+              chunk.rows.reversed().remove(row);
+              created.reversed().remove(row);
             });
       }
     }

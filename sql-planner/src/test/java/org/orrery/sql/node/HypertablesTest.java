@@ -6,14 +6,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.orrery.sql.builtin.BuiltinFunctions;
-import org.orrery.sql.timeseries.TimeseriesFunctions;
 
 class HypertablesTest {
 
   private final FakeStorage tables = new FakeStorage();
-  private final SqlNode node =
-      TestClient.node(tables, BuiltinFunctions.with(TimeseriesFunctions.management()));
+  private final SqlNode node = TestClient.node(tables, TestClient.MANAGING);
   private final TestClient client = TestClient.of(node);
 
   @BeforeEach

@@ -30,12 +30,16 @@ import org.orrery.sql.exec.Lab;
 import org.orrery.sql.node.job.JobScheduler;
 import org.orrery.sql.routine.RoutineRegistry;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.sql.timeseries.TimeseriesFunctions;
 
 /**
  * A client of a session over {@link FakeStorage} that writes down what it is told, one line each:
  * rows as {@code a|b}, then tags; notices with their severity; errors as {@code ERROR 42P01 …}.
  */
 public final class TestClient implements ResultSink, ClientChannel {
+
+  /** The functions with those that manage hypertables; made once, since that takes long. */
+  static final BuiltinFunctions MANAGING = BuiltinFunctions.with(TimeseriesFunctions.management());
 
   private final SqlSession session;
   private final List<String> lines = new ArrayList<>();
@@ -51,7 +55,7 @@ public final class TestClient implements ResultSink, ClientChannel {
 
   /** A node over tables. */
   public static SqlNode node(FakeStorage tables) {
-    return node(tables, BuiltinFunctions.create());
+    return node(tables, Lab.FUNCTIONS);
   }
 
   /** A node over tables with functions. */
