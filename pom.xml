@@ -56,6 +56,9 @@
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders</jvm.flags>
+    <!-- Error Prone's checks for libraries and annotations that no module uses, such as Android, Guice, Truth,
+         Mockito and JUnit 4. They find nothing and take a fifth of its time. javac runs in a module's folder. -->
+    <error-prone.idle>@../.mvn/error-prone-idle-checks</error-prone.idle>
     <!-- How far javac's JVM compiles javac. For a run of a minute the optimizing compiler costs more than it saves. -->
     <javac.tier>1</javac.tier>
     <!-- How JVMs of tests and their servers compile: fast, since most of their code runs a few times only. -->
@@ -557,7 +560,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF ${error-prone.idle}</arg>
                 <arg>-J-Xms1g</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
