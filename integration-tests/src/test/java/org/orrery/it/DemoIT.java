@@ -19,7 +19,7 @@ class DemoIT {
       "server/src/main/resources/org/orrery/server/demo/queries.sql";
 
   @Test
-  void theDemoHasItsDataAndAnswersTheQueriesThatItShows() throws Exception {
+  void theDemoAnswersTheQueriesThatItShowsAndASecondStartKeepsItsData() throws Exception {
     String queries = Files.readString(Checkout.root().resolve(QUERIES));
 
     try (OrreryServer server = OrreryServer.startCommand("demo", "1g")) {
@@ -28,17 +28,11 @@ class DemoIT {
       for (String query : queries.strip().split(";\\n")) {
         assertThat(rows(server, query)).as(query).isPositive();
       }
+      rows(server, "DELETE FROM weather_daily WHERE location = 'Seattle' RETURNING 1");
       server.stop();
       assertThat(server.output())
           .contains("loaded 2922 rows into weather_daily", "-U postgres", queries);
-    }
-  }
 
-  @Test
-  void aSecondStartKeepsWhatIsThere() throws Exception {
-    try (OrreryServer server = OrreryServer.startCommand("demo", "1g")) {
-      rows(server, "DELETE FROM weather_daily WHERE location = 'Seattle' RETURNING 1");
-      server.stop();
       server.start();
 
       assertThat(count(server, "weather_daily")).isEqualTo(1_461);
