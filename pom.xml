@@ -56,13 +56,19 @@
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders</jvm.flags>
+    <!-- Room for compiled code and for classes. Without the optimizing compiler a JVM keeps only 48 MB for code;
+         as either space grows, it collects the whole heap and discards code that it soon compiles again. -->
+    <jvm.code>-XX:ReservedCodeCacheSize=240m</jvm.code>
+    <jvm.classes>-XX:MetaspaceSize=256m</jvm.classes>
+    <!-- The size of memory pages; see the profile huge-pages. -->
+    <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <!-- Error Prone's checks for libraries and annotations that no module uses, such as Android, Guice, Truth,
          Mockito and JUnit 4. They find nothing and take a fifth of its time. javac runs in a module's folder. -->
     <error-prone.idle>@../.mvn/error-prone-idle-checks</error-prone.idle>
     <!-- How far javac's JVM compiles javac. For a run of a minute the optimizing compiler costs more than it saves. -->
     <javac.tier>1</javac.tier>
     <!-- How JVMs of tests and their servers compile: fast, since most of their code runs a few times only. -->
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <test.compiler>-XX:TieredStopAtLevel=1 ${jvm.code} ${jvm.classes}</test.compiler>
     <!-- How many test classes run side by side, each in a JVM of its own. -->
     <test.jvms>2</test.jvms>
     <!-- After so long a JVM of tests is ended, and the build fails; 0: never. -->
@@ -423,6 +429,9 @@
               <arg>-J-XX:MaxInlineLevel=6</arg>
               <arg>-J-XX:FreqInlineSize=150</arg>
               <arg>-J-XX:+UseParallelGC</arg>
+              <arg>-J${jvm.code}</arg>
+              <arg>-J${jvm.classes}</arg>
+              <arg>-J${jvm.pages}</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -432,7 +441,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The opened package is for the simulated scheduler only: production code runs without. -->
-            <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC -Xms1g -Xmx2g --add-opens java.base/java.lang=ALL-UNNAMED ${model.flags}</argLine>
+            <argLine>${jvm.flags} ${jvm.pages} ${test.compiler} -XX:+UseSerialGC -Xms1g -Xmx2g --add-opens java.base/java.lang=ALL-UNNAMED ${model.flags}</argLine>
             <excludedGroups>${test.omitted}</excludedGroups>
             <forkCount>${test.jvms}</forkCount>
             <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
@@ -589,6 +598,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- On Linux the JVMs of the build ask for huge pages, as the launcher does. Elsewhere they would refuse the flag. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <jvm.pages>-XX:+UseTransparentHugePages</jvm.pages>
+      </properties>
     </profile>
     <!-- `./mvnw -Pfull verify`: the lengthy tests too, and more tests through a follower. A test
          that -Dit.test names always runs. -->

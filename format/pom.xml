@@ -78,7 +78,7 @@
             </goals>
             <configuration>
               <executable>java</executable>
-              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xms1g -jar target/google-java-format-all-deps.jar ${format.mode} @target/files</commandlineArgs>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 ${jvm.code} ${jvm.classes} ${jvm.pages} -XX:+UseParallelGC -Xms1g -jar target/google-java-format-all-deps.jar ${format.mode} @target/files</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -112,7 +112,7 @@
           </execution>
         </executions>
         <configuration>
-          <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC ${model.flags}</argLine>
+          <argLine>${jvm.flags} ${jvm.pages} ${test.compiler} -XX:+UseSerialGC ${model.flags}</argLine>
           <excludedGroups>${test.omitted}</excludedGroups>
           <forkCount>${test.jvms}</forkCount>
           <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>

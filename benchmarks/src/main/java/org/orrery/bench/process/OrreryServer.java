@@ -245,6 +245,9 @@ public final class OrreryServer implements AutoCloseable {
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.add("-Xmx" + heap);
     line.addAll(JVM_FLAGS);
+    if (ProcessFacts.mustAskForHugePages()) {
+      line.add("-XX:+UseTransparentHugePages");
+    }
     line.addAll(MORE_FLAGS);
     if (!jar.equals(jar())) {
       // The JVM would take the cache's classes in place of the other jar's.

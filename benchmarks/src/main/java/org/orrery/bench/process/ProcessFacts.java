@@ -39,6 +39,11 @@ public final class ProcessFacts {
     return TICK.multipliedBy(ticks(pid) + ofChildren);
   }
 
+  /** Whether Linux gives huge pages only to the processes that ask for them. */
+  static boolean mustAskForHugePages() {
+    return read(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")).contains("[madvise]");
+  }
+
   private static long ticks(long pid) {
     String line = read(pid, "stat");
     return Arrays.stream(line.substring(line.lastIndexOf(')') + 1).strip().split(" "))
@@ -49,8 +54,13 @@ public final class ProcessFacts {
   }
 
   private static String read(long pid, String file) {
+    return read(Path.of("/proc", Long.toString(pid), file));
+  }
+
+  /** Empty where there is no such file. */
+  private static String read(Path file) {
     try {
-      return Files.readString(Path.of("/proc", Long.toString(pid), file));
+      return Files.readString(file);
     } catch (IOException _) {
       return "";
     }
