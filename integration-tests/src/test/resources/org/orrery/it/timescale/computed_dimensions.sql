@@ -48,3 +48,25 @@ INSERT INTO o SELECT n % 10, -n FROM generate_series(1, 2000) AS n ON CONFLICT D
 SELECT min(kind), max(kind) FROM o;
 --> (min int4, max int4)
 --> -10 | -1
+
+-- A key that is younger than the dimensions compares their values, and foreign keys find them.
+CREATE TABLE forms (time int NOT NULL, code bpchar, tags jsonb);
+SELECT created FROM create_hypertable('forms', 'time', 'code', 8, chunk_time_interval => 10);
+--> (created bool)
+--> t
+SELECT created FROM add_dimension('forms', 'tags', 8);
+--> (created bool)
+--> t
+INSERT INTO forms VALUES (1, 'a', '1');
+--> 1 rows
+CREATE UNIQUE INDEX ON forms (tags, code, time);
+INSERT INTO forms VALUES (1, 'a  ', '1'), (1, 'a', '1.0') ON CONFLICT DO NOTHING;
+SELECT count(*) FROM forms;
+--> (count int8)
+--> 1
+CREATE TABLE form_notes (time int, code bpchar, tags jsonb, FOREIGN KEY (time, code, tags) REFERENCES forms (time, code, tags));
+INSERT INTO form_notes VALUES (1, 'a ', '1.00');
+--> 1 rows
+INSERT INTO form_notes VALUES (1, 'b', '1');
+--> ERROR | 23503 | insert or update on table "form_notes" violates foreign key constraint "form_notes_time_code_tags_fkey"
+--> detail: Key (time, code, tags)=(1, b, 1) is not present in table "forms".

@@ -16,7 +16,6 @@ import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
-import org.orrery.sql.catalog.StoredKey;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.operator.OperatorFactory;
@@ -169,7 +168,7 @@ final class ReferencedKeys {
   private boolean[] lockKeys(ForeignKey locked, KeySet keys, @Nullable Evaluator[] conversions) {
     boolean[] present = new boolean[keys.size()];
     int[] order = locked.keyOrder();
-    List<Evaluator> dimensions = computedDimensions(locked.referenced());
+    List<Evaluator> dimensions = otherDimensions(locked);
     for (int from = 0; from < present.length; from += Batch.ROWS_MAX) {
       int to = Math.min(present.length, from + Batch.ROWS_MAX);
       Batch part = keys.batch(from, to);
@@ -181,7 +180,8 @@ final class ReferencedKeys {
         row[locked.referencedSchema().indexOf(stored.column())] = columns[i];
         if (stored.isByFields()) {
           columns[i] =
-              storedKey(locked, stored).evaluate(new Batch(row, to - from), null, to - from);
+              computed(locked, stored.storedAs())
+                  .evaluate(new Batch(row, to - from), null, to - from);
         } else if (stored.isBySortKey()) {
           columns[i] = sortKeys(locked.referenced(), stored, columns[i], to - from);
         }
@@ -199,22 +199,32 @@ final class ReferencedKeys {
     return present;
   }
 
-  /** What the functions of a hypertable's dimensions make of its rows; they read only the key. */
-  private List<Evaluator> computedDimensions(TableEntry table) {
-    int count = StoredKey.ofDimensions(table).size();
-    if (count == 0) {
+  /**
+   * The values of a hypertable's dimensions that storage's key lacks: what functions make of the
+   * key's columns, and the columns of which it has another form.
+   */
+  private List<Evaluator> otherDimensions(ForeignKey locked) {
+    TableEntry table = locked.referenced();
+    TableEntry.Hypertable hypertable = table.hypertable();
+    if (hypertable == null) {
       return List.of();
     }
-    return session.planner().tableExpressions(table, session.planning()).computed().stream()
-        .filter(each -> each.column() >= table.columns().size())
-        .limit(count)
-        .map(each -> compile(each.value()))
-        .toList();
+    var values = new ArrayList<Evaluator>();
+    for (TableEntry.Dimension dimension : hypertable.dimensions()) {
+      ColumnEntry column = table.valuesOf(dimension);
+      if (dimension.function() != null) {
+        values.add(computed(locked, column.number()));
+      } else if (!locked.key().columnIds().contains(column.number())) {
+        int position = locked.referencedSchema().indexOf(column.number());
+        values.add(compile(new Expr.Input(position, column.type())));
+      }
+    }
+    return values;
   }
 
-  /** What the referenced table computes of its rows for a key; it reads only the key's column. */
-  private Evaluator storedKey(ForeignKey locked, IndexEntry.Key key) {
-    int column = locked.referencedSchema().indexOf(key.storedAs());
+  /** What the referenced table computes for a hidden column; it reads only the key's columns. */
+  private Evaluator computed(ForeignKey locked, int number) {
+    int column = locked.referencedSchema().indexOf(number);
     return session
         .planner()
         .tableExpressions(locked.referenced(), session.planning())

@@ -191,8 +191,8 @@ public interface Transaction extends AutoCloseable {
    * From {@link Isolation#REPEATABLE_READ} on, neither are rows newer than the snapshot.
    *
    * @param key one of the table's keys
-   * @param keys the key's columns, in its order, then the computed partitioning columns of a
-   *     hypertable, in the order of its dimensions; a key with NULL is never there
+   * @param keys the key's columns, in its order, then the partitioning columns of a hypertable that
+   *     it lacks, in the order of the dimensions; a key with NULL is never there
    * @return for each selected row whether its key is there
    * @throws org.orrery.base.error.OrreryException {@code 40P01}, {@code 55P03}, {@code 57014}
    */

@@ -221,7 +221,7 @@ final class StoredKeyChoice {
     }
     SqlType type = table.column(key.column()).type();
     SqlType row = type.isArray() ? Objects.requireNonNull(type.element()).base() : type;
-    return row.variety() == SqlType.Variety.COMPOSITE && !isDimension(table, key);
+    return row.variety() == SqlType.Variety.COMPOSITE;
   }
 
   private static boolean isTime(TableEntry table, IndexEntry.Key key) {
@@ -240,7 +240,7 @@ final class StoredKeyChoice {
     }
     ColumnEntry column = table.column(key.column());
     SqlType type = column.type();
-    if (type == BuiltinTypes.CITEXT || isDimension(table, key)) {
+    if (type == BuiltinTypes.CITEXT) {
       return false;
     }
     return type == BuiltinTypes.BPCHAR
