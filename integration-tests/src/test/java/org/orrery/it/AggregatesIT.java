@@ -226,6 +226,25 @@ class AggregatesIT extends HypertableSession {
   }
 
   @Test
+  void anAggregateIsDroppedWhileItsSourceIsMaintained() throws SQLException {
+    String create = DAYS.formatted("true", "");
+    execute(create, "BEGIN", "LOCK readings IN SHARE UPDATE EXCLUSIVE MODE");
+    try (Connection other = subject().connect();
+        Statement dropping = other.createStatement()) {
+      dropping.execute("SET lock_timeout = '10s'; DROP MATERIALIZED VIEW days");
+    } finally {
+      execute("COMMIT");
+    }
+
+    execute(
+        create,
+        "INSERT INTO readings VALUES ('2026-01-01', 'a', 100)",
+        "CALL refresh_continuous_aggregate('days', NULL, NULL)");
+
+    assertRows("SELECT count(*), sum(s) FROM days", "5|145");
+  }
+
+  @Test
   void anOpenRefreshLetsWritersAndRefreshesOfOtherHypertablesCommit() throws SQLException {
     execute(
         DAYS.formatted("true", ""),

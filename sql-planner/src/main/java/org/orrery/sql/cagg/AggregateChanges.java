@@ -306,16 +306,24 @@ public final class AggregateChanges {
   public void dropped(TableEntry table) {
     ContinuousAggregateEntry aggregate = session.catalog().aggregateKeptIn(table.oid());
     if (aggregate != null
-        && session.catalog().relation(aggregate.sourceOid()) instanceof TableEntry source) {
-      // A new aggregate needs the threshold, and its creation waits for this lock. Writers do not.
-      session.lock(source, LockMode.SHARE_UPDATE_EXCLUSIVE);
-      if (session.catalog().aggregatesOver(source.oid()).size() == 1) {
-        AggregateCreation.forgetWriters(session, source, session.transaction().newest());
-      }
+        && session.catalog().relation(aggregate.sourceOid()) instanceof TableEntry source
+        && staysWithoutAggregates(source)) {
+      AggregateCreation.forgetWriters(session, source, session.transaction().newest());
     }
     Snapshot newest = session.transaction().newest();
     AggregateCreation.forget(session, table, newest);
     AggregateCreation.forgetWriters(session, table, newest);
+  }
+
+  /**
+   * Whether the aggregate that goes is a source's last, and nobody creates another before this
+   * transaction ends. Waiting for the source could deadlock, since the aggregate is locked already.
+   * A threshold that stays does no harm: the next first aggregate replaces it.
+   */
+  private boolean staysWithoutAggregates(TableEntry source) {
+    return session.catalog().aggregatesOver(source.oid()).size() == 1
+        && session.lock(source, LockMode.SHARE_UPDATE_EXCLUSIVE, false)
+        && session.catalog().aggregatesOver(source.oid()).size() == 1;
   }
 
   /**
