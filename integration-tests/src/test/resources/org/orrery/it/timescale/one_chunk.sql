@@ -31,6 +31,8 @@ CREATE TABLE first_day ();
 --> ERROR | 42P07 | relation "first_day" already exists
 
 -- Columns, constraints and the owner are the hypertable's.
+CREATE STATISTICS of_one ON (1 + 1) FROM first_day;
+--> ERROR | 0A000 | operation not supported on chunk tables
 ALTER TABLE first_day ADD COLUMN x int;
 --> ERROR | 0A000 | operation not supported on chunk tables
 ALTER TABLE first_day RENAME COLUMN v TO w;

@@ -14,12 +14,14 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.ExtendedStatistics;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
@@ -62,12 +64,12 @@ public final class StatisticsCommands {
   /** CREATE STATISTICS; its tag. */
   public String create(CreateStatistics create) {
     Relation relation = Names.relation(session, create.table(), LockMode.SHARE_UPDATE_EXCLUSIVE);
+    if (relation instanceof ChunkRelation) {
+      throw Names.notOnChunks();
+    }
     if (!(relation instanceof TableEntry table)) {
-      throw OrreryException.of(
-              SqlState.WRONG_OBJECT_TYPE,
-              "cannot define statistics for relation \"%s\"",
-              relation.name())
-          .withDetail("This operation is not supported for views.");
+      throw RelationKind.of(session.catalog(), relation)
+          .refusal("cannot define statistics for relation \"" + relation.name() + "\"");
     }
     session.permissions().requireOwner(table);
     SchemaEntry schema =
