@@ -33,7 +33,8 @@ final class LateLaterals {
   private static final double GAIN_MIN = 2;
 
   /**
-   * Nothing tells what a join without keys leaves. So few rows, such as periods, rarely overlap.
+   * Nothing tells what a join without keys leaves. So few rows, such as periods, rarely overlap. A
+   * single comparison bounds one end at most, and may hold for all of them.
    */
   private static final double ROWS_WITHOUT_KEYS_MAX = 10;
 
@@ -129,7 +130,8 @@ final class LateLaterals {
     boolean areFew =
         condition.hasKeys()
             ? estimates.rows(pairs.plan()) * GAIN_MIN <= runs
-            : !conjuncts.isEmpty() && estimates.rows(other) <= ROWS_WITHOUT_KEYS_MAX;
+            : !conjuncts.isEmpty()
+                && estimates.rows(other) <= (conjuncts.size() > 1 ? ROWS_WITHOUT_KEYS_MAX : 1);
     return !areFew
         ? null
         : new PhysicalPlan.Project(
