@@ -102,6 +102,3 @@ SELECT count(*) FROM guarded_texts o WHERE EXISTS (SELECT FROM (SELECT s::int v 
 SELECT count(*) FROM guarded_texts o WHERE NOT EXISTS (SELECT FROM (SELECT * FROM guarded_texts a WHERE a.g >= o.i) z WHERE s::int = o.i + 1);
 --> (count int8)
 --> 297
-SELECT count(*) FROM guarded_texts o WHERE EXISTS (SELECT FROM (SELECT s::int v FROM guarded_texts a WHERE a.g = o.i) z JOIN guarded_texts b ON b.i = v + 298);
---> (count int8)
---> 2

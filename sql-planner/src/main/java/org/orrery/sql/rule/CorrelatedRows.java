@@ -94,7 +94,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
         CorrelatedRows input = of(barrier.getInput(), outer);
         yield input == null
             ? null
-            : new CorrelatedRows(new BarrierRel(input.rows), input.conditions);
+            : new CorrelatedRows(
+                barrier.copy(barrier.getTraitSet(), List.of(input.rows)), input.conditions);
       }
       case LogicalSort sort -> {
         CorrelatedRows input = of(sort.getInput(), outer);
@@ -154,7 +155,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
 
   /** Whether the conditions must stay below a node, which may fail for the rows they leave out. */
   private boolean guards(boolean needsGuard, Outer outer) {
-    return needsGuard && !outer.isTried && !conditions.isEmpty();
+    return needsGuard && !outer.isTried && !conditions.isEmpty() && BarrierRel.hasGuard(rows);
   }
 
   /** Equalities of keys choose whole groups. */

@@ -1,5 +1,7 @@
 package org.orrery.sql.rule;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -12,6 +14,9 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 
 /**
  * The query of IN or EXISTS, apart from the expressions that its conditions on the outer row guard
@@ -32,7 +37,7 @@ record GuardedSubquery(RelNode rows, List<RexNode> tests, List<? extends RexNode
             : rex.identityProjects(query.getRowType());
     if (below instanceof LogicalFilter filter
         && Failures.needsGuard(filter.getCondition())
-        && OuterValues.isReadBy(filter.getInput(), correlation)) {
+        && BarrierRel.hasGuard(filter.getInput())) {
       return new GuardedSubquery(
           filter.getInput(), RelOptUtil.conjunctions(filter.getCondition()), fields);
     }
@@ -49,7 +54,7 @@ record GuardedSubquery(RelNode rows, List<RexNode> tests, List<? extends RexNode
    *     PostgreSQL joins too, and where an index on the expression may find the few partners
    */
   static RelNode withBarrier(RelNode query, int correlation, boolean isOwnGuarded) {
-    return withBarrier(query, correlation, isOwnGuarded, false);
+    return hasIndexedCast(query) ? query : withBarrier(query, correlation, isOwnGuarded, false);
   }
 
   private static RelNode withBarrier(
@@ -60,13 +65,13 @@ record GuardedSubquery(RelNode rows, List<RexNode> tests, List<? extends RexNode
       if (OuterValues.isReadBy(condition, correlation)
           && !OuterValues.isReadBy(filter.getInput(), correlation)) {
         RelNode own = isOwnGuarded || isBelowRisk ? split(filter, correlation) : filter;
-        return isBelowRisk && own.equals(filter) ? new BarrierRel(own) : own;
+        return isBelowRisk && own.equals(filter) ? BarrierRel.guard(own) : own;
       }
       isRisky =
           Failures.needsGuard(condition) || Failures.readsRiskyColumn(condition, filter.getInput());
-    } else if (!(rows instanceof LogicalProject
-        || rows instanceof LogicalSort
-        || rows instanceof LogicalAggregate)) {
+    } else if (rows instanceof LogicalSort sort) {
+      isRisky = CorrelatedRows.needsGuard(sort.getInput());
+    } else if (!(rows instanceof LogicalProject || rows instanceof LogicalAggregate)) {
       return rows;
     }
     RelNode input =
@@ -74,18 +79,34 @@ record GuardedSubquery(RelNode rows, List<RexNode> tests, List<? extends RexNode
     return input.equals(rows.getInput(0)) ? rows : rows.copy(rows.getTraitSet(), List.of(input));
   }
 
-  /** A filter with a barrier before its first guarded conjunct, if the outer row is read so far. */
+  /** Whether an index has a cast of a text. A barrier would keep conditions from that index. */
+  private static boolean hasIndexedCast(RelNode rows) {
+    return rows instanceof ScanRel scan
+        ? scan.kept().stream()
+            .anyMatch(each -> Exprs.has(each.value(), Expr.TextCast.class::isInstance))
+        : rows.getInputs().stream().anyMatch(GuardedSubquery::hasIndexedCast);
+  }
+
+  /**
+   * A filter with a barrier before its first guarded conjunct, if the outer row is read so far and
+   * only guarded conjuncts follow. An index may serve others.
+   */
   private static RelNode split(LogicalFilter filter, int correlation) {
     RexBuilder rex = filter.getCluster().getRexBuilder();
-    List<RexNode> conjuncts = Failures.safeFirst(filter.getCondition());
+    var conjuncts = new ArrayList<>(Failures.safeFirst(filter.getCondition()));
+    conjuncts.sort(
+        Comparator.comparing(each -> !Failures.isSafe(each) || !RexUtil.isDeterministic(each)));
     int first = (int) conjuncts.stream().takeWhile(each -> !Failures.needsGuard(each)).count();
     RexNode guard = RexUtil.composeConjunction(rex, conjuncts.subList(0, first));
-    if (first == conjuncts.size() || !OuterValues.isReadBy(guard, correlation)) {
+    List<RexNode> guarded = conjuncts.subList(first, conjuncts.size());
+    if (guarded.isEmpty()
+        || !guarded.stream().allMatch(Failures::needsGuard)
+        || !OuterValues.isReadBy(guard, correlation)) {
       return filter;
     }
     return filter.copy(
         filter.getTraitSet(),
-        new BarrierRel(filter.copy(filter.getTraitSet(), filter.getInput(), guard)),
-        RexUtil.composeConjunction(rex, conjuncts.subList(first, conjuncts.size())));
+        BarrierRel.guard(filter.copy(filter.getTraitSet(), filter.getInput(), guard)),
+        RexUtil.composeConjunction(rex, guarded));
   }
 }

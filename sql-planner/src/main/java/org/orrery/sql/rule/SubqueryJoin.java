@@ -59,6 +59,11 @@ public record SubqueryJoin(
     if (inner == null) {
       return null;
     }
+    if (!parts.tests().isEmpty()
+        && inner.conditions().stream().allMatch(each -> each.isA(SqlKind.EQUALS))) {
+      // A join would test every pair. Rows that are read by their keys are tested once.
+      return null;
+    }
     List<RexNode> conditions = conditions(call, subquery, parts, inner, width, context);
     return conditions == null
         ? null

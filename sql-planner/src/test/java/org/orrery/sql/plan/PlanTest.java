@@ -304,6 +304,8 @@ class PlanTest {
         "SELECT * FROM t WHERE EXISTS (SELECT FROM dev WHERE id = t.a OR name = t.b); SEMI hash",
         "SELECT * FROM t WHERE EXISTS (SELECT FROM dev WHERE id > t.a); SEMI loop",
         "SELECT * FROM t WHERE a IN (SELECT name::int FROM dev WHERE id < t.a); SEMI loop",
+        "SELECT * FROM t WHERE EXISTS (SELECT FROM (SELECT id, name::int v FROM dev) d"
+            + " JOIN t u ON u.a = v WHERE id = t.a); SEMI hash",
         "SELECT * FROM t JOIN dev ON t.a = dev.id; INNER hash",
         "SELECT * FROM t JOIN dev ON NOT (t.a <> dev.id OR t.b < dev.name); INNER hash",
         "SELECT * FROM t JOIN dev ON NOT t.a IS DISTINCT FROM dev.id; INNER hash",
