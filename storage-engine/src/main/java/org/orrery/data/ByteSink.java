@@ -8,6 +8,8 @@ import java.util.stream.LongStream;
 
 /** A growing array of bytes; multi-byte numbers are big-endian, as on PostgreSQL's wire. */
 public final class ByteSink {
+  /** Up to this length a loop writes a string faster than the JDK's encoder, which allocates. */
+  private static final int SHORT_CHARS_MAX = 24;
 
   private static final long[] POWERS =
       LongStream.iterate(1, power -> power * 10).limit(19).toArray();
@@ -119,8 +121,22 @@ public final class ByteSink {
 
   /** Writes a string as UTF-8, without terminator. */
   public void writeString(String value) {
-    byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-    writeBytes(utf8, 0, utf8.length);
+    if (value.length() > SHORT_CHARS_MAX || !writeAscii(value)) {
+      byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+      writeBytes(utf8, 0, utf8.length);
+    }
+  }
+
+  /** Writes a string if it is ASCII, and tells whether it is. */
+  private boolean writeAscii(String value) {
+    ensure(value.length());
+    int bits = 0;
+    for (int i = 0; i < value.length(); i++) {
+      bits |= value.charAt(i);
+      bytes[length + i] = (byte) value.charAt(i);
+    }
+    length += bits < 0x80 ? value.length() : 0;
+    return bits < 0x80;
   }
 
   /** Writes a whole number in decimal digits. */

@@ -27,7 +27,7 @@ import org.orrery.data.form.Typmods;
 public record RecordValue(
     List<SqlType> types, List<String> names, List<Vector> values, List<Integer> origins) {
 
-  private static final int FIELD_HEADER_BYTES = 8;
+  static final int FIELD_HEADER_BYTES = 8;
 
   /** Takes apart a row of a column of records. */
   public static RecordValue read(BytesVector source, int row) {
@@ -84,55 +84,8 @@ public record RecordValue(
     return missing(type);
   }
 
-  /** The fields of a record as {@link #named} has them, each decoded only when its turn comes. */
-  static final class Fields {
-    private final byte[] bytes;
-    private final int end;
-    private final int storedCount;
-    private final List<SqlType.Attribute> attributes;
-    private int at;
-    private int index;
-
-    Fields(BytesVector source, int row, SqlType type) {
-      bytes = source.data();
-      at = source.offsets()[row] + 4;
-      end = source.offsets()[row] + source.lengths()[row];
-      if (end < at) {
-        throw TypeErrors.insufficientData();
-      }
-      storedCount = Ascii.readInt(bytes, at - 4);
-      attributes = type.attributes();
-    }
-
-    int count() {
-      return attributes.isEmpty() ? storedCount : attributes.size();
-    }
-
-    /** The type of the next field. */
-    SqlType type() {
-      if (!attributes.isEmpty()) {
-        return attributes.get(index).type();
-      }
-      int _ = sizeOfField(bytes, at, end);
-      return typeOfField(bytes, at);
-    }
-
-    /** The next field, in row 0. */
-    Vector next() {
-      SqlType type = type();
-      if (index++ >= storedCount) {
-        return missing(type);
-      }
-      int size = sizeOfField(bytes, at, end);
-      SqlType recorded = typeOfField(bytes, at);
-      Vector value = valueOfField(recorded, bytes, at, size, false);
-      at += FIELD_HEADER_BYTES + Math.max(0, size);
-      return converted(recorded, type, value, 0);
-    }
-  }
-
   /** The bytes of the value behind a field's header; -1 for NULL. */
-  private static int sizeOfField(byte[] bytes, int at, int end) {
+  static int sizeOfField(byte[] bytes, int at, int end) {
     if (end - at < FIELD_HEADER_BYTES) {
       throw TypeErrors.insufficientData();
     }
@@ -143,7 +96,7 @@ public record RecordValue(
     return size;
   }
 
-  private static SqlType typeOfField(byte[] bytes, int at) {
+  static SqlType typeOfField(byte[] bytes, int at) {
     SqlType type = BuiltinTypes.find(Ascii.readInt(bytes, at));
     if (type == null) {
       throw TypeErrors.badBinary();
@@ -174,15 +127,19 @@ public record RecordValue(
   private static int readNames(byte[] bytes, int from, int end, int count, List<String> names) {
     int at = from;
     for (int i = 0; i < count; i++) {
-      int size = end - at < 4 ? -1 : Ascii.readInt(bytes, at);
-      at += 4;
-      if (size < 0 || size > end - at) {
-        throw TypeErrors.badBinary();
-      }
-      names.add(new String(bytes, at, size, StandardCharsets.UTF_8));
-      at += size;
+      int size = sizeOfName(bytes, at, end);
+      names.add(new String(bytes, at + 4, size, StandardCharsets.UTF_8));
+      at += 4 + size;
     }
     return at;
+  }
+
+  static int sizeOfName(byte[] bytes, int at, int end) {
+    int size = end - at < 4 ? -1 : Ascii.readInt(bytes, at);
+    if (size < 0 || size > end - at - 4) {
+      throw TypeErrors.badBinary();
+    }
+    return size;
   }
 
   /**
@@ -196,7 +153,7 @@ public record RecordValue(
   }
 
   /** A value seen as another type with the same text form; in row 0 unless nothing has changed. */
-  private static Vector converted(SqlType from, SqlType to, Vector value, int row) {
+  static Vector converted(SqlType from, SqlType to, Vector value, int row) {
     if (from == to || (!isRecordedAsText(from) && !isRecordedAsText(to))) {
       return value;
     }

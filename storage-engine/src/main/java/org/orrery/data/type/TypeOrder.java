@@ -142,8 +142,10 @@ public final class TypeOrder {
    * @param type the type of both; {@code record} when only the rows know
    */
   public static int compareRecords(SqlType type, Vector left, int rowA, Vector right, int rowB) {
-    var a = new RecordValue.Fields((BytesVector) left, rowA, type);
-    var b = new RecordValue.Fields((BytesVector) right, rowB, type);
+    var a = new RecordFields((BytesVector) left, rowA, type);
+    var b = new RecordFields((BytesVector) right, rowB, type);
+    var roomA = new RecordFields.Room();
+    var roomB = new RecordFields.Room();
     for (int i = 0; i < Math.min(a.count(), b.count()); i++) {
       SqlType field = a.type();
       if (field != b.type()) {
@@ -154,7 +156,7 @@ public final class TypeOrder {
             TypeNames.format(b.type(), -1),
             i + 1);
       }
-      int order = compareNullable(field, a.next(), b.next(), 0);
+      int order = compareNullable(field, a.next(roomA), b.next(roomB), 0);
       if (order != 0) {
         return order;
       }

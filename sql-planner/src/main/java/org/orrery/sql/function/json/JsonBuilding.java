@@ -10,7 +10,6 @@ import org.orrery.data.Vector;
 import org.orrery.data.json.JsonCursor;
 import org.orrery.data.json.JsonWriter;
 import org.orrery.data.type.ArrayValue;
-import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
@@ -55,13 +54,14 @@ final class JsonBuilding {
     }
     to.scalar(
         building(
-            false, (p, types, a, row, sink) -> p.writeRecord(record(types, a, row), ",", sink)),
+            false,
+            (p, types, a, row, sink) -> p.writeRecord(types.getFirst(), a[0], row, ",", sink)),
         "row_to_json(record)");
     to.scalar(
         building(
             false,
             (p, types, a, row, sink) ->
-                p.writeRecord(record(types, a, row), separator(a, row), sink)),
+                p.writeRecord(types.getFirst(), a[0], row, separator(a, row), sink)),
         "row_to_json(record,bool)");
     to.scalar(
         building(
@@ -87,10 +87,6 @@ final class JsonBuilding {
   /** The text between parts, in the pretty or the plain form. */
   private static String separator(Vector[] arguments, int row) {
     return Kernels.boolAt(arguments, 1, row) ? ",\n " : ",";
-  }
-
-  private static RecordValue record(List<SqlType> types, Vector[] a, int row) {
-    return RecordValue.read((BytesVector) a[0], row).named(types.getFirst());
   }
 
   private static ScalarKernel building(boolean isBinary, Builder builder) {

@@ -1,7 +1,6 @@
 package org.orrery.sql.function.json;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -17,17 +16,19 @@ import org.orrery.data.json.JsonWriter;
 import org.orrery.data.json.JsonbText;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.RecordValue;
+import org.orrery.data.type.RecordFields;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
 
-/** Writes SQL values as JSON, as {@code to_json} does. */
+/** Writes SQL values as JSON, as {@code to_json} does. Thread: one. */
 final class JsonPrinter {
 
   private final FormatSettings settings;
 
   /** The session's settings, but with ISO 8601 for dates and times. */
   private final FormatSettings iso;
+
+  private final RecordFields.Room room = new RecordFields.Room();
 
   private JsonPrinter(FormatSettings settings, FormatSettings iso) {
     this.settings = settings;
@@ -82,7 +83,7 @@ final class JsonPrinter {
       SqlType element = Objects.requireNonNull(type.element());
       writeArray(ArrayValue.read(element, (BytesVector) vector, row), ",", sink);
     } else if (isRecord(type)) {
-      writeRecord(RecordValue.read((BytesVector) vector, row).named(type), ",", sink);
+      writeRecord(type, vector, row, ",", sink);
     } else {
       writeScalar(type, vector, row, sink);
     }
@@ -110,7 +111,6 @@ final class JsonPrinter {
         || type == BuiltinTypes.NUMERIC;
   }
 
-  /** Most texts are JSON as they are, so they are written in place and only then looked at. */
   private void writeQuoted(SqlType type, Vector vector, int row, ByteSink sink) {
     sink.writeByte('"');
     int start = sink.length();
@@ -118,6 +118,11 @@ final class JsonPrinter {
     if (type == BuiltinTypes.TIMESTAMP || type == BuiltinTypes.TIMESTAMPTZ) {
       makeStrictIso(sink, start);
     }
+    endString(sink, start);
+  }
+
+  /** Most texts are JSON as they are, so they are written behind the quote and then looked at. */
+  private static void endString(ByteSink sink, int start) {
     if (JsonWriter.isPlain(sink.array(), start, sink.length())) {
       sink.writeByte('"');
       return;
@@ -191,16 +196,19 @@ final class JsonPrinter {
   }
 
   /** Appends a record as an object; fields without names are f1, f2 and so on. */
-  void writeRecord(RecordValue record, String separator, ByteSink sink) {
+  void writeRecord(SqlType type, Vector records, int row, String separator, ByteSink sink) {
+    var fields = new RecordFields((BytesVector) records, row, type);
     sink.writeByte('{');
-    List<String> names = record.names();
-    for (int i = 0; i < record.types().size(); i++) {
+    for (int i = 0; i < fields.count(); i++) {
       if (i > 0) {
         sink.writeString(separator);
       }
-      JsonWriter.writeString(names.isEmpty() ? "f" + (i + 1) : names.get(i), sink);
+      sink.writeByte('"');
+      int start = sink.length();
+      fields.writeName(sink);
+      endString(sink, start);
       sink.writeByte(':');
-      write(record.types().get(i), record.values().get(i), 0, sink);
+      write(fields.type(), fields.next(room), 0, sink);
     }
     sink.writeByte('}');
   }
