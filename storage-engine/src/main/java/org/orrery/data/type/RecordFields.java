@@ -1,5 +1,6 @@
 package org.orrery.data.type;
 
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +17,23 @@ import org.orrery.data.form.TypeErrors;
  */
 public final class RecordFields {
 
-  /** Vectors that take one field after the other. Thread: one. */
-  public static final class Room {
-    private final Map<PhysicalKind, Vector> vectors = new EnumMap<>(PhysicalKind.class);
+  /** Gives an empty vector of one row for a field. */
+  @FunctionalInterface
+  public interface Room {
+    Vector of(PhysicalKind kind);
 
-    private Vector cleared(PhysicalKind kind) {
-      Vector vector = vectors.computeIfAbsent(kind, each -> Vector.allocate(each, 1));
-      vector.clear();
-      return vector;
+    /** A room whose vectors take one field after the other. Thread: one. */
+    static Room reused() {
+      Map<PhysicalKind, Vector> vectors = new EnumMap<>(PhysicalKind.class);
+      return kind -> {
+        Vector vector = vectors.computeIfAbsent(kind, each -> Vector.allocate(each, 1));
+        vector.clear();
+        return vector;
+      };
     }
   }
+
+  private static final Room NEW_VECTORS = kind -> Vector.allocate(kind, 1);
 
   private final byte[] bytes;
   private final int end;
@@ -88,19 +96,61 @@ public final class RecordFields {
   /** The next field, in row 0. It is valid until the room takes another, unless it is a record. */
   public Vector next(Room room) {
     SqlType type = type();
-    int size = index++ < storedCount ? RecordValue.sizeOfField(bytes, at, end) : -1;
+    int size = nextSize();
     int start = at;
-    at = behind(at, size);
+    int from = skip(size);
     if (size < 0) {
-      Vector missing = room.cleared(type.kind());
+      Vector missing = room.of(type.kind());
       missing.setNull(0);
       return missing;
     }
     SqlType recorded = RecordValue.typeOfField(bytes, start);
-    Vector value =
-        recorded == BuiltinTypes.RECORD ? new BytesVector(1) : room.cleared(recorded.kind());
-    RecordValue.readStored(recorded, bytes, at - size, size, value, 0);
+    Vector value = (recorded == BuiltinTypes.RECORD ? NEW_VECTORS : room).of(recorded.kind());
+    RecordValue.readStored(recorded, bytes, from, size, value, 0);
     return RecordValue.converted(recorded, type, value, 0);
+  }
+
+  /** Orders the next fields of two records, which have one type; NULL is last. */
+  int compareNext(RecordFields other) {
+    SqlType type = type();
+    boolean isText = type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR;
+    int size = isText || isSigned(type) ? sizeAs(type) : -1;
+    int otherSize = size < 0 ? -1 : other.sizeAs(type);
+    if (otherSize < 0) {
+      return TypeOrder.compareNullable(type, next(NEW_VECTORS), other.next(NEW_VECTORS), 0);
+    }
+    int from = skip(size);
+    int otherFrom = other.skip(otherSize);
+    return isText || bytes[from] == other.bytes[otherFrom]
+        ? Arrays.compareUnsigned(bytes, from, at, other.bytes, otherFrom, other.at)
+        : Byte.compare(bytes[from], other.bytes[otherFrom]);
+  }
+
+  /** Whether a type's binary form is a big-endian integer in the order of the values. */
+  private static boolean isSigned(SqlType type) {
+    return type == BuiltinTypes.INT2
+        || type == BuiltinTypes.INT4
+        || type == BuiltinTypes.INT8
+        || type == BuiltinTypes.DATE
+        || type == BuiltinTypes.TIMESTAMP
+        || type == BuiltinTypes.TIMESTAMPTZ;
+  }
+
+  /** The bytes of the next field; -1 if it is NULL or was recorded as another type. */
+  private int sizeAs(SqlType type) {
+    int size = nextSize();
+    return size >= 0 && Ascii.readInt(bytes, at) == type.oid() ? size : -1;
+  }
+
+  private int nextSize() {
+    return index < storedCount ? RecordValue.sizeOfField(bytes, at, end) : -1;
+  }
+
+  /** Passes the next field, and returns where its value begins. */
+  private int skip(int size) {
+    index++;
+    at = behind(at, size);
+    return at - size;
   }
 
   private static int behind(int field, int size) {

@@ -130,7 +130,7 @@ public final class TypeOrder {
     return order == 0 ? Arrays.compare(a.lowerBounds(), b.lowerBounds()) : order;
   }
 
-  private static int compareNullable(SqlType type, Vector a, Vector b, int row) {
+  static int compareNullable(SqlType type, Vector a, Vector b, int row) {
     return a.isNull(row) || b.isNull(row)
         ? Boolean.compare(a.isNull(row), b.isNull(row))
         : compare(type, a, row, b, row);
@@ -144,8 +144,7 @@ public final class TypeOrder {
   public static int compareRecords(SqlType type, Vector left, int rowA, Vector right, int rowB) {
     var a = new RecordFields((BytesVector) left, rowA, type);
     var b = new RecordFields((BytesVector) right, rowB, type);
-    var roomA = new RecordFields.Room();
-    var roomB = new RecordFields.Room();
+
     for (int i = 0; i < Math.min(a.count(), b.count()); i++) {
       SqlType field = a.type();
       if (field != b.type()) {
@@ -156,7 +155,7 @@ public final class TypeOrder {
             TypeNames.format(b.type(), -1),
             i + 1);
       }
-      int order = compareNullable(field, a.next(roomA), b.next(roomB), 0);
+      int order = a.compareNext(b);
       if (order != 0) {
         return order;
       }

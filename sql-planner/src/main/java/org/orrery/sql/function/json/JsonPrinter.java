@@ -28,7 +28,7 @@ final class JsonPrinter {
   /** The session's settings, but with ISO 8601 for dates and times. */
   private final FormatSettings iso;
 
-  private final RecordFields.Room room = new RecordFields.Room();
+  private final RecordFields.Room room = RecordFields.Room.reused();
 
   private JsonPrinter(FormatSettings settings, FormatSettings iso) {
     this.settings = settings;
