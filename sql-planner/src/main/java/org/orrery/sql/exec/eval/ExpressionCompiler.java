@@ -35,9 +35,6 @@ public final class ExpressionCompiler {
   private final Subplans operators;
   private final @Nullable RoutineVariables variables;
 
-  /** Which outer columns are the input's; -1 for none. */
-  private final int outerInput;
-
   /** The values of the {@link Expr.Let} whose body is compiled. */
   private Vector[] held = {};
 
@@ -55,17 +52,15 @@ public final class ExpressionCompiler {
    * @param operators makes the operators of subqueries
    */
   public ExpressionCompiler(ExecutionContext context, Subplans operators) {
-    this(context, operators, null, -1, new SettledSubqueries());
+    this(context, operators, null, new SettledSubqueries());
   }
 
   private ExpressionCompiler(
       ExecutionContext context,
       Subplans operators,
       @Nullable RoutineVariables variables,
-      int outerInput,
       SettledSubqueries settled) {
     this.settled = settled;
-    this.outerInput = outerInput;
     this.context = context;
     this.operators = operators;
     this.variables = variables;
@@ -73,17 +68,12 @@ public final class ExpressionCompiler {
 
   /** A compiler of expressions whose parameters are a routine's variables. */
   public ExpressionCompiler over(RoutineVariables routine) {
-    return new ExpressionCompiler(context, operators, routine, outerInput, settled);
-  }
-
-  /** A compiler of expressions for which the rows of a correlation are the input, not bound. */
-  public ExpressionCompiler overOuter(int correlation) {
-    return new ExpressionCompiler(context, operators, variables, correlation, settled);
+    return new ExpressionCompiler(context, operators, routine, settled);
   }
 
   /** A compiler of expressions that find the values of a {@link Expr.Let} in an array. */
   ExpressionCompiler holding(Vector[] values) {
-    ExpressionCompiler inner = overOuter(outerInput);
+    var inner = new ExpressionCompiler(context, operators, variables, settled);
     inner.held = values;
     return inner;
   }
@@ -140,8 +130,6 @@ public final class ExpressionCompiler {
       case Expr.Parameter(int index, SqlType _) when variables != null -> variables.value(index);
       case Expr.Parameter(int index, SqlType type) ->
           new ConstantEvaluator(type, context.parameter(index));
-      case Expr.Outer(int correlation, int index, SqlType _) when correlation == outerInput ->
-          (input, _, _) -> input.column(index);
       case Expr.Outer(int correlation, int index, SqlType type) ->
           new OuterEvaluator(context, correlation, index, type);
       case Expr.Call call -> isSameInAllRuns(call) ? kept().of(call, () -> call(call)) : call(call);
@@ -316,6 +304,16 @@ public final class ExpressionCompiler {
           throw OrreryException.of(
               SqlState.WRONG_OBJECT_TYPE, "%s is not a plain function", function.name());
     };
+  }
+
+  /** The value of an expression that reads no input and is needed once. It must not be changed. */
+  public @Nullable Object valueOf(Expr expression) {
+    if (expression instanceof Expr.Constant constant) {
+      return constant.value();
+    }
+    return expression instanceof Expr.Parameter parameter && variables == null
+        ? context.parameter(parameter.index())
+        : evaluateOnce(compile(expression));
   }
 
   /** Evaluates an expression that reads no input; the value is as given by {@link Vector#get}. */

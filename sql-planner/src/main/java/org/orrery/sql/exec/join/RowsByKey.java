@@ -2,6 +2,7 @@ package org.orrery.sql.exec.join;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -17,6 +18,7 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SearchCosts;
@@ -164,6 +166,18 @@ public final class RowsByKey implements Subplans.Keyed {
     return (double) rowsSearched / Plans.SEARCHES_A_TABLE;
   }
 
+  /** The keys as expressions whose input is a batch of a correlation's rows. */
+  private List<Expr> keysOver(int correlation) {
+    Function<Expr.Outer, Expr> asInput =
+        outer ->
+            outer.correlation() == correlation
+                ? new Expr.Input(outer.index(), outer.type())
+                : outer;
+    return plan.keys().stream()
+        .map(key -> Exprs.withColumns(key, input -> input, asInput))
+        .toList();
+  }
+
   @Override
   public int @Nullable [] find(
       int correlation, Batch around, int @Nullable [] selection, int count) {
@@ -175,7 +189,7 @@ public final class RowsByKey implements Subplans.Keyed {
       return null;
     }
     if (ofRowsAround == null) {
-      ofRowsAround = factory.expressions().overOuter(correlation).compileAll(plan.keys());
+      ofRowsAround = factory.expressions().compileAll(keysOver(correlation));
     }
     Vector[] key;
     try {

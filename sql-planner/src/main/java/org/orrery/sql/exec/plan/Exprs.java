@@ -239,15 +239,19 @@ public final class Exprs {
 
   /** An expression with others in the place of its inputs; null when it has a subquery. */
   public static @Nullable Expr withInputs(Expr expression, Function<Expr.Input, Expr> replacement) {
-    return hasSubquery(expression) ? null : replaced(expression, replacement);
+    return hasSubquery(expression) ? null : withColumns(expression, replacement, outer -> outer);
   }
 
-  private static Expr replaced(Expr node, Function<Expr.Input, Expr> replacement) {
-    List<Expr> parts = children(node).stream().map(each -> replaced(each, replacement)).toList();
+  /** An expression without subqueries, with others in the place of its inputs and outer columns. */
+  public static Expr withColumns(
+      Expr node, Function<Expr.Input, Expr> inputs, Function<Expr.Outer, Expr> outers) {
+    List<Expr> parts =
+        children(node).stream().map(each -> withColumns(each, inputs, outers)).toList();
     int last = parts.size() - 1;
     return switch (node) {
-      case Expr.Input input -> replacement.apply(input);
-      case Expr.Held _, Expr.Constant _, Expr.Parameter _, Expr.Outer _ -> node;
+      case Expr.Input input -> inputs.apply(input);
+      case Expr.Outer outer -> outers.apply(outer);
+      case Expr.Held _, Expr.Constant _, Expr.Parameter _ -> node;
       case Expr.Let _ -> new Expr.Let(parts.subList(0, last), parts.getLast());
       case Expr.Call call -> new Expr.Call(call.function(), parts, call.type());
       case Expr.TextCast cast -> new Expr.TextCast(parts.getFirst(), cast.type(), cast.typmod());
