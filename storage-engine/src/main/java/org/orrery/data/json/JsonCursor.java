@@ -1,5 +1,8 @@
 package org.orrery.data.json;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,10 @@ public final class JsonCursor {
 
   /** Listing the parts costs as much as a few look-ups. */
   private static final int REPEATS_BEFORE_LISTING = 3;
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long EACH_BYTE = 0x0101_0101_0101_0101L;
 
   private byte[] data = new byte[0];
   private int start;
@@ -397,15 +404,16 @@ public final class JsonCursor {
   public void storeText(BytesVector target, int row) {
     if (!isString()) {
       target.setBytes(row, data, start, end - start);
-      return;
+    } else if (hasEscapes()) {
+      target.setString(row, decoded(start, end));
+    } else {
+      target.setBytes(row, data, start + 1, end - start - 2);
     }
-    for (int at = start + 1; at < end - 1; at++) {
-      if (data[at] == '\\') {
-        target.setString(row, decoded(start, end));
-        return;
-      }
-    }
-    target.setBytes(row, data, start + 1, end - start - 2);
+  }
+
+  /** Whether the value, which is a string, is written with a backslash. */
+  public boolean hasEscapes() {
+    return quoteOrEscape(data, start + 1) < end - 1;
   }
 
   /** Stores the value, as it is written, in a row. */
@@ -438,14 +446,34 @@ public final class JsonCursor {
   private int skipString(int from) {
     byte[] text = data;
     hasEscape = false;
-    int at = from + 1;
-    for (byte c = text[at]; c != '"'; c = text[++at]) {
-      if (c == '\\') {
-        hasEscape = true;
-        at++;
-      }
+    int at = quoteOrEscape(text, from + 1);
+    while (text[at] != '"') {
+      hasEscape = true;
+      at = quoteOrEscape(text, at + 2);
     }
     return at + 1;
+  }
+
+  /** The next quote or backslash inside a string, searched for in eight bytes at a time. */
+  private static int quoteOrEscape(byte[] text, int from) {
+    int at = from;
+    while (at <= text.length - Long.BYTES) {
+      long word = (long) WORDS.get(text, at);
+      long found = firstZero(word ^ (EACH_BYTE * '"')) | firstZero(word ^ (EACH_BYTE * '\\'));
+      if (found != 0) {
+        return at + (Long.numberOfTrailingZeros(found) >>> 3);
+      }
+      at += Long.BYTES;
+    }
+    while (text[at] != '"' && text[at] != '\\') {
+      at++;
+    }
+    return at;
+  }
+
+  /** A word whose lowest set bit is in the lowest byte of {@code word} that is zero; 0 for none. */
+  private static long firstZero(long word) {
+    return (word - EACH_BYTE) & ~word & (EACH_BYTE << 7);
   }
 
   private int skipValue(int from) {
@@ -463,9 +491,7 @@ public final class JsonCursor {
     while (true) {
       byte c = text[++at];
       if (c == '"') {
-        for (c = text[++at]; c != '"'; c = text[++at]) {
-          at += c == '\\' ? 1 : 0;
-        }
+        at = skipString(at) - 1;
       } else if (c >= '[') {
         if (c == '{' || c == '[') {
           depth++;

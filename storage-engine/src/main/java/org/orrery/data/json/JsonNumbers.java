@@ -33,6 +33,34 @@ public final class JsonNumbers {
     return Numeric.of(BigDecimal.valueOf(isNegative ? -digits : digits, scale));
   }
 
+  /** Compares the numbers that two cursors are at in a jsonb, where numbers have no exponents. */
+  public static int compare(JsonCursor a, JsonCursor b) {
+    boolean isNegative = a.data()[a.start()] == '-';
+    if (isNegative != (b.data()[b.start()] == '-')) {
+      return isNegative ? -1 : 1;
+    }
+    int point = wholeLength(a);
+    int order = point - wholeLength(b);
+    int length = Math.max(a.end() - a.start(), b.end() - b.start());
+    for (int i = 0; order == 0 && i < length; i++) {
+      order = i == point ? 0 : digit(a, i) - digit(b, i);
+    }
+    return isNegative ? -order : order;
+  }
+
+  private static int wholeLength(JsonCursor number) {
+    int at = number.start();
+    while (at < number.end() && number.data()[at] != '.') {
+      at++;
+    }
+    return at - number.start();
+  }
+
+  private static int digit(JsonCursor number, int index) {
+    int at = number.start() + index;
+    return at < number.end() ? number.data()[at] : '0';
+  }
+
   /**
    * The number that a token of JSON or of a path is.
    *

@@ -1,53 +1,53 @@
 package org.orrery.sql.function.json;
 
 import org.orrery.data.ByteSink;
-import org.orrery.data.json.JsonValue;
-import org.orrery.data.json.JsonWriter;
+import org.orrery.data.json.JsonCursor;
 
 /** {@code jsonb_pretty}: a line for each part, four blanks for each level. */
 final class JsonPretty {
-
-  private static final String INDENT = "    ";
+  private static final byte[] INDENT = {' ', ' ', ' ', ' '};
 
   private JsonPretty() {}
 
-  static void write(JsonValue value, int level, StringBuilder text) {
-    switch (value) {
-      case JsonValue.JsonArray(var elements) -> {
-        text.append('[');
-        String separator = "";
-        for (JsonValue element : elements) {
-          line(text.append(separator), level + 1);
-          write(element, level + 1, text);
-          separator = ",";
+  /** Copies a jsonb's text in one pass, and breaks it at the brackets and commas. */
+  static void write(JsonCursor value, ByteSink sink) {
+    byte[] text = value.data();
+    int copied = value.start();
+    int level = 0;
+    boolean isInString = false;
+    for (int at = copied; at < value.end(); at++) {
+      byte c = text[at];
+      if (c == '"') {
+        isInString = !isInString;
+      } else if (isInString) {
+        at += c == '\\' ? 1 : 0;
+      } else if (isClosing(c)) {
+        line(text, copied, at, --level, sink);
+        copied = at;
+      } else if (c == ',') {
+        line(text, copied, at + 1, level, sink);
+        copied = at + ", ".length();
+      } else if (c == '[' || c == '{') {
+        level++;
+        if (!isClosing(text[at + 1])) {
+          line(text, copied, at + 1, level, sink);
+          copied = at + 1;
         }
-        line(text, level).append(']');
-      }
-      case JsonValue.JsonObject(var members) -> {
-        text.append('{');
-        String separator = "";
-        for (var member : members.entrySet()) {
-          line(text.append(separator), level + 1).append(quoted(member.getKey())).append(": ");
-          write(member.getValue(), level + 1, text);
-          separator = ",";
-        }
-        line(text, level).append('}');
-      }
-      default -> {
-        var sink = new ByteSink(16);
-        value.write(sink);
-        text.append(sink);
       }
     }
+    sink.writeBytes(text, copied, value.end() - copied);
   }
 
-  private static StringBuilder line(StringBuilder text, int level) {
-    return text.append('\n').append(INDENT.repeat(level));
+  private static boolean isClosing(byte c) {
+    return c == ']' || c == '}';
   }
 
-  private static String quoted(String key) {
-    var sink = new ByteSink(key.length() + 2);
-    JsonWriter.writeString(key, sink);
-    return sink.toString();
+  /** Ends a line with {@code text[from … to)}, and indents the next. */
+  private static void line(byte[] text, int from, int to, int level, ByteSink sink) {
+    sink.writeBytes(text, from, to - from);
+    sink.writeByte('\n');
+    for (int i = 0; i < level; i++) {
+      sink.writeBytes(INDENT, 0, INDENT.length);
+    }
   }
 }

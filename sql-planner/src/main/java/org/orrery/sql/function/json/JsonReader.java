@@ -103,6 +103,8 @@ final class JsonReader {
       var sink = new ByteSink(value.end() - value.start());
       JsonWriter.writeString(value.text(), sink);
       ((BytesVector) target).setBytes(row, sink);
+    } else if (type == BuiltinTypes.JSONB && isCanonical) {
+      value.store((BytesVector) target, row);
     } else if (type == BuiltinTypes.JSON || type == BuiltinTypes.JSONB) {
       parse(value.data(), value.start(), value.end() - value.start(), type, typmod, target, row);
     } else if (type.isArray() && !value.isString()) {

@@ -74,14 +74,7 @@ final class JsonbChanges {
               }
             }),
         "jsonb_set_lax(jsonb,_text,jsonb,bool,text)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) -> {
-              var text = new StringBuilder();
-              JsonPretty.write(Jsons.at(a, 0, row), 0, text);
-              return text.toString();
-            }),
-        "jsonb_pretty(jsonb)");
+    bind(to, (value, _, _, sink) -> JsonPretty.write(value, sink), "jsonb_pretty(jsonb)");
   }
 
   private static void bind(Bindings to, Edit edit, String signature) {

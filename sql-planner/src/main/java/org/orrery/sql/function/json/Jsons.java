@@ -7,22 +7,14 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.json.JsonCursor;
-import org.orrery.data.json.JsonParser;
-import org.orrery.data.json.JsonValue;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.kernel.Errors;
-import org.orrery.sql.function.kernel.Kernels;
 
 /** Helpers that the families of JSON functions share. */
 final class Jsons {
 
   private Jsons() {}
-
-  /** An argument that is jsonb, as a tree. */
-  static JsonValue at(Vector[] arguments, int index, int row) {
-    return JsonParser.parse(Kernels.textAt(arguments, index, row));
-  }
 
   static boolean isContainer(JsonCursor value) {
     return value.isArray() || value.isObject();

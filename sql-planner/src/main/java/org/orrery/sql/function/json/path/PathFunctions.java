@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -43,17 +44,25 @@ public final class PathFunctions {
   public static void bind(Bindings to) {
     for (boolean usesZone : new boolean[] {false, true}) {
       String suffix = (usesZone ? "_tz" : "") + ARGUMENTS;
-      to.scalar(kernel(usesZone, PathFunctions::exists), "jsonb_path_exists" + suffix);
-      to.scalar(kernel(usesZone, PathFunctions::match), "jsonb_path_match" + suffix);
       to.scalar(
-          kernel(usesZone, evaluator -> new JsonArray(all(evaluator))),
+          kernel(usesZone, PathFunctions::exists, TextPath::exists), "jsonb_path_exists" + suffix);
+      to.scalar(
+          kernel(usesZone, PathFunctions::match, TextPath::match), "jsonb_path_match" + suffix);
+      to.scalar(
+          kernel(usesZone, evaluator -> new JsonArray(all(evaluator)), TextPath::array),
           "jsonb_path_query_array" + suffix);
-      to.scalar(kernel(usesZone, PathFunctions::first), "jsonb_path_query_first" + suffix);
+      to.scalar(
+          kernel(usesZone, PathFunctions::first, TextPath::first),
+          "jsonb_path_query_first" + suffix);
       var paths = new LastPath();
       to.set((context, a, _) -> query(context, a, paths, usesZone), "jsonb_path_query" + suffix);
     }
-    to.scalar(kernel(false, PathFunctions::exists), "jsonb_path_exists_opr(jsonb,jsonpath)");
-    to.scalar(kernel(false, PathFunctions::match), "jsonb_path_match_opr(jsonb,jsonpath)");
+    to.scalar(
+        kernel(false, PathFunctions::exists, TextPath::exists),
+        "jsonb_path_exists_opr(jsonb,jsonpath)");
+    to.scalar(
+        kernel(false, PathFunctions::match, TextPath::match),
+        "jsonb_path_match_opr(jsonb,jsonpath)");
   }
 
   private static @Nullable JsonValue exists(PathEvaluator evaluator) {
@@ -88,21 +97,32 @@ public final class PathFunctions {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /** A kernel that parses its path, the second argument, when it changes: mostly once. */
-  private static ScalarKernel kernel(boolean usesZone, Question question) {
+  /**
+   * A kernel that parses its path, the second argument, when it changes: mostly once.
+   *
+   * @param ofText answers the same question for the paths that need no tree
+   */
+  private static ScalarKernel kernel(
+      boolean usesZone, Question question, Function<JsonPath, TextPath.@Nullable Answer> ofText) {
     var last = new LastPath();
     return (context, arguments, selection, count, result) -> {
       var paths = (BytesVector) arguments[1];
       int known = -1;
       JsonPath path = null;
+      TextPath.Answer direct = null;
+      boolean isOperator = arguments.length == 2;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (path == null || BytesVector.compare(paths, known, paths, row) != 0) {
           path = last.of(paths.getString(row));
           known = row;
+          direct = ofText.apply(path);
+        }
+        if (direct != null && (isOperator || isEmptyObject(arguments[2], row))) {
+          direct.store((BytesVector) arguments[0], row, result);
+          continue;
         }
         JsonValue value = value(arguments, 0, row);
-        boolean isOperator = arguments.length == 2;
         PathEvaluator evaluator =
             isOperator
                 ? new PathEvaluator(context, path, value, null, true, usesZone)

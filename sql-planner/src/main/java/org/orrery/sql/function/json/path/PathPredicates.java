@@ -26,6 +26,10 @@ final class PathPredicates {
     static Truth of(boolean isTrue) {
       return isTrue ? TRUE : FALSE;
     }
+
+    Truth negated() {
+      return this == UNKNOWN ? UNKNOWN : of(this == FALSE);
+    }
   }
 
   /** A condition on two items. */
@@ -44,12 +48,7 @@ final class PathPredicates {
 
   Truth test(PathItem predicate, JsonValue value) {
     return switch (predicate) {
-      case PathItem.Not(var argument) ->
-          switch (test(argument.first(), value)) {
-            case TRUE -> Truth.FALSE;
-            case FALSE -> Truth.TRUE;
-            case UNKNOWN -> Truth.UNKNOWN;
-          };
+      case PathItem.Not(var argument) -> test(argument.first(), value).negated();
       case PathItem.IsUnknown(var argument) ->
           Truth.of(test(argument.first(), value) == Truth.UNKNOWN);
       case PathItem.Exists(var argument) -> exists(argument, value);
@@ -171,7 +170,7 @@ final class PathPredicates {
     return Truth.UNKNOWN;
   }
 
-  private static boolean holds(PathOperator operator, int order) {
+  static boolean holds(PathOperator operator, int order) {
     return switch (operator) {
       case EQUAL -> order == 0;
       case NOT_EQUAL -> order != 0;
