@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -17,6 +17,8 @@ import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.owner.OwnerErrors;
 import org.orrery.cluster.placement.ChunkIndex;
 import org.orrery.cluster.placement.ChunkPlace;
+import org.orrery.cluster.placement.ListedChunks;
+import org.orrery.cluster.placement.WantedChunks;
 import org.orrery.cluster.txn.ClusterContext;
 import org.orrery.cluster.txn.ClusterTransaction;
 import org.orrery.cluster.txn.PreparedEnds;
@@ -45,7 +47,6 @@ import org.orrery.storage.chunk.FirstRowsScan;
 import org.orrery.storage.chunk.LastingIds;
 import org.orrery.storage.chunk.container.Quarantine;
 import org.orrery.storage.chunk.scan.HeldSegments;
-import org.orrery.storage.kernel.PartitionHash;
 import org.orrery.storage.resource.DiskWatch;
 
 /** All tables, when every chunk is on this node. */
@@ -53,6 +54,12 @@ final class LocalTables implements TableAccess {
 
   /** Beyond this many chunks the rest is taken to be alike: planning must not grow with them. */
   private static final int CHUNKS_COUNTED_MAX = 32;
+
+  /** Fewer chunks are looked up for each scan. */
+  private static final int LISTED_CHUNKS_MIN = 16;
+
+  /** A scan of a smaller part of a table's chunks does not pay for listing all. */
+  private static final int LISTED_SHARE = 8;
 
   private static final Slice ALL_TIMES = Slice.ofTime(Long.MIN_VALUE, Long.MAX_VALUE);
 
@@ -199,23 +206,29 @@ final class LocalTables implements TableAccess {
 
   @Override
   public List<Split> splits(ScanRequest request) {
-    List<Split> splits = new ArrayList<>();
-    List<Long> wanted = request.chunkIds();
-    List<ChunkPlace> places =
-        wanted == null ? candidates(request) : places(wanted, request.snapshot());
+    List<Long> chunkIds = request.chunkIds();
+    List<ChunkPlace> named = chunkIds == null ? null : places(chunkIds, request.snapshot());
     ReadWatch watch = request.snapshot().watch();
     if (watch != null) {
       // Every reader asks here first. Missing chunks count as read too.
-      watch.reads(request, wanted == null ? ALL_TIMES : times(places));
+      watch.reads(request, named == null ? ALL_TIMES : times(named));
     }
+    if (named != null) {
+      return splitsOf(named, request);
+    }
+    WantedChunks wanted = WantedChunks.of(request);
+    List<Split> listed = listedSplits(request, wanted);
+    return listed == null ? splitsOf(candidates(request, wanted), request) : listed;
+  }
+
+  private List<Split> splitsOf(List<ChunkPlace> present, ScanRequest request) {
     List<ChunkPlace> former =
         context
             .meta()
             .dropped()
             .former(request.schema().storageId(), request.snapshot().readTimestamp());
-    if (!former.isEmpty()) {
-      places = withFormer(request, places, former);
-    }
+    List<ChunkPlace> places = former.isEmpty() ? present : withFormer(request, present, former);
+    List<Split> splits = new ArrayList<>(places.size());
     for (ChunkPlace place : places) {
       Chunk chunk = visibleChunk(place, request.snapshot());
       if (chunk != null) {
@@ -290,96 +303,47 @@ final class LocalTables implements TableAccess {
     return places;
   }
 
-  /** The chunks that the request's ranges of the partitioning columns leave. */
-  private List<ChunkPlace> candidates(ScanRequest request) {
-    TableSchema schema = request.schema();
-    TableSchema.Partitioning partitioning = schema.partitioning();
-    if (partitioning == null) {
-      return places(schema.storageId(), Long.MIN_VALUE, Long.MAX_VALUE, request.snapshot());
+  private List<ChunkPlace> candidates(ScanRequest request, WantedChunks wanted) {
+    List<ChunkPlace> inTime =
+        places(request.schema().storageId(), wanted.low(), wanted.high(), request.snapshot());
+    if (inTime.size() >= LISTED_CHUNKS_MIN) {
+      listIfDue(request.schema().storageId(), inTime.size());
     }
-    int timeColumn = schema.indexOf(partitioning.timeColumnId());
-    long low = Long.MIN_VALUE;
-    long high = Long.MAX_VALUE;
-    for (ScanRequest.ColumnRange range : request.ranges()) {
-      if (range.column() == timeColumn) {
-        low = range.low() instanceof Long bound ? Math.max(low, bound) : low;
-        high = range.high() instanceof Long bound ? Math.min(high, bound) : high;
-      }
-    }
-    List<ChunkPlace> inTime = places(schema.storageId(), low, high, request.snapshot());
-    for (ScanRequest.ColumnRange range : request.ranges()) {
-      List<Object> times = range.anyOf();
-      if (range.column() == timeColumn && times != null) {
-        inTime.removeIf(place -> !hasTimeIn(place.info(), times));
-      }
-    }
-    List<ScanRequest.Branch> oneOf = request.lookups().oneOf();
-    if (!oneOf.isEmpty()) {
-      inTime.removeIf(
-          place -> oneOf.stream().allMatch(each -> excludes(each, timeColumn, place.info())));
-    }
-    for (TableSchema.Dimension dimension : partitioning.further()) {
-      int column = schema.indexOf(dimension.columnId());
-      for (ScanRequest.ColumnRange range : request.ranges()) {
-        List<Slice> wanted = range.column() == column ? slices(dimension, range) : List.of();
-        if (!wanted.isEmpty()) {
-          inTime.removeIf(
-              place -> wanted.stream().noneMatch(place.slice(dimension.id())::overlaps));
-        }
-      }
+    if (wanted.isExcluded() != null) {
+      inTime.removeIf(wanted.isExcluded());
     }
     return inTime;
   }
 
-  /** Whether a branch of an OR wants no time in a chunk's range. */
-  private static boolean excludes(ScanRequest.Branch branch, int timeColumn, ChunkInfo chunk) {
-    boolean isOpen = chunk.rangeEnd() == Long.MAX_VALUE;
-    for (ScanRequest.ColumnRange range : branch.ranges()) {
-      if (range.column() == timeColumn
-          && ((range.high() instanceof Long high && high < chunk.rangeStart())
-              || (range.low() instanceof Long low && low >= chunk.rangeEnd() && !isOpen))) {
-        return true;
-      }
+  /** Lists a storage's chunks for later scans, after one that has gone through a good part. */
+  private void listIfDue(long storageId, int visitedCount) {
+    ChunkIndex index = context.meta().index(storageId);
+    if (index == null || visitedCount < index.count() / LISTED_SHARE) {
+      return;
     }
-    return false;
+    Predicate<ChunkPlace> isCommitted = place -> hasRows(place, Long.MAX_VALUE - 1);
+    ListedChunks listed = index.listed();
+    if (listed == null || listed.lacks(Long.MIN_VALUE, Long.MAX_VALUE, isCommitted)) {
+      index.list(place -> isCommitted.test(place) ? chunk(place) : null);
+    }
   }
 
-  /** Whether one of the times, which ascend, is in a chunk's range. */
-  private static boolean hasTimeIn(ChunkInfo chunk, List<Object> times) {
-    int from = 0;
-    int to = times.size();
-    while (from < to) {
-      int middle = (from + to) >>> 1;
-      if ((long) times.get(middle) < chunk.rangeStart()) {
-        from = middle + 1;
-      } else {
-        to = middle;
-      }
-    }
-    boolean isOpen = chunk.rangeEnd() == Long.MAX_VALUE;
-    return from < times.size() && (isOpen || (long) times.get(from) < chunk.rangeEnd());
-  }
-
-  /** The slices of a dimension that rows of a range are in; none when it does not say. */
-  private static List<Slice> slices(
-      TableSchema.Dimension dimension, ScanRequest.ColumnRange range) {
-    PartitionHash hash = dimension.hash();
-    if (hash == null) {
-      long low = range.low() instanceof Long bound ? bound : Long.MIN_VALUE;
-      long high = range.high() instanceof Long bound ? bound : Long.MAX_VALUE;
-      return List.of(new Slice(dimension.id(), low, high == Long.MAX_VALUE ? high : high + 1));
-    }
-    List<Object> values = range.anyOf();
-    Object low = range.low();
-    if (values == null && low != null && Objects.deepEquals(low, range.high())) {
-      values = List.of(low);
-    }
-    List<Slice> slices = new ArrayList<>();
-    for (Object value : values == null ? List.of() : values) {
-      int coordinate = hash.of(value);
-      slices.add(new Slice(dimension.id(), coordinate, coordinate + 1L));
-    }
-    return slices;
+  /** The splits out of the storage's list; null unless it has just what the snapshot sees. */
+  private @Nullable List<Split> listedSplits(ScanRequest request, WantedChunks wanted) {
+    long storageId = request.schema().storageId();
+    ChunkIndex index =
+        request.schema().partitioning() == null ? null : context.meta().index(storageId);
+    ListedChunks listed = index == null ? null : index.listed();
+    Snapshot snapshot = request.snapshot();
+    // A drop is noted before its chunks leave the index, so it is asked about after the list.
+    return listed == null
+            || !listed.areSeenAt(snapshot.readTimestamp())
+            || listed.lacks(
+                wanted.low(), wanted.high(), place -> visibleChunk(place, snapshot) != null)
+            || context.meta().dropped().hasLostRowsSince(storageId, snapshot.readTimestamp())
+            || !context.chunkViews().of(snapshot.transactionId()).isNone()
+        ? null
+        : listed.splits(wanted.low(), wanted.high(), wanted.isExcluded());
   }
 
   @Override

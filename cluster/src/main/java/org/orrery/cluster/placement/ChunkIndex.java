@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.schema.Slice;
+import org.orrery.storage.chunk.Chunk;
 
 /**
  * The chunks of one storage. Time is cut into ranges that never overlap; the chunks of a range
@@ -38,6 +41,9 @@ public final class ChunkIndex {
 
   private final ConcurrentSkipListMap<Long, Column> byStart = new ConcurrentSkipListMap<>();
   private final AtomicInteger count = new AtomicInteger();
+
+  /** Replaced after each change, so a list that was begun before it goes where nobody looks. */
+  private volatile AtomicReference<@Nullable ListedChunks> listed = new AtomicReference<>();
 
   /** The chunk of a table without dimensions beside time that holds {@code time}, or null. */
   public @Nullable ChunkPlace find(long time) {
@@ -150,6 +156,7 @@ public final class ChunkIndex {
             ? new Column(Slice.ofTime(info.rangeStart(), info.rangeEnd()), List.of(place))
             : there.with(place));
     count.incrementAndGet();
+    listed = new AtomicReference<>();
   }
 
   /** Removes a chunk. */
@@ -166,6 +173,22 @@ public final class ChunkIndex {
       byStart.put(start, new Column(there.time(), rest));
     }
     count.decrementAndGet();
+    listed = new AtomicReference<>();
+  }
+
+  /**
+   * Makes the list for scans, which lasts until a chunk is added or removed. Any thread.
+   *
+   * @param committed gives a place's chunk if that has committed rows
+   */
+  public void list(Function<ChunkPlace, @Nullable Chunk> committed) {
+    AtomicReference<@Nullable ListedChunks> ofPresentChunks = listed;
+    ofPresentChunks.set(new ListedChunks(overlapping(Long.MIN_VALUE, Long.MAX_VALUE), committed));
+  }
+
+  /** What {@link #list} has made of the present chunks; null for nothing. */
+  public @Nullable ListedChunks listed() {
+    return listed.get();
   }
 
   /** All chunks, by range. */

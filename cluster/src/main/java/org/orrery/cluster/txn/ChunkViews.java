@@ -38,7 +38,7 @@ public final class ChunkViews {
     }
 
     /** Whether the transaction sees chunks as all others do. */
-    boolean isNone() {
+    public boolean isNone() {
       return dropped.isEmpty() && placed.isEmpty();
     }
 

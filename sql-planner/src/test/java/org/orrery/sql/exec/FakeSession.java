@@ -12,6 +12,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.base.seam.sim.SimClock;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.scan.ColumnWidths;
@@ -26,6 +27,7 @@ public final class FakeSession implements EvaluationContext, Scheduler {
   public static final long NOW = 1_704_067_200_000_000L;
 
   public final AtomicBoolean isCancelled = new AtomicBoolean();
+  public final SimClock clock = new SimClock();
   public int threads = 1;
   private final TransactionCounters counters =
       new TransactionCounters(new ServerStatistics(0).database(1));
@@ -47,7 +49,7 @@ public final class FakeSession implements EvaluationContext, Scheduler {
 
   @Override
   public Clock clock() {
-    throw new UnsupportedOperationException();
+    return clock;
   }
 
   @Override

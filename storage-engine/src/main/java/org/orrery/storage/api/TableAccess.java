@@ -39,7 +39,10 @@ public interface TableAccess extends ChunkLookup {
    */
   List<ChunkInfo> chunks(long storageId, Snapshot snapshot);
 
-  /** The chunks that a scan must read, by range, after exclusion by the request's time range. */
+  /**
+   * The chunks that a scan must read, by range, after exclusion by the request's time range. The
+   * list must not be changed; a long one may be {@link SuccessiveSplits}.
+   */
   List<Split> splits(ScanRequest request);
 
   /** Opens a split of {@link #splits}. The snapshot of the request must stay in use meanwhile. */

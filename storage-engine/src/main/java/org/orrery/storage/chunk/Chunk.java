@@ -285,7 +285,7 @@ public final class Chunk implements AutoCloseable {
   }
 
   /** The timestamp of the first commit of rows. */
-  long firstCsn() {
+  public long firstCsn() {
     return firstCsn;
   }
 

@@ -13,7 +13,9 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.HeldScan;
@@ -21,6 +23,7 @@ import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
+import org.orrery.storage.api.SuccessiveSplits;
 import org.orrery.storage.api.TableAccess;
 
 /**
@@ -31,6 +34,15 @@ public final class ScanSplits {
 
   /** Blocks of a column after which others are asked for help: about a millisecond's work. */
   private static final int LOADED_BEFORE_HELP = 256;
+
+  /** Fewer rows that are costly stay with one thread, so small tables give theirs in one order. */
+  private static final int COSTLY_ROWS_MIN = 16 * Batch.ROWS_MAX;
+
+  /** The time of a scan's first rows does not count: it holds the start of the operators. */
+  private static final int UNTIMED_ROWS = 4 * Batch.ROWS_MAX;
+
+  /** A reader that has worked for so long asks for help, however little it has decoded. */
+  private static final long NANOS_BEFORE_HELP = 2_000_000;
 
   /** The size of a scan is predicted after this part of the blocks that make it very much. */
   private static final int SAMPLE_DIVISOR = 16;
@@ -87,6 +99,8 @@ public final class ScanSplits {
   private @Nullable Map<Long, Long> rowsOfChunks;
   private @Nullable Reading opened;
   private int loaded;
+  private long rowsBeforeHelp;
+  private long timedFromNanos;
   private boolean hasBegun;
   private volatile boolean isClosed;
 
@@ -122,10 +136,17 @@ public final class ScanSplits {
     this.reads = reads;
     ScanRequest.FirstOf first = request == null || bound != null ? null : request.firstOf();
     this.isNewestFirst = first != null && first.isDescending();
-    this.ordered = first == null ? all : bestFirst(all, isNewestFirst);
+    if (bound instanceof TopBound top) {
+      this.ordered = bestFirst(all, top.isDescending());
+    } else {
+      this.ordered = first == null ? all : bestFirst(all, isNewestFirst);
+    }
   }
 
   private static List<Split> bestFirst(List<Split> splits, boolean isNewestFirst) {
+    if (splits instanceof SuccessiveSplits) {
+      return isNewestFirst ? splits.reversed() : splits;
+    }
     var sorted = new ArrayList<>(splits);
     sorted.sort(
         isNewestFirst
@@ -181,6 +202,22 @@ public final class ScanSplits {
     return allRows;
   }
 
+  /** Like {@link #rows}, for a reader that may need few of many chunks. */
+  public long roughRows() {
+    return roughRows(all);
+  }
+
+  static long roughRows(List<Split> splits) {
+    if (splits instanceof SuccessiveSplits many) {
+      return many.roughRows();
+    }
+    long rows = 0;
+    for (int i = 0; i < splits.size(); i++) {
+      rows += splits.get(i).rowsEstimate();
+    }
+    return rows;
+  }
+
   /** Has {@code action} run once, by the reader that finds much to read. */
   public void onMuch(Runnable action) {
     help = action;
@@ -202,15 +239,39 @@ public final class ScanSplits {
 
   /** The only reader there is has decoded a block of a column; readers who help may say so too. */
   void hasLoaded() {
-    if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP && help != null) {
-      if (mayShare()) {
-        help.run();
-      } else {
-        loaded = 0;
-      }
+    if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP) {
+      askForHelp();
     }
     if (spread != null && ++loadedForSpread >= loadedBeforeLook && isVeryMuch()) {
       spread();
+    }
+  }
+
+  /**
+   * A reader begins a block. Rows may cost far more than their decoding, as with JSON or regular
+   * expressions, and only the clock shows that.
+   */
+  void beginsBlock(int rowCount, EvaluationContext context) {
+    if (help == null || loaded == LOADED_BEFORE_HELP) {
+      return;
+    }
+    long before = rowsBeforeHelp;
+    rowsBeforeHelp += rowCount;
+    if (before < UNTIMED_ROWS && rowsBeforeHelp >= UNTIMED_ROWS) {
+      timedFromNanos = context.clock().nanos();
+    } else if (before >= COSTLY_ROWS_MIN
+        && context.clock().nanos() - timedFromNanos >= NANOS_BEFORE_HELP) {
+      askForHelp();
+    }
+  }
+
+  private void askForHelp() {
+    rowsBeforeHelp = 0;
+    if (help != null && mayShare()) {
+      loaded = LOADED_BEFORE_HELP;
+      help.run();
+    } else {
+      loaded = 0;
     }
   }
 
@@ -308,6 +369,7 @@ public final class ScanSplits {
     pieces = new ArrayDeque<>(others);
     spread = null;
     loaded = 0;
+    rowsBeforeHelp = 0;
     isClosed = false;
   }
 
@@ -376,6 +438,10 @@ public final class ScanSplits {
         givenStart = Math.min(givenStart, chunk.rangeStart());
         givenEnd = Math.max(givenEnd, chunk.rangeEnd());
         return split;
+      }
+      if (bound instanceof TopBound && all instanceof SuccessiveSplits) {
+        // All further chunks are worse still.
+        nextIndex = ordered.size();
       }
     }
     return null;

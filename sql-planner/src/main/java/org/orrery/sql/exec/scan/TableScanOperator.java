@@ -2,7 +2,6 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -134,9 +133,9 @@ public final class TableScanOperator implements Operator {
     if (!oneOf.isEmpty()) {
       request = request.inOneOf(oneOf);
     }
-    List<Split> splits = new ArrayList<>(factory.context().access().splits(request));
+    List<Split> splits = factory.context().access().splits(request);
     FirstOf first = scan.indexes().firstOf();
-    if (first != null && rowsEstimate(splits) >= FIRST_ROWS_MIN) {
+    if (first != null && ScanSplits.roughRows(splits) >= FIRST_ROWS_MIN) {
       request = request.with(first);
     }
     var found = new ScanSplits(request, splits, null, reads);
@@ -174,10 +173,6 @@ public final class TableScanOperator implements Operator {
       }
     }
     return new ScanSplits(null, List.of(), null, splits.reads());
-  }
-
-  private static long rowsEstimate(List<Split> splits) {
-    return splits.stream().mapToLong(Split::rowsEstimate).sum();
   }
 
   private static ScanSplits.Reads reads(
@@ -218,10 +213,7 @@ public final class TableScanOperator implements Operator {
       List<ScanRequest.ColumnRange> further,
       TopBound bound) {
     ScanSplits plain = splits(scan, factory, further);
-    List<Split> best = new ArrayList<>(plain.all());
-    Comparator<Split> byStart = Comparator.comparingLong(split -> split.chunk().rangeStart());
-    best.sort(bound.isDescending() ? byStart.reversed() : byStart);
-    return new ScanSplits(plain.request(), best, bound, plain.reads());
+    return new ScanSplits(plain.request(), plain.all(), bound, plain.reads());
   }
 
   /** Has blocks all of whose rows pass offered to {@code taker}; those it takes are not read. */
@@ -296,6 +288,7 @@ public final class TableScanOperator implements Operator {
       return null;
     }
     context.scanned(block.visibleCount());
+    splits.beginsBlock(block.visibleCount(), context);
     int columnCount = scan.columns().size();
     var columns = new Vector[columnCount + (scan.withRowIds() ? 2 : 0)];
     isMoved = visibleRows.areScattered(block);

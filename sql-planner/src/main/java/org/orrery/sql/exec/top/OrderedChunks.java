@@ -17,6 +17,7 @@ import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
+import org.orrery.storage.api.SuccessiveSplits;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -45,14 +46,14 @@ final class OrderedChunks implements Operator {
       ScanSplits.Reads reads,
       ScanRequest request,
       IndexOrder order,
-      List<List<Split>> groups,
+      Iterator<List<Split>> groups,
       LookupBudget budget) {
     this.sort = sort;
     this.factory = factory;
     this.reads = reads;
     this.request = request;
     this.order = order;
-    this.groups = groups.iterator();
+    this.groups = groups;
     this.budget = budget;
   }
 
@@ -65,23 +66,38 @@ final class OrderedChunks implements Operator {
       IndexOrder order,
       List<Split> all,
       LookupBudget budget) {
-    List<List<Split>> groups =
-        all.size() > 1 && isByTime(request.schema(), order) ? overlapping(all) : List.of(all);
-    for (List<Split> group : groups) {
-      if (group.isEmpty() || group.size() > MERGED_MAX) {
-        return null;
-      }
+    Iterator<List<Split>> groups;
+    if (all.size() <= 1 || !isByTime(request.schema(), order)) {
+      groups = List.of(all).iterator();
+    } else if (all instanceof SuccessiveSplits) {
+      groups = ofEqualRanges(order.isDescending() ? all.reversed() : all);
+    } else {
+      groups = (order.isDescending() ? overlapping(all).reversed() : overlapping(all)).iterator();
     }
-    var chunks =
-        new OrderedChunks(
-            sort,
-            factory,
-            reads,
-            request,
-            order,
-            order.isDescending() ? groups.reversed() : groups,
-            budget);
-    return chunks.openNext() ? chunks : null;
+    var chunks = new OrderedChunks(sort, factory, reads, request, order, groups, budget);
+    return !all.isEmpty() && chunks.openNext() ? chunks : null;
+  }
+
+  /** The chunks in groups with one range of time, each found when its turn comes. */
+  private static Iterator<List<Split>> ofEqualRanges(List<Split> splits) {
+    return new Iterator<>() {
+      private int next;
+
+      @Override
+      public boolean hasNext() {
+        return next < splits.size();
+      }
+
+      @Override
+      public List<Split> next() {
+        var group = new ArrayList<Split>(1);
+        long start = splits.get(next).chunk().rangeStart();
+        while (hasNext() && splits.get(next).chunk().rangeStart() == start) {
+          group.add(splits.get(next++));
+        }
+        return group;
+      }
+    };
   }
 
   /** The chunks in groups whose times do not overlap, the oldest first. */
@@ -109,10 +125,13 @@ final class OrderedChunks implements Operator {
         && order.columnIds().get(order.fixedCount()) == partitioning.timeColumnId();
   }
 
-  /** Turns to the next chunks; false when they have not the order at hand. */
+  /** Turns to the next chunks; false when they have not the order at hand, or are too many. */
   private boolean openNext() {
     List<Split> splits = groups.next();
-    opened = factory.context().access().openInOrder(request, splits, order);
+    opened =
+        splits.size() > MERGED_MAX
+            ? null
+            : factory.context().access().openInOrder(request, splits, order);
     ScanSplits one = new ScanSplits(request, splits, opened == null ? null : budget, reads);
     if (opened == null) {
       Operator plain = Pipelines.create(sort.input(), factory, one);

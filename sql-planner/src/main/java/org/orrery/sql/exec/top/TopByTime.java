@@ -25,6 +25,7 @@ import org.orrery.sql.exec.sort.ValueOrder;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
+import org.orrery.storage.api.SuccessiveSplits;
 
 /**
  * The first rows of a sort by a {@link RisingKey}, such as a hypertable's last five minutes,
@@ -117,13 +118,15 @@ public final class TopByTime implements Operator {
 
   private @Nullable RowStore first() {
     ScanSplits splits = TableScanOperator.splits(scan, factory);
-    long rowCount = rowCount(splits);
+    long rowCount = splits.roughRows();
     if (splits.request() == null || rowCount < ROWS_MIN || joinedRows() > rowCount / JOINED_SHARE) {
       return null;
     }
     long start = Long.MAX_VALUE;
     long end = Long.MIN_VALUE;
-    for (Split split : splits.all()) {
+    List<Split> all = splits.all();
+    for (Split split :
+        all instanceof SuccessiveSplits ? List.of(all.getFirst(), all.getLast()) : all) {
       ChunkInfo chunk = split.chunk();
       start = Math.min(start, chunk.rangeStart());
       end = Math.max(end, chunk.rangeEnd() - 1);
@@ -141,21 +144,13 @@ public final class TopByTime implements Operator {
     return within(start, end, lengthMin, /* isAtRow= */ false);
   }
 
-  private static long rowCount(ScanSplits splits) {
-    long rows = 0;
-    for (Split split : splits.all()) {
-      rows += split.rowsEstimate();
-    }
-    return rows;
-  }
-
   /** How many rows the joined tables have. */
   private long joinedRows() {
     long rows = 0;
     for (PhysicalPlan link : Pipelines.links(sort.input())) {
       if (link instanceof PhysicalPlan.HashJoin join) {
         PhysicalPlan.TableScan joined = Objects.requireNonNull(Pipelines.scan(join.right()));
-        rows += rowCount(TableScanOperator.splits(joined, factory));
+        rows += TableScanOperator.splits(joined, factory).roughRows();
       }
     }
     return rows;

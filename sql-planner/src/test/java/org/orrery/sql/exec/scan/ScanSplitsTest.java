@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.orrery.data.Batch;
 import org.orrery.data.Vector;
+import org.orrery.sql.exec.FakeSession;
 import org.orrery.sql.exec.FakeTables;
 import org.orrery.sql.exec.Lab;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.TableSchema;
 
-/** When a scan asks other nodes for help. */
+/** When a scan asks other threads and nodes for help. */
 class ScanSplitsTest {
 
   @Test
@@ -34,5 +40,24 @@ class ScanSplitsTest {
     }
 
     assertThat(sharedAfter).containsExactly(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000000, 16", "100000, 23", "1000,"})
+  void otherThreadsHelpOnceManyRowsHaveTakenLong(long blockNanos, @Nullable Integer blocksBefore) {
+    var session = new FakeSession();
+    var splits =
+        new ScanSplits(null, List.of(), null, new ScanSplits.Reads(new ReadCounters(), false));
+    var blocks = new AtomicInteger();
+    var askedAfter = new ArrayList<Integer>();
+    splits.onMuch(() -> askedAfter.add(blocks.get()));
+
+    for (; blocks.get() < 100; blocks.incrementAndGet()) {
+      splits.beginsBlock(Batch.ROWS_MAX, session);
+      splits.hasLoaded();
+      session.clock.advance(blockNanos);
+    }
+
+    assertThat(askedAfter).isEqualTo(blocksBefore == null ? List.of() : List.of(blocksBefore));
   }
 }
