@@ -240,7 +240,7 @@ public final class GroupedCall implements AutoCloseable {
           new SortKey(
               1 + arguments.length + i, key.lessThan(), key.isDescending(), key.nullsFirst()));
     }
-    var sorted = SortedRows.sort(buffered, new RowOrder(keys, buffered.types()));
+    var sorted = SortedRows.sort(buffered, new RowOrder(keys, buffered.types()), context);
     for (Batch batch = sorted.next(); batch != null; batch = sorted.next()) {
       accumulate(batch);
     }

@@ -77,7 +77,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
                       new PhysicalPlan.DistinctOn(narrow, distinct.keys()), narrow, factory));
       FirstRowByKey first = few == null ? readAll() : read(few);
       if (file == null) {
-        sorted = first.sorted(sort.keys());
+        sorted = first.sorted(sort.keys(), factory.context());
       } else {
         ofFile = firstRowsOf(spill(first));
         memories.forEach(QueryMemory.Share::close);

@@ -1,11 +1,14 @@
 package org.orrery.sql.exec.sort;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.kernel.CancelCheck;
 
 /**
  * A stable sort of a store's rows without comparing them. All rows are sorted by the ranks of the
@@ -20,48 +23,62 @@ final class RankSort {
   /** Rows that are equal in so many ranks are compared, which bounds the recursion. */
   private static final int DEPTH_MAX = 24;
 
+  /** What a comparison or a row's rank may cost, in the steps of a {@link CancelCheck}. */
+  private static final int STEPS_A_ROW = 64;
+
   private final RowStore store;
   private final RowOrder order;
-  private final List<SortKey> keys;
-  private final @Nullable RankedColumn[] columns;
+  private final CancelCheck cancel;
+
+  /** The keys, or their fields; null for the first that has no ranks. */
+  private final List<@Nullable RankedColumn> columns = new ArrayList<>();
+
   private final int[] rows;
   private final long[] ranks;
   private final RadixSort radix;
 
-  private RankSort(RowStore store, RowOrder order) {
+  private RankSort(RowStore store, RowOrder order, EvaluationContext context) {
     this.store = store;
     this.order = order;
-    this.keys = order.keys();
+    this.cancel = new CancelCheck(context);
     this.rows = new int[store.rowCount()];
     Arrays.setAll(rows, row -> row);
     boolean isRanked = rows.length >= ROWS_MIN;
-    this.columns = new @Nullable RankedColumn[keys.size()];
-    for (int key = 0; isRanked && key < Math.min(keys.size(), DEPTH_MAX); key++) {
-      columns[key] = RankedColumn.of(store, keys.get(key));
+    for (SortKey key : order.keys()) {
+      if (!isRanked || columns.size() >= DEPTH_MAX) {
+        columns.add(null);
+      } else if (RankedFields.suits(store.types().get(key.column()), key)) {
+        RankedFields.addTo(columns, store, key, context);
+      } else {
+        columns.add(RankedColumn.of(store, key, context));
+      }
+      if (columns.getLast() == null) {
+        break;
+      }
     }
     this.ranks = new long[isRanked ? rows.length : 0];
     this.radix = new RadixSort(rows, ranks);
   }
 
   /** The numbers of a store's rows, sorted. */
-  static int[] of(RowStore store, RowOrder order) {
-    var sort = new RankSort(store, order);
+  static int[] of(RowStore store, RowOrder order, EvaluationContext context) {
+    var sort = new RankSort(store, order, context);
     sort.byKey(0, store.rowCount(), 0, 0);
     return sort.rows;
   }
 
   /** Sorts {@code rows[from, to)}, which are equal in all keys before this one. */
   private void byKey(int from, int to, int key, int depth) {
-    if (to - from < 2 || key == keys.size()) {
+    if (to - from < 2 || key == columns.size()) {
       return;
     }
-    RankedColumn column = columns[key];
+    RankedColumn column = columns.get(key);
     if (column == null) {
       byComparing(from, to);
       return;
     }
-    int nullCount = column.mayHaveNulls() ? separateNulls(from, to, column, key) : 0;
-    if (keys.get(key).nullsFirst()) {
+    int nullCount = column.mayHaveNulls() ? separateNulls(from, to, column) : 0;
+    if (column.hasNullsFirst()) {
       byKey(from, from + nullCount, key + 1, depth + 1);
       byRanks(from + nullCount, to, column, key, 0, depth);
     } else {
@@ -71,8 +88,8 @@ final class RankSort {
   }
 
   /** Moves the NULLs to their end of a range; returns how many there are. */
-  private int separateNulls(int from, int to, RankedColumn column, int key) {
-    long ofNull = keys.get(key).nullsFirst() ? -1 : 1;
+  private int separateNulls(int from, int to, RankedColumn column) {
+    long ofNull = column.hasNullsFirst() ? -1 : 1;
     int count = 0;
     for (int i = from; i < to; i++) {
       boolean isNull = column.isNull(rows[i]);
@@ -88,6 +105,7 @@ final class RankSort {
       byComparing(from, to);
       return;
     }
+    cancel.after((long) STEPS_A_ROW * (to - from));
     column.load(rows, from, to, skipped, ranks);
     radix.sort(from, to);
     int end;
@@ -110,9 +128,11 @@ final class RankSort {
     int[] range = Arrays.copyOfRange(rows, from, to);
     MergeSort.sort(
         range,
-        (a, b) ->
-            order.compare(
-                store.pageOf(a), RowStore.positionOf(a), store.pageOf(b), RowStore.positionOf(b)));
+        (a, b) -> {
+          cancel.after(STEPS_A_ROW);
+          return order.compare(
+              store.pageOf(a), RowStore.positionOf(a), store.pageOf(b), RowStore.positionOf(b));
+        });
     System.arraycopy(range, 0, rows, from, range.length);
   }
 }

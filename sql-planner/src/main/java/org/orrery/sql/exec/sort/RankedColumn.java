@@ -20,6 +20,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
 
@@ -61,30 +62,36 @@ final class RankedColumn {
   }
 
   /** The ranks of a key; null when its values can only be compared. */
-  static @Nullable RankedColumn of(RowStore rows, SortKey key) {
+  static @Nullable RankedColumn of(RowStore rows, SortKey key, EvaluationContext context) {
     SqlType type = rows.types().get(key.column());
     var pages = new Vector[Math.ceilDiv(rows.rowCount(), Batch.ROWS_MAX)];
     for (int page = 0; page < pages.length; page++) {
       pages[page] = rows.column(page, key.column());
     }
-    if (OrderedBytes.suits(type)) {
-      return new RankedColumn(sortKeys(type, pages, rows.rowCount()), key, type, 0);
-    }
+    return OrderedBytes.suits(type)
+        ? new RankedColumn(sortKeys(type, pages, rows.rowCount(), context), key, type, 0)
+        : of(type, pages, rows.rowCount(), key);
+  }
+
+  /** The ranks of values without parts; null when they can only be compared. */
+  static @Nullable RankedColumn of(SqlType type, Vector[] pages, int rowCount, SortKey key) {
     boolean hasRanks =
         switch (type.kind()) {
           case LONG, DOUBLE -> !TypeOrder.isUnsigned(type);
           case NUMERIC, INTERVAL -> true;
           case BYTES -> ValueOrder.isBytewise(type) || type == BuiltinTypes.BPCHAR;
         };
-    int scale = type.kind() == PhysicalKind.NUMERIC ? commonScale(pages, rows.rowCount()) : 0;
+    int scale = type.kind() == PhysicalKind.NUMERIC ? commonScale(pages, rowCount) : 0;
     return hasRanks ? new RankedColumn(pages, key, type, scale) : null;
   }
 
   /** Bytes in the order of some values. */
-  private static Vector[] sortKeys(SqlType type, Vector[] pages, int rowCount) {
+  private static Vector[] sortKeys(
+      SqlType type, Vector[] pages, int rowCount, EvaluationContext context) {
     var keys = new Vector[pages.length];
     var key = new ByteSink(64);
     for (int page = 0; page < pages.length; page++) {
+      context.checkCancelled();
       HeapGuard.require(pages[page].retainedBytes());
       int count = Math.min(Batch.ROWS_MAX, rowCount - page * Batch.ROWS_MAX);
       var ofPage = new BytesVector(count);
@@ -126,6 +133,10 @@ final class RankedColumn {
 
   boolean mayHaveNulls() {
     return mayHaveNulls;
+  }
+
+  boolean hasNullsFirst() {
+    return key.nullsFirst();
   }
 
   boolean isNull(int row) {

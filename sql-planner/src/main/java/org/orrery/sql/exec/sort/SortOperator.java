@@ -67,7 +67,7 @@ public final class SortOperator implements Operator {
     }
     input.close();
     if (runs.isEmpty()) {
-      sorted = SortedRows.sort(rows, order);
+      sorted = SortedRows.sort(rows, order, context);
       memory.set(rows.retainedBytes() + (long) Integer.BYTES * rows.rowCount());
       return;
     }
@@ -80,7 +80,7 @@ public final class SortOperator implements Operator {
     int count = rows.rowCount();
     long rowBytes = count == 0 ? 1 : Math.max(1, rows.retainedBytes() / count);
     int batchRows = Math.clamp(RUN_BATCH_BYTES / rowBytes, RUN_BATCH_ROWS_MIN, Batch.ROWS_MAX);
-    SortedRows run = SortedRows.sort(rows, order);
+    SortedRows run = SortedRows.sort(rows, order, context);
     write(() -> run.next(batchRows));
     if (runs.size() >= RUNS_MAX || (runs.size() > 1 && memory.isLarge(mergeBytes()))) {
       List<SpillFile> all = List.copyOf(runs);

@@ -10,6 +10,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.PagedColumn;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
+import org.orrery.sql.function.EvaluationContext;
 
 /** Rows of a store in a given order. */
 public final class SortedRows {
@@ -33,11 +34,11 @@ public final class SortedRows {
   /**
    * Sorts a store's rows.
    *
-   * @throws org.orrery.base.error.OrreryException {@code 53200}
+   * @throws org.orrery.base.error.OrreryException {@code 53200}, or the error of a cancel
    */
-  public static SortedRows sort(RowStore rows, RowOrder order) {
+  public static SortedRows sort(RowStore rows, RowOrder order, EvaluationContext context) {
     HeapGuard.require((long) SCRATCH_BYTES * rows.rowCount());
-    return new SortedRows(rows, RankSort.of(rows, order));
+    return new SortedRows(rows, RankSort.of(rows, order, context));
   }
 
   /** The numbers of all rows. */

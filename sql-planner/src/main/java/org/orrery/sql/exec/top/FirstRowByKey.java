@@ -11,6 +11,7 @@ import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.sort.SortedRows;
+import org.orrery.sql.function.EvaluationContext;
 
 /** The first row of each key under an order. Among equal rows, the earliest stays. */
 public final class FirstRowByKey {
@@ -71,17 +72,17 @@ public final class FirstRowByKey {
   }
 
   /** The first rows, sorted by the keys and the order that this was made with. */
-  public SortedRows sorted(List<SortKey> sortKeys) {
+  public SortedRows sorted(List<SortKey> sortKeys, EvaluationContext context) {
     var whole = new RowOrder(sortKeys, rows.types());
     List<SortKey> leading =
         sortKeys.stream().takeWhile(key -> keys.contains(key.column())).toList();
     RowStore batch = waiting;
     if (batch == null || !leading.stream().map(SortKey::column).toList().containsAll(keys)) {
-      return SortedRows.sort(rows(), whole);
+      return SortedRows.sort(rows(), whole, context);
     }
     var ofKeys = new RowOrder(leading, rows.types());
     Vector[] columns = batch.pageOf(0);
-    int[] sorted = SortedRows.sort(batch, whole).order();
+    int[] sorted = SortedRows.sort(batch, whole, context).order();
     int count = 1;
     for (int i = 1; i < sorted.length; i++) {
       if (ofKeys.compare(columns, sorted[count - 1], columns, sorted[i]) != 0) {

@@ -29,7 +29,6 @@ import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.ScanRequest;
-import org.orrery.storage.api.Split;
 
 /**
  * The rows of a sort, looked up in the order of an index as far as they are read. When the rows
@@ -170,10 +169,7 @@ public final class OrderedScanOperator implements Operator {
     }
     ScanSplits splits = TableScanOperator.splits(scan, factory);
     ScanRequest request = splits.request();
-    long rowCount = 0;
-    for (Split split : splits.all()) {
-      rowCount += split.rowsEstimate();
-    }
+    long rowCount = splits.roughRows();
     IndexOrders.Match match =
         request == null
                 || rowCount < TABLE_ROWS_MIN
@@ -308,7 +304,10 @@ public final class OrderedScanOperator implements Operator {
         break;
       }
     }
-    ready = isComplete ? complete.reader()::next : SortedRows.sort(complete, order)::next;
+    ready =
+        isComplete
+            ? complete.reader()::next
+            : SortedRows.sort(complete, order, factory.context())::next;
   }
 
   /**

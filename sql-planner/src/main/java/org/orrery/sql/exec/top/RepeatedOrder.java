@@ -451,7 +451,7 @@ public final class RepeatedOrder {
       for (int count = 1; count <= Math.max(1, rowEdge.size()); count++) {
         byFirst.add(new RowOrder(sortKeys.subList(0, count), types));
       }
-      int[] sorted = SortedRows.sort(rows, new RowOrder(sortKeys, types)).order();
+      int[] sorted = SortedRows.sort(rows, new RowOrder(sortKeys, types), context).order();
       this.groups = new KeyGroups(rows, sorted, bounds, factory);
       this.offset = LimitOperator.rowsSkipped(limit, factory.expressions());
       this.fetch = LimitOperator.rowsNeeded(limit, factory.expressions());

@@ -75,7 +75,7 @@ public final class TopOperator implements Operator {
       if (file != null) {
         return nextOf(file);
       }
-      sorted = SortedRows.sort(buffer, order);
+      sorted = SortedRows.sort(buffer, order, context);
     }
     return sorted.next();
   }
@@ -246,7 +246,7 @@ public final class TopOperator implements Operator {
     if (buffer.rowCount() <= rowsWanted) {
       return;
     }
-    var best = SortedRows.sort(buffer, order);
+    var best = SortedRows.sort(buffer, order, context);
     var kept = new RowStore(sort.types());
     while (kept.rowCount() < rowsWanted) {
       Batch batch = best.next();

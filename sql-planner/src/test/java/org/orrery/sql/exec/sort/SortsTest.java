@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.sort;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -17,11 +18,14 @@ import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.FakeSession;
+import org.orrery.sql.exec.Lab;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.Evaluation;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.StatelessContext;
 
 /** The sorts of row numbers against the JDK's stable sort. */
 class SortsTest {
@@ -109,7 +113,7 @@ class SortsTest {
                 .toList();
         var order = new RowOrder(keys, types);
 
-        assertThat(RankSort.of(store, order))
+        assertThat(RankSort.of(store, order, StatelessContext.INSTANCE))
             .isEqualTo(
                 sorted(
                     store.rowCount(),
@@ -120,6 +124,21 @@ class SortsTest {
                             store.pageOf(b),
                             RowStore.positionOf(b))));
       }
+    }
+  }
+
+  @Test
+  void aCancelEndsASortInMemory() {
+    var session = new FakeSession();
+    session.isCancelled.set(true);
+    try (var store = new RowStore(List.of(Lab.TEXT))) {
+      for (int row = 0; row < 10_000; row++) {
+        store.appendRow(new Vector[] {value(Lab.TEXT, false)}, 0);
+      }
+      var order = new RowOrder(List.of(Lab.key(0, Lab.TEXT, false, false)), store.types());
+
+      assertThatThrownBy(() -> SortedRows.sort(store, order, session))
+          .hasMessageStartingWith("canceling statement");
     }
   }
 
