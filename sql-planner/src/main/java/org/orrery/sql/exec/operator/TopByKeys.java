@@ -82,6 +82,9 @@ final class TopByKeys implements Operator {
   /** In the place of {@link #keysMax} once the index's rows have proved to repeat their values. */
   private long repeatingMax;
 
+  /** Whether {@link #byPartner} is yet to be tried. */
+  private boolean mayAskPartner;
+
   private final QueryMemory.Share memory;
   private @Nullable Supplier<@Nullable Batch> result;
   private @Nullable Operator whole;
@@ -168,6 +171,8 @@ final class TopByKeys implements Operator {
     }
     var top = new TopByKeys(sort, rows, factory, sources, computed, keysMax);
     top.joined = joined;
+    top.mayAskPartner =
+        top.runsOnce && computed == null && ScanOrder.isKept(sort.types().get(column));
     top.repeatingMax = repeatingMax;
     return top;
   }
@@ -278,6 +283,10 @@ final class TopByKeys implements Operator {
       if (rows.rowCount() >= rowsWanted) {
         return rows;
       }
+      RowStore ofPartner = mayAskPartner ? byPartner((int) count, values.getLast()) : null;
+      if (ofPartner != null) {
+        return ofPartner;
+      }
       long more =
           count * Math.max(GROWTH_MIN, GROWTH_MIN * (long) rowsWanted / (rows.rowCount() + 1));
       // Short look-ups cost little, as when others have taken the first jobs of a queue.
@@ -301,6 +310,38 @@ final class TopByKeys implements Operator {
       }
     }
     return null;
+  }
+
+  /**
+   * The wanted rows by the first values of a table that is joined by the key, as when the first
+   * customers have no orders. Null unless so many of its rows reach beyond the values that were
+   * tried.
+   */
+  private @Nullable RowStore byPartner(int count, Object lastTried) {
+    mayAskPartner = false;
+    List<KeySources.Source> others = KeySources.ofPartner(sort.input(), key.column());
+    // Any condition could make reading the index in order a long search.
+    if (others.size() != 1
+        || !(others.getFirst().scan() instanceof PhysicalPlan.TableScan scan)
+        || scan.filter() != null
+        || scan.table().partitioning() != null
+        || !isOrdered(others.getFirst(), sort, new FewRows(factory.context().access()))) {
+      return null;
+    }
+    try (var partner = new TopByKeys(sort, rowsWanted, factory, others, null, keysMax)) {
+      partner.repeatingMax = repeatingMax;
+      List<Object> first = partner.firstValues(count);
+      RowStore rows =
+          first != null && order().compare(first.getLast(), lastTried) > 0
+              ? partner.byKeys()
+              : null;
+      memory.set(rows == null ? 0 : rows.retainedBytes());
+      return rows;
+    }
+  }
+
+  private Comparator<Object> order() {
+    return key.isDescending() ? (a, b) -> PlainOrder.compare(b, a) : PlainOrder::compare;
   }
 
   private KeyFilter filter(SortKey of, List<Object> values) {
@@ -424,8 +465,7 @@ final class TopByKeys implements Operator {
    * sources have no more rows than that, or cannot tell.
    */
   private @Nullable List<Object> firstValues(int count) {
-    Comparator<Object> order =
-        key.isDescending() ? (a, b) -> PlainOrder.compare(b, a) : PlainOrder::compare;
+    Comparator<Object> order = order();
     var values = new TreeSet<>(order);
     Object end = null;
     for (KeySources.Source source : sources) {

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 
@@ -21,6 +22,9 @@ public final class KeySources {
 
   private final boolean keepsComputed;
 
+  /** Whether the next join by the column is to be left by its other side. */
+  private boolean seeksPartner;
+
   private KeySources(boolean keepsPartitions, boolean keepsComputed) {
     this.keepsComputed = keepsComputed;
     this.keepsPartitions = keepsPartitions;
@@ -39,6 +43,17 @@ public final class KeySources {
   /** As either of these, but a projection that computes the column is a source too. */
   public static List<Source> orComputed(PhysicalPlan plan, int column, boolean keepsPartitions) {
     return new KeySources(keepsPartitions, true).find(plan, column);
+  }
+
+  /**
+   * As {@link #ofWholeTables}, for the column that an inner or semi join equates with this one;
+   * none without such a join.
+   */
+  public static List<Source> ofPartner(PhysicalPlan plan, int column) {
+    var search = new KeySources(true, false);
+    search.seeksPartner = true;
+    List<Source> found = search.find(plan, column);
+    return search.seeksPartner ? List.of() : found;
   }
 
   private List<Source> find(PhysicalPlan plan, int column) {
@@ -72,6 +87,11 @@ public final class KeySources {
           append.inputs().stream().allMatch(input -> add(input, column));
       case PhysicalPlan.NestedLoop join -> add(join.left(), leftColumn(join, column));
       case PhysicalPlan.HashJoin join -> {
+        Source partner = seeksPartner ? partner(join, column) : null;
+        if (partner != null) {
+          seeksPartner = false;
+          yield add(partner.scan(), partner.column());
+        }
         int width = join.left().types().size();
         yield switch (join.kind()) {
           case INNER ->
@@ -84,6 +104,29 @@ public final class KeySources {
       }
       default -> false;
     };
+  }
+
+  /**
+   * The input of a join, with its column, that has an equal for each value of a column; or null.
+   */
+  private static @Nullable Source partner(PhysicalPlan.HashJoin join, int column) {
+    int width =
+        switch (join.kind()) {
+          case INNER, SEMI -> join.left().types().size();
+          case RIGHT_SEMI -> 0;
+          case LEFT, RIGHT, FULL, ANTI, RIGHT_ANTI -> -1;
+        };
+    if (width < 0 || join.alternatives().size() != 1) {
+      return null;
+    }
+    PhysicalPlan.HashJoin.Keys keys = join.alternatives().getFirst();
+    int key = column < width ? keys.left().indexOf(column) : keys.right().indexOf(column - width);
+    if (key < 0) {
+      return null;
+    }
+    return column < width
+        ? new Source(join.right(), keys.right().get(key))
+        : new Source(join.left(), keys.left().get(key));
   }
 
   /** The input column that a column of groups is a key of; else -1. */
