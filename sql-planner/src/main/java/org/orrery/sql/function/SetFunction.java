@@ -21,6 +21,11 @@ public interface SetFunction {
    */
   Rows call(EvaluationContext context, @Nullable Object[] arguments, SqlType[] argumentTypes);
 
+  /** A new reader that gives the same rows as {@link #call}; null if the function has none. */
+  default @Nullable Splitter splitter() {
+    return null;
+  }
+
   /** The function for a call whose rows have these columns. */
   default SetFunction forRow(List<SqlType.Attribute> columns) {
     return this;
@@ -29,22 +34,6 @@ public interface SetFunction {
   /** Whether rows of composite types come as records, not as a column for each field. */
   default boolean givesRecords() {
     return false;
-  }
-
-  /** A function whose rows of composite types are records. */
-  static SetFunction ofRecords(SetFunction function) {
-    return new SetFunction() {
-      @Override
-      public Rows call(
-          EvaluationContext context, @Nullable Object[] arguments, SqlType[] argumentTypes) {
-        return function.call(context, arguments, argumentTypes);
-      }
-
-      @Override
-      public boolean givesRecords() {
-        return true;
-      }
-    };
   }
 
   /** A row of a function's outputs as a record that knows the names of its fields. */

@@ -43,13 +43,23 @@ public final class ArrayElementReader {
       SqlType elementType, BytesVector arrays, int row, int place, Vector target) {
     SqlType stored = elementType.stored();
     byte[] bytes = arrays.data();
-    int at = start(stored, bytes, arrays.offsets()[row], place);
+    int _ = readAt(stored, bytes, start(stored, bytes, arrays.offsets()[row], place), target, row);
+  }
+
+  /** Where the elements begin in an array that begins at {@code start}. */
+  public static int first(byte[] bytes, int start) {
+    return start + ArrayValue.HEADER_BYTES + DIMENSION_BYTES * Ascii.readInt(bytes, start);
+  }
+
+  /** Stores the element that begins at {@code at} in a row; returns where the next one begins. */
+  public static int readAt(SqlType stored, byte[] bytes, int at, Vector target, int row) {
     int size = Ascii.readInt(bytes, at);
     if (size < 0) {
       target.setNull(row);
-    } else {
-      RecordValue.readStored(stored, bytes, at + 4, size, target, row);
+      return at + 4;
     }
+    RecordValue.readStored(stored, bytes, at + 4, size, target, row);
+    return at + 4 + size;
   }
 
   /** Whether all elements of a row's array have one length, so that each is found at once. */
@@ -65,7 +75,7 @@ public final class ArrayElementReader {
 
   /** Where an element begins, with its length, in an array that begins at {@code start}. */
   static int start(SqlType stored, byte[] bytes, int start, int place) {
-    int at = start + ArrayValue.HEADER_BYTES + DIMENSION_BYTES * Ascii.readInt(bytes, start);
+    int at = first(bytes, start);
     if (isEven(stored, bytes, start)) {
       return at + place * (4 + Ascii.readInt(bytes, at));
     }

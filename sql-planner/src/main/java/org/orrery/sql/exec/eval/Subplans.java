@@ -3,6 +3,7 @@ package org.orrery.sql.exec.eval;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -28,6 +29,9 @@ public interface Subplans {
 
   /** The rows that a subquery finds by keys, shared within one execution. */
   Keyed keyed(PhysicalPlan.KeyedRows rows);
+
+  /** The runs of a plan that makes rows of its outer row alone; null for other plans. */
+  @Nullable Lists lists(PhysicalPlan plan, int correlation);
 
   /**
    * Reads the rows of a plan whose first columns have the keys of some outer rows. Other rows may
@@ -65,5 +69,14 @@ public interface Subplans {
 
     /** The row after another of the same key, or {@link #NONE}. */
     int next(int row);
+  }
+
+  /** Runs a plan for many outer rows at once. */
+  interface Lists {
+    /**
+     * Sets whether the plan has a row, for the first rows of a batch; returns for how many. The
+     * others need a run each.
+     */
+    int exist(Batch outer, LongVector result);
   }
 }

@@ -9,6 +9,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
@@ -81,6 +82,8 @@ final class SubqueryEvaluator implements Evaluator {
   private @Nullable Operator lastRun;
 
   private boolean mayRewind = true;
+  private boolean hasLookedForLists;
+  private Subplans.@Nullable Lists lists;
 
   SubqueryEvaluator(
       ExecutionContext context,
@@ -173,7 +176,7 @@ final class SubqueryEvaluator implements Evaluator {
       Vector[] compared, Batch captured, int @Nullable [] selection, int count, Vector result) {
     boolean isQuantified =
         subquery.kind() == Expr.Subquery.Kind.ANY || subquery.kind() == Expr.Subquery.Kind.ALL;
-    for (int i = 0; i < count; i++) {
+    for (int i = existInLists(captured, selection, count, result); i < count; i++) {
       int row = selection == null ? i : selection[i];
       EarlyAnswer early =
           isQuantified ? new EarlyAnswer(first -> decides(first, compared, row, result)) : null;
@@ -186,6 +189,23 @@ final class SubqueryEvaluator implements Evaluator {
       }
     }
     return true;
+  }
+
+  /** Answers EXISTS over the parts of outer values for the first rows; returns for how many. */
+  private int existInLists(Batch captured, int @Nullable [] selection, int count, Vector result) {
+    if (subquery.kind() != Expr.Subquery.Kind.EXISTS
+        || subquery.correlation() < 0
+        || count < Subplans.LISTED_MIN) {
+      return 0;
+    }
+    if (!hasLookedForLists) {
+      hasLookedForLists = true;
+      lists = operators.lists(subquery.plan(), subquery.correlation());
+    }
+    return lists == null
+        ? 0
+        : lists.exist(
+            selection == null ? captured : captured.at(selection, count), (LongVector) result);
   }
 
   /** Sets what the subquery's rows say for one outer row. */

@@ -145,7 +145,7 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
         Operator single =
             new NeededRows(factory, () -> 1)
                 .of(sets.input(), with(above, List.copyOf(sets.calls())));
-        yield new SliceOperator(new ProjectSetOperator(sets, factory, single).inStep(), needed);
+        yield new SliceOperator(new ProjectSetOperator(sets, factory, single), needed);
       }
       case PhysicalPlan.Spool spool when !Exprs.any(above, Exprs::mayWrite) ->
           new SliceOperator(factory.spool(spool, needed), needed);

@@ -7,6 +7,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.join.JoinCandidates;
 import org.orrery.sql.exec.join.JoinPairs;
 import org.orrery.sql.exec.join.RowsByKey;
@@ -17,6 +18,7 @@ import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.sql.exec.stream.ShortLists;
 import org.orrery.sql.exec.top.AskedFirstRows;
 
 /**
@@ -84,6 +86,14 @@ final class NestedLoopOperator implements Operator {
   private @Nullable Batch runBatch;
 
   private int runIndex;
+
+  private boolean hasLookedForLists;
+
+  /** The right rows of many left rows at once, where functions or VALUES make them. */
+  private @Nullable ShortLists lists;
+
+  /** The index behind the left rows whose {@link #lists} are being read; 0 for none. */
+  private int listsEnd;
 
   /** A join of the left rows of {@code left}, which it closes. */
   NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
@@ -160,7 +170,7 @@ final class NestedLoopOperator implements Operator {
       boolean isDone =
           (byKey != null && keys != null)
               ? collect(batch, byKey, keys)
-              : isCorrelated() ? collectFirst(batch) || collectRuns(batch) : collect(batch);
+              : isCorrelated() ? collectDependent(batch) : collect(batch);
       Batch output = pairs.flush();
       if (output != null) {
         return output;
@@ -204,6 +214,45 @@ final class NestedLoopOperator implements Operator {
       rightRow = 0;
     }
     return true;
+  }
+
+  /** Like {@link #collect(Batch)}, for right rows that depend on the left row. */
+  private boolean collectDependent(Batch batch) {
+    if (!hasLookedForLists && batch.size() >= Subplans.LISTED_MIN && join.kind().givesPairs()) {
+      hasLookedForLists = true;
+      lists = factory.lists(join.right(), join.correlation());
+    }
+    if (lists != null
+        && listsEnd == 0
+        && runBatch == null
+        && leftIndex < batch.size()
+        && areBetter(lists)) {
+      listsEnd = lists.start(batch, leftIndex);
+    }
+    if (lists == null || listsEnd == 0) {
+      return collectFirst(batch) || collectRuns(batch);
+    }
+    if (!pairs.isEmpty()) {
+      return false;
+    }
+    Batch found = lists.next();
+    if (found == null) {
+      leftIndex = listsEnd;
+      listsEnd = 0;
+      return false;
+    }
+    var rows = new RowStore(rightTypes);
+    rows.append(found);
+    for (int i = 0; i < found.size(); i++) {
+      pairs.add(batch, lists.outerPosition(found.position(i)), rows, i);
+    }
+    return false;
+  }
+
+  /** Costly functions are left to single runs until remembering these has proved useless. */
+  private boolean areBetter(ShortLists together) {
+    return together.areShort()
+        && (together.isCheap() || (runCount >= RUNS_BEFORE_REMEMBERING && remembered == null));
   }
 
   /** Pairs a whole batch that was just begun with first rows; false when that is not possible. */
@@ -354,6 +403,7 @@ final class NestedLoopOperator implements Operator {
   @Override
   public boolean rewind() {
     leftBatch = null;
+    listsEnd = 0;
     runBatch = null;
     runIndex = 0;
     if (!isRightKept || (candidates != null && !isIndexFixed)) {
@@ -381,6 +431,9 @@ final class NestedLoopOperator implements Operator {
     if (run != null) {
       closeRun();
       factory.context().leaveOuter(join.correlation());
+    }
+    if (lists != null) {
+      lists.close();
     }
     left.close();
     forgetRight();

@@ -2,10 +2,8 @@ package org.orrery.sql.exec.operator;
 
 import static org.orrery.sql.exec.scan.Pipelines.isOverSort;
 
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -41,8 +39,6 @@ import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.spool.KeptInputOperator;
 import org.orrery.sql.exec.spool.RecursiveUnionOperator;
-import org.orrery.sql.exec.spool.SharedRows;
-import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.exec.spool.WithRowsOperator;
 import org.orrery.sql.exec.spool.WithWritesOperator;
 import org.orrery.sql.exec.spool.WorkTableOperator;
@@ -52,6 +48,7 @@ import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
+import org.orrery.sql.exec.stream.ShortLists;
 import org.orrery.sql.exec.stream.ValuesOperator;
 import org.orrery.sql.exec.top.AnyRow;
 import org.orrery.sql.exec.top.NearestRows;
@@ -89,17 +86,13 @@ public final class OperatorFactory implements Operators {
 
   private final Misses misses = new Misses();
 
-  /** Shared queries that are computed as far as they are read, by the numbers of their spools. */
-  private final Map<Integer, SharedRows> shared = new HashMap<>();
+  private @Nullable SharedQueries shared;
 
   /** By the node itself, so that each run of a subquery has the same node in its place. */
   private @Nullable IdentityHashMap<PhysicalPlan.Sort, PhysicalPlan.Sort> settled;
 
   /** By the node itself: the limits that {@link TimeOrder} runs in its place. */
   private @Nullable IdentityHashMap<PhysicalPlan.Sort, PhysicalPlan.Limit> byTime;
-
-  /** By the node itself: {@link #mayPause}, which a subquery would ask at each of its runs. */
-  private @Nullable IdentityHashMap<PhysicalPlan, Boolean> pauses;
 
   /** By the node itself: {@link #findsMany}. */
   private @Nullable IdentityHashMap<PhysicalPlan, Boolean> counted;
@@ -116,8 +109,6 @@ public final class OperatorFactory implements Operators {
   private @Nullable PhysicalPlan whole;
 
   private boolean isOfCursor;
-  private @Nullable Boolean mayStopEarly;
-  private @Nullable Boolean mayWrite;
   private @Nullable Boolean keepsSettings;
 
   private @Nullable Function<@Nullable ScanBound, ScanSplits> pieces;
@@ -186,8 +177,13 @@ public final class OperatorFactory implements Operators {
     }
     return whole(
         isOverSort(plan) && !NeededRows.matter(plan)
-            ? overSort(plan, this::ofCursor)
+            ? sortedForCursor(plan)
             : JoinInRounds.ofCursor(plan, this));
+  }
+
+  /** The rows of a sort below projections, the first of which should come soon. */
+  Operator sortedForCursor(PhysicalPlan plan) {
+    return overSort(plan, this::ofCursor);
   }
 
   private Operator ofCursor(PhysicalPlan.Sort sort) {
@@ -321,6 +317,11 @@ public final class OperatorFactory implements Operators {
   }
 
   @Override
+  public @Nullable ShortLists lists(PhysicalPlan plan, int correlation) {
+    return ShortLists.of(plan, correlation, this);
+  }
+
+  @Override
   public boolean readListed(
       PhysicalPlan plan,
       Vector[] keys,
@@ -352,51 +353,8 @@ public final class OperatorFactory implements Operators {
 
   /** Reads a shared query; {@code needed} says how many more rows the reader needs. */
   Operator spool(PhysicalPlan.Spool spool, LongSupplier needed) {
-    SharedRows rows = shared.get(spool.number());
-    PhysicalPlan query = spool.input();
-    pauses = pauses == null ? new IdentityHashMap<>(1) : pauses;
-    if (rows == null
-        && context.stored(spool.number()) == null
-        && pauses.computeIfAbsent(query, this::mayPause)) {
-      rows =
-          new SharedRows(
-              query.types(),
-              context,
-              wanted ->
-                  wanted.getAsLong() < Long.MAX_VALUE
-                      ? new NeededRows(this, wanted).of(query)
-                      : perhapsInPart(query));
-      context.whenClosed(rows::close);
-      shared.put(spool.number(), rows);
-    }
-    return rows == null ? new SpoolOperator(spool, this) : rows.reader(needed);
-  }
-
-  /** Starts a shared query whose first rows may be enough, as a cursor's may. */
-  private Operator perhapsInPart(PhysicalPlan query) {
-    // A cursor's sort may read its table twice, and row ids may change in between.
-    return whole != null
-            && isOverSort(query)
-            && !NeededRows.matter(query)
-            && !Plans.has(
-                whole, node -> node instanceof PhysicalPlan.TableScan scan && scan.withRowIds())
-        ? overSort(query, this::ofCursor)
-        : create(query);
-  }
-
-  /** Whether a shared query may stay unfinished while the rest of the plan runs. */
-  private boolean mayPause(PhysicalPlan query) {
-    if (whole != null && mayStopEarly == null) {
-      mayStopEarly = isOfCursor || Plans.mayStopEarly(whole);
-    }
-    // Rows that will all be read come in fuller batches when they are computed at once.
-    if (whole == null || !Boolean.TRUE.equals(mayStopEarly)) {
-      return Plans.isRecursive(query) && Plans.isClosed(query);
-    }
-    mayWrite = mayWrite == null ? Plans.mayWrite(whole) : mayWrite;
-    // A scan that stays open may meet the statement's writes. But a recursion may have no end.
-    return (!mayWrite || !Plans.scansStorage(query) || Plans.isRecursive(query))
-        && Plans.isClosed(query);
+    shared = shared == null ? new SharedQueries(this, whole, isOfCursor) : shared;
+    return shared.read(spool, needed);
   }
 
   private Operator distinctOn(PhysicalPlan.DistinctOn distinct) {

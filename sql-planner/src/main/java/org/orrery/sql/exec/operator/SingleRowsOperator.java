@@ -93,7 +93,7 @@ final class SingleRowsOperator implements Operator {
         case PhysicalPlan.NestedLoop join when join.correlation() >= 0 ->
             ofSets(new NestedLoopOperator(join, factory, of(join.left())));
         case PhysicalPlan.ProjectSet sets ->
-            ofSets(new ProjectSetOperator(sets, factory, of(sets.input())).inStep());
+            ofSets(new ProjectSetOperator(sets, factory, of(sets.input())));
         case PhysicalPlan.Append append -> new AppendOperator(append, factory, this::of);
         case PhysicalPlan.Limit limit when isCounted(limit) ->
             new LimitOperator(

@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -12,26 +14,38 @@ import org.orrery.data.type.RecordShapes;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.Splitter;
 
 /**
- * The rows of calls of one function, one at a time. A plain function gives one row. Columns come
- * from the function's outputs, or are its one value.
+ * The rows of calls of one function. A plain function gives one row. Columns come from the
+ * function's outputs, or are its one value.
  */
 final class FunctionRows {
+  /** Larger arguments are computed row by row, so that a batch of them never fills the memory. */
+  private static final int ARGUMENT_BYTES_MAX = 8 << 10;
+
+  private final Expr.Call call;
 
   private final ExecutionContext context;
   private final FunctionDef function;
-  private final Evaluator @Nullable [] arguments;
+
+  /** The arguments of a function that gives rows, or the whole call of a plain one. */
+  private final Evaluator[] arguments;
+
   private final SqlType[] argumentTypes;
-  private final @Nullable Evaluator scalar;
+  private final boolean isScalar;
   private final @Nullable SetFunction set;
   private final List<SqlType> types;
+  private final int width;
   private SetFunction.@Nullable Rows rows;
   private @Nullable Batch batch;
   private int index;
@@ -43,10 +57,29 @@ final class FunctionRows {
   /** Whether a function of several outputs stands where one value is wanted. */
   private final boolean makesRecords;
 
+  private final @Nullable Splitter splitter;
+
+  /** Whether the rows of the current call come from the {@link #splitter}. */
+  private boolean isSplitting;
+
+  /** The values of the {@link #arguments}, at the positions of their rows. */
+  private final Vector[] values;
+
+  /** Whether the {@link #values} are those of all rows of the input's batch. */
+  private boolean hasAllValues;
+
+  /** Whether the last row that was computed alone had a large argument. */
+  private boolean hasLargeValue;
+
+  /** How many rows the last {@link #readAll} has taken from it. */
+  private int readCount;
+
   FunctionRows(Expr.Call call, Operators factory, List<SqlType> types) {
+    this.call = call;
     this.context = factory.context();
     this.function = call.function();
     this.types = types;
+    this.width = types.size();
     this.argumentTypes = call.arguments().stream().map(Expr::type).toArray(SqlType[]::new);
     this.set =
         switch (function.implementation()) {
@@ -57,52 +90,165 @@ final class FunctionRows {
           default -> null;
         };
     this.makesRecords = isWhole() && function.isComposite() && set != null && !set.givesRecords();
-    if (set != null || function.returnsSet()) {
-      this.arguments = factory.expressions().compileAll(call.arguments()).toArray(Evaluator[]::new);
-      this.scalar = null;
-      this.hasRecords = function.isComposite() && set != null && set.givesRecords() && !isWhole();
-    } else {
-      this.arguments = null;
-      this.hasRecords = false;
-      this.scalar = factory.expressions().compile(call);
+    this.hasRecords = function.isComposite() && set != null && set.givesRecords() && !isWhole();
+    this.isScalar = set == null && !function.returnsSet();
+    List<Expr> computed = isScalar ? List.of(call) : call.arguments();
+    this.arguments = factory.expressions().compileAll(computed).toArray(Evaluator[]::new);
+    this.values = new Vector[arguments.length];
+    this.splitter = set == null || hasRecords || makesRecords ? null : set.splitter();
+  }
+
+  /** The calls of functions in FROM. */
+  static FunctionRows[] of(PhysicalPlan.FunctionScan scan, Operators factory) {
+    var calls = new FunctionRows[scan.calls().size()];
+    int first = 0;
+    for (int i = 0; i < calls.length; i++) {
+      Expr.Call call = scan.calls().get(i);
+      int width = call.function().isComposite() ? call.function().outputs().size() : 1;
+      calls[i] = new FunctionRows(call, factory, scan.types().subList(first, first + width));
+      first += width;
+    }
+    return calls;
+  }
+
+  /** Whether nobody can tell when an expression is computed, or how often. */
+  static boolean hasNoTrace(Expr expression) {
+    return Exprs.isRepeatable(expression)
+        && !Exprs.hasEffects(expression)
+        && !Exprs.readsSetting(expression)
+        && !Exprs.has(expression, Exprs::isCountedSet);
+  }
+
+  /** Whether the call {@link #hasNoTrace}. */
+  boolean isPlain() {
+    return hasNoTrace(call);
+  }
+
+  /** Whether the function only takes its argument apart. */
+  boolean splits() {
+    return splitter != null;
+  }
+
+  /** Starts a call whose arguments read no input. */
+  void start() {
+    reset();
+    if (compute(Batch.withoutColumns(1), 0)) {
+      call(0);
     }
   }
 
-  /** Columns it gives. */
-  int width() {
-    return types.size();
+  /**
+   * Starts the call for a row of a batch, whose rows come in their order. The first row shows
+   * whether the arguments of all may be computed together.
+   */
+  void startRow(Batch input, int rowIndex) {
+    reset();
+    if (rowIndex <= 1) {
+      hasAllValues = rowIndex == 1 && !hasLargeValue && isPlain() && computeAll(input);
+    }
+    int position = input.position(rowIndex);
+    if (!compute(input, position)) {
+      return;
+    }
+    if (splitter == null) {
+      call(position);
+    } else {
+      splitter.start((BytesVector) values[0], position);
+      isSplitting = true;
+    }
   }
 
-  /** Starts a call for one row of an input. */
-  void start(Batch input, int position) {
+  private void reset() {
     close();
     batch = null;
     index = 0;
     hasRow = false;
-    int[] selection = {position};
-    if (arguments == null) {
-      if (scalar != null) {
-        Vector value = scalar.evaluate(input, selection, 1);
-        if (function.isComposite() && !isWhole()) {
-          batch = fields((BytesVector) value, position);
-          return;
-        }
-        batch = new Batch(new Vector[] {value}, position + 1);
-        batch.select(selection, 1);
+    isSplitting = false;
+  }
+
+  /** Computes the arguments of all rows; false if one fails, which is then left to its row. */
+  private boolean computeAll(Batch input) {
+    try {
+      for (int i = 0; i < values.length; i++) {
+        values[i] = arguments[i].evaluate(input, input.selection(), input.size());
       }
-      return;
+      return true;
+    } catch (OrreryException e) {
+      if (!ValueErrors.mayWaitForRow(e) && e.state() != SqlState.OUT_OF_MEMORY) {
+        throw e;
+      }
+      return false;
     }
-    var values = new @Nullable Object[arguments.length];
+  }
+
+  /** Provides the arguments of a row; false when a NULL leaves it no rows. */
+  private boolean compute(Batch input, int position) {
+    hasLargeValue = false;
     for (int i = 0; i < values.length; i++) {
-      values[i] = arguments[i].evaluate(input, selection, 1).get(position);
-      if (values[i] == null && function.isStrict() && function.returnsSet()) {
-        return;
+      if (!hasAllValues) {
+        values[i] = arguments[i].evaluate(input, new int[] {position}, 1);
+        hasLargeValue |=
+            values[i] instanceof BytesVector bytes
+                && bytes.lengths()[position] > ARGUMENT_BYTES_MAX;
+      }
+      if (values[i].isNull(position) && function.isStrict() && function.returnsSet()) {
+        return false;
       }
     }
-    if (set != null) {
-      rows = set.call(context, values, argumentTypes);
+    return true;
+  }
+
+  private void call(int position) {
+    if (isScalar) {
+      batch =
+          function.isComposite() && !isWhole()
+              ? fields((BytesVector) values[0], position)
+              : new Batch(values, position + 1).at(new int[] {position}, 1);
+    } else if (set != null) {
+      var boxed = new @Nullable Object[values.length];
+      for (int i = 0; i < boxed.length; i++) {
+        boxed[i] = values[i].get(position);
+      }
+      rows = set.call(context, boxed, argumentTypes);
       batch = rows.next();
     }
+  }
+
+  /**
+   * Writes the next rows of several calls side by side into fresh rows, and pads the shorter calls
+   * with NULLs.
+   *
+   * @return how many rows; fewer than {@code rowsMax} only when all calls have ended
+   */
+  static int readAll(FunctionRows[] calls, Vector[] columns, int firstRow, int rowsMax) {
+    int count = 0;
+    int column = 0;
+    for (FunctionRows each : calls) {
+      each.readCount = each.read(columns, column, firstRow, rowsMax);
+      count = Math.max(count, each.readCount);
+      column += each.width;
+    }
+    column = 0;
+    for (FunctionRows each : calls) {
+      for (int row = each.readCount; row < count; row++) {
+        for (int i = 0; i < each.width; i++) {
+          columns[column + i].setNull(firstRow + row);
+        }
+      }
+      column += each.width;
+    }
+    return count;
+  }
+
+  private int read(Vector[] columns, int firstColumn, int firstRow, int rowsMax) {
+    if (isSplitting && splitter != null) {
+      return splitter.read(columns, firstColumn, firstRow, rowsMax);
+    }
+    int count = 0;
+    while (count < rowsMax && advance()) {
+      copyTo(columns, firstColumn, firstRow + count++);
+    }
+    return count;
   }
 
   /** Ends the current call. */
@@ -121,7 +267,7 @@ final class FunctionRows {
   }
 
   /** Moves to the next row; false when there is none left. */
-  boolean advance() {
+  private boolean advance() {
     if (hasRow) {
       index++;
     }
@@ -136,10 +282,10 @@ final class FunctionRows {
 
   /** Whether the batches of a call have just the columns that are wanted. */
   boolean givesColumns() {
-    return arguments != null && !hasRecords && !makesRecords;
+    return !isScalar && !hasRecords && !makesRecords;
   }
 
-  /** The call's next rows, for a reader that never {@link #advance}s; null at their end. */
+  /** The call's next rows, after {@link #start} and without {@link #readAll}; null at their end. */
   @Nullable Batch nextBatch() {
     while (batch != null && (hasRow || batch.size() == 0)) {
       batch = Objects.requireNonNull(rows).next();
@@ -155,21 +301,17 @@ final class FunctionRows {
     return given;
   }
 
-  /** Copies the current row, or NULLs when there is none, to columns from {@code first} on. */
-  void copyTo(Vector[] columns, int first, int row) {
-    if (hasRecords && hasRow && batch != null) {
-      copyFields((BytesVector) batch.column(0), batch.position(index), columns, first, row);
-      return;
-    }
-    if (makesRecords && hasRow && batch != null) {
-      copyRecord(columns[first], row, batch.position(index));
-      return;
-    }
-    for (int i = 0; i < types.size(); i++) {
-      if (hasRow && batch != null) {
-        columns[first + i].copyFrom(batch.column(i), batch.position(index), row);
-      } else {
-        columns[first + i].setNull(row);
+  /** Copies the current row to columns from {@code first} on. */
+  private void copyTo(Vector[] columns, int first, int row) {
+    Batch source = Objects.requireNonNull(batch);
+    int position = source.position(index);
+    if (hasRecords) {
+      copyFields((BytesVector) source.column(0), position, columns, first, row);
+    } else if (makesRecords) {
+      columns[first].set(row, SetFunction.record(function.outputs(), source, position));
+    } else {
+      for (int i = 0; i < width; i++) {
+        columns[first + i].copyFrom(source.column(i), position, row);
       }
     }
   }
@@ -191,10 +333,5 @@ final class FunctionRows {
   /** Whether the function's result is wanted as one value, and not as its fields. */
   private boolean isWhole() {
     return types.size() == 1 && types.getFirst() == function.returnType();
-  }
-
-  private void copyRecord(Vector target, int row, int position) {
-    target.set(
-        row, SetFunction.record(function.outputs(), Objects.requireNonNull(batch), position));
   }
 }

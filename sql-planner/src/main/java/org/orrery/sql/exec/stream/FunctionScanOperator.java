@@ -1,13 +1,11 @@
 package org.orrery.sql.exec.stream;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.VectorCopy;
 
@@ -17,7 +15,7 @@ public final class FunctionScanOperator implements Operator {
   private static final int FIRST_ROWS = 16;
 
   private final PhysicalPlan.FunctionScan scan;
-  private final List<FunctionRows> calls = new ArrayList<>();
+  private final FunctionRows[] calls;
   private long ordinality;
 
   /** Batches begin small and grow: {@code unnest} of a row's array gives a few rows each time. */
@@ -30,13 +28,7 @@ public final class FunctionScanOperator implements Operator {
 
   public FunctionScanOperator(PhysicalPlan.FunctionScan scan, Operators factory) {
     this.scan = scan;
-    int firstColumn = 0;
-    for (Expr.Call call : scan.calls()) {
-      int width = call.function().isComposite() ? call.function().outputs().size() : 1;
-      calls.add(
-          new FunctionRows(call, factory, scan.types().subList(firstColumn, firstColumn + width)));
-      firstColumn += width;
-    }
+    this.calls = FunctionRows.of(scan, factory);
   }
 
   @Override
@@ -52,40 +44,30 @@ public final class FunctionScanOperator implements Operator {
   public @Nullable Batch next() {
     if (!isStarted) {
       isStarted = true;
-      calls.forEach(call -> call.start(Batch.withoutColumns(1), 0));
+      for (FunctionRows call : calls) {
+        call.start();
+      }
     }
-    if (calls.size() == 1 && !scan.withOrdinality() && calls.getFirst().givesColumns()) {
-      return calls.getFirst().nextBatch();
+    if (calls.length == 1 && !scan.withOrdinality() && calls[0].givesColumns()) {
+      return calls[0].nextBatch();
     }
     if (isDone) {
       return null;
     }
     Vector[] columns = VectorCopy.allocate(scan.types(), rowsMax);
-    int rowCount = 0;
-    while (rowCount < rowsMax && copyRow(columns, rowCount)) {
-      if (scan.withOrdinality()) {
-        columns[columns.length - 1].set(rowCount, ++ordinality);
-      }
-      rowCount++;
+    int rowCount = FunctionRows.readAll(calls, columns, 0, rowsMax);
+    for (int row = 0; row < rowCount && scan.withOrdinality(); row++) {
+      ((LongVector) columns[columns.length - 1]).setLong(row, ++ordinality);
     }
     isDone = rowCount < rowsMax;
     rowsMax = Batch.ROWS_MAX;
     return rowCount == 0 ? null : new Batch(columns, rowCount);
   }
 
-  private boolean copyRow(Vector[] columns, int row) {
-    boolean any = false;
-    int first = 0;
-    for (FunctionRows call : calls) {
-      any |= call.advance();
-      call.copyTo(columns, first, row);
-      first += call.width();
-    }
-    return any;
-  }
-
   @Override
   public void close() {
-    calls.forEach(FunctionRows::close);
+    for (FunctionRows call : calls) {
+      call.close();
+    }
   }
 }

@@ -1,105 +1,176 @@
 package org.orrery.sql.exec.stream;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
-import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.VectorCopy;
 
-/** Set-returning functions of a select list, in lockstep for each input row. */
+/**
+ * Each row of an input beside the rows that functions make of it, in lockstep. A batch ends with
+ * the input's batch, so no call runs ahead of it, and the input's strings are not copied.
+ */
 public final class ProjectSetOperator implements Operator {
-
-  /** The room for a call's first rows when calls go in step: most sets are small. */
+  /** The room in a first batch for each row of the input: most sets are small. */
   private static final int FIRST_ROWS = 16;
 
-  private final PhysicalPlan.ProjectSet plan;
   private final Operator input;
+  private final ExecutionContext context;
   private final int inputWidth;
-  private final List<FunctionRows> calls = new ArrayList<>();
+  private final FunctionRows[] calls;
+
+  /** The types of the calls' columns and of the ordinality. */
+  private final List<SqlType> types;
+
+  private final boolean withOrdinality;
+
+  /** The position in the input's batch of each row that was made. */
+  private int[] positions = {};
+
   private @Nullable Batch batch;
   private int index;
   private boolean isStarted;
+  private long ordinality;
+  private long madeCount;
 
-  /** Whether a batch ends with the input's batch, so that no later call runs ahead. */
-  private boolean isInStep;
+  /** The error of a call, held back until the rows before it have been passed on. */
+  private @Nullable OrreryException failure;
 
+  /** The functions of a select list, each of which gives one column. */
   public ProjectSetOperator(PhysicalPlan.ProjectSet plan, Operators factory, Operator input) {
-    this.plan = plan;
+    this(plan.calls(), factory, input, plan.input().types().size());
+  }
+
+  ProjectSetOperator(List<Expr.Call> selected, Operators factory, Operator input, int inputWidth) {
     this.input = input;
-    this.inputWidth = plan.input().types().size();
-    for (Expr.Call call : plan.calls()) {
-      calls.add(new FunctionRows(call, factory, List.of(call.type())));
+    this.context = factory.context();
+    this.inputWidth = inputWidth;
+    this.types = Exprs.types(selected);
+    this.withOrdinality = false;
+    this.calls = new FunctionRows[types.size()];
+    for (int i = 0; i < calls.length; i++) {
+      calls[i] = new FunctionRows(selected.get(i), factory, List.of(types.get(i)));
     }
   }
 
-  /** Has the rows of one batch of the input given before the next batch is read. */
-  public ProjectSetOperator inStep() {
-    isInStep = true;
-    return this;
+  /** Functions in FROM whose arguments read the columns of an input. */
+  ProjectSetOperator(
+      PhysicalPlan.FunctionScan scan, Operators factory, Operator input, int inputWidth) {
+    this.input = input;
+    this.context = factory.context();
+    this.inputWidth = inputWidth;
+    this.types = scan.types();
+    this.withOrdinality = scan.withOrdinality();
+    this.calls = FunctionRows.of(scan, factory);
+  }
+
+  /** Whether all calls only take their argument apart, which costs little. */
+  boolean onlySplits() {
+    return Arrays.stream(calls).allMatch(FunctionRows::splits);
+  }
+
+  /** How many rows it has given. */
+  long madeCount() {
+    return madeCount;
   }
 
   @Override
   public @Nullable Batch next() {
-    int rowsMax = isInStep && batch == null ? FIRST_ROWS : Batch.ROWS_MAX;
-    Vector[] columns = VectorCopy.allocate(plan.types(), rowsMax);
-    int rowCount = 0;
-    while (rowCount < rowsMax && !(isInStep && batch == null && rowCount > 0)) {
-      if (batch == null) {
-        // The rows made so far refer to nothing of the old batch, so reading on is safe.
+    while (failure == null) {
+      context.checkCancelled();
+      int rowsMax = Batch.ROWS_MAX;
+      if (batch == null || index == batch.size()) {
         batch = input.next();
         index = 0;
         if (batch == null) {
-          break;
+          return null;
         }
+        rowsMax = Math.min(rowsMax, FIRST_ROWS * batch.size());
       }
-      if (index == batch.size()) {
-        batch = null;
-        continue;
+      Vector[] made = VectorCopy.allocate(types, rowsMax);
+      positions = positions.length < rowsMax ? new int[rowsMax] : positions;
+      int rowCount = fill(batch, made, rowsMax);
+      if (rowCount > 0) {
+        madeCount += rowCount;
+        return beside(batch, inputWidth, positions, made, rowCount);
       }
-      rowCount += expandRow(batch, columns, rowCount);
     }
-    return rowCount == 0 ? null : new Batch(columns, rowCount);
+    throw failure;
   }
 
-  /** Makes at most one output row of the current input row; returns how many. */
-  private int expandRow(Batch rows, Vector[] columns, int row) {
-    int position = rows.position(index);
-    boolean isRepeated = isStarted && row > 0;
-    if (!isStarted) {
-      calls.forEach(call -> call.start(rows, position));
-      isStarted = true;
-    }
-    boolean any = false;
-    for (FunctionRows call : calls) {
-      any |= call.advance();
-    }
-    if (!any) {
-      isStarted = false;
-      index++;
-      return 0;
-    }
+  /** Rows that were made, behind the columns of the input's rows at these positions. */
+  static Batch beside(Batch input, int inputWidth, int[] positions, Vector[] made, int rowCount) {
+    var columns = new Vector[inputWidth + made.length];
     for (int column = 0; column < inputWidth; column++) {
-      if (isRepeated && columns[column] instanceof BytesVector bytes && !bytes.isNull(row - 1)) {
-        bytes.repeat(row - 1, row);
-      } else {
-        columns[column].copyFrom(rows.column(column), position, row);
+      columns[column] = VectorCopy.picked(input.column(column), positions, rowCount);
+    }
+    System.arraycopy(made, 0, columns, inputWidth, made.length);
+    return new Batch(columns, rowCount);
+  }
+
+  private int fill(Batch rows, Vector[] made, int rowsMax) {
+    int rowCount = 0;
+    try {
+      while (rowCount < rowsMax && index < rows.size()) {
+        rowCount += expandRow(rows, made, rowCount, rowsMax - rowCount);
+      }
+    } catch (OrreryException e) {
+      if (!ValueErrors.isOfValue(e) || !Arrays.stream(calls).allMatch(FunctionRows::isPlain)) {
+        throw e;
+      }
+      failure = e;
+    }
+    return rowCount;
+  }
+
+  /** Makes the next rows of the current input row; returns how many. */
+  private int expandRow(Batch rows, Vector[] made, int firstRow, int rowsMax) {
+    if (!isStarted) {
+      for (FunctionRows call : calls) {
+        call.startRow(rows, index);
+      }
+      isStarted = true;
+      ordinality = 0;
+    }
+    int count = FunctionRows.readAll(calls, made, firstRow, rowsMax);
+    int position = rows.position(index);
+    for (int row = firstRow; row < firstRow + count; row++) {
+      positions[row] = position;
+      if (withOrdinality) {
+        ((LongVector) made[made.length - 1]).setLong(row, ++ordinality);
       }
     }
-    for (int i = 0; i < calls.size(); i++) {
-      calls.get(i).copyTo(columns, inputWidth + i, row);
+    if (count < rowsMax) {
+      isStarted = false;
+      index++;
     }
-    return 1;
+    return count;
+  }
+
+  @Override
+  public boolean rewind() {
+    batch = null;
+    isStarted = false;
+    failure = null;
+    return input.rewind();
   }
 
   @Override
   public void close() {
-    calls.forEach(FunctionRows::close);
+    for (FunctionRows call : calls) {
+      call.close();
+    }
     input.close();
   }
 }

@@ -22,11 +22,17 @@ public final class ArrayElements {
   /** Takes apart the array of a row that is not NULL. */
   public static ArrayValue read(Vector source, int row) {
     var bytes = (BytesVector) source;
-    SqlType type = BuiltinTypes.find(intAt(bytes, row, ELEMENT_TYPE_AT));
+    return ArrayValue.read(typeOf(bytes, row, BuiltinTypes.TEXT), bytes, row);
+  }
+
+  /** The type that the elements of a row's array are stored as, which is often {@code likely}. */
+  public static SqlType typeOf(BytesVector arrays, int row, SqlType likely) {
+    int oid = intAt(arrays, row, ELEMENT_TYPE_AT);
+    SqlType type = oid == likely.oid() ? likely : BuiltinTypes.find(oid);
     if (type == null) {
       throw Invariant.broken("an array of an unknown element type");
     }
-    return ArrayValue.read(type, bytes, row);
+    return type;
   }
 
   /** A big-endian int of a row's bytes. */

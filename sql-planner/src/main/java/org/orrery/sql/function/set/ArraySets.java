@@ -21,13 +21,7 @@ final class ArraySets {
   private ArraySets() {}
 
   static void bind(Bindings to) {
-    to.set(
-        SetFunction.ofRecords(
-            (context, a, _) -> {
-              ArrayValue array = array(a);
-              return VectorRows.of(context, array.count(), array.elements());
-            }),
-        "unnest(anyarray)");
+    to.set(new Unnest(), "unnest(anyarray)");
     to.set(ArraySets::ranges, "unnest(anymultirange)");
     to.set(
         (context, a, _) -> subscripts(context, array(a), number(a[1]), false),
