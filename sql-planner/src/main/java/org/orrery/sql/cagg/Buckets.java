@@ -16,7 +16,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.BucketFunction;
 import org.orrery.sql.exec.ExecutionContext;
-import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -154,9 +153,7 @@ final class Buckets {
             .map(
                 each ->
                     isConstant(each)
-                        ? new Expr.Constant(
-                            ExpressionCompiler.evaluateOnce(compiler.expressions().compile(each)),
-                            each.type())
+                        ? new Expr.Constant(compiler.expressions().valueOf(each), each.type())
                         : each)
             .toList();
     return new Expr.Call(call.function(), arguments, call.type());
@@ -299,8 +296,7 @@ final class Buckets {
 
   private long evaluated(long value) {
     ExecutionContext context = session.execution(List.of(value), session.snapshot());
-    Object start =
-        ExpressionCompiler.evaluateOnce(new OperatorFactory(context).expressions().compile(call));
+    Object start = new OperatorFactory(context).expressions().valueOf(call);
     if (start instanceof Long number) {
       return number;
     }

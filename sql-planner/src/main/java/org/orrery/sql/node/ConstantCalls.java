@@ -102,7 +102,7 @@ final class ConstantCalls {
     try (context) {
       ExpressionCompiler compiler = new OperatorFactory(context).expressions();
       for (Expr call : calls) {
-        Object _ = ExpressionCompiler.evaluateOnce(compiler.compile(call));
+        Object _ = compiler.valueOf(call);
       }
     }
   }

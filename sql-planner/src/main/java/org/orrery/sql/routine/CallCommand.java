@@ -88,7 +88,7 @@ public final class CallCommand {
       for (Expr argument : given) {
 
         boolean isInput = procedure.parameters().get(arguments.size()).isInput();
-        arguments.add(isInput ? ExpressionCompiler.evaluateOnce(compiler.compile(argument)) : null);
+        arguments.add(isInput ? compiler.valueOf(argument) : null);
       }
     }
     List<SqlType> types = given.stream().map(Expr::type).toList();

@@ -102,7 +102,7 @@ public final class PlanVariants {
     var holding = new BitSet();
     try {
       for (int i = 0; i < switches.size(); i++) {
-        Object value = ExpressionCompiler.evaluateOnce(expressions.compile(switches.get(i)));
+        Object value = expressions.valueOf(switches.get(i));
         holding.set(i, Long.valueOf(1).equals(value));
       }
     } catch (OrreryException e) {

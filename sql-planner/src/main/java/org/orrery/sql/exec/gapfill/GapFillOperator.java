@@ -14,7 +14,6 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Evaluator;
-import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.GapFill;
@@ -120,7 +119,7 @@ public final class GapFillOperator implements Operator {
   }
 
   private @Nullable Object evaluate(Expr expression) {
-    return ExpressionCompiler.evaluateOnce(factory.expressions().compile(expression));
+    return factory.expressions().valueOf(expression);
   }
 
   private static OrreryException invalid(String message) {

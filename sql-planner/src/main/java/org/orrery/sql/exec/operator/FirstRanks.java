@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -37,10 +36,7 @@ final class FirstRanks {
     if (first == null || !factory.context().isParallelSafe() || !Plans.isPure(window.input())) {
       return new WindowOperator(window, factory);
     }
-    var count =
-        (long)
-            Objects.requireNonNull(
-                ExpressionCompiler.evaluateOnce(factory.expressions().compile(first.count())));
+    var count = (long) Objects.requireNonNull(factory.expressions().valueOf(first.count()));
     List<Integer> groups = groups(window);
     var all =
         new PhysicalPlan.Sort(

@@ -174,7 +174,7 @@ final class FragmentWriter {
 
   private Expr parameter(Expr expression) {
     try {
-      parameters.add(ExpressionCompiler.evaluateOnce(expressions.compile(expression)));
+      parameters.add(expressions.valueOf(expression));
       return new Expr.Parameter(parameters.size() - 1, expression.type());
     } catch (OrreryException _) {
       if (expression instanceof Expr.Parameter) {

@@ -54,7 +54,7 @@ public final class ScanBounds {
    */
   public static @Nullable Object valueOf(Expr value, ExpressionCompiler expressions) {
     try {
-      return ExpressionCompiler.evaluateOnce(expressions.compile(value));
+      return expressions.valueOf(value);
     } catch (OrreryException e) {
       boolean mayWait =
           isOfComputedTime(value)
@@ -133,14 +133,14 @@ public final class ScanBounds {
   }
 
   static boolean isTrue(Expr condition, ExpressionCompiler expressions) {
-    return Long.valueOf(1).equals(ExpressionCompiler.evaluateOnce(expressions.compile(condition)));
+    return Long.valueOf(1).equals(expressions.valueOf(condition));
   }
 
   /** The ranges around the values that a column does not have; none when nothing is known. */
   private static List<ColumnRange> around(List<Bound> excluded, ExpressionCompiler expressions) {
     var values = new TreeSet<Object>(PlainOrder::compare);
     for (Bound bound : excluded) {
-      Object value = ExpressionCompiler.evaluateOnce(expressions.compile(bound.value()));
+      Object value = expressions.valueOf(bound.value());
       if (value != null) {
         values.addAll(
             bound.comparison() == Comparison.ANY
@@ -214,7 +214,7 @@ public final class ScanBounds {
   /** The rows that a tid or an array of tids names; null for none. */
   private static @Nullable ColumnRange named(Expr tids, ExpressionCompiler expressions) {
     List<Object> values =
-        switch (ExpressionCompiler.evaluateOnce(expressions.compile(tids))) {
+        switch (expressions.valueOf(tids)) {
           case null -> List.of();
           case byte[] array -> elements(tids.type(), array);
           case Object one -> List.of(one);

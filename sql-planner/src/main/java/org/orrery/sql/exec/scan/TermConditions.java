@@ -8,7 +8,6 @@ import org.orrery.data.term.TermKind;
 import org.orrery.data.term.TermQueries;
 import org.orrery.data.term.TermQuery;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.TermBound;
@@ -48,7 +47,7 @@ final class TermConditions {
   }
 
   private static @Nullable Object valueOf(Expr known, Operators factory) {
-    return ExpressionCompiler.evaluateOnce(factory.expressions().compile(known));
+    return factory.expressions().valueOf(known);
   }
 
   /** The query for the rows that match any element of an array; null when any row may. */

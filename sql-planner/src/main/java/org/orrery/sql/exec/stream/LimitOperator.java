@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.stream;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
@@ -22,6 +24,10 @@ public final class LimitOperator implements Operator {
   private final Operator input;
   private final PhysicalPlan.Limit limit;
   private final RowOrder ties;
+
+  /** The types of {@link #lastRow}, which only ties need. */
+  private final List<SqlType> tiedTypes;
+
   private RowStore lastRow;
   private int[] selection = new int[0];
   private long toSkip;
@@ -40,8 +46,9 @@ public final class LimitOperator implements Operator {
       ExpressionCompiler expressions,
       Function<LongSupplier, Operator> input) {
     this.limit = limit;
-    this.ties = new RowOrder(limit.tieKeys(), limit.types());
-    this.lastRow = new RowStore(limit.types());
+    this.tiedTypes = limit.tieKeys().isEmpty() && !limit.isDense() ? List.of() : limit.types();
+    this.ties = new RowOrder(limit.tieKeys(), tiedTypes);
+    this.lastRow = new RowStore(tiedTypes);
     this.toSkip = count(limit.offset(), expressions, 0, false);
     this.toKeep = count(limit.fetch(), expressions, Long.MAX_VALUE, true);
     this.input =
@@ -89,7 +96,7 @@ public final class LimitOperator implements Operator {
     if (expression == null) {
       return absent;
     }
-    Object value = ExpressionCompiler.evaluateOnce(expressions.compile(expression));
+    Object value = expressions.valueOf(expression);
     if (value == null) {
       return absent;
     }
@@ -131,7 +138,7 @@ public final class LimitOperator implements Operator {
     if (rest == null) {
       // Later calls return no rows, so scans below need not stay open until the statement ends.
       input.close();
-      lastRow = new RowStore(limit.types());
+      lastRow = new RowStore(tiedTypes);
     }
     return rest;
   }
@@ -147,7 +154,7 @@ public final class LimitOperator implements Operator {
         index++;
       }
     }
-    lastRow = new RowStore(limit.types());
+    lastRow = new RowStore(tiedTypes);
     lastRow.appendRow(columns, batch.position(index - 1));
     return index;
   }
@@ -176,7 +183,7 @@ public final class LimitOperator implements Operator {
       return batch;
     }
     if (selection.length < kept) {
-      selection = new int[Batch.ROWS_MAX];
+      selection = new int[kept];
     }
     for (int i = 0; i < kept; i++) {
       selection[i] = batch.position(first + i);

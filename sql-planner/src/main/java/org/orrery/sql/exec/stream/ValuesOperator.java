@@ -72,6 +72,8 @@ public final class ValuesOperator implements Operator {
     Expr expression = rows.expression(nextRow + row, column);
     if (expression == null) {
       target.copyFrom(rows.constants(column), nextRow + row, row);
+    } else if (expression instanceof Expr.Parameter) {
+      target.set(row, expressions.valueOf(expression));
     } else {
       target.set(row, ExpressionCompiler.evaluateOnce(evaluator(column, expression)));
     }

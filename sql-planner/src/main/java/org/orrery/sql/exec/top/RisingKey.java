@@ -19,7 +19,6 @@ import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.ValueErrors;
-import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.Expr;
@@ -275,9 +274,7 @@ final class RisingKey {
 
   /** Null also for what would have to be computed, which may fail. */
   private @Nullable Object valueOf(Expr given) {
-    return isValue(given)
-        ? ExpressionCompiler.evaluateOnce(factory.expressions().compile(given))
-        : null;
+    return isValue(given) ? factory.expressions().valueOf(given) : null;
   }
 
   PhysicalPlan.TableScan scan() {

@@ -9,7 +9,6 @@ import org.orrery.data.term.TermKind;
 import org.orrery.data.type.GeometricTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
@@ -82,10 +81,7 @@ record Surroundings(
                 && scan.table()
                     .indexes()
                     .contains(terms.of(scan.table().columns().get(column).columnId()));
-    Object centre =
-        isIndexed
-            ? ExpressionCompiler.evaluateOnce(factory.expressions().compile(pair.getLast()))
-            : null;
+    Object centre = isIndexed ? factory.expressions().valueOf(pair.getLast()) : null;
     return centre == null ? null : new Surroundings(scan, column, type, terms, centre);
   }
 

@@ -70,7 +70,7 @@ final class FrameBounds {
     if (expression == null) {
       return 0;
     }
-    Object value = ExpressionCompiler.evaluateOnce(expressions.compile(expression));
+    Object value = expressions.valueOf(expression);
     if (value == null) {
       throw OrreryException.of(
           SqlState.NULL_VALUE_NOT_ALLOWED, "frame %s offset must not be null", side);

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.write;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -112,7 +113,8 @@ final class TableWriter implements AutoCloseable {
     if (known == null) {
       List<TableTarget.Computed> columns = target.computed();
       if (kind == Kind.UPDATE && !columns.isEmpty() && !hasBefore(Kind.UPDATE)) {
-        columns = columns.stream().filter(each -> !each.isKept()).toList();
+        columns = new ArrayList<>(columns);
+        columns.removeIf(TableTarget.Computed::isKept);
       }
       known = new ComputedColumns(width, columns, write.compiler());
       if (kind == Kind.INSERT) {

@@ -142,7 +142,10 @@ final class Upsert implements AutoCloseable {
     List<Expr> conditions = condition == null ? List.of() : List.of(condition);
     this.testedColumns = formerColumns(conditions);
     this.formerColumns =
-        formerColumns(Stream.concat(values.stream(), conditions.stream()).toList());
+        formerColumns(
+            condition == null
+                ? values
+                : Stream.concat(values.stream(), conditions.stream()).toList());
     // With one key, a row does not depend on earlier rows that have another value in it.
     boolean isFree =
         !write.showsOrder() && conflict.arbiters().size() == 1 && conflict.exclusions().isEmpty();
