@@ -84,3 +84,30 @@ SELECT count(*) FROM t WHERE EXISTS (SELECT FROM unnest(ARRAY[1, id - 500]) e WH
 --> 3000
 SELECT count(*) FROM t WHERE EXISTS (SELECT FROM unnest(ARRAY[id - 500, 1]) e WHERE 1 / e = 1);
 --> ERROR | 22012 | division by zero
+-- Limits, sorts and groups of each list.
+SELECT * FROM digest('SELECT (SELECT e FROM unnest(a) e WHERE e > 3 LIMIT 1), (SELECT e + id FROM unnest(a) e ORDER BY e DESC NULLS LAST LIMIT 1 OFFSET 1) AS b FROM t');
+--> (n int8, hash text)
+--> 3000 | a00cc41a97e383bf1f1606c92e436b84
+SELECT * FROM digest('SELECT ARRAY(SELECT DISTINCT e % 3 FROM unnest(a) e ORDER BY 1) FROM t WHERE id % 4 > 0');
+--> (n int8, hash text)
+--> 2250 | 1a514a50569490a7d125f167b6b4a9ed
+SELECT * FROM digest('SELECT id, u.* FROM t, LATERAL (SELECT count(*) AS c, sum(e) + id AS s, count(DISTINCT e) FILTER (WHERE e < id) AS d, string_agg(e::text, ''/'' ORDER BY e) AS j, percentile_cont(0.5) WITHIN GROUP (ORDER BY e) FROM unnest(a) e) u');
+--> (n int8, hash text)
+--> 3000 | 23bcbf4d5b0dc523b76fba159bbca946
+SELECT * FROM digest('SELECT id, u.* FROM t LEFT JOIN LATERAL (SELECT e % 2 AS odd, max(e) FROM unnest(a) e GROUP BY 1 HAVING count(*) > id % 2 ORDER BY 1) u ON true');
+--> (n int8, hash text)
+--> 4028 | 07db2d4aa644c776b35b0aaa53d40650
+SELECT * FROM digest('SELECT (SELECT max(v) FROM (VALUES (a[1]), (a[3] * 100), (1000)) x (v)), (SELECT jsonb_object_agg(key, value) FROM jsonb_each(doc) WHERE value <> ''null'') AS b FROM t');
+--> (n int8, hash text)
+--> 3000 | d9bd23f5e16509991739476cb0e471fd
+SELECT * FROM digest('SELECT nullif(id % 6, 0) IN (SELECT unnest(a || id)) AS i, 1.0 * (id % 9) NOT IN (SELECT (i ->> ''n'')::numeric FROM jsonb_array_elements(doc -> ''items'') i) AS n, 1500 > ALL (SELECT unnest(a)) AS g FROM t');
+--> (n int8, hash text)
+--> 3000 | 729a4299df32d66bfefe92c16797c6d1
+SELECT sum((SELECT e FROM unnest(ARRAY[id, 700]) e WHERE e = id)) FROM t;
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT sum((SELECT 1000 / e FROM unnest(ARRAY[id, id - 700]) e LIMIT 1)) FROM t;
+--> (sum int8)
+--> 7069
+SELECT sum(e) FROM t, LATERAL (SELECT generate_series(id, 2000000000) AS e LIMIT 2) u;
+--> (sum int8)
+--> 9006000

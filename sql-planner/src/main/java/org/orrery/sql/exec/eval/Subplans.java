@@ -3,10 +3,10 @@ package org.orrery.sql.exec.eval;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 
 /** Runs the plans of subqueries for the expressions that hold them. */
@@ -73,10 +73,10 @@ public interface Subplans {
 
   /** Runs a plan for many outer rows at once. */
   interface Lists {
-    /**
-     * Sets whether the plan has a row, for the first rows of a batch; returns for how many. The
-     * others need a run each.
-     */
-    int exist(Batch outer, LongVector result);
+    /** Whether its functions cost no more than remembering their results would. */
+    boolean isCheap();
+
+    /** The rows for some outer rows from an index on; null if each needs a run of its own. */
+    @Nullable RowLists of(Batch outer, int from);
   }
 }

@@ -23,6 +23,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.aggregate.ArraysState;
@@ -46,6 +47,12 @@ final class SubqueryEvaluator implements Evaluator {
 
   /** So many rows go into a hash table in the time of a run that tests a key's rows in vain. */
   private static final double ROWS_AN_EMPTY_RUN = 1_000;
+
+  /** So many runs show that the outer values of {@link Subplans.Lists} seldom repeat. */
+  private static final int RUNS_BEFORE_LISTS = 4_096;
+
+  /** The same for lists that lose little where the values do repeat. */
+  private static final int RUNS_BEFORE_CHEAP_LISTS = 64;
 
   private final ExecutionContext context;
   private final Subplans operators;
@@ -82,6 +89,11 @@ final class SubqueryEvaluator implements Evaluator {
   private @Nullable Operator lastRun;
 
   private boolean mayRewind = true;
+
+  /** The outer rows that were answered one by one, and the runs that they took. */
+  private long askedCount;
+
+  private long runCount;
   private boolean hasLookedForLists;
   private Subplans.@Nullable Lists lists;
 
@@ -176,8 +188,16 @@ final class SubqueryEvaluator implements Evaluator {
       Vector[] compared, Batch captured, int @Nullable [] selection, int count, Vector result) {
     boolean isQuantified =
         subquery.kind() == Expr.Subquery.Kind.ANY || subquery.kind() == Expr.Subquery.Kind.ALL;
-    for (int i = existInLists(captured, selection, count, result); i < count; i++) {
-      int row = selection == null ? i : selection[i];
+    Batch outer = selection == null ? captured : captured.at(selection, count);
+    for (int i = 0; i < count; ) {
+      RowLists found = listsOf(outer, i);
+      if (found != null) {
+        answerAll(found, compared, outer.range(i, i + found.count()), result);
+        i += found.count();
+        continue;
+      }
+      askedCount++;
+      int row = outer.position(i++);
       EarlyAnswer early =
           isQuantified ? new EarlyAnswer(first -> decides(first, compared, row, result)) : null;
       RowStore rows = rows(captured, row, early);
@@ -191,27 +211,45 @@ final class SubqueryEvaluator implements Evaluator {
     return true;
   }
 
-  /** Answers EXISTS over the parts of outer values for the first rows; returns for how many. */
-  private int existInLists(Batch captured, int @Nullable [] selection, int count, Vector result) {
-    if (subquery.kind() != Expr.Subquery.Kind.EXISTS
-        || subquery.correlation() < 0
-        || count < Subplans.LISTED_MIN) {
-      return 0;
+  /** The rows for several outer rows from an index on; null when the next needs its own run. */
+  private @Nullable RowLists listsOf(Batch outer, int from) {
+    // Remembered results are cheaper still, as long as they serve most rows.
+    if (runCount < RUNS_BEFORE_CHEAP_LISTS
+        || 2 * runCount < askedCount
+        || outer.size() - from < Subplans.LISTED_MIN) {
+      return null;
     }
-    if (!hasLookedForLists) {
+    if (!hasLookedForLists && (!subquery.isByKey() || types.size() == 1)) {
       hasLookedForLists = true;
       lists = operators.lists(subquery.plan(), subquery.correlation());
     }
-    return lists == null
-        ? 0
-        : lists.exist(
-            selection == null ? captured : captured.at(selection, count), (LongVector) result);
+    return lists != null && (lists.isCheap() || runCount >= RUNS_BEFORE_LISTS)
+        ? lists.of(outer, from)
+        : null;
+  }
+
+  /** Sets what some lists say for the outer rows that a batch selects, one for each. */
+  private void answerAll(RowLists found, Vector[] compared, Batch outer, Vector result) {
+    if (subquery.isByKey()) {
+      var sought = new Batch(compared, outer.rowCount());
+      sought.select(outer.selection(), outer.size());
+      ListMembers.test(sought, found, (LongVector) result);
+      return;
+    }
+    for (int i = 0; i < found.count(); i++) {
+      int row = outer.position(i);
+      switch (subquery.kind()) {
+        case SCALAR -> scalar(found.rows(), found.start(i), found.size(i), row, result);
+        case EXISTS -> ((LongVector) result).setLong(row, Math.min(1, found.size(i)));
+        case ANY, ALL, ARRAY -> list(found.values(i), found.size(i), compared, row, result);
+      }
+    }
   }
 
   /** Sets what the subquery's rows say for one outer row. */
   private void answer(RowStore rows, Vector[] compared, int row, Vector result) {
     switch (subquery.kind()) {
-      case SCALAR -> scalar(rows, row, result);
+      case SCALAR -> scalar(rows, 0, rows.rowCount(), row, result);
       case EXISTS -> result.set(row, rows.rowCount() > 0 ? 1L : 0L);
       case ANY, ALL, ARRAY -> {
         if (subquery.isByKey()) {
@@ -255,7 +293,7 @@ final class SubqueryEvaluator implements Evaluator {
       RowStore rows = run();
       Vector one = Vector.allocate(subquery.type().kind(), 1);
       if (subquery.kind() == Expr.Subquery.Kind.SCALAR) {
-        scalar(rows, 0, one);
+        scalar(rows, 0, rows.rowCount(), 0, one);
       } else {
         array(column(rows), rows.rowCount(), one, 0);
       }
@@ -440,14 +478,15 @@ final class SubqueryEvaluator implements Evaluator {
     return isListing;
   }
 
-  private static void scalar(RowStore rows, int row, Vector result) {
-    if (rows.rowCount() > 1) {
+  /** Sets a row to the one value of {@code count} rows from {@code first} on. */
+  private static void scalar(RowStore rows, int first, int count, int row, Vector result) {
+    if (count > 1) {
       throw severalRows();
     }
-    if (rows.rowCount() == 0) {
+    if (count == 0) {
       result.setNull(row);
     } else {
-      result.copyFrom(rows.column(0, 0), 0, row);
+      result.copyFrom(rows.columnOf(first, 0), RowStore.positionOf(first), row);
     }
   }
 
@@ -520,6 +559,7 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   private RowStore runFor(Batch captured, int row, @Nullable EarlyAnswer early) {
+    runCount++;
     context.bindOuter(subquery.correlation(), captured, row);
     Reruns reruns = context.reruns(subquery.plan());
     Operator operator = lastRun;

@@ -137,6 +137,13 @@ public final class Grouping {
     }
   }
 
+  /** Adds groups that are to have results even without rows. The batch has only their keys. */
+  public void addEmpty(Batch keys) {
+    ensureRows(keys.size());
+    Objects.requireNonNull(table).assign(keys.columns(), keys.selection(), keys.size(), groups);
+    calls.forEach(call -> call.ensureGroups(groupCount()));
+  }
+
   /** Adds a block by its statistics; false when they do not say enough. Without keys only. */
   public boolean add(ScanCursor block, BlockSummaries summaries) {
     return summaries.add(block, calls);

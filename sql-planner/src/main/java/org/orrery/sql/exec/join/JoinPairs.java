@@ -99,11 +99,6 @@ public final class JoinPairs {
     return count == Batch.ROWS_MAX;
   }
 
-  /** Whether there is room for a whole batch of pairs. */
-  public boolean isEmpty() {
-    return count == 0;
-  }
-
   /** Adds a candidate pair. */
   public void add(Batch left, int leftPosition, RowStore right, int rightRow) {
     leftRows = left;

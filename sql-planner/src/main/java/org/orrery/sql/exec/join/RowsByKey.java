@@ -2,7 +2,6 @@ package org.orrery.sql.exec.join;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -168,14 +167,12 @@ public final class RowsByKey implements Subplans.Keyed {
 
   /** The keys as expressions whose input is a batch of a correlation's rows. */
   private List<Expr> keysOver(int correlation) {
-    Function<Expr.Outer, Expr> asInput =
-        outer ->
-            outer.correlation() == correlation
+    UnaryOperator<Expr> asInput =
+        leaf ->
+            leaf instanceof Expr.Outer outer && outer.correlation() == correlation
                 ? new Expr.Input(outer.index(), outer.type())
-                : outer;
-    return plan.keys().stream()
-        .map(key -> Exprs.withColumns(key, input -> input, asInput))
-        .toList();
+                : leaf;
+    return plan.keys().stream().map(key -> Exprs.withLeaves(key, asInput)).toList();
   }
 
   @Override

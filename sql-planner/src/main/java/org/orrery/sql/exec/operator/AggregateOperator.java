@@ -236,6 +236,13 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
       if (splits != null && hasDistinct) {
         splits.shareOnce(() -> !hasManyValues);
       }
+      if (splits != null && !plan.keys().isEmpty()) {
+        // Where the time goes into new groups, merging the parts would take it again.
+        splits.shareCostlyWhile(
+            () ->
+                !ParallelParts.areMany(
+                    created.stream().mapToLong(Grouping::groupCount).sum(), addedRows.get()));
+      }
       // Each merge goes through the files again.
       boolean hasFiles = total != null && total.groupings().stream().anyMatch(Grouping::overflows);
       return isMergeable && !isBySteps && !hasFiles

@@ -11,14 +11,15 @@ import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.join.JoinCandidates;
 import org.orrery.sql.exec.join.JoinPairs;
 import org.orrery.sql.exec.join.RowsByKey;
+import org.orrery.sql.exec.list.ShortLists;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.SpoolOperator;
-import org.orrery.sql.exec.stream.ShortLists;
 import org.orrery.sql.exec.top.AskedFirstRows;
 
 /**
@@ -92,8 +93,10 @@ final class NestedLoopOperator implements Operator {
   /** The right rows of many left rows at once, where functions or VALUES make them. */
   private @Nullable ShortLists lists;
 
-  /** The index behind the left rows whose {@link #lists} are being read; 0 for none. */
-  private int listsEnd;
+  /** The lists that are being paired, and which of them the current left row has. */
+  private @Nullable RowLists listed;
+
+  private int listIndex;
 
   /** A join of the left rows of {@code left}, which it closes. */
   NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
@@ -218,41 +221,34 @@ final class NestedLoopOperator implements Operator {
 
   /** Like {@link #collect(Batch)}, for right rows that depend on the left row. */
   private boolean collectDependent(Batch batch) {
-    if (!hasLookedForLists && batch.size() >= Subplans.LISTED_MIN && join.kind().givesPairs()) {
+    if (!hasLookedForLists && batch.size() >= Subplans.LISTED_MIN) {
       hasLookedForLists = true;
       lists = factory.lists(join.right(), join.correlation());
     }
-    if (lists != null
-        && listsEnd == 0
-        && runBatch == null
-        && leftIndex < batch.size()
-        && areBetter(lists)) {
-      listsEnd = lists.start(batch, leftIndex);
+    if (lists != null && listed == null && runBatch == null && leftIndex < batch.size()) {
+      // Costly functions are left to single runs until remembering these has proved useless.
+      boolean isBetter =
+          lists.isCheap() || (runCount >= RUNS_BEFORE_REMEMBERING && remembered == null);
+      listed = isBetter ? lists.of(batch, leftIndex) : null;
+      listIndex = 0;
     }
-    if (lists == null || listsEnd == 0) {
-      return collectFirst(batch) || collectRuns(batch);
-    }
-    if (!pairs.isEmpty()) {
-      return false;
-    }
-    Batch found = lists.next();
-    if (found == null) {
-      leftIndex = listsEnd;
-      listsEnd = 0;
-      return false;
-    }
-    var rows = new RowStore(rightTypes);
-    rows.append(found);
-    for (int i = 0; i < found.size(); i++) {
-      pairs.add(batch, lists.outerPosition(found.position(i)), rows, i);
-    }
-    return false;
+    return listed == null ? collectFirst(batch) || collectRuns(batch) : collect(batch, listed);
   }
 
-  /** Costly functions are left to single runs until remembering these has proved useless. */
-  private boolean areBetter(ShortLists together) {
-    return together.areShort()
-        && (together.isCheap() || (runCount >= RUNS_BEFORE_REMEMBERING && remembered == null));
+  /** Like {@link #collect(Batch)}, for the left rows that have these lists. */
+  private boolean collect(Batch batch, RowLists found) {
+    for (; listIndex < found.count(); listIndex++, leftIndex++) {
+      for (; rightRow < found.size(listIndex); rightRow++) {
+        if (pairs.isFull()) {
+          return false;
+        }
+        pairs.add(
+            batch, batch.position(leftIndex), found.rows(), found.start(listIndex) + rightRow);
+      }
+      rightRow = 0;
+    }
+    listed = null;
+    return leftIndex == batch.size();
   }
 
   /** Pairs a whole batch that was just begun with first rows; false when that is not possible. */
@@ -403,7 +399,7 @@ final class NestedLoopOperator implements Operator {
   @Override
   public boolean rewind() {
     leftBatch = null;
-    listsEnd = 0;
+    listed = null;
     runBatch = null;
     runIndex = 0;
     if (!isRightKept || (candidates != null && !isIndexFixed)) {
@@ -431,9 +427,6 @@ final class NestedLoopOperator implements Operator {
     if (run != null) {
       closeRun();
       factory.context().leaveOuter(join.correlation());
-    }
-    if (lists != null) {
-      lists.close();
     }
     left.close();
     forgetRight();

@@ -23,6 +23,7 @@ import org.orrery.sql.exec.group.DistinctOnOperator;
 import org.orrery.sql.exec.group.SetOperationOperator;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.join.RowsByKey;
+import org.orrery.sql.exec.list.ShortLists;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.GapFill;
@@ -48,7 +49,6 @@ import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
-import org.orrery.sql.exec.stream.ShortLists;
 import org.orrery.sql.exec.stream.ValuesOperator;
 import org.orrery.sql.exec.top.AnyRow;
 import org.orrery.sql.exec.top.NearestRows;
@@ -480,9 +480,7 @@ public final class OperatorFactory implements Operators {
   private Operator scan(PhysicalPlan.TableScan scan) {
     RepeatedRanges kept = ranges(scan);
     Operator rows = kept == null ? null : kept.start();
-    return rows != null
-        ? rows
-        : new TableScanOperator(scan, this, TableScanOperator.splits(scan, this));
+    return rows != null ? rows : ReadAheadScan.of(scan, this);
   }
 
   /** Whether {@link #create} finds the rows of a chain over a scan in memory, and they are few. */

@@ -86,14 +86,8 @@ final class ParallelParts {
       ScanSplits splits,
       Function<Operator, T> reader) {
     var helpers = new ArrayList<Helper<T>>();
-    Supplier<T> help =
-        () -> ReadWaits.cancellable(context::checkCancelled, () -> part(start, splits, reader));
-    splits.onMuch(
-        () -> {
-          for (int worker = 1; worker < context.scheduler().computeThreads(); worker++) {
-            helpers.add(Helper.ask(context.scheduler().compute(), help));
-          }
-        });
+    Supplier<T> help = () -> part(start, splits, reader);
+    splits.onMuch(() -> askAll(context, help, helpers));
     try {
       var results = new ArrayList<T>();
       results.add(reader.apply(start.get()));
@@ -105,10 +99,42 @@ final class ParallelParts {
     } finally {
       // After an error the others must end, and close what they read, before the snapshot may go.
       splits.close();
-      for (Helper<T> helper : helpers) {
-        helper.dismiss();
-        helper.part().handle((_, _) -> true).join();
-      }
+      endAll(helpers);
+    }
+  }
+
+  /** Does short work on this thread, and on each other one that is free before that has ended. */
+  static void onAllThreads(ExecutionContext context, Runnable work) {
+    var helpers = new ArrayList<Helper<Boolean>>();
+    try {
+      askAll(
+          context,
+          () -> {
+            work.run();
+            return true;
+          },
+          helpers);
+      work.run();
+    } finally {
+      endAll(helpers);
+    }
+    for (Helper<Boolean> helper : helpers) {
+      var _ = join(helper.part());
+    }
+  }
+
+  private static <T> void askAll(
+      ExecutionContext context, Supplier<T> work, List<Helper<T>> helpers) {
+    Supplier<T> help = () -> ReadWaits.cancellable(context::checkCancelled, work);
+    for (int worker = 1; worker < context.scheduler().computeThreads(); worker++) {
+      helpers.add(Helper.ask(context.scheduler().compute(), help));
+    }
+  }
+
+  private static <T> void endAll(List<Helper<T>> helpers) {
+    for (Helper<T> helper : helpers) {
+      helper.dismiss();
+      helper.part().handle((_, _) -> true).join();
     }
   }
 

@@ -32,7 +32,12 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     this.sort = sort;
     this.rowsWanted = rowsWanted;
     this.factory = factory;
-    this.bound = TopBound.of(sort.input(), sort.keys().getFirst());
+    TopBound possible = TopBound.of(sort.input(), sort.keys().getFirst());
+    // A scan with a bound does not use the rows that a subquery keeps for all its runs.
+    this.bound =
+        possible != null && (possible.isOfLongs() || factory.context().isParallelSafe())
+            ? possible
+            : null;
   }
 
   @Override

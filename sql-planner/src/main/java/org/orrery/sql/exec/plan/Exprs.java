@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -239,19 +240,19 @@ public final class Exprs {
 
   /** An expression with others in the place of its inputs; null when it has a subquery. */
   public static @Nullable Expr withInputs(Expr expression, Function<Expr.Input, Expr> replacement) {
-    return hasSubquery(expression) ? null : withColumns(expression, replacement, outer -> outer);
+    return hasSubquery(expression)
+        ? null
+        : withLeaves(
+            expression, leaf -> leaf instanceof Expr.Input input ? replacement.apply(input) : leaf);
   }
 
-  /** An expression without subqueries, with others in the place of its inputs and outer columns. */
-  public static Expr withColumns(
-      Expr node, Function<Expr.Input, Expr> inputs, Function<Expr.Outer, Expr> outers) {
-    List<Expr> parts =
-        children(node).stream().map(each -> withColumns(each, inputs, outers)).toList();
+  /** An expression without subqueries, with others in the place of its columns and parameters. */
+  public static Expr withLeaves(Expr node, UnaryOperator<Expr> replacement) {
+    List<Expr> parts = children(node).stream().map(each -> withLeaves(each, replacement)).toList();
     int last = parts.size() - 1;
     return switch (node) {
-      case Expr.Input input -> inputs.apply(input);
-      case Expr.Outer outer -> outers.apply(outer);
-      case Expr.Held _, Expr.Constant _, Expr.Parameter _ -> node;
+      case Expr.Input _, Expr.Outer _, Expr.Parameter _ -> replacement.apply(node);
+      case Expr.Held _, Expr.Constant _ -> node;
       case Expr.Let _ -> new Expr.Let(parts.subList(0, last), parts.getLast());
       case Expr.Call call -> new Expr.Call(call.function(), parts, call.type());
       case Expr.TextCast cast -> new Expr.TextCast(parts.getFirst(), cast.type(), cast.typmod());
@@ -336,6 +337,18 @@ public final class Exprs {
   /** Whether an expression gives the same value whenever it is computed for equal rows. */
   public static boolean isRepeatable(Expr expression) {
     return !isVolatile(expression) && !hasSubquery(expression);
+  }
+
+  /** Whether nobody can tell when an expression is computed, or how often. */
+  public static boolean hasNoTrace(Expr expression) {
+    return !has(
+        expression,
+        node ->
+            node instanceof Expr.Subquery
+                || isVolatileCall(node)
+                || isCallWithEffects(node)
+                || isSettingRead(node)
+                || isCountedSet(node));
   }
 
   /** Whether an expression is made of constants, or parameters too, and immutable calls. */

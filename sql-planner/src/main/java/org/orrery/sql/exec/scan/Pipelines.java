@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.PhysicalKind;
-import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.SettledSubqueries;
@@ -24,7 +23,6 @@ import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.storage.api.schema.TableSchema;
 
 /** Chains of filters and projections over one table scan, which several threads may run at once. */
 public final class Pipelines {
@@ -192,18 +190,10 @@ public final class Pipelines {
     return !Exprs.isVolatile(expression);
   }
 
-  /** What a top-N by a first key may skip by; null when the key is not a number of a scan. */
+  /** What a top-N by a first key may skip by; null unless that is an integer or time of a scan. */
   public static @Nullable TopBound topBound(PhysicalPlan plan, SortKey key) {
-    PhysicalPlan.TableScan scan = scan(plan);
-    int column = scanColumn(plan, key.column());
-    if (scan == null || column < 0 || !TypeOrder.isOfLongs(scan.columnTypes().get(column))) {
-      return null;
-    }
-    TableSchema table = scan.table();
-    boolean isTimeColumn =
-        table.partitioning() != null
-            && table.indexOf(table.partitioning().timeColumnId()) == scan.columns().get(column);
-    return new TopBound(column, isTimeColumn, key.isDescending(), key.nullsFirst());
+    TopBound bound = TopBound.ofChain(plan, key);
+    return bound != null && bound.isOfLongs() ? bound : null;
   }
 
   /** The column of the scan that a column of the chain is; -1 when it is something else. */

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -101,6 +102,7 @@ public final class ScanSplits {
   private int loaded;
   private long rowsBeforeHelp;
   private long timedFromNanos;
+  private BooleanSupplier mayShareCostly = () -> true;
   private boolean hasBegun;
   private volatile boolean isClosed;
 
@@ -136,7 +138,7 @@ public final class ScanSplits {
     this.reads = reads;
     ScanRequest.FirstOf first = request == null || bound != null ? null : request.firstOf();
     this.isNewestFirst = first != null && first.isDescending();
-    if (bound instanceof TopBound top) {
+    if (bound instanceof TopBound top && top.isOfLongs()) {
       this.ordered = bestFirst(all, top.isDescending());
     } else {
       this.ordered = first == null ? all : bestFirst(all, isNewestFirst);
@@ -230,6 +232,11 @@ public final class ScanSplits {
         earlier == null ? condition : () -> condition.getAsBoolean() && earlier.getAsBoolean();
   }
 
+  /** Lets the time that rows take count only while a condition holds, which the reader tests. */
+  public void shareCostlyWhile(BooleanSupplier condition) {
+    mayShareCostly = condition;
+  }
+
   private boolean mayShare() {
     if (mayShare != null && mayShare.getAsBoolean()) {
       mayShare = null;
@@ -260,7 +267,8 @@ public final class ScanSplits {
     if (before < UNTIMED_ROWS && rowsBeforeHelp >= UNTIMED_ROWS) {
       timedFromNanos = context.clock().nanos();
     } else if (before >= COSTLY_ROWS_MIN
-        && context.clock().nanos() - timedFromNanos >= NANOS_BEFORE_HELP) {
+        && context.clock().nanos() - timedFromNanos >= NANOS_BEFORE_HELP
+        && mayShareCostly.getAsBoolean()) {
       askForHelp();
     }
   }
@@ -349,6 +357,19 @@ public final class ScanSplits {
       }
     }
     add(kept);
+  }
+
+  /** Takes away the splits that nobody has begun, each for a reader of its own. */
+  public synchronized Iterator<ScanSplits> takeRest() {
+    List<Split> rest = ordered.subList(nextIndex, ordered.size());
+    nextIndex = ordered.size();
+    return rest.stream().map(this::alone).iterator();
+  }
+
+  private ScanSplits alone(Split split) {
+    var part = new ScanSplits(request, List.of(split), null, reads);
+    part.hasBegun = true;
+    return part;
   }
 
   /** Adds something to read after the splits. */

@@ -52,6 +52,7 @@ public final class TableScanOperator implements Operator {
   private final VisibleRows visibleRows = new VisibleRows();
   private @Nullable Contenders contenders;
   private boolean hasBegun;
+  private boolean isAtEnd;
   private boolean isLate;
 
   /** The cursor's rows: the rows that an index has found, else all rows that were looked at. */
@@ -240,24 +241,31 @@ public final class TableScanOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    Batch batch = nextOfBlock();
+    while (batch == null && !isAtEnd) {
+      batch = nextOfBlock();
+    }
+    return batch;
+  }
+
+  /** The rows that pass in the next block; null when there are none, or it {@link #isAtEnd}. */
+  public @Nullable Batch nextOfBlock() {
     if (!hasBegun) {
       hasBegun = true;
       splits.begin();
     }
-    while (true) {
-      context.checkCancelled();
-      if (filter != null) {
-        filter.raiseLateError();
-      }
-      ScanCursor block = nextBlock();
-      if (block == null) {
-        return null;
-      }
-      Batch batch = read(block);
-      if (batch != null) {
-        return batch;
-      }
+    context.checkCancelled();
+    if (filter != null) {
+      filter.raiseLateError();
     }
+    ScanCursor block = nextBlock();
+    isAtEnd = block == null;
+    return block == null ? null : read(block);
+  }
+
+  /** Whether the last look for a block has found none. */
+  public boolean isAtEnd() {
+    return isAtEnd;
   }
 
   private @Nullable ScanCursor nextBlock() {

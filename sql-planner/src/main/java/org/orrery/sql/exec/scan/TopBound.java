@@ -1,13 +1,21 @@
 package org.orrery.sql.exec.scan;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.Numeric;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * What a top-N over a scan has learnt of its first sort key: rows worse than the worst it keeps
@@ -17,6 +25,7 @@ import org.orrery.storage.api.ScanCursor.BlockStatistics;
 public final class TopBound implements ScanBound {
 
   private final int column;
+  private final boolean isOfLongs;
   private final boolean isTimeColumn;
   private final boolean isDescending;
   private final boolean nullsFirst;
@@ -26,14 +35,43 @@ public final class TopBound implements ScanBound {
   /**
    * A bound that excludes nothing yet.
    *
-   * @param column index in the scan's output, of kind LONG
-   * @param isTimeColumn whether it is what chunks are cut by
+   * @param column the key in the scan's output
    */
-  TopBound(int column, boolean isTimeColumn, boolean isDescending, boolean nullsFirst) {
+  private TopBound(PhysicalPlan.TableScan scan, int column, SortKey key) {
+    TableSchema table = scan.table();
+    SqlType type = scan.columnTypes().get(column);
     this.column = column;
-    this.isTimeColumn = isTimeColumn;
-    this.isDescending = isDescending;
-    this.nullsFirst = nullsFirst;
+    this.isOfLongs = TypeOrder.isOfLongs(type);
+    this.isTimeColumn =
+        table.partitioning() != null
+            && table.indexOf(table.partitioning().timeColumnId()) == scan.columns().get(column);
+    this.isDescending = key.isDescending();
+    this.nullsFirst = key.nullsFirst() && !leavesOutNulls(scan, column);
+  }
+
+  private static boolean leavesOutNulls(PhysicalPlan.TableScan scan, int column) {
+    return scan.filter() != null
+        && Exprs.any(
+            Exprs.conjuncts(scan.filter()),
+            each ->
+                each instanceof Expr.IsNull(Expr.Input tested, boolean isNegated)
+                    && isNegated
+                    && tested.index() == column);
+  }
+
+  /** The bound of filters and projections over a scan; null when the key is no number of it. */
+  static @Nullable TopBound ofChain(PhysicalPlan plan, SortKey key) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
+    int column = Pipelines.scanColumn(plan, key.column());
+    if (scan == null || column < 0) {
+      return null;
+    }
+    SqlType type = scan.columnTypes().get(column);
+    return TypeOrder.isOfLongs(type)
+            || type.kind() == PhysicalKind.DOUBLE
+            || type.kind() == PhysicalKind.NUMERIC
+        ? new TopBound(scan, column, key)
+        : null;
   }
 
   /**
@@ -42,7 +80,7 @@ public final class TopBound implements ScanBound {
    */
   public static @Nullable TopBound of(PhysicalPlan plan, SortKey key) {
     if (Pipelines.scan(plan) != null) {
-      return Pipelines.topBound(plan, key);
+      return ofChain(plan, key);
     }
     int column =
         switch (plan) {
@@ -71,7 +109,21 @@ public final class TopBound implements ScanBound {
     return isDescending;
   }
 
-  /** Says which key the worst row kept has. Rows of the same key may still be better by others. */
+  /** Whether its key is an integer or a time. Such keys often rise from chunk to chunk. */
+  public boolean isOfLongs() {
+    return isOfLongs;
+  }
+
+  /** A long that never falls while a number rises. */
+  public static long rank(Object number) {
+    return switch (number) {
+      case Double value -> DoubleVector.sortable(value);
+      case Numeric value -> DoubleVector.sortable(Numerics.nearestDouble(value));
+      default -> (Long) number;
+    };
+  }
+
+  /** Says which {@link #rank} the worst row kept has. Rows of the same rank may still be better. */
   public synchronized void set(long key) {
     worst = !isKnown ? key : isDescending ? Math.max(worst, key) : Math.min(worst, key);
     isKnown = true;
@@ -100,10 +152,10 @@ public final class TopBound implements ScanBound {
   @Override
   public boolean excludes(ScanCursor block) {
     BlockStatistics statistics = isKnown ? block.statistics(column) : null;
-    return statistics != null
-        && (statistics.nullCount() == 0 || !nullsFirst)
-        && statistics.min() instanceof Long min
-        && statistics.max() instanceof Long max
-        && (isDescending ? max < worst : min > worst);
+    if (statistics == null || (statistics.nullCount() > 0 && nullsFirst)) {
+      return false;
+    }
+    Object best = isDescending ? statistics.max() : statistics.min();
+    return best != null && (isDescending ? rank(best) < worst : rank(best) > worst);
   }
 }

@@ -111,17 +111,9 @@ final class FunctionRows {
     return calls;
   }
 
-  /** Whether nobody can tell when an expression is computed, or how often. */
-  static boolean hasNoTrace(Expr expression) {
-    return Exprs.isRepeatable(expression)
-        && !Exprs.hasEffects(expression)
-        && !Exprs.readsSetting(expression)
-        && !Exprs.has(expression, Exprs::isCountedSet);
-  }
-
-  /** Whether the call {@link #hasNoTrace}. */
+  /** Whether the call {@linkplain Exprs#hasNoTrace has no trace}. */
   boolean isPlain() {
-    return hasNoTrace(call);
+    return Exprs.hasNoTrace(call);
   }
 
   /** Whether the function only takes its argument apart. */

@@ -42,7 +42,6 @@ public final class ProjectSetOperator implements Operator {
   private int index;
   private boolean isStarted;
   private long ordinality;
-  private long madeCount;
 
   /** The error of a call, held back until the rows before it have been passed on. */
   private @Nullable OrreryException failure;
@@ -52,7 +51,9 @@ public final class ProjectSetOperator implements Operator {
     this(plan.calls(), factory, input, plan.input().types().size());
   }
 
-  ProjectSetOperator(List<Expr.Call> selected, Operators factory, Operator input, int inputWidth) {
+  /** The same behind the first {@code inputWidth} columns of an input. */
+  public ProjectSetOperator(
+      List<Expr.Call> selected, Operators factory, Operator input, int inputWidth) {
     this.input = input;
     this.context = factory.context();
     this.inputWidth = inputWidth;
@@ -65,7 +66,7 @@ public final class ProjectSetOperator implements Operator {
   }
 
   /** Functions in FROM whose arguments read the columns of an input. */
-  ProjectSetOperator(
+  public ProjectSetOperator(
       PhysicalPlan.FunctionScan scan, Operators factory, Operator input, int inputWidth) {
     this.input = input;
     this.context = factory.context();
@@ -76,13 +77,8 @@ public final class ProjectSetOperator implements Operator {
   }
 
   /** Whether all calls only take their argument apart, which costs little. */
-  boolean onlySplits() {
+  public boolean onlySplits() {
     return Arrays.stream(calls).allMatch(FunctionRows::splits);
-  }
-
-  /** How many rows it has given. */
-  long madeCount() {
-    return madeCount;
   }
 
   @Override
@@ -102,7 +98,6 @@ public final class ProjectSetOperator implements Operator {
       positions = positions.length < rowsMax ? new int[rowsMax] : positions;
       int rowCount = fill(batch, made, rowsMax);
       if (rowCount > 0) {
-        madeCount += rowCount;
         return beside(batch, inputWidth, positions, made, rowCount);
       }
     }
@@ -110,7 +105,8 @@ public final class ProjectSetOperator implements Operator {
   }
 
   /** Rows that were made, behind the columns of the input's rows at these positions. */
-  static Batch beside(Batch input, int inputWidth, int[] positions, Vector[] made, int rowCount) {
+  public static Batch beside(
+      Batch input, int inputWidth, int[] positions, Vector[] made, int rowCount) {
     var columns = new Vector[inputWidth + made.length];
     for (int column = 0; column < inputWidth; column++) {
       columns[column] = VectorCopy.picked(input.column(column), positions, rowCount);

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.top;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
@@ -179,6 +180,15 @@ public final class TopOperator implements Operator {
     Vector[] columns = batch.columns();
     Vector[] worstPage = buffer.pageOf(rowsWanted - 1);
     int worstRow = RowStore.positionOf(rowsWanted - 1);
+    SortKey first = sort.keys().getFirst();
+    if (worstPage[first.column()] instanceof DoubleVector worst && !worst.isNull(worstRow)) {
+      candidates =
+          dropWorse(
+              (DoubleVector) columns[first.column()],
+              worst.getDouble(worstRow),
+              first.isDescending(),
+              candidates);
+    }
     int kept = 0;
     for (int i = 0; i < candidates; i++) {
       int row = selection[i];
@@ -189,6 +199,19 @@ public final class TopOperator implements Operator {
     if (kept > 0) {
       buffer.append(batch.at(selection, kept));
     }
+  }
+
+  /** Takes the rows out of the selection whose first key is plainly worse; returns the rest. */
+  private int dropWorse(DoubleVector keys, double worst, boolean isDescending, int count) {
+    double[] values = keys.values();
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      int row = selection[i];
+      if (!(isDescending ? values[row] < worst : values[row] > worst) || keys.isNull(row)) {
+        selection[kept++] = row;
+      }
+    }
+    return kept;
   }
 
   /** Selects the rows but for those whose first key is a number behind the bound. */
@@ -263,10 +286,12 @@ public final class TopOperator implements Operator {
 
   private void tellBound() {
     int worst = rowsWanted - 1;
-    if (bound != null
-        && buffer.columnOf(worst, sort.keys().getFirst().column()) instanceof LongVector keys
-        && !keys.isNull(RowStore.positionOf(worst))) {
-      bound.set(keys.getLong(RowStore.positionOf(worst)));
+    if (bound != null) {
+      Object key =
+          buffer.columnOf(worst, sort.keys().getFirst().column()).get(RowStore.positionOf(worst));
+      if (key != null) {
+        bound.set(TopBound.rank(key));
+      }
     }
   }
 

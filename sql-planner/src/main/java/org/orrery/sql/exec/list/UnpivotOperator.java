@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.stream;
+package org.orrery.sql.exec.list;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -7,23 +7,22 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.rows.VectorCopy;
+import org.orrery.sql.exec.stream.ProjectSetOperator;
 
 /**
  * Turns each row of an input into several, as {@code LATERAL (VALUES …)} does. The input's first
- * columns are repeated. Its other columns hold the new rows, one row after the other.
+ * column, the owner, is repeated. Its other columns hold the new rows, one row after the other.
  */
 final class UnpivotOperator implements Operator {
   private final Operator input;
-  private final int repeatedWidth;
   private final List<SqlType> types;
   private final int rowsEach;
   private @Nullable Batch batch;
   private int index;
 
   /** Makes {@code rowsEach} rows, at most a batch, with columns of these types. */
-  UnpivotOperator(Operator input, int repeatedWidth, List<SqlType> types, int rowsEach) {
+  UnpivotOperator(Operator input, List<SqlType> types, int rowsEach) {
     this.input = input;
-    this.repeatedWidth = repeatedWidth;
     this.types = types;
     this.rowsEach = rowsEach;
   }
@@ -45,10 +44,10 @@ final class UnpivotOperator implements Operator {
     }
     Vector[] made = VectorCopy.allocate(types, positions.length);
     for (int cell = 0; cell < rowsEach * made.length; cell++) {
-      Vector source = batch.column(repeatedWidth + cell);
+      Vector source = batch.column(1 + cell);
       copy(source, positions, cell / made.length, made[cell % made.length]);
     }
-    return ProjectSetOperator.beside(batch, repeatedWidth, positions, made, positions.length);
+    return ProjectSetOperator.beside(batch, 1, positions, made, positions.length);
   }
 
   private void copy(Vector source, int[] positions, int firstRow, Vector target) {

@@ -1,0 +1,143 @@
+package org.orrery.sql.exec.list;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.data.Batch;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.ProjectSetOperator;
+
+/**
+ * Makes the operators that run the plan of one list for a whole {@link OuterSlice}. Their batches
+ * have the owner, the columns of the plan's node, and perhaps further columns that mean nothing.
+ */
+final class ListOperators {
+  private final OuterSlice slice;
+  private final Operators factory;
+  private boolean onlySplit = true;
+
+  ListOperators(OuterSlice slice, Operators factory) {
+    this.slice = slice;
+    this.factory = factory;
+  }
+
+  /** Whether all functions of the operators so far only take their argument apart. */
+  boolean onlySplit() {
+    return onlySplit;
+  }
+
+  Operator of(PhysicalPlan plan) {
+    var below = new Below(plan);
+    Operator rows = below.rows;
+    return switch (plan) {
+      case PhysicalPlan.Filter filter ->
+          new FilterOperator(rows, below.moved(filter.condition()), factory.expressions());
+      case PhysicalPlan.Project project -> below.project(project.expressions());
+      case PhysicalPlan.ProjectSet sets ->
+          counted(new ProjectSetOperator(below.moved(sets.calls()), factory, rows, below.width));
+      case PhysicalPlan.FunctionScan(var calls, boolean withOrdinality, var types) -> {
+        var scan = new PhysicalPlan.FunctionScan(below.moved(calls), withOrdinality, types);
+        yield counted(new ProjectSetOperator(scan, factory, rows, below.width));
+      }
+      case PhysicalPlan.Values values -> {
+        int rowCount = values.rows().size();
+        var cells = new ArrayList<Expr>();
+        for (int row = 0; row < rowCount; row++) {
+          cells.addAll(values.rows().row(row, Expr.Constant::new));
+        }
+        Operator wide = below.project(cells);
+        yield rowCount == 1
+            ? wide
+            : new Changed(
+                new UnpivotOperator(wide, values.types(), rowCount),
+                batch -> slice.isGivenUp() ? null : batch);
+      }
+      case PhysicalPlan.Limit limit -> new ListLimit(rows, limit, factory.expressions());
+      case PhysicalPlan.Sort _, PhysicalPlan.HashAggregate _ ->
+          new WholeLists(rows, plan, slice, factory.context());
+      default -> throw Invariant.broken("not a list");
+    };
+  }
+
+  private Operator counted(ProjectSetOperator calls) {
+    onlySplit &= calls.onlySplits();
+    return new Changed(calls, batch -> slice.admits(batch.size()) ? batch : null);
+  }
+
+  /** The input of a node, followed by the outer columns that the node's expressions read. */
+  private final class Below {
+    private final List<Expr.Outer> outerColumns = new ArrayList<>();
+    private final int width;
+    private final Operator rows;
+
+    Below(PhysicalPlan node) {
+      Plans.expressions(node).forEach(each -> Exprs.visit(each, this::note));
+      List<PhysicalPlan> inputs = Plans.inputs(node);
+      Operator input = inputs.isEmpty() ? slice : of(inputs.getFirst());
+      this.width = 1 + (inputs.isEmpty() ? 0 : inputs.getFirst().types().size());
+      this.rows =
+          outerColumns.isEmpty()
+              ? input
+              : new Changed(input, batch -> slice.withOuter(batch, width, outerColumns));
+    }
+
+    private void note(Expr node) {
+      if (node instanceof Expr.Outer outer && !outerColumns.contains(outer)) {
+        outerColumns.add(outer);
+      }
+    }
+
+    Operator project(List<Expr> columns) {
+      var all = new ArrayList<Expr>();
+      all.add(new Expr.Input(0, BuiltinTypes.INT8));
+      columns.forEach(each -> all.add(moved(each)));
+      return new ProjectOperator(rows, all, factory.expressions());
+    }
+
+    List<Expr.Call> moved(List<Expr.Call> calls) {
+      return calls.stream().map(call -> (Expr.Call) moved(call)).toList();
+    }
+
+    Expr moved(Expr expression) {
+      return Exprs.withLeaves(
+          expression,
+          leaf ->
+              switch (leaf) {
+                case Expr.Input input -> new Expr.Input(1 + input.index(), input.type());
+                case Expr.Outer outer ->
+                    new Expr.Input(width + outerColumns.indexOf(outer), outer.type());
+                default -> leaf;
+              });
+    }
+  }
+
+  /** Changes each batch of an input; null from {@code change} ends the rows. */
+  private record Changed(Operator input, Function<Batch, @Nullable Batch> change)
+      implements Operator {
+    @Override
+    public @Nullable Batch next() {
+      Batch batch = input.next();
+      return batch == null ? null : change.apply(batch);
+    }
+
+    @Override
+    public boolean rewind() {
+      return input.rewind();
+    }
+
+    @Override
+    public void close() {
+      input.close();
+    }
+  }
+}

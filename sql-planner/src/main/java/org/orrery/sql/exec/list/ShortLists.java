@@ -1,0 +1,127 @@
+package org.orrery.sql.exec.list;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.Batch;
+import org.orrery.data.type.Oids;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.eval.Subplans;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.RowLists;
+import org.orrery.sql.exec.rows.RowStore;
+
+/**
+ * Runs a LATERAL or a subquery for many outer rows at once, if it makes its rows of the outer row
+ * alone: by functions such as {@code unnest}, or by VALUES. A run for each outer row would cost
+ * more than its two or three rows do.
+ *
+ * <p>This computes rows that single runs might never reach, so the plan must have no effects. Outer
+ * rows are taken in growing slices. Once a slice fails, or its lists prove to be long, it and all
+ * later rows are left to single runs.
+ */
+public final class ShortLists implements Subplans.Lists {
+  /** Each value of VALUES takes a vector. */
+  private static final int VALUES_MAX = 512;
+
+  private static final int SLICE_GROWTH = 4;
+
+  private final List<SqlType> types;
+  private final OuterSlice slice = new OuterSlice();
+  private final Operator top;
+  private final boolean isCheap;
+
+  private ShortLists(PhysicalPlan plan, Operators factory) {
+    var operators = new ListOperators(slice, factory);
+    this.types = plan.types();
+    this.top = operators.of(plan);
+    this.isCheap = operators.onlySplit();
+  }
+
+  /** The lists of a plan; null for a plan of another shape, and when its runs are counted. */
+  public static @Nullable ShortLists of(PhysicalPlan plan, int correlation, Operators factory) {
+    return factory.context().measures() == null
+            && isList(plan)
+            && !Plans.hasExpression(
+                plan,
+                node -> node instanceof Expr.Outer outer && outer.correlation() != correlation)
+        ? new ShortLists(plan, factory)
+        : null;
+  }
+
+  private static boolean isList(PhysicalPlan plan) {
+    boolean hasShape =
+        switch (plan) {
+          case PhysicalPlan.Project _, PhysicalPlan.ProjectSet _, PhysicalPlan.FunctionScan _ ->
+              true;
+          // A condition on the outer row alone guards the functions below it.
+          case PhysicalPlan.Filter filter ->
+              !Exprs.any(Exprs.conjuncts(filter.condition()), Exprs::isSameForAllRows);
+          case PhysicalPlan.Values values ->
+              values.rows().size() > 0
+                  && values.rows().size() <= VALUES_MAX / Math.max(1, values.types().size());
+          case PhysicalPlan.Sort sort -> !sort.keys().isEmpty();
+          case PhysicalPlan.Limit limit -> ListLimit.suits(limit);
+          case PhysicalPlan.HashAggregate groups ->
+              groups.groupingSets().size() == 1
+                  && groups.groupingSets().getFirst().size() == groups.keys().size()
+                  && groups.calls().stream()
+                      .allMatch(call -> Oids.isBuiltIn(call.function().oid()));
+          default -> false;
+        };
+    return hasShape
+        && Plans.inputs(plan).stream().allMatch(ShortLists::isList)
+        && Plans.expressions(plan).stream().allMatch(Exprs::hasNoTrace);
+  }
+
+  @Override
+  public boolean isCheap() {
+    return isCheap;
+  }
+
+  @Override
+  public @Nullable RowLists of(Batch outer, int from) {
+    if (slice.isGivenUp()) {
+      return null;
+    }
+    int count = (int) Math.min(outer.size() - from, SLICE_GROWTH * (slice.outerCount() + 1));
+    slice.begin(outer.range(from, from + count));
+    Invariant.check(top.rewind(), "a list cannot start over");
+    try (top) {
+      RowLists lists = read(count);
+      return slice.isGivenUp() ? null : lists;
+    } catch (OrreryException e) {
+      if (!ValueErrors.mayWaitForRow(e) && e.state() != SqlState.OUT_OF_MEMORY) {
+        throw e;
+      }
+      // Single runs tell whether the failing row is reached.
+      slice.giveUp();
+      return null;
+    }
+  }
+
+  private RowLists read(int outerCount) {
+    var rows = new RowStore(types);
+    var starts = new int[outerCount + 1];
+    for (Batch batch = top.next(); batch != null; batch = top.next()) {
+      long[] owners = OuterSlice.owners(batch);
+      for (int i = 0; i < batch.size(); i++) {
+        starts[(int) owners[batch.position(i)] + 1]++;
+      }
+      rows.append(OuterSlice.withoutOwners(batch));
+      slice.holds(rows.retainedBytes());
+    }
+    for (int i = 0; i < outerCount; i++) {
+      starts[i + 1] += starts[i];
+    }
+    return new RowLists(rows, starts);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Subqueries and LATERALs over the parts of an outer row's values, run for many outer rows at once.
+ * Begin with {@link org.orrery.sql.exec.list.ShortLists}. Each object serves one thread.
+ */
+@NullMarked
+package org.orrery.sql.exec.list;
+
+import org.jspecify.annotations.NullMarked;
