@@ -44,6 +44,8 @@ final class SqlBody implements RoutineBody {
   /** The plan of the last statement and the result that it was last found to fit. */
   private @Nullable Checked checked;
 
+  private @Nullable BodyExpression expression;
+
   /** {@code isWhole} says whether the statement's one column is the whole result. */
   private record Checked(PlannedStatement plan, RoutineCall.Result result, boolean isWhole) {}
 
@@ -246,6 +248,16 @@ final class SqlBody implements RoutineBody {
     isPlanned[0] = true;
     session.authorize(plan);
     List<ResultColumn> columns = plan.columns();
+    if (isFirst && output != null && columns != null) {
+      if (expression == null || !expression.isOf(plan, session)) {
+        expression = new BodyExpression(plan, session);
+      }
+      Batch row = expression.row(call);
+      if (row != null) {
+        output.accept(columns, isWhole, row);
+        return 1;
+      }
+    }
     List<@Nullable Object> parameters = Arrays.asList(call.arguments());
     return session
         .runner()
