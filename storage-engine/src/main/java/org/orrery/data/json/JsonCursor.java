@@ -284,21 +284,47 @@ public final class JsonCursor {
     if (known != null) {
       return moveTo(known, known.member(key, from, to));
     }
+    if (isCanonical) {
+      return canonicalMember(key, from, to);
+    }
     int foundStart = -1;
     int foundEnd = -1;
     for (boolean has = enter(); has; has = next()) {
-      boolean isFound = isKey(key, from, to);
-      if (isFound) {
+      if (isKey(key, from, to)) {
         foundStart = start;
         foundEnd = end;
-      }
-      if (isCanonical && (isFound || (!hasKeyEscape && keyEnd - keyStart > to - from))) {
-        break;
       }
     }
     start = foundStart;
     end = foundEnd;
     return foundStart >= 0;
+  }
+
+  /** A jsonb has one blank behind each colon and comma, and no shorter key behind a longer one. */
+  private boolean canonicalMember(byte[] key, int from, int to) {
+    byte[] text = data;
+    isObject = true;
+    limit = end;
+    for (int at = start + 1; at < limit - 1; ) {
+      int quote = quoteOrEscape(text, at + 1);
+      boolean isPlain = text[quote] == '"';
+      int excess = quote - at - 1 - (to - from);
+      if (excess > 0) {
+        break;
+      }
+      if (isPlain && excess < 0) {
+        at = skipValue(quote + "\": ".length()) + ", ".length();
+        continue;
+      }
+      part(at);
+      if (isKey(key, from, to)) {
+        return true;
+      }
+      at = end + ", ".length();
+    }
+    start = -1;
+    end = -1;
+    return false;
   }
 
   /**
@@ -491,7 +517,10 @@ public final class JsonCursor {
     while (true) {
       byte c = text[++at];
       if (c == '"') {
-        at = skipString(at) - 1;
+        at = quoteOrEscape(text, at + 1);
+        while (text[at] != '"') {
+          at = quoteOrEscape(text, at + 2);
+        }
       } else if (c >= '[') {
         if (c == '{' || c == '[') {
           depth++;
@@ -511,11 +540,6 @@ public final class JsonCursor {
   }
 
   private static boolean isWordPart(byte c) {
-    return (c >= '0' && c <= '9')
-        || (c >= 'a' && c <= 'z')
-        || c == 'E'
-        || c == '-'
-        || c == '+'
-        || c == '.';
+    return c > ' ' && c != ',' && c != ']' && c != '}';
   }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.ByteSink;
 import org.orrery.data.Numeric;
 import org.orrery.data.number.NumericText;
 
@@ -46,6 +47,29 @@ public final class JsonNumbers {
       order = i == point ? 0 : digit(a, i) - digit(b, i);
     }
     return isNegative ? -order : order;
+  }
+
+  /**
+   * Appends the jsonb that is {@code text[from … to)} without the zeros at the ends of its
+   * fractions. Equal values have equal texts then.
+   */
+  public static void writeShortest(byte[] text, int from, int to, ByteSink sink) {
+    int copied = from;
+    for (int at = from; at < to; at++) {
+      if (text[at] == '"') {
+        do {
+          at += text[at] == '\\' ? 2 : 1;
+        } while (text[at] != '"');
+      } else if (text[at] == '.') {
+        int end = at;
+        while (at + 1 < to && text[at + 1] >= '0' && text[at + 1] <= '9') {
+          end = text[++at] == '0' ? end : at + 1;
+        }
+        sink.writeBytes(text, copied, end - copied);
+        copied = at + 1;
+      }
+    }
+    sink.writeBytes(text, copied, to - copied);
   }
 
   private static int wholeLength(JsonCursor number) {

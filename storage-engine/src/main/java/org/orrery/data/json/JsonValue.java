@@ -39,22 +39,6 @@ public sealed interface JsonValue {
     }
   }
 
-  /** The value with numbers of the smallest scale: equal values have equal texts then. */
-  default JsonValue withoutTrailingZeros() {
-    return switch (this) {
-      case JsonNumber(var number) ->
-          new JsonNumber(Numeric.of(number.value().stripTrailingZeros()));
-      case JsonArray(var elements) ->
-          new JsonArray(elements.stream().map(JsonValue::withoutTrailingZeros).toList());
-      case JsonObject(var members) -> {
-        var stripped = new LinkedHashMap<String, JsonValue>();
-        members.forEach((key, member) -> stripped.put(key, member.withoutTrailingZeros()));
-        yield new JsonObject(stripped);
-      }
-      case JsonNull _, JsonBoolean _, JsonString _ -> this;
-    };
-  }
-
   /** The value in jsonb's text form. */
   default String toText() {
     var sink = new ByteSink(64);

@@ -12,7 +12,7 @@ import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.data.cube.Cube;
-import org.orrery.data.json.JsonParser;
+import org.orrery.data.json.JsonNumbers;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.FoldedText;
 import org.orrery.data.type.ArrayValue;
@@ -125,7 +125,8 @@ public final class CanonicalValue {
       }
       case BASE, DOMAIN, ENUM -> {
         if (type.oid() == BuiltinTypes.JSONB.oid()) {
-          sink.writeString(ofJson(source.getString(row)));
+          int start = source.offsets()[row];
+          JsonNumbers.writeShortest(source.data(), start, start + source.lengths()[row], sink);
         } else if (type.oid() == BuiltinTypes.CITEXT.oid()) {
           byte[] folded = FoldedText.bytes(source, row);
           sink.writeBytes(folded, 0, folded.length);
@@ -174,19 +175,5 @@ public final class CanonicalValue {
   /** An interval by its length. */
   public static String of(Interval interval) {
     return interval.wholeDays() + ":" + interval.microsOfDay();
-  }
-
-  /** Only numbers whose fraction ends in a zero have a shorter form. */
-  private static String ofJson(String json) {
-    for (int point = json.indexOf('.'); point >= 0; point = json.indexOf('.', point + 1)) {
-      int last = point;
-      while (last + 1 < json.length() && Character.isDigit(json.charAt(last + 1))) {
-        last++;
-      }
-      if (json.charAt(last) == '0') {
-        return JsonParser.parse(json).withoutTrailingZeros().toText();
-      }
-    }
-    return json;
   }
 }
