@@ -197,7 +197,8 @@ public final class Aggregates {
     to.aggregate((_, _, _) -> new FoldAccumulator(MoneyFunctions::sum, 0), "sum(money)");
     to.aggregate((_, _, _) -> new DoubleSumAccumulator(false, true), "sum(float4)");
     to.aggregate((_, _, _) -> new DoubleSumAccumulator(false, false), "sum(float8)");
-    to.aggregate((_, _, _) -> new DoubleSumAccumulator(true, false), "avg(float4)", "avg(float8)");
+    to.aggregate((_, _, _) -> new DoubleSumAccumulator(true, true), "avg(float4)");
+    to.aggregate((_, _, _) -> new DoubleSumAccumulator(true, false), "avg(float8)");
     to.aggregate(MovingNumericSum.function(false), "sum(numeric)");
     to.aggregate(MovingNumericSum.function(true), "avg(numeric)");
   }

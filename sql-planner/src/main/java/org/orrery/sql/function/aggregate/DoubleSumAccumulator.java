@@ -14,18 +14,19 @@ final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAc
 
   private final boolean isAverage;
   private final boolean isSingle;
-  private final DoubleSums sums = new DoubleSums();
+  private final DoubleSums sums;
   private long[] counts = new long[0];
 
   /**
    * Makes an empty accumulator.
    *
    * @param isAverage whether the result is divided by the count
-   * @param isSingle whether the result is a float4
+   * @param isSingle whether the values are float4, as their sum is then
    */
   DoubleSumAccumulator(boolean isAverage, boolean isSingle) {
     this.isAverage = isAverage;
     this.isSingle = isSingle;
+    this.sums = new DoubleSums(isSingle);
   }
 
   @Override

@@ -18,7 +18,8 @@ import org.orrery.sql.function.StateTransfer;
  * {@code mantissa / 10^scale}. Segments hold such mantissas, and they are summed as 128-bit
  * integers. Their scale is common to all groups and grows when a value needs more decimals. Any
  * other double stands for itself, and goes to {@link BinarySums}. What a value stands for depends
- * on the value alone, never on the common scale.
+ * on the value alone, never on the common scale. A float4 stands for itself, because it is a short
+ * decimal only by chance.
  */
 final class DoubleSums {
   /** Decimals that are tried; 10^15 is the largest power that leaves room below 2^51. */
@@ -39,6 +40,10 @@ final class DoubleSums {
 
   /** The bits of a long that a double may have no room for. */
   private static final long LOW_BITS = (1 << 11) - 1;
+
+  /** A run of float4 has an exact sum in a double if their exponents are no further apart. */
+  private static final int SINGLE_EXPONENTS_MAX =
+      Double.PRECISION - Float.PRECISION - Integer.numberOfTrailingZeros(RUN_MAX);
 
   private static final double[] POWERS = new double[SCALE_MAX + 1];
 
@@ -64,6 +69,7 @@ final class DoubleSums {
 
   private final Int128Sums mantissas = new Int128Sums();
   private final BinarySums others = new BinarySums();
+  private final boolean isOfSingles;
   private int scale;
   private int capacity;
 
@@ -73,6 +79,11 @@ final class DoubleSums {
   /** How many values of each group are -0; empty until there is one. */
   private long[] negativeZeros = new long[0];
 
+  /** Sums of float8, or of float4. */
+  DoubleSums(boolean isOfSingles) {
+    this.isOfSingles = isOfSingles;
+  }
+
   void grow(int count) {
     capacity = count;
     mantissas.grow(count);
@@ -80,6 +91,10 @@ final class DoubleSums {
   }
 
   void add(int group, double value) {
+    if (isOfSingles && value != 0) {
+      others.add(group, value);
+      return;
+    }
     double mantissa = Math.rint(value * POWERS[scale]);
     if (!wasOther && isMantissa(mantissa, value, POWERS[scale], LIMITS[scale])) {
       mantissas.add(group, (long) mantissa);
@@ -99,7 +114,11 @@ final class DoubleSums {
   void addAll(int group, double[] values, int @Nullable [] selection, int count) {
     for (int start = 0; start < count; start += RUN_MAX) {
       int end = Math.min(count, start + RUN_MAX);
-      if (!addRun(group, values, selection, start, end)) {
+      boolean isAdded =
+          isOfSingles
+              ? addSingles(group, values, selection, start, end)
+              : addRun(group, values, selection, start, end);
+      if (!isAdded) {
         for (int i = start; i < end; i++) {
           add(group, values[selection == null ? i : selection[i]]);
         }
@@ -176,6 +195,26 @@ final class DoubleSums {
     }
     if (isExact) {
       mantissas.add(group, sum);
+    }
+    return isExact;
+  }
+
+  /** Adds a run of float4 if none is -0 and a double holds their sum exactly; else adds nothing. */
+  private boolean addSingles(
+      int group, double[] values, int @Nullable [] selection, int start, int end) {
+    double sum = 0;
+    int least = Double.MAX_EXPONENT;
+    int greatest = Double.MIN_EXPONENT;
+    for (int i = start; i < end; i++) {
+      double value = values[selection == null ? i : selection[i]];
+      int exponent = Math.getExponent(value);
+      sum += value;
+      least = Math.min(least, Double.doubleToRawLongBits(value) == 0 ? least : exponent);
+      greatest = Math.max(greatest, exponent);
+    }
+    boolean isExact = least >= Double.MIN_EXPONENT && greatest - least <= SINGLE_EXPONENTS_MAX;
+    if (isExact) {
+      others.add(group, sum);
     }
     return isExact;
   }

@@ -35,7 +35,7 @@ class DoubleSumsTest {
   @Test
   void decimalsOfAllScalesAddUpExactlyWhateverTheirForm() {
     for (int round = 0; round < 200; round++) {
-      var sums = new DoubleSums();
+      var sums = new DoubleSums(false);
       sums.grow(2);
       BigDecimal expected = BigDecimal.ZERO;
       for (int run = 0; run < 4; run++) {
@@ -55,6 +55,25 @@ class DoubleSumsTest {
     }
   }
 
+  @Test
+  void singlesAddUpExactlyHoweverFarApartTheyAre() {
+    for (int round = 0; round < 200; round++) {
+      var sums = new DoubleSums(true);
+      sums.grow(2);
+      var values = new double[COUNT];
+      BigDecimal expected = BigDecimal.ZERO;
+      for (int i = 0; i < COUNT; i++) {
+        float size = Math.scalb(1 + random.nextFloat(), random.nextInt(1 + round % 50));
+        values[i] = size * random.nextInt(round % 2 - 1, 2);
+        expected = expected.add(new BigDecimal(values[i]));
+        sums.add(0, values[i]);
+      }
+      sums.addAll(1, values, null, COUNT);
+
+      assertThat(sums.get(0)).isEqualTo(expected.doubleValue()).isEqualTo(sums.get(1));
+    }
+  }
+
   private void add(DoubleSums sums, int[] mantissas, int exponent, double[] values) {
     int[] groups = new int[COUNT];
     Arrays.fill(groups, 1);
@@ -69,7 +88,7 @@ class DoubleSumsTest {
   void decimalsOfAnySizeAndOneOtherValueAreRoundedOnce() {
     var random = new SplittableRandom(Long.getLong("orrery.seed", 1));
     for (int round = 0; round < 2_000; round++) {
-      var sums = new DoubleSums();
+      var sums = new DoubleSums(false);
       sums.grow(1);
       BigDecimal expected = BigDecimal.ZERO;
       int scale = random.nextInt(13);
@@ -205,7 +224,7 @@ class DoubleSumsTest {
 
   /** Sums values into group 1: one by one, as a run, or as two parts of which one may travel. */
   private static DoubleSums inParts(List<Double> values, Random random) {
-    var sums = new DoubleSums();
+    var sums = new DoubleSums(false);
     sums.grow(2);
     switch (random.nextInt(4)) {
       case 0 -> values.forEach(value -> sums.add(1, value));
@@ -225,7 +244,7 @@ class DoubleSumsTest {
   private static DoubleSums sent(DoubleSums sums) {
     var sink = new ByteSink(64);
     sums.transfer(new StateWriter(new PortableWriter(sink, BUILTINS, UnaryOperator.identity()), 2));
-    var received = new DoubleSums();
+    var received = new DoubleSums(false);
     received.grow(2);
     received.transfer(
         new StateReader(new PortableReader(ByteBuffer.wrap(sink.toByteArray()), BUILTINS), 2));
