@@ -110,6 +110,17 @@ public abstract sealed class Vector
     nulls = bitmap;
   }
 
+  /** Makes those of the first {@code rowCount} rows NULL that are NULL in a bitmap. */
+  public final void addNulls(long[] bitmap, int rowCount) {
+    if (nulls == null) {
+      nulls = new long[(capacity + 63) >> 6];
+    }
+    for (int word = 0; word << 6 < rowCount; word++) {
+      int rest = rowCount - (word << 6);
+      nulls[word] |= bitmap[word] & (rest >= Long.SIZE ? -1L : (1L << rest) - 1);
+    }
+  }
+
   /** Makes the first {@code rowCount} rows NULL. */
   public final void setAllNull(int rowCount) {
     if (nulls == null && rowCount > 0) {

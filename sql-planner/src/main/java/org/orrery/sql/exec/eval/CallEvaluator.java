@@ -10,6 +10,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.storage.kernel.NullKernels;
 
 /**
  * A function call; removes rows with NULL arguments for strict functions. A built-in function that
@@ -87,23 +88,20 @@ final class CallEvaluator implements Evaluator {
       values[i] = arguments[i].evaluate(input, selection, count);
       mayHaveNulls |= values[i].mayHaveNulls();
     }
-    Vector result = scratch.cleared(Selections.extent(selection, count));
+    int extent = Selections.extent(selection, count);
+    Vector result = scratch.cleared(extent);
     if (!isStrict || !mayHaveNulls) {
       call(selection, count, result);
       return result;
     }
     notNull = Scratch.positions(notNull, count);
-    int kept = 0;
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      if (hasNull(row)) {
-        result.setNull(row);
-      } else {
-        notNull[kept++] = row;
-      }
-    }
+    long[] nulls = nullsOfAny(extent);
+    int kept = NullKernels.select(nulls, false, selection, count, notNull);
     if (kept > 0) {
-      call(notNull, kept, result);
+      call(kept == count ? selection : notNull, kept, result);
+    }
+    if (kept < count) {
+      result.addNulls(nulls, extent);
     }
     return result;
   }
@@ -122,12 +120,15 @@ final class CallEvaluator implements Evaluator {
     }
   }
 
-  private boolean hasNull(int row) {
+  /** The bitmap of the first rows in which an argument is NULL. */
+  private long[] nullsOfAny(int rowCount) {
+    var any = new long[Math.ceilDiv(rowCount, Long.SIZE)];
     for (Vector value : values) {
-      if (value.isNull(row)) {
-        return true;
+      long[] nulls = value.nulls();
+      for (int word = 0; nulls != null && word < any.length; word++) {
+        any[word] |= nulls[word];
       }
     }
-    return false;
+    return any;
   }
 }

@@ -40,16 +40,19 @@ final class CaseEvaluator implements Evaluator {
     Vector result = scratch.cleared(extent);
     open = Scratch.positions(open, count);
     taken = Scratch.positions(taken, count);
-    int openCount = Selections.minus(selection, count, taken, 0, open);
+    // Until a branch has taken rows, those without a selection keep their faster loops.
+    int[] left = selection;
+    int openCount = count;
     for (int i = 0; i < conditions.length && openCount > 0; i++) {
-      int takenCount = conditions[i].filter(input, open, openCount, taken);
+      int takenCount = conditions[i].filter(input, left, openCount, taken);
       if (takenCount > 0) {
         Selections.copy(results[i].evaluate(input, taken, takenCount), taken, takenCount, result);
-        openCount = Selections.minus(open, openCount, taken, takenCount, open);
+        openCount = Selections.minus(left, openCount, taken, takenCount, open);
+        left = open;
       }
     }
     if (openCount > 0) {
-      Selections.copy(otherwise.evaluate(input, open, openCount), open, openCount, result);
+      Selections.copy(otherwise.evaluate(input, left, openCount), left, openCount, result);
     }
     return result;
   }

@@ -32,6 +32,9 @@ final class CoalesceEvaluator implements Evaluator {
       Selections.copy(operands[i].evaluate(input, open, openCount), open, openCount, result);
       openCount = Selections.whereNull(result, true, open, openCount, open);
     }
+    if (openCount == 0) {
+      result.setNulls(null);
+    }
     return result;
   }
 }

@@ -37,7 +37,8 @@ final class LogicEvaluator implements Evaluator {
       if (openCount == 0) {
         break;
       }
-      openCount = step(operand.evaluate(input, open, openCount), openCount, neutral, result);
+      Vector values = operand.evaluate(input, openCount == count ? selection : open, openCount);
+      openCount = step(values, openCount, neutral, result);
     }
     return result;
   }
@@ -47,17 +48,20 @@ final class LogicEvaluator implements Evaluator {
     long[] operand = ((LongVector) values).values();
     long[] booleans = result.values();
     int kept = 0;
+    boolean hasNulls = values.mayHaveNulls() || result.mayHaveNulls();
     for (int i = 0; i < openCount; i++) {
       int row = open[i];
-      if (values.isNull(row)) {
+      open[kept] = row;
+      if (hasNulls && values.isNull(row)) {
         result.setNull(row);
-        open[kept++] = row;
-      } else if (operand[row] == neutral) {
-        open[kept++] = row;
-      } else {
-        result.setNotNull(row);
-        booleans[row] = operand[row];
+        kept++;
+        continue;
       }
+      if (hasNulls && result.isNull(row) && operand[row] != neutral) {
+        result.setNotNull(row);
+      }
+      booleans[row] = operand[row];
+      kept += 1 ^ (int) (operand[row] ^ neutral);
     }
     return kept;
   }
@@ -77,25 +81,15 @@ final class LogicEvaluator implements Evaluator {
   private int filterOr(Batch input, int @Nullable [] selection, int count, int[] target) {
     open = Scratch.positions(open, count);
     decided = Scratch.positions(decided, count);
-    int openCount = Selections.minus(selection, count, decided, 0, open);
-    var isTrue = new boolean[Selections.extent(selection, count)];
-    for (Evaluator operand : operands) {
-      if (openCount == 0) {
-        break;
-      }
-      int found = operand.filter(input, open, openCount, decided);
-      for (int i = 0; i < found; i++) {
-        isTrue[decided[i]] = true;
-      }
-      openCount = Selections.minus(open, openCount, decided, found, open);
-    }
-    int kept = 0;
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      if (isTrue[row]) {
-        target[kept++] = row;
+    int[] left = selection;
+    int openCount = count;
+    for (int i = 0; i < operands.length && openCount > 0; i++) {
+      int found = operands[i].filter(input, left, openCount, decided);
+      if (found > 0) {
+        openCount = Selections.minus(left, openCount, decided, found, open);
+        left = open;
       }
     }
-    return kept;
+    return openCount == count ? 0 : Selections.minus(selection, count, open, openCount, target);
   }
 }

@@ -5,6 +5,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.storage.kernel.NullKernels;
 
 /**
  * Cuts runs of rows out of columns for accumulators, which take rows from 0 on or a selection.
@@ -13,18 +14,19 @@ import org.orrery.data.Vector;
 final class RunSlices {
 
   private Vector[] slices = new Vector[0];
+  private long[][] bitmaps = {};
   private int[] selection = new int[0];
 
-  /** Whether the columns are numbers without NULLs; prepares to {@link #cut} them. */
+  /** Whether the columns are numbers; prepares to {@link #cut} them. */
   boolean fit(Vector[] columns) {
     for (Vector column : columns) {
-      if (column.mayHaveNulls()
-          || !(column instanceof LongVector || column instanceof DoubleVector)) {
+      if (!(column instanceof LongVector || column instanceof DoubleVector)) {
         return false;
       }
     }
     if (slices.length != columns.length) {
       slices = new Vector[columns.length];
+      bitmaps = new long[columns.length][Batch.ROWS_MAX / Long.SIZE];
       for (int i = 0; i < slices.length; i++) {
         slices[i] = Vector.allocate(columns[i].kind(), Batch.ROWS_MAX);
       }
@@ -44,6 +46,9 @@ final class RunSlices {
         case DoubleVector doubles -> ((DoubleVector) slices[i]).copyRange(doubles, first, count);
         default -> throw new IllegalStateException("only numbers are cut");
       }
+      long[] nulls = columns[i].nulls();
+      slices[i].setNulls(
+          nulls != null && NullKernels.cut(nulls, first, count, bitmaps[i]) ? bitmaps[i] : null);
     }
     return slices;
   }

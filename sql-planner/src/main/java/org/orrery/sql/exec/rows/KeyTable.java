@@ -272,6 +272,17 @@ public final class KeyTable {
 
   private void lookUpEach(
       Vector[] key, int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
+    if (dense != null) {
+      Vector column = key[0];
+      long[] values = current[0];
+      for (int i = 0; i < rowCount; i++) {
+        int row = selection == null ? i : selection[i];
+        boolean isNull = column.isNull(row);
+        int number = isNull ? -1 : denseNumber(values[row]);
+        numbers[i] = number >= 0 ? number : probe(row, isNull ? 1 : 0, isAdding);
+      }
+      return;
+    }
     for (int i = 0; i < rowCount; i++) {
       int row = selection == null ? i : selection[i];
       long nulls = 0;

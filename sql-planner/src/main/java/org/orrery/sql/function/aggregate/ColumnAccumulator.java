@@ -3,6 +3,7 @@ package org.orrery.sql.function.aggregate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.storage.kernel.NullKernels;
 
 /** An accumulator that ignores rows whose first argument is NULL. */
 abstract class ColumnAccumulator implements Accumulator {
@@ -37,8 +38,8 @@ abstract class ColumnAccumulator implements Accumulator {
 
   @Override
   public final void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
-    Vector input = arguments[0];
-    if (!input.mayHaveNulls()) {
+    long[] nulls = arguments[0].nulls();
+    if (nulls == null) {
       addRows(arguments, selection, count, groups);
       return;
     }
@@ -46,10 +47,9 @@ abstract class ColumnAccumulator implements Accumulator {
     int kept = 0;
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
-      if (!input.isNull(row)) {
-        rows[kept] = row;
-        rowGroups[kept++] = groups[i];
-      }
+      rows[kept] = row;
+      rowGroups[kept] = groups[i];
+      kept += NullKernels.bit(nulls, row) ^ 1;
     }
     addRows(arguments, rows, kept, rowGroups);
   }
@@ -81,14 +81,14 @@ abstract class ColumnAccumulator implements Accumulator {
   /** Puts the selected rows that are not NULL into {@link #rows}; returns how many they are. */
   private int keepNotNull(Vector input, int @Nullable [] selection, int count) {
     reserve(count);
-    int kept = 0;
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      if (!input.isNull(row)) {
-        rows[kept++] = row;
-      }
+    long[] nulls = input.nulls();
+    if (nulls != null) {
+      return NullKernels.select(nulls, false, selection, count, rows);
     }
-    return kept;
+    for (int i = 0; i < count; i++) {
+      rows[i] = selection == null ? i : selection[i];
+    }
+    return count;
   }
 
   private void reserve(int count) {

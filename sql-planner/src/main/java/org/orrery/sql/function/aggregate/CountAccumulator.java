@@ -8,6 +8,7 @@ import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.Counter;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
+import org.orrery.storage.kernel.NullKernels;
 
 /** {@code count(*)} and {@code count(x)}. */
 final class CountAccumulator implements Counter, PortableAccumulator {
@@ -43,16 +44,8 @@ final class CountAccumulator implements Counter, PortableAccumulator {
 
   @Override
   public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    if (countsRows || !arguments[0].mayHaveNulls()) {
-      counts[group] += count;
-      return;
-    }
-    Vector input = arguments[0];
-    long found = 0;
-    for (int i = 0; i < count; i++) {
-      found += input.isNull(selection == null ? i : selection[i]) ? 0 : 1;
-    }
-    counts[group] += found;
+    long[] nulls = countsRows ? null : arguments[0].nulls();
+    counts[group] += nulls == null ? count : count - NullKernels.count(nulls, selection, count);
   }
 
   @Override

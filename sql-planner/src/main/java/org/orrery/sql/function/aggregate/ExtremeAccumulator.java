@@ -4,6 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
@@ -319,9 +320,38 @@ public final class ExtremeAccumulator {
 
     @Override
     void addRowsToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
+      int chosen =
+          count > 1 && arguments[0] instanceof NumericVector numbers
+              ? byMantissas(numbers, selection, count)
+              : -1;
+      if (chosen >= 0) {
+        offer(arguments[0], chosen, group);
+        return;
+      }
       for (int i = 0; i < count; i++) {
         offer(arguments[0], selection == null ? i : selection[i], group);
       }
+    }
+
+    /** The row with the extreme; -1 unless all are small and have one scale, as in most columns. */
+    private int byMantissas(NumericVector numbers, int @Nullable [] selection, int count) {
+      long[] mantissas = numbers.mantissas();
+      int[] scales = numbers.scales();
+      int chosen = selection == null ? 0 : selection[0];
+      int scale = scales[chosen];
+      long flip = isMax ? 0 : -1;
+      long extreme = Long.MIN_VALUE;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        if (scales[row] != scale || numbers.isBig(row)) {
+          return -1;
+        }
+        if ((mantissas[row] ^ flip) > extreme) {
+          extreme = mantissas[row] ^ flip;
+          chosen = row;
+        }
+      }
+      return chosen;
     }
 
     @Override

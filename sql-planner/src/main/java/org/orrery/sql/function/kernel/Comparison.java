@@ -206,7 +206,13 @@ public enum Comparison {
       int row = selection == null ? i : selection[i];
       double x = a[row];
       double y = b[row];
-      target[row] = x < y || (Double.isNaN(y) && !Double.isNaN(x)) ? yes : no;
+      double difference = (x - y) + 0.0;
+      // The difference's sign needs no branch. It has none beside NaN, or for equal infinities.
+      if (Double.isNaN(difference)) {
+        target[row] = Double.isNaN(y) && !Double.isNaN(x) ? yes : no;
+      } else {
+        target[row] = (Double.doubleToRawLongBits(difference) >>> (Long.SIZE - 1)) ^ no;
+      }
     }
   }
 }

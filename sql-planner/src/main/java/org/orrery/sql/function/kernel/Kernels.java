@@ -294,7 +294,14 @@ public final class Kernels {
 
   /** A double of a double. */
   public static ScalarKernel doubles(DoubleUnaryOperator function) {
-    return toDouble((_, arguments, row) -> function.applyAsDouble(doubleAt(arguments, 0, row)));
+    return (_, arguments, selection, count, result) -> {
+      double[] source = ((DoubleVector) arguments[0]).values();
+      double[] target = ((DoubleVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        target[row] = function.applyAsDouble(source[row]);
+      }
+    };
   }
 
   /** A double of two doubles. */
@@ -306,7 +313,14 @@ public final class Kernels {
 
   /** A double of a long. */
   public static ScalarKernel longToDouble(LongToDoubleFunction function) {
-    return toDouble((_, arguments, row) -> function.applyAsDouble(longAt(arguments, 0, row)));
+    return (_, arguments, selection, count, result) -> {
+      long[] source = ((LongVector) arguments[0]).values();
+      double[] target = ((DoubleVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        target[row] = function.applyAsDouble(source[row]);
+      }
+    };
   }
 
   /** A long of a double. */

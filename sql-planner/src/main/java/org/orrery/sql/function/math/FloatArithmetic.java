@@ -122,17 +122,25 @@ public final class FloatArithmetic {
 
   private static boolean selected(
       Operation operation, double[] a, double[] b, int[] selection, int count, double[] target) {
+    boolean isSuspect = false;
+    if (operation == Operation.ADD || operation == Operation.SUBTRACT) {
+      boolean isAdding = operation == Operation.ADD;
+      for (int i = 0; i < count; i++) {
+        int row = selection[i];
+        double value = isAdding ? a[row] + b[row] : a[row] - b[row];
+        isSuspect |= !Double.isFinite(value);
+        target[row] = value;
+      }
+      return isSuspect;
+    }
+    boolean isMultiplying = operation == Operation.MULTIPLY;
     for (int i = 0; i < count; i++) {
       int row = selection[i];
-      target[row] =
-          switch (operation) {
-            case ADD -> a[row] + b[row];
-            case SUBTRACT -> a[row] - b[row];
-            case MULTIPLY -> a[row] * b[row];
-            case DIVIDE -> a[row] / b[row];
-          };
+      double value = isMultiplying ? a[row] * b[row] : a[row] / b[row];
+      isSuspect |= !Double.isFinite(value) || (value == 0 && a[row] != 0);
+      target[row] = value;
     }
-    return true;
+    return isSuspect;
   }
 
   private static void check(Operation operation, double a, double b, double value) {
