@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -53,6 +55,11 @@ final class ReadAheadScan implements Operator {
 
   /** The chunks that nobody has begun; null while the first part has them. */
   private @Nullable Iterator<ScanSplits> later;
+
+  /**
+   * Scans whose filters are free. A filter with a long list is too costly to make for each chunk.
+   */
+  private final Queue<TableScanOperator> ended = new ConcurrentLinkedQueue<>();
 
   private final AtomicLong passedCount = new AtomicLong();
   private final AtomicLong rejectedCount = new AtomicLong();
@@ -109,9 +116,16 @@ final class ReadAheadScan implements Operator {
   }
 
   private boolean beginPart() {
-    return later != null
-        && later.hasNext()
-        && parts.add(new Part(new TableScanOperator(scan, factory, later.next())));
+    if (later == null || !later.hasNext()) {
+      return false;
+    }
+    ScanSplits chunk = later.next();
+    TableScanOperator before = ended.poll();
+    return parts.add(
+        new Part(
+            before == null
+                ? new TableScanOperator(scan, factory, chunk)
+                : before.successor(chunk)));
   }
 
   private boolean isWorthReadingAhead() {
@@ -213,6 +227,9 @@ final class ReadAheadScan implements Operator {
       Batch batch = rows.nextOfBlock();
       rejectedCount.addAndGet(rows.rejectedCount() - before);
       passedCount.addAndGet(batch == null ? 0 : batch.size());
+      if (rows.isAtEnd()) {
+        ended.add(rows);
+      }
       return batch;
     }
 

@@ -73,16 +73,32 @@ public final class TableScanOperator implements Operator {
   /** A scan that may leave out the rows that fail the filters of joins. */
   public TableScanOperator(
       PhysicalPlan.TableScan scan, Operators factory, ScanSplits splits, List<KeyFilter> keys) {
+    this(
+        scan,
+        factory.context(),
+        splits,
+        splits.request() == null
+            ? null
+            : ScanFilter.of(scan, splits.request().ranges(), keys, factory.expressions()));
+  }
+
+  private TableScanOperator(
+      PhysicalPlan.TableScan scan,
+      ExecutionContext context,
+      ScanSplits splits,
+      @Nullable ScanFilter filter) {
     this.scan = scan;
-    this.context = factory.context();
+    this.context = context;
     this.splits = splits;
     this.hasText = hasText(scan);
     PlanMeasures measures = context.measures();
     this.measure = measures == null ? null : measures.of(scan);
-    this.filter =
-        splits.request() == null
-            ? null
-            : ScanFilter.of(scan, splits.request().ranges(), keys, factory.expressions());
+    this.filter = filter;
+  }
+
+  /** A scan of other splits of the request, which takes over the filter of this ended one. */
+  public TableScanOperator successor(ScanSplits others) {
+    return new TableScanOperator(scan, context, others, filter);
   }
 
   private static boolean hasText(PhysicalPlan.TableScan scan) {
