@@ -6,6 +6,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
@@ -78,8 +79,38 @@ public final class ShortLists implements Subplans.Lists {
           default -> false;
         };
     return hasShape
+        && !repeatsOuterWork(plan)
         && Plans.inputs(plan).stream().allMatch(ShortLists::isList)
         && Plans.expressions(plan).stream().allMatch(Exprs::hasNoTrace);
+  }
+
+  /** Whether a node would do for each element what a single run does once, at any cost. */
+  private static boolean repeatsOuterWork(PhysicalPlan plan) {
+    return Plans.inputs(plan).stream().anyMatch(ShortLists::hasElements)
+        && Exprs.any(Plans.expressions(plan), each -> Exprs.has(each, ShortLists::isOuterWork));
+  }
+
+  private static boolean hasElements(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.ProjectSet _, PhysicalPlan.FunctionScan _ -> true;
+      case PhysicalPlan.Values values -> values.rows().size() > 1;
+      case PhysicalPlan.HashAggregate groups when groups.keys().isEmpty() -> false;
+      default -> Plans.inputs(plan).stream().anyMatch(ShortLists::hasElements);
+    };
+  }
+
+  private static boolean isOuterWork(Expr node) {
+    return switch (node) {
+      case Expr.Quantified any -> isOfOuterBytes(any.array());
+      case Expr.Call _, Expr.TextCast _, Expr.ArrayCast _ -> isOfOuterBytes(node);
+      default -> false;
+    };
+  }
+
+  private static boolean isOfOuterBytes(Expr expression) {
+    return Exprs.isSameForAllRows(expression)
+        && !Exprs.isFixed(expression)
+        && Exprs.has(expression, node -> node.type().kind() == PhysicalKind.BYTES);
   }
 
   @Override

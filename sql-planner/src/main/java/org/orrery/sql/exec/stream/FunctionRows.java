@@ -33,6 +33,9 @@ final class FunctionRows {
   /** Larger arguments are computed row by row, so that a batch of them never fills the memory. */
   private static final int ARGUMENT_BYTES_MAX = 8 << 10;
 
+  /** The most rows whose arguments are computed together. */
+  private static final int SLICE_ROWS_MAX = 128;
+
   private final Expr.Call call;
 
   private final ExecutionContext context;
@@ -65,11 +68,11 @@ final class FunctionRows {
   /** The values of the {@link #arguments}, at the positions of their rows. */
   private final Vector[] values;
 
-  /** Whether the {@link #values} are those of all rows of the input's batch. */
-  private boolean hasAllValues;
+  /** The {@link #values} are there for the rows of the input's batch before this one. */
+  private int computedEnd;
 
-  /** Whether the last row that was computed alone had a large argument. */
-  private boolean hasLargeValue;
+  /** How many rows are computed together next; 0 for good once that has gone badly. */
+  private int sliceRows;
 
   /** How many rows the last {@link #readAll} has taken from it. */
   private int readCount;
@@ -95,6 +98,7 @@ final class FunctionRows {
     List<Expr> computed = isScalar ? List.of(call) : call.arguments();
     this.arguments = factory.expressions().compileAll(computed).toArray(Evaluator[]::new);
     this.values = new Vector[arguments.length];
+    this.sliceRows = isPlain() ? 1 : 0;
     this.splitter = set == null || hasRecords || makesRecords ? null : set.splitter();
   }
 
@@ -124,22 +128,19 @@ final class FunctionRows {
   /** Starts a call whose arguments read no input. */
   void start() {
     reset();
-    if (compute(Batch.withoutColumns(1), 0)) {
+    if (compute(Batch.withoutColumns(1), 0, false)) {
       call(0);
     }
   }
 
-  /**
-   * Starts the call for a row of a batch, whose rows come in their order. The first row shows
-   * whether the arguments of all may be computed together.
-   */
+  /** Starts the call for a row of a batch, whose rows come in their order. */
   void startRow(Batch input, int rowIndex) {
     reset();
-    if (rowIndex <= 1) {
-      hasAllValues = rowIndex == 1 && !hasLargeValue && isPlain() && computeAll(input);
+    if (rowIndex == 0 || rowIndex >= computedEnd) {
+      computedEnd = sliceRows == 0 ? 0 : computeSlice(input, rowIndex);
     }
     int position = input.position(rowIndex);
-    if (!compute(input, position)) {
+    if (!compute(input, position, rowIndex < computedEnd)) {
       return;
     }
     if (splitter == null) {
@@ -158,30 +159,46 @@ final class FunctionRows {
     isSplitting = false;
   }
 
-  /** Computes the arguments of all rows; false if one fails, which is then left to its row. */
-  private boolean computeAll(Batch input) {
+  /**
+   * Computes the arguments of some rows, of more each time while they are small.
+   *
+   * @return the row after them; 0 if one fails, which is then left to its row
+   */
+  private int computeSlice(Batch input, int from) {
+    int end = Math.min(input.size(), from + sliceRows);
+    Batch slice = input.range(from, end);
+    boolean isLarge = false;
     try {
       for (int i = 0; i < values.length; i++) {
-        values[i] = arguments[i].evaluate(input, input.selection(), input.size());
+        values[i] = arguments[i].evaluate(slice, slice.selection(), slice.size());
+        isLarge |= values[i] instanceof BytesVector bytes && areLarge(bytes, slice);
       }
-      return true;
     } catch (OrreryException e) {
       if (!ValueErrors.mayWaitForRow(e) && e.state() != SqlState.OUT_OF_MEMORY) {
         throw e;
       }
-      return false;
+      sliceRows = 0;
+      return 0;
     }
+    sliceRows = isLarge ? 0 : Math.min(SLICE_ROWS_MAX, 2 * sliceRows);
+    return end;
+  }
+
+  private static boolean areLarge(BytesVector values, Batch rows) {
+    int[] lengths = values.lengths();
+    long bytes = 0;
+    for (int i = 0; i < rows.size(); i++) {
+      int position = rows.position(i);
+      bytes += values.isNull(position) ? 0 : lengths[position];
+    }
+    return bytes > (long) ARGUMENT_BYTES_MAX * rows.size();
   }
 
   /** Provides the arguments of a row; false when a NULL leaves it no rows. */
-  private boolean compute(Batch input, int position) {
-    hasLargeValue = false;
+  private boolean compute(Batch input, int position, boolean isComputed) {
     for (int i = 0; i < values.length; i++) {
-      if (!hasAllValues) {
+      if (!isComputed) {
         values[i] = arguments[i].evaluate(input, new int[] {position}, 1);
-        hasLargeValue |=
-            values[i] instanceof BytesVector bytes
-                && bytes.lengths()[position] > ARGUMENT_BYTES_MAX;
       }
       if (values[i].isNull(position) && function.isStrict() && function.returnsSet()) {
         return false;
