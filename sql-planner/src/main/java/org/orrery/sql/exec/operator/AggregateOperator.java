@@ -236,7 +236,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
       if (splits != null && hasDistinct) {
         splits.shareOnce(() -> !hasManyValues);
       }
-      if (splits != null && !plan.keys().isEmpty()) {
+      if (splits != null) {
         // Where the time goes into new groups, merging the parts would take it again.
         splits.shareCostlyWhile(
             () ->

@@ -102,7 +102,7 @@ public final class ScanSplits {
   private int loaded;
   private long rowsBeforeHelp;
   private long timedFromNanos;
-  private BooleanSupplier mayShareCostly = () -> true;
+  private BooleanSupplier mayShareCostly = () -> false;
   private boolean hasBegun;
   private volatile boolean isClosed;
 
@@ -232,7 +232,9 @@ public final class ScanSplits {
         earlier == null ? condition : () -> condition.getAsBoolean() && earlier.getAsBoolean();
   }
 
-  /** Lets the time that rows take count only while a condition holds, which the reader tests. */
+  /**
+   * Lets the time that rows take call for help, while a condition holds, which the reader tests.
+   */
   public void shareCostlyWhile(BooleanSupplier condition) {
     mayShareCostly = condition;
   }

@@ -51,6 +51,7 @@ class ScanSplitsTest {
     var blocks = new AtomicInteger();
     var askedAfter = new ArrayList<Integer>();
     splits.onMuch(() -> askedAfter.add(blocks.get()));
+    splits.shareCostlyWhile(() -> true);
 
     for (; blocks.get() < 100; blocks.incrementAndGet()) {
       splits.beginsBlock(Batch.ROWS_MAX, session);
