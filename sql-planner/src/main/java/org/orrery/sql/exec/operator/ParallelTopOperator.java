@@ -12,6 +12,7 @@ import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
@@ -33,11 +34,12 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     this.rowsWanted = rowsWanted;
     this.factory = factory;
     TopBound possible = TopBound.of(sort.input(), sort.keys().getFirst());
-    // A scan with a bound does not use the rows that a subquery keeps for all its runs.
-    this.bound =
-        possible != null && (possible.isOfLongs() || factory.context().isParallelSafe())
-            ? possible
-            : null;
+    this.bound = possible != null && (possible.isOfLongs() || maySkipBlocks()) ? possible : null;
+  }
+
+  /** A scan with a bound does not use the rows that a subquery keeps for all its runs. */
+  private boolean maySkipBlocks() {
+    return factory.context().isParallelSafe() && Plans.isRepeatable(sort.input());
   }
 
   @Override
