@@ -399,10 +399,7 @@ final class RexLowering {
         lowerAll(
             conditions, i -> i < width ? keyCount + read.indexOf(i) : columns.size() + i - width);
     Expr residual = all.size() == 1 ? all.getFirst() : new Expr.And(all);
-    return Exprs.has(
-            residual, each -> each instanceof Expr.Call call && call.function().runsStatements())
-        ? null
-        : residual;
+    return Exprs.has(residual, Exprs::runsStatements) ? null : residual;
   }
 
   private @Nullable Members members(PgForm.Subquery subquery) {

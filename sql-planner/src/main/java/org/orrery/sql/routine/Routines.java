@@ -16,6 +16,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.CarriedSession;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.reference.ReferentialIntegrity;
@@ -126,11 +127,13 @@ public final class Routines {
 
   /** The one value of a call, as given by {@link org.orrery.data.Vector#get}. */
   @Nullable Object value(RoutineCall call) {
+    HelpingThreads.refuse();
     return run(checked(call), () -> body(call).value(call));
   }
 
   /** The rows of a call, in the columns of its result; the caller closes them. */
   RowStore rows(RoutineCall call) {
+    HelpingThreads.refuse();
     RoutineCall.Result result = call.result();
     RowStore rows =
         call.newRows(result.isShapeless() ? List.of(BuiltinTypes.RECORD) : result.types());

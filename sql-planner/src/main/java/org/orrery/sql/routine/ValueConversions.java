@@ -55,8 +55,7 @@ public final class ValueConversions {
       this.plan = plan;
       this.callsRoutines =
           (hasRules(target) && (hasRules(target.base()) || !Exprs.all(plan, Conversion::isFixed)))
-              || Exprs.has(
-                  plan, node -> node instanceof Expr.Call call && call.function().runsStatements());
+              || Exprs.has(plan, Exprs::runsStatements);
     }
 
     private static boolean hasRules(SqlType type) {

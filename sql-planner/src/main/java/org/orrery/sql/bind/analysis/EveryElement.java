@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
@@ -17,15 +18,26 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.ScalarKernel;
 
 /**
  * Whether a condition holds, or is NULL, for every element of an array, for every bound of a range,
  * or for a field of a row: a rule of the domain that these parts have.
  */
-final class EveryElement {
+final class EveryElement implements ScalarKernel {
 
-  private EveryElement() {}
+  private final SqlType whole;
+  private final int field;
+  private final Expr condition;
+
+  private EveryElement(SqlType whole, int field, Expr condition) {
+    this.whole = whole;
+    this.field = field;
+    this.condition = condition;
+  }
 
   /**
    * The function for a condition; it has no row in {@code pg_proc}.
@@ -42,18 +54,32 @@ final class EveryElement {
         BuiltinTypes.BOOL,
         true,
         FunctionDef.Volatility.STABLE,
-        (context, arguments, selection, count, result) -> {
-          Evaluator evaluator =
-              new OperatorFactory(context.session(ExecutionContext.class))
-                  .expressions()
-                  .compile(condition);
-          var arrays = (BytesVector) arguments[0];
-          for (int i = 0; i < count; i++) {
-            int row = selection == null ? i : selection[i];
-            ArrayValue value = parts(array, field, arrays, row);
-            ((LongVector) result).setLong(row, holds(evaluator, value) ? 1 : 0);
-          }
-        });
+        new EveryElement(array, field, condition));
+  }
+
+  @Override
+  public void evaluate(
+      EvaluationContext context,
+      Vector[] arguments,
+      int @Nullable [] selection,
+      int count,
+      Vector result) {
+    Evaluator evaluator =
+        new OperatorFactory(context.session(ExecutionContext.class))
+            .expressions()
+            .compile(condition);
+    var wholes = (BytesVector) arguments[0];
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      ((LongVector) result)
+          .setLong(row, holds(evaluator, parts(whole, field, wholes, row)) ? 1 : 0);
+    }
+  }
+
+  /** Walks over expressions do not reach the condition, so the kernel answers for it. */
+  @Override
+  public boolean runsStatements() {
+    return Exprs.has(condition, node -> Exprs.runsStatements(node) || Exprs.isVolatileCall(node));
   }
 
   private static ArrayValue parts(SqlType type, int field, BytesVector values, int row) {

@@ -13,6 +13,7 @@ import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.join.RowsByKey;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
@@ -88,8 +89,7 @@ final class FirstRowsJoined {
   private static boolean mayRunTwice(PhysicalPlan plan) {
     return Plans.isRepeatable(plan)
         && !Plans.has(plan, PhysicalPlan.LockRows.class::isInstance)
-        && !Plans.hasExpression(
-            plan, each -> each instanceof Expr.Call call && call.function().runsStatements());
+        && !Plans.hasExpression(plan, Exprs::runsStatements);
   }
 
   /** A plan over the first rows of the table that has the leading keys; null if none suits. */

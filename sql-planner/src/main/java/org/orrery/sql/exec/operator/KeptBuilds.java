@@ -230,12 +230,8 @@ final class KeptBuilds {
 
   private static boolean callsRoutine(Expr node) {
     return node instanceof Expr.Subquery subquery
-        ? Plans.hasExpression(subquery.plan(), KeptBuilds::isRoutine)
-        : isRoutine(node);
-  }
-
-  private static boolean isRoutine(Expr node) {
-    return node instanceof Expr.Call call && call.function().runsStatements();
+        ? Plans.hasExpression(subquery.plan(), Exprs::runsStatements)
+        : Exprs.runsStatements(node);
   }
 
   private static boolean isCostly(Expr node) {

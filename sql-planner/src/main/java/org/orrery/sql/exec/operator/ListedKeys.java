@@ -10,7 +10,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.join.RowsByKey;
-import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.KeyFilter;
@@ -44,8 +44,7 @@ final class ListedKeys {
     }
     return new FewRows(factory.context().access()).of(plan, filters)
         // A user's function may raise any error for a row that no outer row would reach.
-        && !Plans.hasExpression(
-            plan, each -> each instanceof Expr.Call call && call.function().runsStatements())
+        && !Plans.hasExpression(plan, Exprs::runsStatements)
         && RowsByKey.read(() -> SharedInput.alone(plan, factory, filters), reader);
   }
 

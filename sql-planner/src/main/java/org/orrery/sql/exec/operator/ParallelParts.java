@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.ReadWaits;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -125,7 +126,8 @@ final class ParallelParts {
 
   private static <T> void askAll(
       ExecutionContext context, Supplier<T> work, List<Helper<T>> helpers) {
-    Supplier<T> help = () -> ReadWaits.cancellable(context::checkCancelled, work);
+    Supplier<T> help =
+        () -> ReadWaits.cancellable(context::checkCancelled, () -> HelpingThreads.help(work));
     for (int worker = 1; worker < context.scheduler().computeThreads(); worker++) {
       helpers.add(Helper.ask(context.scheduler().compute(), help));
     }

@@ -42,13 +42,24 @@ public final class Exprs {
     return calls(node, function -> function.runsStatements() && function.isVolatile());
   }
 
-  /** Whether a node itself calls a function that passes a test, be it as its operator. */
+  /** Whether a node itself calls a function that only the session's thread may call. */
+  public static boolean runsStatements(Expr node) {
+    return calls(node, FunctionDef::runsStatements);
+  }
+
+  /** Whether a node itself calls a function that passes a test. */
   static boolean calls(Expr node, Predicate<FunctionDef> test) {
+    FunctionDef function = called(node);
+    return function != null && test.test(function);
+  }
+
+  /** The function that a node itself calls, be it as its operator; null for none. */
+  public static @Nullable FunctionDef called(Expr node) {
     return switch (node) {
-      case Expr.Call call -> test.test(call.function());
-      case Expr.Quantified quantified -> test.test(quantified.operator());
-      case Expr.IsDistinct distinct -> test.test(distinct.equality());
-      default -> false;
+      case Expr.Call call -> call.function();
+      case Expr.Quantified quantified -> quantified.operator();
+      case Expr.IsDistinct distinct -> distinct.equality();
+      default -> null;
     };
   }
 
@@ -176,7 +187,8 @@ public final class Exprs {
     return !has(expression, test.negate());
   }
 
-  static boolean isVolatileCall(Expr node) {
+  /** Whether a node itself calls a volatile function. */
+  public static boolean isVolatileCall(Expr node) {
     return calls(node, FunctionDef::isVolatile);
   }
 

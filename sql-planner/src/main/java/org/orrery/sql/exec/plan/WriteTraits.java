@@ -76,8 +76,9 @@ public record WriteTraits(
     Consumer<Expr> noteCalls =
         node -> {
           hasSubquery[0] |= node instanceof Expr.Subquery;
-          if (node instanceof Expr.Call call && call.function().runsStatements()) {
-            called.add(call.function());
+          FunctionDef function = Exprs.called(node);
+          if (function != null && function.runsStatements()) {
+            called.add(function);
           } else if (node instanceof Expr.Subquery subquery && Plans.readsAround(subquery.plan())) {
             Plans.visitExpressions(subquery.plan(), inner -> addSet(inner, called));
           }

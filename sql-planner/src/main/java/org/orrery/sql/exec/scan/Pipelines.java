@@ -277,9 +277,7 @@ public final class Pipelines {
   }
 
   private static boolean isOfOneThread(Expr node) {
-    return node instanceof Expr.Outer
-        || (node instanceof Expr.Call call
-            && (call.function().isVolatile() || call.function().runsStatements()));
+    return node instanceof Expr.Outer || Exprs.isVolatileCall(node) || Exprs.runsStatements(node);
   }
 
   /** Operators of a chain over shared splits. */

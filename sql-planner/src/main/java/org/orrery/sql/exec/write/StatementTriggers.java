@@ -9,9 +9,11 @@ import org.orrery.data.Batch;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Modify.Kind;
 import org.orrery.sql.exec.plan.SequenceDraws;
 import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.function.FunctionDef;
 
 /**
  * The triggers of one statement. Its writes in WITH and the actions of its foreign keys share them,
@@ -34,10 +36,11 @@ public interface StatementTriggers extends AutoCloseable {
 
     /** Whether a node itself calls a volatile function of users that may change something. */
     default boolean mayWrite(Expr node) {
-      return node instanceof Expr.Call call
-          && call.function().isVolatile()
-          && (call.function().runsStatements() || !Oids.isBuiltIn(call.function().oid()))
-          && quiet(call.function().oid()).map(Quiet::inserts).orElse(true);
+      FunctionDef function = Exprs.called(node);
+      return function != null
+          && function.isVolatile()
+          && (function.runsStatements() || !Oids.isBuiltIn(function.oid()))
+          && quiet(function.oid()).map(Quiet::inserts).orElse(true);
     }
 
     /** Returns what makes the innermost statement forget all that it does for triggers from now. */

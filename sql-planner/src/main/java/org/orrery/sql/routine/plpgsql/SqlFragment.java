@@ -405,9 +405,7 @@ final class SqlFragment {
           expression,
           node -> {
             isSimple[0] &= !(node instanceof Expr.Subquery);
-            isPure[0] &=
-                !(node instanceof Expr.Call call
-                    && (call.function().runsStatements() || call.function().isVolatile()));
+            isPure[0] &= !Exprs.runsStatements(node) && !Exprs.isVolatileCall(node);
           });
       isPure[0] &= isSimple[0];
     }

@@ -9,6 +9,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.session.SessionAccess;
 
 /** The WHEN conditions of triggers, which a session keeps bound until the catalog changes. */
@@ -41,10 +42,9 @@ public final class TriggerConditions {
     Exprs.visit(
         bound(table, sql),
         node -> {
-          if (node instanceof Expr.Call call
-              && call.function().isVolatile()
-              && call.function().runsStatements()) {
-            routines.add(call.function().oid());
+          FunctionDef function = Exprs.called(node);
+          if (function != null && function.isVolatile() && function.runsStatements()) {
+            routines.add(function.oid());
           }
         });
     return routines;
