@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
@@ -98,13 +99,41 @@ public final class DecodedBlocks {
 
   /** The blocks of one file, each under a number. */
   static final class OfFile {
+    /** The array of blocks grows only as far as a file's entries make it worth its room. */
+    private static final int SLOTS_AN_ENTRY = 32;
+
+    private static final AtomicReferenceArray<@Nullable Vector> NO_BLOCKS =
+        new AtomicReferenceArray<>(0);
 
     private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
     private volatile @Nullable DecodedBlocks all;
 
+    /** The whole blocks once more, by their numbers: a map costs three more misses of the cache. */
+    private volatile AtomicReferenceArray<@Nullable Vector> blocks = NO_BLOCKS;
+
     @Nullable Vector get(long number) {
+      AtomicReferenceArray<@Nullable Vector> known = blocks;
+      if (number >= 0 && number < known.length()) {
+        return known.get((int) number);
+      }
       Entry entry = entries.get(number);
       return entry == null ? null : entry.values;
+    }
+
+    /** Follows a change of the entries, under the lock. */
+    private void mirror(long number, @Nullable Vector values) {
+      if (number >= 0 && number < blocks.length()) {
+        blocks.set((int) number, values);
+      } else if (values != null && number >= 0 && number < (long) SLOTS_AN_ENTRY * entries.size()) {
+        var larger = new AtomicReferenceArray<@Nullable Vector>(Math.toIntExact(2 * number + 1));
+        for (Entry entry : entries.values()) {
+          if (entry.number >= 0 && entry.number < larger.length()) {
+            larger.set((int) entry.number, entry.values);
+          }
+        }
+        blocks = larger;
+      }
+      blocks = entries.isEmpty() ? NO_BLOCKS : blocks;
     }
 
     /** Keeps a block that nobody will change, if it is worth its room. */
@@ -156,12 +185,14 @@ public final class DecodedBlocks {
       if (entry.file.entries.putIfAbsent(entry.number, entry) != null) {
         return;
       }
+      entry.file.mirror(entry.number, entry.values);
       byAge.add(entry);
       bytes += entry.bytes;
       isFull = bytes + entry.bytes > bytesMax;
       for (Iterator<Entry> oldest = byAge.iterator(); bytes > bytesMax; oldest.remove()) {
         Entry old = oldest.next();
         old.file.entries.remove(old.number);
+        old.file.mirror(old.number, null);
         bytes -= old.bytes;
       }
     } finally {
@@ -178,6 +209,7 @@ public final class DecodedBlocks {
         isFull = false;
       }
       file.entries.clear();
+      file.blocks = OfFile.NO_BLOCKS;
     } finally {
       lock.unlock();
     }

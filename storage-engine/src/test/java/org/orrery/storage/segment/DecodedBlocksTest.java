@@ -43,6 +43,17 @@ class DecodedBlocksTest {
   }
 
   @Test
+  void blocksAreFoundWhetherTheirNumbersAreCloseOrFarApart() {
+    offer(file, 100, 101);
+    offer(file, 999, 1000);
+    offer(file, 2, 3);
+    offer(file, 70, 71);
+
+    assertThat(LongStream.range(0, 1000).filter(number -> file.get(number) != null))
+        .containsExactly(2L, 70L, 100L, 999L);
+  }
+
+  @Test
   void aFileThatIsForgottenLeavesItsRoomToOthers() {
     var other = new DecodedBlocks.OfFile();
     offer(file, 0, 4);

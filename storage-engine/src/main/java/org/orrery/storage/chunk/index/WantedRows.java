@@ -12,7 +12,7 @@ public final class WantedRows {
   public static final int FEW = 64;
 
   /** With more rows in a block, decoding into a reused vector beats copying single values. */
-  private static final int SCATTERED_PER_BLOCK = 16;
+  public static final int SCATTERED_PER_BLOCK = 16;
 
   private final int[] rows;
   private int position;

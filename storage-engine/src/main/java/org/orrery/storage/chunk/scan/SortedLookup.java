@@ -14,8 +14,8 @@ import org.orrery.storage.hot.VersionRuns;
 import org.orrery.storage.segment.SortColumn;
 
 /**
- * Finds the few rows with a key, with one of a few, or in a short range of keys, in a segment that
- * is itself sorted by the key's columns.
+ * Finds the few rows with a key or in a short range of keys, or the scattered rows of a list, in a
+ * segment that is itself sorted by the key's columns.
  */
 final class SortedLookup {
 
@@ -25,14 +25,14 @@ final class SortedLookup {
   private SortedLookup() {}
 
   /**
-   * The rows that are wanted; null when they are not few.
+   * The rows that are wanted; null when they are neither few nor scattered.
    *
    * @param keyCount how many single values or listed ones are wanted
    */
   static @Nullable WantedRows find(
       SealedRows rows, SealedRows.Reader reader, KeyRanges wanted, int keyCount) {
     int sortedCount = ascendingCount(rows, wanted.columns().size());
-    if (sortedCount == 0 || keyCount > WantedRows.FEW) {
+    if (sortedCount == 0) {
       return null;
     }
     for (var column : wanted.columns()) {
@@ -48,6 +48,7 @@ final class SortedLookup {
     int count = 0;
     var keys = new Vector[wanted.columns().size()];
 
+    int countMax = WantedRows.FEW;
     for (int block : blocks) {
       for (int i = 0; i < keys.length; i++) {
         keys[i] = reader.lookUp(wanted.columns().get(i).columnId(), block);
@@ -58,13 +59,17 @@ final class SortedLookup {
       for (int row = stretch.from(); row < stretch.to(); ) {
         if (!wanted.wants(keys, row)) {
           row = wanted.after(keys, stretch, row);
-        } else if (count == WantedRows.FEW) {
+        } else if (count == countMax) {
           return null;
         } else {
-          found = count < found.length ? found : Arrays.copyOf(found, WantedRows.FEW);
+          found =
+              count < found.length
+                  ? found
+                  : Arrays.copyOf(found, Math.max(WantedRows.FEW, 2 * count));
           found[count++] = start + row++;
         }
       }
+      countMax += keyCount > 1 ? WantedRows.SCATTERED_PER_BLOCK : 0;
     }
     return new WantedRows(found, count);
   }
@@ -81,9 +86,9 @@ final class SortedLookup {
 
   /** The blocks that statistics do not rule out; null for too many. */
   private static int @Nullable [] candidates(SealedRows rows, KeyRanges wanted, int most) {
-    var found = new int[most];
-    int count = 0;
     int blocks = Math.ceilDiv(rows.rowCount(), Batch.ROWS_MAX);
+    var found = new int[Math.min(most, blocks)];
+    int count = 0;
     var candidates = new long[PAGE_BLOCKS_MAX / Long.SIZE];
     for (int first = 0; first < blocks; first += PAGE_BLOCKS_MAX) {
       Arrays.fill(candidates, 0);
