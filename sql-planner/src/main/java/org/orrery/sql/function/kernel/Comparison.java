@@ -96,10 +96,15 @@ public enum Comparison {
   /** Compares byte strings, which for text is code-point order. */
   public ScalarKernel bytes() {
     if (this == EQ || this == NE) {
-      return Kernels.test(
-          (_, arguments, row) ->
-              sameBytes((BytesVector) arguments[0], (BytesVector) arguments[1], row)
-                  == (this == EQ));
+      long ifSame = this == EQ ? 1 : 0;
+      return (_, arguments, selection, count, result) ->
+          sameBytes(
+              (BytesVector) arguments[0],
+              (BytesVector) arguments[1],
+              selection,
+              count,
+              ((LongVector) result).values(),
+              ifSame);
     }
     return by((_, a, b, row) -> BytesVector.compare((BytesVector) a, row, (BytesVector) b, row));
   }
@@ -127,8 +132,26 @@ public enum Comparison {
     return (holds(-1) ? 1 : 0) | (holds(0) ? 2 : 0) | (holds(1) ? 4 : 0);
   }
 
-  private static boolean sameBytes(BytesVector a, BytesVector b, int row) {
-    return a.lengths()[row] == b.lengths()[row] && BytesVector.compare(a, row, b, row) == 0;
+  /** Names of one length mostly differ in their last bytes, which spares them a call. */
+  private static void sameBytes(
+      BytesVector a,
+      BytesVector b,
+      int @Nullable [] selection,
+      int count,
+      long[] target,
+      long ifSame) {
+    int[] lengths = a.lengths();
+    int[] rightLengths = b.lengths();
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      int last = lengths[row] - 1;
+      boolean isSame =
+          lengths[row] == rightLengths[row]
+              && (last < 0
+                  || a.data()[a.offsets()[row] + last] == b.data()[b.offsets()[row] + last])
+              && BytesVector.compare(a, row, b, row) == 0;
+      target[row] = isSame ? ifSame : 1 - ifSame;
+    }
   }
 
   private static void equal(
