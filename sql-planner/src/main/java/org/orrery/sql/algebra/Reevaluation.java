@@ -61,7 +61,8 @@ public final class Reevaluation {
         });
   }
 
-  private static boolean locks(RelNode plan) {
+  /** Whether a plan locks rows. */
+  public static boolean locks(RelNode plan) {
     return plan instanceof LockRowsRel || plan.getInputs().stream().anyMatch(Reevaluation::locks);
   }
 

@@ -343,7 +343,7 @@ final class PlanLowering {
               new PhysicalPlan.Filter(
                   keyed.all(), expressions.lower(condition, i -> width + input.column(i)))));
     }
-    SemiJoins semiJoins = new SemiJoins(context, this, joins, expressions);
+    SemiJoins semiJoins = new SemiJoins(filter, context, this, joins, expressions);
     SemiJoins.FilterMaker put =
         (plan, plain) -> scans.filter(LimitedWindows.below(plain, plan, context), plain);
     List<RexNode> locks = Effects.locksBesideSubqueries(condition);

@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -29,6 +31,7 @@ import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.plan.estimate.RowEstimates;
 import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.KnownValues;
 import org.orrery.sql.rule.NotIn;
 import org.orrery.sql.rule.OuterValues;
 import org.orrery.sql.rule.PlanContext;
@@ -58,7 +61,15 @@ final class SemiJoins {
   private final JoinLowering joins;
   private final RexLowering expressions;
 
-  SemiJoins(PlanContext context, PlanLowering plans, JoinLowering joins, RexLowering expressions) {
+  private final LogicalFilter filter;
+
+  SemiJoins(
+      LogicalFilter filter,
+      PlanContext context,
+      PlanLowering plans,
+      JoinLowering joins,
+      RexLowering expressions) {
+    this.filter = filter;
     this.context = context;
     this.plans = plans;
     this.joins = joins;
@@ -198,7 +209,16 @@ final class SemiJoins {
       if (!isWorth) {
         return null;
       }
-      Lowered joined = joins.join(kind, input, right, condition);
+      RelNode narrowed = narrowed(inner, input);
+      Lowered partners = narrowed.equals(inner.rows()) ? right : plans.lower(narrowed, read);
+      Lowered joined =
+          joins.join(
+              kind,
+              input,
+              partners,
+              narrowed.equals(inner.rows())
+                  ? condition
+                  : joins.condition(input, partners, conditions));
       return hasManyPartners(right.plan(), condition)
           ? orRowByRow(joined, conjunct, inner, input, right.plan())
           : joined;
@@ -211,6 +231,17 @@ final class SemiJoins {
             || (joined.plan() instanceof PhysicalPlan.HashJoin && isSearchedWhole(right, read))
         ? orRowByRow(joined, conjunct, inner, input, right.plan())
         : null;
+  }
+
+  /**
+   * The rows of a join's subquery, with the values and times that the outer rows are known to have.
+   * A single outer row hands its keys down when the join runs.
+   */
+  private RelNode narrowed(SubqueryJoin inner, Lowered input) {
+    return input.columns().length == filter.getRowType().getFieldCount()
+            && context.estimates().rows(input.plan()) > 1
+        ? KnownValues.ofPartners(filter, inner, context)
+        : inner.rows();
   }
 
   /** Whether a join without keys costs less than a run of EXISTS for each outer row. */

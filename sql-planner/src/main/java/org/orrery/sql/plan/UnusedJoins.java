@@ -52,12 +52,18 @@ final class UnusedJoins {
         && OuterValues.isRepeatable(join.getRight());
   }
 
-  /** The same of a LATERAL, which must have at most one row. */
+  /** The same of a LATERAL, which must have at most one row, or just one if it is an inner join. */
   static boolean isUnused(LogicalCorrelate join, ImmutableBitSet needed, Catalog catalog) {
-    return join.getJoinType() == JoinRelType.LEFT
+    return (join.getJoinType() == JoinRelType.LEFT || isTotal(join.getRight()))
         && needed.length() <= join.getLeft().getRowType().getFieldCount()
         && isKey(join.getRight(), Set.of(), catalog)
         && OuterValues.isRepeatable(join.getRight());
+  }
+
+  private static boolean isTotal(RelNode rows) {
+    return rows instanceof LogicalProject project
+        ? isTotal(project.getInput())
+        : rows instanceof LogicalAggregate total && total.getGroupCount() == 0;
   }
 
   /** The join's rows, which are the rows of its left input. */

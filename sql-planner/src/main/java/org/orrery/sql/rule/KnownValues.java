@@ -8,6 +8,7 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalAggregate;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
@@ -26,6 +27,7 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.FunctionDef;
 
 /**
@@ -34,7 +36,7 @@ import org.orrery.sql.function.FunctionDef;
  * new ones use the same operator, which both comparisons must share, unless all compare integers.
  * Ranges of times are handed on too.
  */
-final class KnownValues {
+public final class KnownValues {
 
   /** Equal values of these types are the same value, and their ranges leave out chunks. */
   private static final Set<SqlType> TIMES =
@@ -48,6 +50,17 @@ final class KnownValues {
 
     RexNode value() {
       return call.getOperands().get(1 - place);
+    }
+
+    /**
+     * Whether a subquery finds its rows by it. On the padded side of a join it would keep the
+     * subquery from being read for all outer rows at once. The join hands the key to that side when
+     * it runs.
+     */
+    boolean isKeyOfOuterRow() {
+      return isValue()
+          && ScanOrder.isKept(typeOf(value()))
+          && OuterValues.isReadBy(value(), OuterValues.OF_ANY);
     }
 
     boolean saysSame(Fact other) {
@@ -88,6 +101,31 @@ final class KnownValues {
     return new KnownValues(context).visit(plan).rel();
   }
 
+  /**
+   * The rows of IN or EXISTS with what follows for them from the conditions on the outer rows; the
+   * same object when nothing does. Values of rows further out are left: they would change from run
+   * to run.
+   */
+  public static RelNode ofPartners(RelNode outer, SubqueryJoin search, PlanContext context) {
+    var values = new KnownValues(context);
+    Known left = values.visit(outer);
+    if (left.facts().isEmpty()) {
+      return search.rows();
+    }
+    var right = new Known(search.rows(), values.visit(search.rows()).facts());
+    var conditions = new ArrayList<RexNode>();
+    for (Equality each : equalities(search.conditions(), outer.getRowType().getFieldCount())) {
+      List<Fact> facts =
+          left.of(indexOf(each.left())).stream()
+              .filter(fact -> !OuterValues.isReadBy(fact.value(), OuterValues.OF_ANY))
+              .toList();
+      values.follow(facts, each, right, each.right(), conditions);
+    }
+    return conditions.isEmpty()
+        ? search.rows()
+        : LogicalOptimizer.pushed(filtered(search.rows(), conditions), context);
+  }
+
   private Known visit(RelNode node) {
     List<Known> inputs = node.getInputs().stream().map(this::visit).toList();
     return switch (node) {
@@ -121,7 +159,8 @@ final class KnownValues {
         }
         yield new Known(with(node, rels(inputs)), facts);
       }
-      case BarrierRel _ -> new Known(with(node, rels(inputs)), inputs.getFirst().facts());
+      case BarrierRel _, LogicalCorrelate _ ->
+          new Known(with(node, rels(inputs)), inputs.getFirst().facts());
       case LogicalUnion union when union.all -> new Known(with(node, rels(inputs)), common(inputs));
       case LogicalJoin join -> join(join, inputs.get(0), inputs.get(1));
       default -> new Known(with(node, rels(inputs)), List.of());
@@ -182,9 +221,13 @@ final class KnownValues {
         type == JoinRelType.INNER || type == JoinRelType.RIGHT || type == JoinRelType.SEMI;
     List<RexNode> ofLeft = new ArrayList<>();
     List<RexNode> ofRight = new ArrayList<>();
-    for (Equality each : equalities(join, width)) {
+    for (Equality each : equalities(RelOptUtil.conjunctions(join.getCondition()), width)) {
       if (isLeftKept) {
-        follow(left.of(indexOf(each.left())), each, right, each.right(), ofRight);
+        List<Fact> facts = left.of(indexOf(each.left()));
+        if (type == JoinRelType.LEFT) {
+          facts = facts.stream().filter(fact -> !fact.isKeyOfOuterRow()).toList();
+        }
+        follow(facts, each, right, each.right(), ofRight);
       }
       if (isRightKept) {
         follow(right.of(indexOf(each.right())), each, left, each.left(), ofLeft);
@@ -255,6 +298,9 @@ final class KnownValues {
                 && isOfScan(join.getLeft(), column)
             : join.getJoinType() == JoinRelType.INNER && isOfScan(join.getRight(), column - width);
       }
+      case LogicalCorrelate lateral ->
+          column < lateral.getLeft().getRowType().getFieldCount()
+              && isOfScan(lateral.getLeft(), column);
       case LogicalAggregate aggregate ->
           isPlain(aggregate)
               && column < aggregate.getGroupCount()
@@ -277,9 +323,9 @@ final class KnownValues {
             input, RexUtil.composeConjunction(input.getCluster().getRexBuilder(), conditions));
   }
 
-  private static List<Equality> equalities(LogicalJoin join, int width) {
+  private static List<Equality> equalities(List<RexNode> conjuncts, int width) {
     List<Equality> equalities = new ArrayList<>();
-    for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
+    for (RexNode conjunct : conjuncts) {
       if (conjunct instanceof RexCall call
           && call.getKind() == SqlKind.EQUALS
           && call.getOperands().stream().allMatch(each -> PgForm.column(each) != null)) {

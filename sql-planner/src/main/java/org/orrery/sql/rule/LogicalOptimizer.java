@@ -30,6 +30,7 @@ import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.RowFields;
 import org.orrery.sql.algebra.RulePlanner;
+import org.orrery.sql.exec.plan.Expr;
 
 /**
  * Runs all rewrites in their order. In the program of Calcite's rules, filters go down through
@@ -238,6 +239,13 @@ public final class LogicalOptimizer {
       this.context = context;
     }
 
+    private RelNode optimized(PgForm.Subquery subquery) {
+      RelNode plan = optimize(subquery.plan(), context);
+      return subquery.kind() == Expr.Subquery.Kind.EXISTS && OuterValues.isRepeatable(plan)
+          ? SubqueryRewriter.existing(plan)
+          : plan;
+    }
+
     @Override
     public RexNode visitCall(RexCall call) {
       RexCall inner = (RexCall) super.visitCall(call);
@@ -248,7 +256,7 @@ public final class LogicalOptimizer {
       var optimized =
           new PgForm.Subquery(
               subquery.kind(),
-              plans.computeIfAbsent(subquery.plan(), plan -> optimize(plan, context)),
+              plans.computeIfAbsent(subquery.plan(), _ -> optimized(subquery)),
               subquery.correlation(),
               subquery.operators());
       return context

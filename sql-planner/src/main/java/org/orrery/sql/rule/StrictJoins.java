@@ -1,7 +1,9 @@
 package org.orrery.sql.rule;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
@@ -16,6 +18,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.Reevaluation;
+import org.orrery.sql.exec.plan.Expr;
 
 /**
  * Makes an outer join an inner one when a filter or a join above it cannot hold while a column is
@@ -41,6 +44,11 @@ final class StrictJoins {
     ImmutableBitSet below = ImmutableBitSet.of();
     if (node instanceof LogicalFilter filter) {
       below = compared.union(compared(filter.getCondition()));
+      if (pads(filter)) {
+        for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+          below = below.union(sought(conjunct));
+        }
+      }
     } else if (node instanceof LogicalProject project && Reevaluation.isRepeatable(project)) {
       for (int column : compared) {
         below = below.union(nulling(project.getProjects().get(column)));
@@ -78,7 +86,11 @@ final class StrictJoins {
   private static RelNode of(LogicalCorrelate lateral, ImmutableBitSet compared) {
     int width = lateral.getLeft().getRowType().getFieldCount();
     JoinRelType type = compared.length() > width ? JoinRelType.INNER : lateral.getJoinType();
-    RelNode left = of(lateral.getLeft());
+    // A volatile call on the right side is made for the padded rows too.
+    RelNode left =
+        OuterValues.isRepeatable(lateral.getRight())
+            ? of(lateral.getLeft(), compared.get(0, width))
+            : of(lateral.getLeft());
     RelNode right = of(lateral.getRight());
     return type == lateral.getJoinType()
             && left.equals(lateral.getLeft())
@@ -91,6 +103,41 @@ final class StrictJoins {
             lateral.getCorrelationId(),
             lateral.getRequiredColumns(),
             type);
+  }
+
+  private static boolean pads(RelNode rows) {
+    return (rows instanceof LogicalJoin join && join.getJoinType().isOuterJoin())
+        || rows.getInputs().stream().anyMatch(StrictJoins::pads);
+  }
+
+  /** The columns that must not be NULL for IN or EXISTS to find a row; none for other conjuncts. */
+  private static ImmutableBitSet sought(RexNode conjunct) {
+    ImmutableBitSet columns = ImmutableBitSet.of();
+    if (!(conjunct instanceof RexCall call
+            && call.getOperator() instanceof PgForm form
+            && form.form() instanceof PgForm.Subquery subquery)
+        || !OuterValues.isRepeatable(subquery.plan())) {
+      return columns;
+    }
+    if (subquery.kind() == Expr.Subquery.Kind.ANY
+        && subquery.operators().size() == 1
+        && subquery.operators().getFirst().isStrict()) {
+      return nulling(call.getOperands().getFirst());
+    }
+    CorrelatedRows rows =
+        subquery.kind() == Expr.Subquery.Kind.EXISTS
+            ? CorrelatedRows.of(SubqueryJoin.read(subquery), subquery.correlation())
+            : null;
+    for (RexNode condition : rows == null ? List.<RexNode>of() : rows.conditions()) {
+      if (condition instanceof RexCall comparison && isStrict(comparison)) {
+        for (RexNode side : comparison.getOperands()) {
+          int captured = OuterValues.captured(side, subquery.correlation());
+          columns =
+              captured < 0 ? columns : columns.union(nulling(call.getOperands().get(captured)));
+        }
+      }
+    }
+    return columns;
   }
 
   /** The columns that must not be NULL for a condition to be true. */

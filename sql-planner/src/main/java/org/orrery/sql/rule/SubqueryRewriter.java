@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalAggregate;
+import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.logical.LogicalUnion;
@@ -35,6 +37,7 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionDef;
@@ -75,6 +78,46 @@ final class SubqueryRewriter {
               }
             });
     return found[0] || rows.getInputs().stream().anyMatch(each -> mayFail(each));
+  }
+
+  /**
+   * The rows of an EXISTS without the sorts, groups, limits and left joins that cannot change its
+   * answer. A LIMIT over FOR UPDATE stays, because it says how many rows are locked.
+   */
+  static RelNode existing(RelNode plan) {
+    RelNode rows = plan;
+    while (rows instanceof LogicalProject project) {
+      rows = project.getInput();
+    }
+    boolean isNeedless =
+        switch (rows) {
+          case LogicalSort _, DistinctOnRel _, WindowRel _ -> true;
+          case LogicalJoin join ->
+              join.getJoinType() == JoinRelType.LEFT && !Reevaluation.locks(join);
+          case LogicalAggregate groups ->
+              groups.getGroupSets().stream().noneMatch(ImmutableBitSet::isEmpty);
+          case LimitRel limit ->
+              !(limit.getInput() instanceof LockRowsRel)
+                  && limit.offset() == null
+                  && isPositive(limit.fetch());
+          default -> false;
+        };
+    return isNeedless ? existing(rows.getInput(0)) : plan;
+  }
+
+  /** Whether an expression is a positive constant, perhaps widened to bigint. */
+  private static boolean isPositive(@Nullable RexNode node) {
+    if (!(node instanceof RexCall call)) {
+      return false;
+    }
+    if (call.getOperator() instanceof PgOperator cast) {
+      return cast.function().name().equals("int8")
+          && !cast.function().runsStatements()
+          && isPositive(call.getOperands().getFirst());
+    }
+    return call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.Constant(Long count)
+        && count > 0;
   }
 
   private RexNode outer(int correlation, int index, RelDataType type) {
@@ -196,44 +239,6 @@ final class SubqueryRewriter {
       return captures.fields.isEmpty() || !OuterValues.isRepeatable(subquery.rel) || mayFail(union)
           ? List.of()
           : union.getInputs();
-    }
-
-    /**
-     * The rows of an EXISTS without the sorts, groups and limits that cannot change its answer. A
-     * LIMIT over FOR UPDATE stays, because it says how many rows are locked.
-     */
-    private static RelNode existing(RelNode plan) {
-      RelNode rows = plan;
-      while (rows instanceof LogicalProject project) {
-        rows = project.getInput();
-      }
-      boolean isNeedless =
-          switch (rows) {
-            case LogicalSort _, DistinctOnRel _, WindowRel _ -> true;
-            case LogicalAggregate groups ->
-                groups.getGroupSets().stream().noneMatch(ImmutableBitSet::isEmpty);
-            case LimitRel limit ->
-                !(limit.getInput() instanceof LockRowsRel)
-                    && limit.offset() == null
-                    && isPositive(limit.fetch());
-            default -> false;
-          };
-      return isNeedless ? existing(rows.getInput(0)) : plan;
-    }
-
-    /** Whether an expression is a positive constant, perhaps widened to bigint. */
-    private static boolean isPositive(@Nullable RexNode node) {
-      if (!(node instanceof RexCall call)) {
-        return false;
-      }
-      if (call.getOperator() instanceof PgOperator cast) {
-        return cast.function().name().equals("int8")
-            && !cast.function().runsStatements()
-            && isPositive(call.getOperands().getFirst());
-      }
-      return call.getOperator() instanceof PgForm form
-          && form.form() instanceof PgForm.Constant(Long count)
-          && count > 0;
     }
 
     private Expr.Subquery.Kind kind(RexSubQuery subquery) {
