@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
@@ -29,7 +28,6 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
@@ -76,7 +74,10 @@ final class SharedInput implements AutoCloseable {
   private final List<JoinBuild> owned = new ArrayList<>(0);
 
   private final PhysicalPlan plan;
-  private final @Nullable TopBound bound;
+
+  /** For the scan at the bottom of the plan's left inputs. */
+  private @Nullable TopBound bound;
+
   private final Chain top;
   private SettledSubqueries.@Nullable Awaited awaited;
 
@@ -155,9 +156,9 @@ final class SharedInput implements AutoCloseable {
         && (factory.unfinished() != null || Plans.isClosed(plan));
   }
 
-  /** Prepares the join of a table or a union with these rows in the place of its right input. */
+  /** Prepares a join with these rows in the place of its right input. */
   static SharedInput withRight(HashJoin join, Operator rows, OperatorFactory factory) {
-    Invariant.check(SearchCosts.readsOnly(join.left(), _ -> true), "more than one join");
+
     return new SharedInput(join, factory, List.of(), null, rows);
   }
 
@@ -298,7 +299,9 @@ final class SharedInput implements AutoCloseable {
           when project.expressions().stream().allMatch(Pipelines::isStable) ->
           project(project, filters, kept);
       case HashJoin join -> {
-        PhysicalPlan turned = givenRight == null ? factory.builds().beginRun(join) : null;
+        PhysicalPlan turned = givenRight(join) == null ? factory.builds().beginRun(join) : null;
+        // Below a turned join lies the scan of another table.
+        bound = turned == null ? bound : null;
         yield turned == null ? join(join, filters, wanted) : chain(turned, filters, null);
       }
       case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
@@ -424,10 +427,10 @@ final class SharedInput implements AutoCloseable {
 
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
     JoinFilters handed = JoinFilters.of(join, filters);
-    JoinBuild kept = givenRight == null ? factory.builds().of(join) : null;
+    JoinBuild kept = givenRight(join) == null ? factory.builds().of(join) : null;
     hasFreshJoin |= kept == null;
     FewOuterRows.Paired paired = join.ifFew() instanceof FewOuterRows.Paired each ? each : null;
-    boolean isFresh = kept == null && givenRight == null;
+    boolean isFresh = kept == null && givenRight(join) == null;
     LeftRowsFirst ahead = null;
     if (isFresh
         && paired != null
@@ -559,18 +562,24 @@ final class SharedInput implements AutoCloseable {
     return new Chain(() -> new FilterOperator(outerRows, few.test(), factory.expressions()), null);
   }
 
+  @SuppressWarnings("ReferenceEquality") // Only the node at the top is meant.
+  private @Nullable Operator givenRight(HashJoin join) {
+    return join == plan ? givenRight : null;
+  }
+
   /** Reads the right input of a join. */
   private JoinBuild build(HashJoin join, List<KeyFilter> filters) {
+    Operator given = givenRight(join);
     JoinBuild build =
         JoinBuild.of(
             join,
             factory,
             0,
             reader ->
-                givenRight != null
-                    ? List.of(reader.apply(givenRight))
+                given != null
+                    ? List.of(reader.apply(given))
                     : ParallelParts.read(join.right(), factory, filters, true, reader));
-    if (givenRight != null || !filters.isEmpty() || !factory.builds().keep(join, build)) {
+    if (given != null || !filters.isEmpty() || !factory.builds().keep(join, build)) {
       owned.add(build);
     }
     return build;
