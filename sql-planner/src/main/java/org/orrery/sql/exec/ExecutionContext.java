@@ -313,7 +313,9 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     }
   }
 
-  /** Counts rows that a scan has looked at. Any thread. */
+  /**
+   * Counts rows that a scan has looked at; a row that an index finds counts as several. Any thread.
+   */
   public void scanned(int rowCount) {
     scannedRows.addAndGet(rowCount);
   }

@@ -15,6 +15,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgAggregate;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
@@ -38,6 +39,12 @@ final class AggregateLowering {
 
   /** With fewer groups for each wanted one, all are made as fast as some are looked up. */
   private static final double GROUPS_A_WANTED_GROUP = 256;
+
+  /** So many rows are added to the sums of known groups while one goes into a hash table. */
+  private static final double FOLDED_A_HASHED_ROW = 4;
+
+  /** A group is hashed by each thread, by their merge and by the subquery that keeps it. */
+  private static final double GROUP_COST = 4;
 
   /** Aggregates that one end of an index may answer. */
   private static final Set<String> OF_EDGES = Set.of("min", "max");
@@ -205,7 +212,7 @@ final class AggregateLowering {
     Lowered input = plans.lower(outer.rows(), used).bare();
     OuterKeys.Compared compared = outer.compared(expressions, input);
     KeyColumns keys = KeyColumns.of(input.plan(), compared.ofRows());
-    PhysicalPlan all =
+    PhysicalPlan.HashAggregate all =
         grouped(aggregate, aggregate.getAggCallList(), input.over(keys.plan()), keys.keys());
     boolean isOfEdges =
         aggregate.getAggCallList().stream()
@@ -215,10 +222,20 @@ final class AggregateLowering {
             each,
             all,
             compared.values(),
-            outer.rowsRead(input.plan(), context.estimates()),
+            cost(all, outer.rowsRead(input.plan(), context.estimates())),
             context.estimates().isListable(input.plan(), compared.ofRows(), isOfEdges),
             Long.MAX_VALUE)
         : null;
+  }
+
+  /** What groups of so many rows cost, in rows that go into a hash table. */
+  private double cost(PhysicalPlan.HashAggregate groups, double rows) {
+    boolean isFolded =
+        Pipelines.scan(groups.input()) != null
+            && groups.calls().stream().allMatch(GroupedCall::isFolding);
+    return isFolded
+        ? rows / FOLDED_A_HASHED_ROW + GROUP_COST * context.estimates().rows(groups)
+        : rows;
   }
 
   private static ImmutableBitSet used(LogicalAggregate aggregate, List<AggregateCall> calls) {

@@ -302,11 +302,16 @@ final class RexLowering {
         type);
   }
 
-  /** Whether a limit saves work in a plan: a join or HAVING then makes only its first rows. */
+  /**
+   * Whether a limit saves work in a plan: joins, HAVING and subqueries then run for the first rows.
+   */
   private static boolean isJoinedOrGrouped(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.Project project -> isJoinedOrGrouped(project.input());
-      case PhysicalPlan.Filter filter -> filter.input() instanceof PhysicalPlan.HashAggregate;
+      case PhysicalPlan.Filter filter ->
+          filter.input() instanceof PhysicalPlan.HashAggregate
+              || Exprs.hasCorrelatedSubquery(filter.condition());
+      case PhysicalPlan.NestedLoop loop -> loop.correlation() >= 0;
       default -> plan instanceof PhysicalPlan.HashJoin;
     };
   }

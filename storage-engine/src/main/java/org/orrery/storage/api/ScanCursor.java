@@ -29,6 +29,11 @@ public interface ScanCursor extends AutoCloseable {
   /** How many rows are visible; positive. */
   int visibleCount();
 
+  /** Whether an index has found the block's rows, which are copied together from other blocks. */
+  default boolean isGathered() {
+    return false;
+  }
+
   /** A column of the block by its index in {@link ScanRequest#columns()}. */
   Vector column(int index);
 

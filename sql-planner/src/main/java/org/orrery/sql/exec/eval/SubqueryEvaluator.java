@@ -149,7 +149,9 @@ final class SubqueryEvaluator implements Evaluator {
       return result;
     }
     Expr.Subquery.Membership membership = together;
-    if (membership != null && isWorthAll(membership, count) && readAll(membership)) {
+    if (membership != null
+        && isWorthAll(membership, compared, selection, count)
+        && readAll(membership)) {
       members(() -> allRows(membership.plan())).test(compared, selection, count, result);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
@@ -417,15 +419,23 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   /** Whether EXISTS should read its rows for all keys, now that more rows ask. */
-  private boolean isWorthAll(Expr.Subquery.Membership membership, int count) {
+  private boolean isWorthAll(
+      Expr.Subquery.Membership membership, Vector[] keys, int @Nullable [] selection, int count) {
     if (membership.residual() != null) {
       return false;
     }
     boolean mayList = isListing && count >= Subplans.LISTED_MIN;
     SubqueryFindings found = findings();
-    found.runs += mayList ? Plans.runsOfListed(count, rowsARun) : count;
+    if (found.members != null) {
+      return true;
+    }
+    int asked =
+        count > OuterRuns.RUNS_A_KEY && OuterRuns.areShared(membership.operands())
+            ? OuterRuns.of(membership.plan().types(), keys, selection, count)
+            : count;
+    found.runs += mayList ? Plans.runsOfListed(asked, rowsARun) : asked;
     double runs = found.runs;
-    if (found.members != null || runs * rowsARun >= membership.rows() + searchCost) {
+    if (runs * rowsARun >= membership.rows() + searchCost) {
       return true;
     }
     if (runs < found.runsAtCount) {

@@ -134,12 +134,19 @@ public record FewRows(
         && isRare.test(scan);
   }
 
+  /** Whether a scan asks an index or the order of its rows for single values. */
+  public static boolean asksForValues(PhysicalPlan.TableScan scan) {
+    return scan.bounds().stream()
+        .anyMatch(
+            bound -> isEquality(bound) && SearchCosts.leadsOrder(scan.table(), bound.column()));
+  }
+
   private static boolean isEquality(Bound bound) {
     return bound.comparison() == Comparison.EQUAL || bound.comparison() == Comparison.ANY;
   }
 
   /** Whether a plan gives few rows for few values of some columns. */
-  boolean finds(PhysicalPlan plan, List<Integer> columns) {
+  public boolean finds(PhysicalPlan plan, List<Integer> columns) {
     for (int column : columns) {
       List<KeySources.Source> sources = KeySources.ofWholeTables(plan, column);
       if (isKept(plan, column) || (!sources.isEmpty() && sources.stream().allMatch(this::finds))) {

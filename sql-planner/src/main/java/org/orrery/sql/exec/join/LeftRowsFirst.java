@@ -17,7 +17,6 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 
 /**
@@ -28,14 +27,8 @@ public final class LeftRowsFirst implements Operator {
   /** So many rows go into a hash table while one is looked up, roughly. */
   private static final int RIGHT_ROWS_A_LOOKUP = 8;
 
-  /** A short range of time lies in one chunk, or on both sides of an edge. */
-  private static final int COUNTED_CHUNKS_MAX = 2;
-
-  /** Storage is not asked for the rows of more partitions. */
-  private static final int COUNTED_PARTS_MAX = 64;
-
-  /** More rows than any range that counts as short. */
-  private static final long MANY = Integer.MAX_VALUE;
+  /** Rows may be read in vain, so the right table must have this many for each. */
+  private static final int RIGHT_ROWS_A_LEFT_ROW = 64;
 
   private final HashJoin join;
   private final Operators factory;
@@ -85,7 +78,7 @@ public final class LeftRowsFirst implements Operator {
     }
     FewRows few = FewRows.counted(factory);
     if (join.ifFew() instanceof FewOuterRows.Tested && join.kind().givesLeft()) {
-      if (rowsInRanges(join.left(), KeyFilter.LISTED_MAX, few, factory) <= KeyFilter.LISTED_MAX) {
+      if (new ShortRanges(factory, KeyFilter.LISTED_MAX).of(join.left())) {
         return true;
       }
     }
@@ -115,35 +108,47 @@ public final class LeftRowsFirst implements Operator {
 
   /**
    * Whether storage has few rows for a range that the left rows come from, and an index for their
-   * partners. Plans know nothing of a range's length.
+   * partners.
    */
   private static boolean isShortRange(HashJoin join, FewRows few, Operators factory) {
-    if (!Plans.has(join.left(), LeftRowsFirst::hasRange)
-        || (isWatched(factory) && Pipelines.scan(join.left()) == null)
+    if (!Plans.has(join.left(), ShortRanges::hasRange)
+        || (ShortRanges.isWatched(factory) && Pipelines.scan(join.left()) == null)
         || !few.finds(join.right(), join.alternatives().getFirst().right())) {
       return false;
     }
-    double[] rightRows = {0};
-    boolean isLarge =
-        Plans.has(
-            join.right(),
-            node -> {
-              if (node instanceof PhysicalPlan.TableScan scan) {
-                rightRows[0] += few.tables().rowsEstimate(scan.table().storageId());
-              }
-              return rightRows[0] >= RIGHT_ROWS_A_LOOKUP * KeyFilter.LISTED_MAX;
-            });
-    long rowsMax = isLarge ? KeyFilter.LISTED_MAX : (long) rightRows[0] / RIGHT_ROWS_A_LOOKUP;
+    long rightRows = Plans.tableRows(join.right(), few.tables());
+    long rowsMax = Math.min(KeyFilter.LISTED_MAX, rightRows / RIGHT_ROWS_A_LOOKUP);
+    if (rowsMax == KeyFilter.LISTED_MAX && mayTry(join, factory)) {
+      // A condition on the right side may keep its table small, but it must be scanned.
+      boolean isWhole = SearchCosts.readsOnly(join.right(), scan -> scan.filter() == null);
+      rowsMax =
+          isWhole
+              ? SearchCosts.REJECTED_A_KEPT_ROW * rightRows
+              : Plans.has(join.right(), ShortRanges::hasRange) ? rowsMax : rightRows / 2;
+    }
     return rowsMax >= Batch.ROWS_MAX
-        && few.or(plan -> rowsInRanges(plan, rowsMax, few, factory) <= rowsMax)
-            .of(join.left(), List.of());
+        && few.or(new ShortRanges(factory, rowsMax)::of).of(join.left(), List.of());
+  }
+
+  /**
+   * Whether the left scan may be read just to see if its rows are few, and begin again if not.
+   * Statistics do not tell where a short time lies in a block of each series.
+   */
+  private static boolean mayTry(HashJoin join, Operators factory) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(join.left());
+    return scan != null
+        && ShortRanges.hasRange(scan)
+        && factory.context().isParallelSafe()
+        && !ShortRanges.isWatched(factory)
+        && Plans.isPure(join.left())
+        && Pipelines.parallelScan(join.left()) != null;
   }
 
   /** Whether keys from above leave a scan many rows, as the keys of all tenants do. */
   private static boolean areFrequent(
       PhysicalPlan plan, List<KeyFilter> filters, FewRows few, Operators factory) {
     PhysicalPlan.TableScan scan = Pipelines.scan(plan);
-    if (scan == null || filters.isEmpty() || isWatched(factory)) {
+    if (scan == null || filters.isEmpty() || ShortRanges.isWatched(factory)) {
       return false;
     }
     List<KeyFilter> ofScan = KeyFilter.moved(filters, i -> Pipelines.scanColumn(plan, i));
@@ -151,55 +156,6 @@ public final class LeftRowsFirst implements Operator {
         && !few.hasAtMost(
             TableScanOperator.splits(scan, factory, KeyFilter.ranges(ofScan, scan)),
             (long) RIGHT_ROWS_A_LOOKUP * Batch.ROWS_MAX);
-  }
-
-  /** Whether the transaction is serializable, and would take counted rows for read ones. */
-  private static boolean isWatched(Operators factory) {
-    return factory.context().snapshot().watch() != null;
-  }
-
-  /** Whether a scan bounds an indexed column, or partitions are chosen by their key. */
-  private static boolean hasRange(PhysicalPlan node) {
-    return switch (node) {
-      case PhysicalPlan.TableScan scan ->
-          !scan.indexes().asked().oneOf().isEmpty()
-              || scan.bounds().stream()
-                  .anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()));
-      case PhysicalPlan.Append union ->
-          union.choice() != null && !union.choice().wanted().isEmpty();
-      default -> false;
-    };
-  }
-
-  /** The rows in the ranges of a scan or a union of scans; any larger number once they are many. */
-  private static long rowsInRanges(
-      PhysicalPlan plan, long rowsMax, FewRows few, Operators factory) {
-    return switch (plan) {
-      case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.ProjectSet _ ->
-          rowsInRanges(Plans.inputs(plan).getFirst(), rowsMax, few, factory);
-      case PhysicalPlan.TableScan scan when hasRange(scan) -> count(scan, rowsMax, few, factory);
-      case PhysicalPlan.Append union
-          when !isWatched(factory) && Plans.has(union, LeftRowsFirst::hasRange) -> {
-        List<Integer> chosen = factory.chosen(union);
-        long rows = chosen.size() > COUNTED_PARTS_MAX ? MANY : 0;
-        for (int i = 0; i < chosen.size() && rows <= rowsMax; i++) {
-          PhysicalPlan part = union.inputs().get(chosen.get(i));
-          PhysicalPlan.TableScan scan = Pipelines.scan(part);
-          rows +=
-              scan == null
-                  ? rowsInRanges(part, rowsMax - rows, few, factory)
-                  : count(scan, rowsMax - rows, few, factory);
-        }
-        yield rows;
-      }
-      default -> MANY;
-    };
-  }
-
-  private static long count(
-      PhysicalPlan.TableScan scan, long rowsMax, FewRows few, Operators factory) {
-    ScanSplits splits = TableScanOperator.splits(scan, factory);
-    return splits.all().size() <= COUNTED_CHUNKS_MAX ? few.count(splits, rowsMax) : MANY;
   }
 
   /** Reads ahead; returns all rows, or null if they are more than these. */
@@ -217,7 +173,7 @@ public final class LeftRowsFirst implements Operator {
 
   /** Reads the rows; returns the filters of the right input, with their keys if they are few. */
   public List<KeyFilter> narrow(List<KeyFilter> ofRight) {
-    if (readAtMost(KeyFilter.LISTED_MAX) == null) {
+    if (readAtMost(KeyFilter.LISTED_MAX) == null && readAtMost(rowsWorthReading()) == null) {
       return ofRight;
     }
     var filters = new ArrayList<>(ofRight);
@@ -236,18 +192,42 @@ public final class LeftRowsFirst implements Operator {
     return filters;
   }
 
+  /** The larger the right table, the more keys are worth looking up in it. */
+  private long rowsWorthReading() {
+    List<Integer> keys = join.alternatives().getFirst().right();
+    if (keys.isEmpty() || !factory.context().hasTables()) {
+      return 0;
+    }
+    List<KeySources.Source> sources = KeySources.of(join.right(), keys.getFirst());
+    // Each chunk and each partition would go through the list of keys.
+    return sources.size() == 1
+            && sources.getFirst().scan() instanceof PhysicalPlan.TableScan scan
+            && scan.table().partitioning() == null
+        ? Math.min(
+            KeyFilter.GIVEN_MAX,
+            (long) factory.context().access().rowsEstimate(scan.table().storageId())
+                / RIGHT_ROWS_A_LEFT_ROW)
+        : 0;
+  }
+
   /** Whether {@link #narrow} has read all rows, and they are no more than these. */
   public boolean hasAtMost(long rowsMax) {
     return isComplete && rows.rowCount() <= rowsMax;
   }
 
   /**
-   * Whether the left rows have proved to be many and the right ones few, so that the left scans had
-   * better begin again with the right keys. Nothing may show that some rows were read twice.
+   * Whether the left rows have proved to be many, so that the left scans had better begin again
+   * with the right keys. Nothing may show that some rows were read twice.
    */
   public boolean hasLostTo(RowStore right) {
-    return !isComplete
-        && right.rowCount() <= KeyFilter.LISTED_MAX
+    if (isComplete) {
+      return false;
+    }
+    // Threads can share a scan only from its start.
+    if (mayTry(join, factory)) {
+      return true;
+    }
+    return right.rowCount() <= KeyFilter.LISTED_MAX
         && JoinFilters.isNarrowing(join)
         && SearchCosts.readsOnly(join.left(), _ -> true)
         && Plans.isPure(join.left());

@@ -10,10 +10,12 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.eval.OuterRuns;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.plan.Expr;
@@ -64,6 +66,7 @@ public final class RowsByKey implements Subplans.Keyed {
   private boolean isListing;
 
   private boolean hasNothing;
+  private boolean haveKeysRepeated;
   private final double rowsARun;
 
   /** What reading the rows for all keys costs, in rows of a plain scan. */
@@ -102,7 +105,7 @@ public final class RowsByKey implements Subplans.Keyed {
     this.memory = factory.context().shareOfExecution("A subquery");
     this.isListing = plan.isListable();
     this.rows = new RowStore(plan.types());
-    this.keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
+    this.keys = new KeyTable(keyTypes());
     // A serializable transaction would count all rows as read.
     this.isHopeless = factory.context().snapshot().watch() != null;
   }
@@ -178,27 +181,25 @@ public final class RowsByKey implements Subplans.Keyed {
   @Override
   public int @Nullable [] find(
       int correlation, Batch around, int @Nullable [] selection, int count) {
+
+    Vector[] key = null;
+    int asked = count;
+    if (!isRead
+        && !isHopeless
+        && count > OuterRuns.RUNS_A_KEY
+        && OuterRuns.areShared(plan.keys())) {
+      key = keysOf(correlation, around, selection, count);
+      asked = key == null ? count : OuterRuns.of(keyTypes(), key, selection, count);
+    }
+    haveKeysRepeated = asked < count;
     boolean mayList = isListing && count >= Subplans.LISTED_MIN;
-    double charged = mayList ? Plans.runsOfListed(count, rowsARun) : count;
-    boolean isReady = isReady(charged);
+    boolean isReady = isReady(mayList ? Plans.runsOfListed(asked, rowsARun) : asked);
     if (!isReady && !mayList) {
-      countedRuns = count;
+      countedRuns = asked;
       return null;
     }
-    if (ofRowsAround == null) {
-      ofRowsAround = factory.expressions().compileAll(keysOver(correlation));
-    }
-    Vector[] key;
-    try {
-      key = evaluate(ofRowsAround, around, selection, count);
-    } catch (OrreryException e) {
-      if (!ValueErrors.isOfValue(e)) {
-        throw e;
-      }
-      // The runs for each row tell whether any row of the subquery reaches the failing key.
-      isRead = false;
-      isListing = false;
-      isHopeless = true;
+    key = key == null ? keysOf(correlation, around, selection, count) : key;
+    if (key == null) {
       return null;
     }
     if (!isReady) {
@@ -206,7 +207,7 @@ public final class RowsByKey implements Subplans.Keyed {
       if (!factory.readListed(plan.all(), key, selection, count, this::keep)) {
         forget();
         isListing = false;
-        countedRuns = count;
+        countedRuns = asked;
         return null;
       }
     }
@@ -219,6 +220,35 @@ public final class RowsByKey implements Subplans.Keyed {
       }
     }
     return found;
+  }
+
+  /** Whether most rows of the last {@link #find} had the keys of others. */
+  public boolean haveKeysRepeated() {
+    return haveKeysRepeated;
+  }
+
+  private List<SqlType> keyTypes() {
+    return plan.all().types().subList(0, plan.keys().size());
+  }
+
+  /** The keys of some rows around; null when one fails, after which each row has its own run. */
+  private Vector @Nullable [] keysOf(
+      int correlation, Batch around, int @Nullable [] selection, int count) {
+    if (ofRowsAround == null) {
+      ofRowsAround = factory.expressions().compileAll(keysOver(correlation));
+    }
+    try {
+      return evaluate(ofRowsAround, around, selection, count);
+    } catch (OrreryException e) {
+      if (!ValueErrors.isOfValue(e)) {
+        throw e;
+      }
+      // The runs for each row tell whether any row of the subquery reaches the failing key.
+      isRead = false;
+      isListing = false;
+      isHopeless = true;
+      return null;
+    }
   }
 
   /** The rows for the row around that is bound now. */
@@ -322,7 +352,7 @@ public final class RowsByKey implements Subplans.Keyed {
   private void forget() {
     if (rows.rowCount() > 0 || hasNothing) {
       rows = new RowStore(plan.types());
-      keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
+      keys = new KeyTable(keyTypes());
       Arrays.fill(firstRow, 0);
       Arrays.fill(lastRow, 0);
       Arrays.fill(nextRow, 0);

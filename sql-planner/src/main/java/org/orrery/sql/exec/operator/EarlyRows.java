@@ -2,13 +2,15 @@ package org.orrery.sql.exec.operator;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.sort.RowOrder;
+import org.orrery.sql.exec.top.JoinedSizes;
+import org.orrery.sql.exec.top.LastBlocks;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.TimeRounds;
 import org.orrery.sql.exec.top.TopOfParts;
@@ -29,6 +31,9 @@ final class EarlyRows implements Operator {
   /** Each further round finds so many times the rows, as for one of many workers of a queue. */
   private static final int GROWTH = 8;
 
+  /** The rows of a round by keys, which looks half as many again up. A top-N ends with a batch. */
+  private static final int ROWS_BY_KEYS_MAX = KeyFilter.LISTED_MAX / 2;
+
   private final PhysicalPlan.Sort sort;
   private final boolean isCursor;
   private final OperatorFactory factory;
@@ -44,6 +49,10 @@ final class EarlyRows implements Operator {
   /** Null when the rows are the first ones of partitions. */
   private @Nullable TopByKeys byKeys;
 
+  /** The rows of this round, of which those before {@link #end} have no further equals. */
+  private RowStore found;
+
+  private int end;
   private int rowsGiven;
   private @Nullable Operator rest;
 
@@ -58,6 +67,7 @@ final class EarlyRows implements Operator {
     this.isCursor = isCursor;
     this.factory = factory;
     this.byKeys = byKeys;
+    this.found = new RowStore(sort.types());
   }
 
   static Operator ofCursor(PhysicalPlan.Sort sort, OperatorFactory factory) {
@@ -78,9 +88,22 @@ final class EarlyRows implements Operator {
     if (byKeys != null || (parts != null && parts.areOrdered())) {
       return new EarlyRows(sort, rowCount, isCursor, factory, byKeys);
     }
-    return isCursor
-        ? OrderedScanOperator.sorted(sort, factory)
-        : withoutIndex(sort, rowCount, factory);
+    if (!isCursor) {
+      return withoutIndex(sort, rowCount, factory);
+    }
+    // The later rows come from a second run, which must find the same first ones.
+    return isByChunks(sort, factory) && !Plans.mayReadSettings(sort)
+        ? new EarlyRows(sort, rowCount, true, factory, null)
+        : OrderedScanOperator.sorted(sort, factory);
+  }
+
+  /** Whether a top-N reads little more than the best chunk of a large hypertable. */
+  private static boolean isByChunks(PhysicalPlan.Sort sort, OperatorFactory factory) {
+    return factory.context().isParallelSafe()
+        && JoinedSizes.areBestChunksEnough(sort, factory)
+        && factory.readsTableOf(LastBlocks.ROWS_MIN, sort)
+        && JoinedSizes.readsOnlyTables(sort)
+        && Plans.isPure(sort);
   }
 
   private static Operator withoutIndex(
@@ -89,7 +112,8 @@ final class EarlyRows implements Operator {
     if (rounds != null) {
       return rounds;
     }
-    return rowCount <= Batch.ROWS_MAX - SPARE_ROWS && isWorthTop(sort.input(), factory)
+    return rowCount <= Batch.ROWS_MAX - SPARE_ROWS
+            && (isWorthTop(sort.input(), factory) || isByChunks(sort, factory))
         ? new EarlyRows(sort, (int) rowCount, false, factory, null)
         : OrderedScanOperator.sorted(sort, factory);
   }
@@ -106,19 +130,22 @@ final class EarlyRows implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    while (rest == null && !isComplete && (!isRoundOver || beginRound())) {
+    while (rowsGiven >= end && rest == null && !isComplete && (!isRoundOver || beginRound())) {
       isRoundOver = true;
       RowStore rows = byKeys == null ? ofParts() : byKeys.byKeys();
       if (rows == null) {
         break;
       }
       isComplete = byKeys == null && rows.rowCount() < rowCount;
-      int end = isComplete ? rows.rowCount() : endOfUntied(rows);
-      if (end > rowsGiven) {
-        Batch more = new Batch(rows.pageOf(0), end).range(rowsGiven, end);
-        rowsGiven = end;
-        return more;
-      }
+      found = rows;
+      end = isComplete ? rows.rowCount() : endOfUntied(rows);
+    }
+    if (rowsGiven < end) {
+      int from = RowStore.positionOf(rowsGiven);
+      int to = Math.min(Batch.ROWS_MAX, from + end - rowsGiven);
+      Batch more = new Batch(found.pageOf(rowsGiven), to).range(from, to);
+      rowsGiven += more.size();
+      return more;
     }
     if (isComplete) {
       return null;
@@ -134,11 +161,11 @@ final class EarlyRows implements Operator {
 
   /** Turns to more rows; false when all are to be sorted. */
   private boolean beginRound() {
-    // A top-N ends with a full batch, if that at least doubles its rows.
-    if (isCursor || rowCount * (byKeys == null ? 2 : GROWTH) > Batch.ROWS_MAX) {
+    int rowsMax = byKeys == null ? Batch.ROWS_MAX : ROWS_BY_KEYS_MAX;
+    if (isCursor || 2 * rowCount > rowsMax) {
       return false;
     }
-    rowCount = Math.min(rowCount * GROWTH, Batch.ROWS_MAX);
+    rowCount = Math.min(rowCount * GROWTH, rowsMax);
     if (byKeys == null) {
       return true;
     }
@@ -152,13 +179,19 @@ final class EarlyRows implements Operator {
     if (rows.rowCount() == 0) {
       return 0;
     }
-    Vector[] page = rows.pageOf(0);
     var order = new RowOrder(sort.keys(), sort.types());
-    int end = rows.rowCount() - 1;
-    while (end > 0 && order.compare(page, end - 1, page, end) == 0) {
-      end--;
+    int last = rows.rowCount() - 1;
+    int tied = last;
+    while (tied > 0
+        && order.compare(
+                rows.pageOf(tied - 1),
+                RowStore.positionOf(tied - 1),
+                rows.pageOf(last),
+                RowStore.positionOf(last))
+            == 0) {
+      tied--;
     }
-    return end;
+    return tied;
   }
 
   private RowStore ofParts() {

@@ -14,13 +14,17 @@ import org.orrery.sql.exec.join.IndexedPartners;
 import org.orrery.sql.exec.join.JoinBuild;
 import org.orrery.sql.exec.join.LeftRowsFirst;
 import org.orrery.sql.exec.join.PartitionedJoin;
+import org.orrery.sql.exec.join.ShortRanges;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.NestedLoop;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
@@ -28,7 +32,8 @@ import org.orrery.sql.exec.stream.SliceOperator;
 /**
  * A hash join of large tables of which a limit wants any few rows. Each round takes some more left
  * rows and looks their partners up by an index. The last round joins the rest with all right rows.
- * A LATERAL gets its first left rows in such rounds, since it runs for all that it is given.
+ * A LATERAL and a condition with a subquery get their first rows in such rounds, since they run for
+ * all that they are given.
  */
 final class JoinInRounds implements Operator {
   private static final int GROWTH = 8;
@@ -38,6 +43,9 @@ final class JoinInRounds implements Operator {
 
   /** Rounds may be in vain where conditions leave out right rows, so they must cost less. */
   private static final int FILTERED_ROWS_A_KEY = 256;
+
+  /** The same for all rounds of a limit that needs several. */
+  private static final int ROWS_A_KEY_OF_LARGE_LIMIT = 128;
 
   /** For so many rows a cursor's join looks partners up at first. */
   private static final int CURSOR_ROWS = 32;
@@ -55,6 +63,10 @@ final class JoinInRounds implements Operator {
   private final Operator left;
   private final double roundRowsMax;
   private long roundRows;
+
+  /** How many more left rows go into rounds, where the limit alone is more than a round takes. */
+  private long rowsOfLargeLimit;
+
   private boolean isLast;
   private @Nullable LeftRowsFirst first;
   private @Nullable JoinBuild build;
@@ -69,6 +81,15 @@ final class JoinInRounds implements Operator {
     this.left = new SliceOperator(of(join.left(), rows, factory), () -> allowed);
     this.roundRows = Math.max(1, rows);
     this.roundRowsMax = roundRowsMax(join, factory);
+    this.rowsOfLargeLimit = rows > roundRowsMax ? 2 * rows : 0;
+  }
+
+  /** The largest limit that rounds serve. */
+  private static double limitMax(HashJoin join, OperatorFactory factory) {
+    double ofRound = roundRowsMax(join, factory);
+    return ofRound < KeyFilter.LISTED_MAX
+        ? ofRound
+        : Math.max(ofRound, partners(join, factory).rows() / ROWS_A_KEY_OF_LARGE_LIMIT);
   }
 
   private static double roundRowsMax(HashJoin join, OperatorFactory factory) {
@@ -102,6 +123,8 @@ final class JoinInRounds implements Operator {
           case HashJoin join -> hasIndexedPartners(turned(join), factory);
           // In a subquery the loop is started over, which rounds cannot be.
           case NestedLoop loop -> loop.correlation() >= 0 && factory.context().isParallelSafe();
+          case PhysicalPlan.Filter filter ->
+              factory.context().isParallelSafe() && Exprs.hasCorrelatedSubquery(filter.condition());
           default -> false;
         };
     return isSuited && Plans.isPure(plan);
@@ -119,19 +142,41 @@ final class JoinInRounds implements Operator {
     }
     if (join.kind() != JoinKind.LEFT
         && join.kind() != JoinKind.ANTI
-        && FewRows.counted(factory).of(join.right(), List.of())) {
+        && hasFewRightKeys(join, factory)) {
       return false;
     }
     // A right table of few rows is read at once, and its keys may find the left rows.
     return partners(join, factory).rows() > KeyFilter.LISTED_MAX;
   }
 
-  /** Whether a plan only reads and joins tables. */
+  /** Few right keys are better handed to the left scans, which rounds cannot do. */
+  private static boolean hasFewRightKeys(HashJoin join, OperatorFactory factory) {
+    FewRows few = new ShortRanges(factory, ShortRanges.SHORT_ROWS).fewRows();
+    return few.of(join.right(), List.of())
+        || (Plans.readsSeveral(join.right())
+            && join.alternatives().getFirst().right().stream()
+                .map(key -> KeySources.of(join.right(), key))
+                .anyMatch(
+                    sources ->
+                        sources.size() == 1 && few.of(sources.getFirst().scan(), List.of())));
+  }
+
+  /** Whether a plan only reads, joins and groups tables. */
   static boolean isRead(PhysicalPlan plan, boolean mayFilter) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan ->
           mayFilter || (scan.filter() == null && scan.bounds().isEmpty());
       case PhysicalPlan.Project project -> isRead(project.input(), mayFilter);
+      // Each round would run a subquery anew that is the same for all rows.
+      case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) ->
+          mayFilter
+              && Exprs.hasCorrelatedSubquery(condition)
+              && !Exprs.has(
+                  condition,
+                  node -> node instanceof Expr.Subquery subquery && subquery.correlation() < 0)
+              && isRead(input, true);
+      case PhysicalPlan.HashAggregate groups ->
+          !groups.keys().isEmpty() && isRead(groups.input(), mayFilter);
       case HashJoin join -> isRead(join.left(), mayFilter) && isRead(join.right(), mayFilter);
       case PhysicalPlan.Append union ->
           union.inputs().stream().allMatch(each -> isRead(each, mayFilter));
@@ -154,8 +199,8 @@ final class JoinInRounds implements Operator {
   /** Whether the joins lose little when their left scan is not narrowed by their right keys. */
   private static boolean needsAllLeftRows(PhysicalPlan plan, OperatorFactory factory) {
     if (!(plan instanceof HashJoin given)) {
-      return !(plan instanceof PhysicalPlan.Project project)
-          || needsAllLeftRows(project.input(), factory);
+      return !(plan instanceof PhysicalPlan.Project || plan instanceof PhysicalPlan.Filter)
+          || needsAllLeftRows(Plans.inputs(plan).getFirst(), factory);
     }
     HashJoin join = turned(given);
     boolean keepsLeft = join.kind() == JoinKind.LEFT || join.kind() == JoinKind.ANTI;
@@ -175,7 +220,7 @@ final class JoinInRounds implements Operator {
 
   /** The same for a plan that {@link #suits}. */
   private static Operator ofSuited(PhysicalPlan plan, long rows, OperatorFactory factory) {
-    if (plan instanceof HashJoin join && rows > roundRowsMax(turned(join), factory)) {
+    if (plan instanceof HashJoin join && rows > limitMax(turned(join), factory)) {
       return factory.create(plan);
     }
     Operator operator =
@@ -185,20 +230,23 @@ final class JoinInRounds implements Operator {
                   ofSuited(project.input(), rows, factory),
                   project.expressions(),
                   factory.expressions());
-          case NestedLoop loop -> looped(loop, rows, factory);
+          case NestedLoop loop ->
+              new NestedLoopOperator(loop, factory, sliced(of(loop.left(), rows, factory), rows));
+          case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) ->
+              new FilterOperator(
+                  sliced(of(input, rows, factory), rows), condition, factory.expressions());
           default -> joined((HashJoin) plan, rows, factory);
         };
     return MeasuredOperator.of(plan, operator, factory.context(), null);
   }
 
-  private static Operator looped(NestedLoop loop, long rows, OperatorFactory factory) {
+  private static Operator sliced(Operator input, long rows) {
     LongSupplier sizes =
         LongStream.iterate(Math.max(1, rows), size -> size <= LOOP_ROWS_MAX ? size * GROWTH : size)
                 .map(size -> size <= LOOP_ROWS_MAX ? size : ALL)
                 .iterator()
             ::nextLong;
-    var left = new SliceOperator(of(loop.left(), rows, factory), sizes);
-    return new NestedLoopOperator(loop, factory, left);
+    return new SliceOperator(input, sizes);
   }
 
   private static Operator joined(HashJoin join, long rows, OperatorFactory factory) {
@@ -230,12 +278,14 @@ final class JoinInRounds implements Operator {
   }
 
   private Operator startRound() {
-    isLast = roundRows > roundRowsMax;
-    allowed = isLast ? ALL : roundRows;
-    roundRows *= GROWTH;
+    isLast = roundRows > roundRowsMax && rowsOfLargeLimit <= 0;
+    allowed = isLast ? ALL : Math.min(roundRows, (long) roundRowsMax);
+    rowsOfLargeLimit -= isLast ? 0 : allowed;
+    roundRows *= roundRows > roundRowsMax ? 1 : GROWTH;
     var rows = new LeftRowsFirst(join, factory, new RoundRows());
     first = rows;
-    List<KeyFilter> keys = rows.narrow(List.of());
+    List<KeyFilter> keys =
+        rows.readAtMost(KeyFilter.LISTED_MAX) == null ? List.of() : rows.narrow(List.of());
     build =
         JoinBuild.of(
             join,

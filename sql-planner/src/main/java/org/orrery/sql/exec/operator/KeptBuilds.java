@@ -4,7 +4,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.ValueErrors;
@@ -190,9 +189,9 @@ final class KeptBuilds {
       if (Exprs.has(each, KeptBuilds::callsRoutine)) {
         return NEVER;
       }
-      if (Exprs.has(each, node -> node instanceof Expr.Subquery sub && sub.correlation() >= 0)) {
+      if (Exprs.hasCorrelatedSubquery(each)) {
         factor = LOOP_COST;
-      } else if (Exprs.has(each, KeptBuilds::isCostly)) {
+      } else if (Exprs.has(each, Exprs::isCostlyCall)) {
         factor = Math.max(factor, CALL_COST);
       }
     }
@@ -232,12 +231,6 @@ final class KeptBuilds {
     return node instanceof Expr.Subquery subquery
         ? Plans.hasExpression(subquery.plan(), Exprs::runsStatements)
         : Exprs.runsStatements(node);
-  }
-
-  private static boolean isCostly(Expr node) {
-    return node instanceof Expr.Call call
-        && !call.function().isLeakproof()
-        && Exprs.any(call.arguments(), each -> each.type().kind() == PhysicalKind.BYTES);
   }
 
   /** The independent right rows of a loop, from its second run on; null when they are not kept. */

@@ -359,6 +359,9 @@ final class NestedLoopOperator implements Operator {
 
   private Supplier<@Nullable Batch> rowsOf(Batch batch, int position) {
     factory.context().checkCancelled();
+    if (byKey != null && byKey.haveKeysRepeated()) {
+      runCount = Math.max(runCount, RUNS_BEFORE_REMEMBERING - 1);
+    }
     if (++runCount == RUNS_BEFORE_REMEMBERING) {
       remembered = RememberedRuns.of(join, memory);
     }

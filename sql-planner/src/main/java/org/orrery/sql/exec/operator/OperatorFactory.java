@@ -104,6 +104,7 @@ public final class OperatorFactory implements Operators {
   private @Nullable IdentityHashMap<PhysicalPlan.Sort, FirstRowsJoined> firstJoined;
 
   private @Nullable KeptBuilds builds;
+  private @Nullable SteadyResults steady;
 
   /** The whole plan; null when only parts or expressions are run. */
   private @Nullable PhysicalPlan whole;
@@ -220,6 +221,13 @@ public final class OperatorFactory implements Operators {
     }
     if (SpreadScanOperator.suits(plan, this)) {
       return new SpreadScanOperator(plan, this);
+    }
+    if (SteadyResults.maySuit(plan) && !context.isParallelSafe()) {
+      steady = steady == null ? new SteadyResults(this) : steady;
+      Operator kept = steady.start(plan);
+      if (kept != null) {
+        return kept;
+      }
     }
     Operator operator = operator(plan);
     // The operators of a join measure themselves, with the time that their right inputs take.

@@ -1,22 +1,32 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.BatchBytes;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.top.JoinedSizes;
+import org.orrery.sql.exec.top.LastBlocks;
 import org.orrery.sql.exec.top.TopOperator;
+import org.orrery.storage.api.TableAccess;
 
 /**
  * The first rows of a sort: each part of a large input keeps its own, and the best of these count.
@@ -35,6 +45,9 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     this.factory = factory;
     TopBound possible = TopBound.of(sort.input(), sort.keys().getFirst());
     this.bound = possible != null && (possible.isOfLongs() || maySkipBlocks()) ? possible : null;
+    if (bound != null && Plans.isPure(sort.input())) {
+      bound.testRows(sort.keys().size() == 1);
+    }
   }
 
   /** A scan with a bound does not use the rows that a subquery keeps for all its runs. */
@@ -60,7 +73,55 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
         narrow -> new ParallelTopOperator(narrow, rowsWanted, factory);
     Operator few = CountedPage.of(sort, rowsWanted, factory);
     few = few != null ? few : WideRows.candidates(sort, List.of(), rowsWanted, factory, top);
-    return few != null ? few : LateStrings.winners(sort, rowsWanted, factory, top);
+    few = few != null ? few : LateStrings.winners(sort, rowsWanted, factory, top);
+    return few != null ? few : ofLastBlocks();
+  }
+
+  /** The wanted rows, if they all reach one of the guesses of {@link LastBlocks}; else null. */
+  private @Nullable Operator ofLastBlocks() {
+    PhysicalPlan.TableScan scan = Pipelines.joinedScan(sort.input());
+    if (bound == null || scan == null || !bound.isOfLongs() || !mayGuess(scan)) {
+      return null;
+    }
+    TableAccess tables = factory.context().access();
+    long joinedRows = Plans.tableRows(sort.input(), tables) - Plans.tableRows(scan, tables);
+    for (long guess : LastBlocks.guesses(scan, bound, rowsWanted, joinedRows, factory)) {
+      try (var attempt = new ParallelTopOperator(sort, rowsWanted, factory)) {
+        Objects.requireNonNull(attempt.bound).guess(guess);
+        TopOperator found = attempt.readAll();
+        if (found.isFiled()) {
+          return null;
+        }
+        RowStore rows = found.rows();
+        if (rows.rowCount() >= rowsWanted && !hasLastNull(rows)) {
+          return new StoredRowsOperator(rows);
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Each try would repeat a look-up. A serializable transaction would count all rows as read. */
+  private boolean mayGuess(PhysicalPlan.TableScan scan) {
+    ExecutionContext context = factory.context();
+    return !FewRows.asksForValues(scan)
+        && context.hasTables()
+        && (context.isParallelSafe() || scan.table().partitioning() != null)
+        && factory.readsTableOf(LastBlocks.ROWS_MIN, scan)
+        && scan.indexes().firstOf() == null
+        && scan.indexes().asked().terms().isEmpty()
+        && context.snapshot().watch() == null
+        && !Plans.hasSubqueries(scan)
+        && Plans.isPure(sort.input())
+        && JoinedSizes.readsOnlyTables(sort);
+  }
+
+  /** A bound lets NULLs pass, although the keys that it leaves out may come before them. */
+  private boolean hasLastNull(RowStore rows) {
+    SortKey key = sort.keys().getFirst();
+    return !key.nullsFirst()
+        && IntStream.range(0, rows.rowCount())
+            .anyMatch(row -> rows.columnOf(row, key.column()).isNull(RowStore.positionOf(row)));
   }
 
   @Override

@@ -4,7 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.join.IndexedPartners;
+import org.orrery.sql.exec.join.ShortRanges;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
@@ -12,6 +14,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.SearchCosts;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
@@ -19,9 +22,9 @@ import org.orrery.storage.api.TableAccess;
 
 /**
  * A join of which a limit wants any few rows, where an index finds the partners of each right row
- * in a large table or its partitions, and no left row comes out without a partner. Each round joins
- * some more right rows, and the last one the rest. The rounds do not depend on the limit, so that
- * pages without ORDER BY fit together.
+ * in a large table, its partitions or further joins, and no left row comes out without a partner.
+ * Each round joins some more right rows, and the last one the rest. The rounds do not depend on the
+ * limit, so that pages without ORDER BY fit together.
  *
  * <p>The same serves a subquery that wants one row for each outer row, such as any order of an
  * organisation's users.
@@ -65,13 +68,42 @@ final class RightRounds implements Operator {
   static boolean suits(PhysicalPlan plan, OperatorFactory factory) {
     return JoinInRounds.belowProjections(plan) instanceof HashJoin join
         && decidesEachRightRow(join.kind())
-        && SearchCosts.readsOnly(join.left(), RightRounds::isReadWhole)
+        && (SearchCosts.readsOnly(join.left(), RightRounds::isReadWhole)
+            || isOverJoins(join, factory))
         && partners(join, factory).keysMax(TABLE_ROWS_A_KEY) >= FIRST_ROWS
         // Rounds of left rows suit better unless a condition takes most of their partners.
         && !((join.kind() == JoinKind.RIGHT || JoinInRounds.isRead(join.right(), false))
             && JoinInRounds.suits(join, factory))
         && Plans.isPure(plan)
         && !Plans.readsAround(join);
+  }
+
+  /**
+   * Whether the left side would read large tables for its own joins before it gives a row, and the
+   * keys of a round get to all of them.
+   */
+  private static boolean isOverJoins(HashJoin join, OperatorFactory factory) {
+    return factory.context().hasTables()
+        && factory.context().isParallelSafe()
+        && join.ifFew() == null
+        && Plans.has(
+            join.left(),
+            node ->
+                node instanceof HashJoin below
+                    && factory.readsTableOf(KeyFilter.LISTED_MAX, below.right()))
+        && JoinInRounds.isRead(join.left(), true)
+        && !Plans.has(
+            join.left(),
+            node -> node instanceof HashJoin below && !isIndexedBothWays(below, factory))
+        && !new ShortRanges(factory, ShortRanges.SHORT_ROWS).fewRows().of(join.left(), List.of());
+  }
+
+  private static boolean isIndexedBothWays(HashJoin join, OperatorFactory factory) {
+    var few = new FewRows(factory.context().access());
+    HashJoin.Keys keys = join.alternatives().getFirst();
+    return join.alternatives().size() == 1
+        && few.finds(join.left(), keys.left())
+        && few.finds(join.right(), keys.right());
   }
 
   /** Whether the results for some right rows and for the rest add up to the join's. */
@@ -104,8 +136,7 @@ final class RightRounds implements Operator {
 
   /** The plain tables on the left side, if an index finds the partners in them. */
   private static IndexedPartners partners(HashJoin join, OperatorFactory factory) {
-    if (!factory.context().hasTables()
-        || !SearchCosts.readsOnly(join.left(), scan -> scan.table().partitioning() == null)) {
+    if (!factory.context().hasTables() || readsHypertable(join.left())) {
       return IndexedPartners.NONE;
     }
     TableAccess access = factory.context().access();
@@ -120,6 +151,12 @@ final class RightRounds implements Operator {
     return mayPay && !join.nullsMatch() && join.alternatives().size() == 1
         ? IndexedPartners.of(join.left(), keys, access)
         : IndexedPartners.NONE;
+  }
+
+  private static boolean readsHypertable(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.TableScan scan
+        ? scan.table().partitioning() != null
+        : Plans.inputs(plan).stream().anyMatch(RightRounds::readsHypertable);
   }
 
   /** All rows of a plan that {@link #suits}. */

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -14,21 +13,24 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.join.ShortRanges;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
-import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.top.IndexedKey;
 import org.orrery.sql.exec.top.JoinedParts;
+import org.orrery.sql.exec.top.JoinedSizes;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
+import org.orrery.storage.api.TableAccess;
 
 /**
  * The first rows of a sort over joins or groups, when an index has the order of the first key. The
@@ -58,6 +60,9 @@ final class TopByKeys implements Operator {
 
   /** Most rows that an index gives for a round, where many of them have the same value. */
   private static final int REPEATING_ROWS_MAX = 16 * KeyFilter.LISTED_MAX;
+
+  /** Conditions leave out pairs, so the fewest keys should have this many for each wanted row. */
+  private static final double SPARE_PAIRS = 4;
 
   private final PhysicalPlan.Sort sort;
   private final SortKey key;
@@ -110,20 +115,19 @@ final class TopByKeys implements Operator {
   /** The first rows of a sort, by its first key's values where that is likely to pay. */
   static Operator of(PhysicalPlan.Sort sort, int rows, OperatorFactory factory) {
     TopByKeys top = ifLikely(sort, rows, factory);
-    return top == null ? factory.topOfAll(JoinedParts.of(sort, factory), rows) : top;
+    return top == null
+        ? factory.topOfAll(JoinedParts.of(withoutFixedKeys(sort, factory), factory), rows)
+        : top;
   }
 
   /** Null where the first key's values are not likely to pay. */
-  static @Nullable TopByKeys ifLikely(PhysicalPlan.Sort sort, int rows, OperatorFactory factory) {
-    PhysicalPlan input = sort.input();
-    int column = sort.keys().getFirst().column();
+  static @Nullable TopByKeys ifLikely(PhysicalPlan.Sort given, int rows, OperatorFactory factory) {
+    PhysicalPlan input = given.input();
     if (rows == 0 || !isMade(input)) {
       return null;
     }
-    List<SortKey> later = sort.keys().subList(1, sort.keys().size());
-    if (!later.isEmpty() && factory.context().isParallelSafe() && hasOneValue(input, column)) {
-      return ifLikely(new PhysicalPlan.Sort(input, later), rows, factory);
-    }
+    PhysicalPlan.Sort sort = withoutFixedKeys(given, factory);
+    int column = sort.keys().getFirst().column();
     IndexedKey computed = IndexedKey.of(input, column, factory.context().isParallelSafe());
     List<KeySources.Source> sources =
         computed != null
@@ -148,23 +152,12 @@ final class TopByKeys implements Operator {
         || !Plans.isRepeatable(input)) {
       return null;
     }
-    var tableRows = new double[1];
-    var largeCount = new int[1];
-    Plans.visit(
-        input,
-        node -> {
-          if (node instanceof PhysicalPlan.TableScan scan) {
-            largeCount[0] += few.isSmall(scan) ? 0 : 1;
-            tableRows[0] += few.tables().rowsEstimate(scan.table().storageId());
-          }
-        });
-    TopBound bound = TopBound.of(input, sort.keys().getFirst());
-    if (largeCount[0] == 1 && bound != null && bound.isTimeColumn()) {
-      // One pass over the best chunks is enough.
+    if (JoinedSizes.areBestChunksEnough(sort, factory)) {
       return null;
     }
-    long keysMax = Math.min(KeyFilter.LISTED_MAX, (long) tableRows[0] / TABLE_ROWS_A_KEY);
-    long repeatingMax = Math.min(REPEATING_ROWS_MAX, (long) tableRows[0] / TABLE_ROWS_A_KEY);
+    long tableRows = Plans.tableRows(input, few.tables());
+    long keysMax = Math.min(valuesMax(rows), tableRows / TABLE_ROWS_A_KEY);
+    long repeatingMax = Math.min(REPEATING_ROWS_MAX, tableRows / TABLE_ROWS_A_KEY);
     if (new FewRows(few.tables()).ignoring(ordered).of(input, List.of())) {
       keysMax = Math.min(keysMax, Math.max(KEYS_BESIDE_INDEX_MAX, 2L * rows));
       repeatingMax = keysMax;
@@ -175,6 +168,25 @@ final class TopByKeys implements Operator {
         top.runsOnce && computed == null && ScanOrder.isKept(sort.types().get(column));
     top.repeatingMax = repeatingMax;
     return top;
+  }
+
+  /**
+   * A sort without the first keys that have one value. A subquery's sort must stay the same node.
+   */
+  private static PhysicalPlan.Sort withoutFixedKeys(
+      PhysicalPlan.Sort sort, OperatorFactory factory) {
+    List<SortKey> keys = sort.keys();
+    return keys.size() > 1
+            && factory.context().isParallelSafe()
+            && hasOneValue(sort.input(), keys.getFirst().column())
+        ? withoutFixedKeys(
+            new PhysicalPlan.Sort(sort.input(), keys.subList(1, keys.size())), factory)
+        : sort;
+  }
+
+  /** A batch of an export, unlike a page, needs more values than a join would look up. */
+  private static int valuesMax(int rowsWanted) {
+    return Math.clamp(GROWTH_MIN * (long) rowsWanted, KeyFilter.LISTED_MAX, KeyFilter.GIVEN_MAX);
   }
 
   /** Whether all scans of a column ask for the same value of it. */
@@ -242,7 +254,25 @@ final class TopByKeys implements Operator {
     }
     return scan.table().partitioning() == null
         || few.isSmall(scan)
-        || FewRows.isIndexed(scan.table(), scan.columns().get(source.column()));
+        || FewRows.isIndexed(scan.table(), scan.columns().get(source.column()))
+        || mayTakeFirstSeries(scan, source.column(), sort.input());
+  }
+
+  /**
+   * Whether a window's first partitions are worth merging the chunks' indexes for. Groups cost too
+   * little.
+   */
+  private static boolean mayTakeFirstSeries(
+      PhysicalPlan.TableScan scan, int column, PhysicalPlan input) {
+    return isWindow(input)
+        && SearchCosts.leadsOrder(scan.table(), scan.columns().get(column))
+        && !FewRows.asksForValues(scan)
+        && !Plans.readsAround(input)
+        && !Plans.readsSeveral(input);
+  }
+
+  private static boolean isWindow(PhysicalPlan plan) {
+    return JoinInRounds.belowProjections(plan) instanceof PhysicalPlan.Window;
   }
 
   @Override
@@ -259,12 +289,37 @@ final class TopByKeys implements Operator {
   @Nullable RowStore byKeys() {
     long count = Math.max(FIRST_ROWS_MIN, rowsWanted + rowsWanted / 2L + 1);
     narrowed = joined == null || count > keysMax ? null : joined.narrowed(factory);
+    RowStore ofFewest = byFewestKeys(count);
+    return ofFewest == null ? inRounds(count) : ofFewest;
+  }
+
+  /**
+   * The wanted rows where a join gives each key many, as a device has readings. Null if that is not
+   * likely, or has not proved true.
+   */
+  private @Nullable RowStore byFewestKeys(long usualCount) {
+    TableAccess tables = factory.context().access();
+    double pairs =
+        runsOnce && sources.size() == 1 ? JoinedSizes.pairedRows(sort.input(), tables) : 0;
+    double keys = JoinedSizes.pairedRows(sources.getFirst().scan(), tables);
+    double count = Math.ceil(SPARE_PAIRS * rowsWanted * Math.max(1, keys) / Math.max(1, pairs));
+    List<Object> values =
+        count * GROWTH_MIN <= usualCount && count <= keysMax ? firstValues((int) count + 1) : null;
+    if (values == null || values.size() < 2) {
+      return null;
+    }
+    RowStore rows = top(List.of(filter(key, values.subList(0, values.size() - 1))));
+    return rows.rowCount() >= rowsWanted ? rows : null;
+  }
+
+  private @Nullable RowStore inRounds(long firstCount) {
+    long count = firstCount;
     int rounds = 0;
     boolean hasMetTies = false;
     long countMax = keysMax;
     while (rounds < ROUNDS_MAX && count <= countMax) {
       List<Object> values = firstValues((int) count);
-      if (values == null || (count > keysMax && values.size() > KeyFilter.LISTED_MAX)) {
+      if (values == null || (count > keysMax && values.size() > valuesMax(rowsWanted))) {
         return null;
       }
       RowStore ofTies = values.size() == 1 && !hasMetTies ? byFurtherKeys(count) : null;
@@ -273,7 +328,7 @@ final class TopByKeys implements Operator {
       }
       hasMetTies |= values.size() == 1;
       // Many rows may have the last value, so it counts only where no more values will be read.
-      if (values.size() == 1 && count * 2 * GROWTH_MIN <= keysMax) {
+      if (values.size() == 1 && count * 2 * GROWTH_MIN <= keysMax && !isWindow(sort.input())) {
         count *= 2 * GROWTH_MIN;
         continue;
       }
@@ -300,16 +355,25 @@ final class TopByKeys implements Operator {
       double growth = 1.5 * rowsWanted / Math.max(1, rows.rowCount());
       if (growth * count > keysMax
           && growth * count <= repeatingMax
-          && growth * values.size() <= KeyFilter.LISTED_MAX
+          && growth * values.size() <= valuesMax(rowsWanted)
           && 2 * rows.rowCount() >= values.size()) {
         countMax = repeatingMax;
         count = (long) (growth * count);
       } else {
-        count = count * GROWTH_MIN <= keysMax ? Math.min(more, keysMax) : more;
+        double leastGrowth = rows.rowCount() == 0 ? GROWTH_MIN : Math.min(GROWTH_MIN, growth);
+        count = count * leastGrowth <= keysMax ? Math.min(more, keysMax) : more;
         countMax = keysMax;
+      }
+      if (count <= countMax && isFoundSooner(count)) {
+        return null;
       }
     }
     return null;
+  }
+
+  /** Whether a short range finds the whole input with fewer look-ups than the next round needs. */
+  private boolean isFoundSooner(long count) {
+    return count > SHORT_KEYS_MAX && new ShortRanges(factory, count).find(sort.input());
   }
 
   /**
@@ -466,7 +530,7 @@ final class TopByKeys implements Operator {
    */
   private @Nullable List<Object> firstValues(int count) {
     Comparator<Object> order = order();
-    var values = new TreeSet<>(order);
+    var values = new ArrayList<Object>();
     Object end = null;
     for (KeySources.Source source : sources) {
       RowStore rows = firstRows(sorted(source, key), count);
@@ -478,7 +542,18 @@ final class TopByKeys implements Operator {
       end = last != null && (end == null || order.compare(last, end) < 0) ? last : end;
       first.stream().filter(Objects::nonNull).forEach(values::add);
     }
-    return end == null ? null : List.copyOf(values.headSet(end, true));
+    if (end == null) {
+      return null;
+    }
+    values.sort(order);
+    var distinct = new ArrayList<Object>();
+    for (Object value : values) {
+      if (order.compare(value, end) <= 0
+          && (distinct.isEmpty() || order.compare(value, distinct.getLast()) > 0)) {
+        distinct.add(value);
+      }
+    }
+    return distinct;
   }
 
   private static PhysicalPlan.Sort sorted(KeySources.Source source, SortKey key) {
@@ -511,7 +586,7 @@ final class TopByKeys implements Operator {
     Supplier<Operator> sorted = () -> factory.topOfAll(ofScan, count);
     boolean paysSort = paysSort(ofScan.input());
     Operator ordered =
-        isSortedAtOnce(ofScan.input())
+        isSortedAtOnce(ofScan)
             ? sorted.get()
             : OrderedScanOperator.first(ofScan, count, factory, paysSort ? sorted : giveUp);
     try (Operator rows = ordered == null && paysSort ? sorted.get() : ordered) {
@@ -528,11 +603,17 @@ final class TopByKeys implements Operator {
     }
   }
 
-  /** Whether a LATERAL runs for each row of a source, which costs far more than sorting these. */
+  /**
+   * Whether sorting a source costs far less than the tables joined to it, or the LATERAL that runs
+   * for each of its rows.
+   */
   @SuppressWarnings("ReferenceEquality") // A table that is joined with itself has equal scans.
   private boolean paysSort(PhysicalPlan source) {
-    return runsOnce
-        && Plans.has(
+    if (!runsOnce) {
+      return false;
+    }
+    return JoinedSizes.isSlight(source, sort.input(), factory.context().access())
+        || Plans.has(
             sort.input(),
             node ->
                 node instanceof PhysicalPlan.NestedLoop loop
@@ -545,10 +626,14 @@ final class TopByKeys implements Operator {
    * Whether a scan's first rows need no index: it is small, or has its chunks or partitions in
    * order.
    */
-  private boolean isSortedAtOnce(PhysicalPlan scan) {
+  private boolean isSortedAtOnce(PhysicalPlan.Sort ofScan) {
+    PhysicalPlan scan = ofScan.input();
     return scan instanceof PhysicalPlan.Append
         || new FewRows(factory.context().access()).isSmall(scan)
-        || (scan instanceof PhysicalPlan.TableScan table && table.table().partitioning() != null);
+        || (scan instanceof PhysicalPlan.TableScan table
+            && table.table().partitioning() != null
+            && FewRows.isIndexed(
+                table.table(), table.columns().get(ofScan.keys().getFirst().column())));
   }
 
   private RowStore top(List<KeyFilter> filters) {

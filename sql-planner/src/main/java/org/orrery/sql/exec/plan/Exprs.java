@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 
@@ -387,5 +388,20 @@ public final class Exprs {
       }
     }
     return true;
+  }
+
+  /** Whether an expression has a subquery that runs for each row. */
+  public static boolean hasCorrelatedSubquery(Expr expression) {
+    return has(
+        expression, node -> node instanceof Expr.Subquery subquery && subquery.correlation() >= 0);
+  }
+
+  /** Whether a node does more than compare the strings of each row, as a pattern's match does. */
+  public static boolean isCostlyCall(Expr node) {
+    return node instanceof Expr.Call call
+        && !call.function().isLeakproof()
+        && any(
+            call.arguments(),
+            each -> each.type().kind() == PhysicalKind.BYTES && !isSameForAllRows(each));
   }
 }

@@ -13,6 +13,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.RowLock;
+import org.orrery.storage.api.TableAccess;
 
 /** Walks over plans. */
 public final class Plans {
@@ -245,10 +246,10 @@ public final class Plans {
 
   /**
    * As how many runs of a correlated plan some outer rows count whose keys are looked up together.
-   * A full batch counts in full, because many more are likely to follow.
+   * A full batch counts twice, because many more are likely to follow.
    */
   public static double runsOfListed(int rowCount, double rowsARun) {
-    return rowCount > Batch.ROWS_MAX / 2 ? rowCount : rowCount * ROWS_A_LISTED_KEY / rowsARun;
+    return (rowCount > Batch.ROWS_MAX / 2 ? 2 : 1) * ROWS_A_LISTED_KEY * rowCount / rowsARun;
   }
 
   /** Whether a scan without an index goes through a whole plain table for an outer row's value. */
@@ -279,6 +280,18 @@ public final class Plans {
                   case Expr.Constrained _, Expr.Subquery _ -> true;
                   default -> false;
                 });
+  }
+
+  /** Whether a SET between two runs of a plan could change its rows. */
+  public static boolean mayReadSettings(PhysicalPlan plan) {
+    return has(plan, PhysicalPlan.SystemScan.class::isInstance)
+        || hasExpression(
+            plan,
+            node ->
+                node instanceof Expr.TextCast
+                    || node instanceof Expr.ArrayCast
+                    || Exprs.calls(
+                        node, function -> function.volatility() != Volatility.IMMUTABLE));
   }
 
   /** Whether nothing but outer columns can make a plan give other rows later in an execution. */
@@ -316,6 +329,19 @@ public final class Plans {
   /** Whether a plan reads any table of users. */
   public static boolean scansStorage(PhysicalPlan plan) {
     return has(plan, node -> node instanceof PhysicalPlan.TableScan);
+  }
+
+  /** The rows of all tables that a plan or its subqueries read. */
+  public static long tableRows(PhysicalPlan plan, TableAccess tables) {
+    var rows = new double[1];
+    visit(
+        plan,
+        node -> {
+          if (node instanceof PhysicalPlan.TableScan scan) {
+            rows[0] += tables.rowsEstimate(scan.table().storageId());
+          }
+        });
+    return (long) rows[0];
   }
 
   /** Whether a plan has LIMIT or EXISTS, which may leave rows unread. */

@@ -32,7 +32,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  *
  * @param column in the output of the plan that the filter is handed to
  * @param type the type of the values
- * @param longs the values, if they are integers or times; scans test each row against them
+ * @param longs the values, if they are integers or times
  * @param listed the values, if they are few; storage looks them up by an index, or leaves out
  *     chunks and blocks. Without {@code longs} they ascend. Values of {@code character} have no
  *     blanks at their ends
@@ -49,8 +49,11 @@ public record KeyFilter(
     @Nullable KeyTuples tuples,
     SpansByKey.@Nullable Part part) {
 
-  /** More keys are not handed to storage. */
+  /** A hash table with more keys hands no list of them to storage. */
   public static final int LISTED_MAX = 4_096;
+
+  /** Most values for {@link #ofValues}, from a caller that knows its table to be far larger. */
+  public static final int GIVEN_MAX = 16 * LISTED_MAX;
 
   /** The limit for tids, whose rows are found without a search. */
   private static final int TIDS_LISTED_MAX = 65_536;
@@ -66,11 +69,15 @@ public record KeyFilter(
   }
 
   public static KeyFilter of(int column, SqlType type, LongKeys longs) {
+    return of(column, type, longs, LISTED_MAX);
+  }
+
+  private static KeyFilter of(int column, SqlType type, LongKeys longs, int listedMax) {
     return new KeyFilter(
         column,
         type,
         longs,
-        longs.count() > LISTED_MAX
+        longs.count() > listedMax
             ? null
             : Arrays.stream(longs.values()).<Object>mapToObj(Long::valueOf).toList());
   }
@@ -84,7 +91,7 @@ public record KeyFilter(
   public static KeyFilter ofValues(int column, SqlType type, List<Object> values) {
     if (type.kind() == PhysicalKind.LONG) {
       long[] longs = values.stream().mapToLong(Long.class::cast).toArray();
-      return of(column, type, LongKeys.of(longs, longs.length));
+      return of(column, type, LongKeys.of(longs, longs.length), GIVEN_MAX);
     }
     ColumnRange sorted =
         ScanBounds.anyOf(
@@ -237,11 +244,8 @@ public record KeyFilter(
         || (ScanOrder.isRanged(a) && ScanOrder.isSame(a, b));
   }
 
-  /**
-   * Whether a scan tests blocks and rows: storage leaves out whole blocks at most, and knows no
-   * gaps.
-   */
-  boolean isTested() {
+  /** Whether it tests integers or times, which the statistics of blocks bound. */
+  boolean isOfLongs() {
     return longs != null || spans != null;
   }
 

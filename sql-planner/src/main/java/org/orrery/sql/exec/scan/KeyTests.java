@@ -8,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.LongKeys;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
@@ -40,8 +41,12 @@ final class KeyTests {
     /** The filter's few times as ranges; made for the first block that they suit. */
     private @Nullable KeyFilter ofTimes;
 
+    /** Null for integers and times. */
+    private final @Nullable HashedKeys hashed;
+
     Test(KeyFilter filter) {
       this.filter = filter;
+      this.hashed = filter.isOfLongs() ? null : new HashedKeys(filter);
     }
 
     /** For a block in which times ascend, a filter that skips the rows between few listed ones. */
@@ -119,11 +124,13 @@ final class KeyTests {
     }
   }
 
-  /** The tests of the filters of integers and times on a scan's columns; null if there is none. */
-  static @Nullable KeyTests of(List<KeyFilter> filters, int columnCount) {
+  /** The tests of the filters on a scan's columns; null if there is none. */
+  static @Nullable KeyTests of(List<KeyFilter> filters, List<SqlType> types) {
+    int columnCount = types.size();
     KeyTests all = null;
     for (KeyFilter filter : filters) {
-      if (filter.isTested() && filter.column() < columnCount) {
+      if (filter.column() < columnCount
+          && (filter.isOfLongs() || HashedKeys.suit(filter, types.get(filter.column())))) {
         all = all == null ? new KeyTests() : all;
         all.tests.add(new Test(filter));
       }
@@ -154,7 +161,8 @@ final class KeyTests {
   /** Whether the statistics of a block say that no row passes. */
   boolean exclude(ScanCursor block) {
     for (Test test : tests) {
-      BlockStatistics statistics = block.statistics(test.filter.column());
+      BlockStatistics statistics =
+          test.hashed == null ? block.statistics(test.filter.column()) : null;
       if (statistics != null
           && statistics.min() instanceof Long min
           && statistics.max() instanceof Long max
@@ -191,11 +199,18 @@ final class KeyTests {
       }
     }
     for (Test test : tests) {
-      if (kept > 0 && (isNewRound || test.passing <= PASSING_MAX)) {
+      HashedKeys hashed = test.hashed;
+      if (kept > 0
+          && (isNewRound || test.passing <= PASSING_MAX)
+          && (hashed == null || hashed.areWorth(kept))) {
         columns.load(test.filter.column());
         boolean isWhole = selection == null && kept == count && blockCount > BLOCKS_A_ROUND;
         KeyFilter filter = isWhole ? test.forBlock(block, batch) : test.filter;
-        int passed = filter.select(batch, kept < count ? target : selection, kept, target);
+        int[] rows = kept < count ? target : selection;
+        int passed =
+            hashed == null
+                ? filter.select(batch, rows, kept, target)
+                : hashed.select(batch, rows, kept, target);
         test.passing = (test.passing + (double) passed / kept) / 2;
         kept = passed;
       }

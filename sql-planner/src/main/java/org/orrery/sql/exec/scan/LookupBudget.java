@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.scan;
 
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.ScanCursor;
 
@@ -21,12 +22,17 @@ public final class LookupBudget implements ScanBound {
    */
   private static final int SHARE_OF_FIRST = 4;
 
+  /** A plain scan of so many rows for each look-up in vain is the safer way. */
+  private static final int COUNTED_A_LOOKUP = 8;
+
   private final long rowsNeeded;
   private final double rowCount;
   private final double rowsMin;
   private final long lookupsMax;
   private long lookedUp;
   private long found;
+  private LongPredicate readsAtMost = _ -> false;
+  private long lookupsAtAsking = LOOKUPS_MIN;
   private boolean isOpen = true;
   private boolean isSpent;
   private @Nullable ScanSplits splits;
@@ -43,6 +49,20 @@ public final class LookupBudget implements ScanBound {
     this.lookupsMax = lookupsMax;
     this.rowsNeeded = rowsNeeded;
     this.rowCount = (double) rowCount;
+  }
+
+  /** Gives it a way to ask storage whether a plain scan would read at most so many rows. */
+  public void askBy(LongPredicate readsAtMost) {
+    this.readsAtMost = readsAtMost;
+  }
+
+  /** Whether hardly a row has passed because a short range on another column leaves few. */
+  private boolean isRangeShort() {
+    if (found * LOOKUP_COST > lookedUp || 2 * found > rowsNeeded || lookedUp <= lookupsAtAsking) {
+      return false;
+    }
+    lookupsAtAsking = COUNTED_A_LOOKUP * lookedUp;
+    return readsAtMost.test(lookupsAtAsking);
   }
 
   /** Says what to end. */
@@ -75,7 +95,8 @@ public final class LookupBudget implements ScanBound {
     // Another index has to look up all rows that pass, and their share so far tells how many.
     double passing = rowCount * found / Math.max(1, tested);
     double instead = Math.max(rowsMin, Math.min(rowCount, LOOKUP_COST * passing));
-    boolean isFutile = isOpen && lookedUp > LOOKUPS_MIN && LOOKUP_COST * expected > instead;
+    boolean isFutile =
+        isOpen && lookedUp > LOOKUPS_MIN && (LOOKUP_COST * expected > instead || isRangeShort());
     if ((isFutile || lookedUp > lookupsMax) && splits != null) {
       isSpent = true;
       splits.close();

@@ -77,7 +77,7 @@ final class ScanFilter {
       List<ColumnRange> known,
       List<KeyFilter> ofJoins,
       ExpressionCompiler expressions) {
-    KeyTests keys = KeyTests.of(ofJoins, scan.columns().size());
+    KeyTests keys = KeyTests.of(ofJoins, scan.columnTypes());
     if (scan.filter() == null) {
       return keys == null
           ? null
@@ -208,7 +208,13 @@ final class ScanFilter {
       }
       columns.load(range.column());
       int kept =
-          inRange((LongVector) batch.column(range.column()), range, selection, count, target);
+          inRange(
+              (LongVector) batch.column(range.column()),
+              range.low(),
+              range.high(),
+              selection,
+              count,
+              target);
       if (kept == 0) {
         return 0;
       }
@@ -261,20 +267,21 @@ final class ScanFilter {
         && max <= range.high();
   }
 
-  private static int inRange(
-      LongVector column, Range range, int @Nullable [] selection, int count, int[] target) {
+  /** Selects the rows whose values lie from {@code low} to {@code high}. */
+  static int inRange(
+      LongVector column, long low, long high, int @Nullable [] selection, int count, int[] target) {
     long[] values = column.values();
-    if (range.low() > range.high()) {
+    if (low > high) {
       return 0;
     }
-    long base = range.low() ^ Long.MIN_VALUE;
-    long width = (range.high() - range.low()) ^ Long.MIN_VALUE;
+    long base = low ^ Long.MIN_VALUE;
+    long width = (high - low) ^ Long.MIN_VALUE;
     int kept = 0;
     int done = 0;
     if (selection == null) {
       for (int runs = 0; done < count && runs <= 2 + done / RUN_ROWS_MIN; runs++) {
-        int first = RangeKernels.endOfOutside(values, done, count, range.low(), range.high());
-        done = RangeKernels.endOfInside(values, first, count, range.low(), range.high());
+        int first = RangeKernels.endOfOutside(values, done, count, low, high);
+        done = RangeKernels.endOfInside(values, first, count, low, high);
         System.arraycopy(ALL_ROWS, first, target, kept, done - first);
         kept += done - first;
       }

@@ -196,6 +196,11 @@ public final class ScanSplits {
     return all;
   }
 
+  /** The split that is read first; null when there is none. */
+  public @Nullable Split first() {
+    return ordered.isEmpty() ? null : ordered.getFirst();
+  }
+
   /** About how many rows {@link #all} have. */
   public synchronized long rows() {
     if (allRows == 0) {

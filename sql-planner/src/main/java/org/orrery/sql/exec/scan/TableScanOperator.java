@@ -38,14 +38,22 @@ public final class TableScanOperator implements Operator {
   /** Fewer rows are read sooner than the first ones of each key are looked for. */
   static final long FIRST_ROWS_MIN = 16L * Batch.ROWS_MAX;
 
+  /** So many rows of a block are read while one is copied from among others. */
+  private static final int ROWS_A_GATHERED_ROW = 8;
+
   private static final Vector[] NO_COLUMNS = {};
+  private static final int[] NO_ROWS = {};
 
   private final PhysicalPlan.TableScan scan;
   private final ExecutionContext context;
   private final ScanSplits splits;
   private final @Nullable ScanFilter filter;
   private final PlanMeasures.@Nullable Measure measure;
-  private int[] selection = new int[0];
+  private int[] selection = NO_ROWS;
+
+  /** The rows that reach the bound of a top-N. */
+  private int[] reaching = NO_ROWS;
+
   private LongVector chunkIds = new LongVector(0);
   private ScanSplits.@Nullable Reading reading;
   private @Nullable Predicate<ScanCursor> summary;
@@ -311,7 +319,7 @@ public final class TableScanOperator implements Operator {
     if (passes && isSummarised(block)) {
       return null;
     }
-    context.scanned(block.visibleCount());
+    context.scanned(block.visibleCount() * (block.isGathered() ? ROWS_A_GATHERED_ROW : 1));
     splits.beginsBlock(block.visibleCount(), context);
     int columnCount = scan.columns().size();
     var columns = new Vector[columnCount + (scan.withRowIds() ? 2 : 0)];
@@ -324,22 +332,25 @@ public final class TableScanOperator implements Operator {
       columns[columnCount] = chunkIds(block);
       columns[columnCount + 1] = moved(new LongVector(block.rowIds()));
     }
-    if (filter != null && !passes) {
-      if (selection.length < batch.rowCount()) {
-        selection = new int[batch.rowCount() <= SMALL_ROWS ? batch.rowCount() : Batch.ROWS_MAX];
-      }
+    if (bound instanceof TopBound top && top.cuts(block)) {
+      load(block, columns, top.column(), null);
+      reaching = withRoom(reaching, batch);
+      batch.select(reaching, top.select(batch, reaching));
+    }
+    if (filter != null && !passes && batch.size() > 0) {
+      selection = withRoom(selection, batch);
       int kept =
           filter.filter(block, batch, column -> load(block, columns, column, null), selection);
-      if (kept == 0) {
-        count(block, 0);
-        measure(columns, 0, batch.size());
-        return null;
-      }
       if (kept < batch.size()) {
         batch.select(selection, kept);
       } else if (isSummarised(block)) {
         return null;
       }
+    }
+    if (batch.size() == 0) {
+      count(block, 0);
+      measure(columns, 0, block.visibleCount());
+      return null;
     }
     int passed = batch.size();
     if (contenders != null) {
@@ -350,6 +361,12 @@ public final class TableScanOperator implements Operator {
     count(block, passed);
     measure(columns, passed, block.visibleCount() - passed);
     return batch;
+  }
+
+  private static int[] withRoom(int[] positions, Batch batch) {
+    return positions.length >= batch.rowCount()
+        ? positions
+        : new int[batch.rowCount() <= SMALL_ROWS ? batch.rowCount() : Batch.ROWS_MAX];
   }
 
   /** The block's chunk for each of its rows. */

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.scan;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
@@ -31,6 +33,12 @@ public final class TopBound implements ScanBound {
   private final boolean nullsFirst;
   private volatile boolean isKnown;
   private volatile long worst;
+
+  /** The rank that a row must reach: {@link #worst}, or the next better one where ties lose. */
+  private volatile long needed;
+
+  private boolean testsRows;
+  private boolean dropsTies;
 
   /**
    * A bound that excludes nothing yet.
@@ -105,7 +113,7 @@ public final class TopBound implements ScanBound {
     return isTimeColumn;
   }
 
-  boolean isDescending() {
+  public boolean isDescending() {
     return isDescending;
   }
 
@@ -123,10 +131,32 @@ public final class TopBound implements ScanBound {
     };
   }
 
-  /** Says which {@link #rank} the worst row kept has. Rows of the same rank may still be better. */
-  public synchronized void set(long key) {
-    worst = !isKnown ? key : isDescending ? Math.max(worst, key) : Math.min(worst, key);
+  /**
+   * Lets a scan by an integer or a time drop single rows too, before it computes anything of them.
+   *
+   * @param isOnlyKey whether the sort has no further key, so that a row which ties with the worst
+   *     one loses
+   */
+  public void testRows(boolean isOnlyKey) {
+    testsRows = isOfLongs;
+    dropsTies = isOfLongs && isOnlyKey;
+  }
+
+  /** Begins with a rank that no row is known to have. Too few rows may reach it. */
+  public void guess(long key) {
+    worst = key;
+    needed = key;
     isKnown = true;
+  }
+
+  /** Says which {@link #rank} the worst row kept has. */
+  public synchronized void set(long key) {
+    if (!isKnown || (isDescending ? key >= worst : key <= worst)) {
+      boolean hasBetter = key != (isDescending ? Long.MAX_VALUE : Long.MIN_VALUE);
+      worst = key;
+      needed = dropsTies && hasBetter ? key + (isDescending ? 1 : -1) : key;
+      isKnown = true;
+    }
   }
 
   /** Whether a key has been {@link #set}. */
@@ -151,11 +181,53 @@ public final class TopBound implements ScanBound {
 
   @Override
   public boolean excludes(ScanCursor block) {
-    BlockStatistics statistics = isKnown ? block.statistics(column) : null;
-    if (statistics == null || (statistics.nullCount() > 0 && nullsFirst)) {
-      return false;
+    Object best = isKnown ? bestOf(block) : null;
+    return best != null && !reaches(rank(best));
+  }
+
+  private boolean reaches(long rank) {
+    return isDescending ? rank >= needed : rank <= needed;
+  }
+
+  /** Whether {@link #select} may drop rows of a block. */
+  boolean cuts(ScanCursor block) {
+    return testsRows && isKnown && !(worstOf(block) instanceof Long key && reaches(key));
+  }
+
+  /** The key's column in the scan's output. */
+  public int column() {
+    return column;
+  }
+
+  /** Selects the rows of a batch that reach the bound or have NULL as their key. */
+  int select(Batch batch, int[] target) {
+    var keys = (LongVector) batch.column(column);
+    long low = isDescending ? needed : Long.MIN_VALUE;
+    long high = isDescending ? Long.MAX_VALUE : needed;
+    if (!keys.mayHaveNulls()) {
+      return ScanFilter.inRange(keys, low, high, batch.selection(), batch.size(), target);
     }
-    Object best = isDescending ? statistics.max() : statistics.min();
-    return best != null && (isDescending ? rank(best) < worst : rank(best) > worst);
+    int kept = 0;
+    for (int i = 0; i < batch.size(); i++) {
+      int row = batch.position(i);
+      target[kept] = row;
+      kept += keys.isNull(row) || (keys.getLong(row) >= low && keys.getLong(row) <= high) ? 1 : 0;
+    }
+    return kept;
+  }
+
+  /** The worst key of a block that is not NULL; null when it is not known. */
+  public @Nullable Object worstOf(ScanCursor block) {
+    BlockStatistics statistics = block.statistics(column);
+    return statistics == null ? null : isDescending ? statistics.min() : statistics.max();
+  }
+
+  /** The best key of a block; null when it is not known, or is NULL. */
+  public @Nullable Object bestOf(ScanCursor block) {
+    BlockStatistics statistics = block.statistics(column);
+    if (statistics == null || (statistics.nullCount() > 0 && nullsFirst)) {
+      return null;
+    }
+    return isDescending ? statistics.max() : statistics.min();
   }
 }

@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -60,6 +62,12 @@ public final class AskedFirstRows {
   private boolean hasNewRows;
   private int narrowScansLeft;
   private long rowsLeft;
+
+  /** The rows that look-ups have looked at. For many scattered keys, storage gives all blocks. */
+  private long rowsSearched;
+
+  /** Whether the whole table has been read in the place of further look-ups. */
+  private boolean hasAll;
 
   /**
    * The columns that a caller wants of each row.
@@ -158,11 +166,26 @@ public final class AskedFirstRows {
   /** Reads until each key that has rows has its first one; false when it gives up. */
   private boolean read(FirstRowByKey target, Missing missing) {
     if (splits == null) {
-      rowsLeft += missing.isEmpty() ? 0 : (long) missing.count * LOOKED_UP_ROWS_A_KEY;
-      return readFew(target, missing);
+      return hasAll || missing.isEmpty() || lookUp(target, missing);
     }
     splits.pauseWhen(() -> isByTime && (missing.isEmpty() || missing.areFew()));
     return read(target, splits, null) && (!splits.isPaused() || readFew(target, missing));
+  }
+
+  /** Looks the missing keys up, until that has cost as much as reading the rows of all keys. */
+  private boolean lookUp(FirstRowByKey target, Missing missing) {
+    ExecutionContext context = factory.context();
+    if (rowsSearched
+        > Plans.SEARCHES_A_TABLE * context.access().rowsEstimate(scan.table().storageId())) {
+      hasAll = true;
+      rowsLeft = Long.MAX_VALUE;
+      return read(target, TableScanOperator.splits(scan, factory), null);
+    }
+    rowsLeft += (long) missing.count * LOOKED_UP_ROWS_A_KEY;
+    long before = context.scannedRows();
+    boolean isRead = readFew(target, missing);
+    rowsSearched += context.scannedRows() - before;
+    return isRead;
   }
 
   /** Reads the rows of the missing keys alone, from the best chunk on. */

@@ -13,6 +13,7 @@ import org.orrery.sql.exec.scan.LookupBudget;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.sort.SortOperator;
+import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.ScanRequest;
@@ -76,6 +77,27 @@ final class OrderedChunks implements Operator {
     }
     var chunks = new OrderedChunks(sort, factory, reads, request, order, groups, budget);
     return !all.isEmpty() && chunks.openNext() ? chunks : null;
+  }
+
+  /**
+   * The share of an index's entries that lie in the wanted times, if it has them among all others;
+   * else 1.
+   */
+  static double shareInTime(ScanRequest request, IndexOrder order, List<Split> all) {
+    TableSchema.Partitioning partitioning = request.schema().partitioning();
+    if (partitioning == null || isByTime(request.schema(), order) || all.isEmpty()) {
+      return 1;
+    }
+    ChunkInfo first = all.getFirst().chunk();
+    for (ScanRequest.ColumnRange range : request.ranges()) {
+      if (range.column() == request.schema().indexOf(partitioning.timeColumnId())
+          && range.low() instanceof Long low
+          && range.high() instanceof Long high) {
+        double length = range.anyOf() == null ? (double) high - low + 1 : range.anyOf().size();
+        return Math.min(1, length / ((double) first.rangeEnd() - first.rangeStart()));
+      }
+    }
+    return 1;
   }
 
   /** The chunks in groups with one range of time, each found when its turn comes. */

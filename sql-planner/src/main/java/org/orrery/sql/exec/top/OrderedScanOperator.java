@@ -12,6 +12,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.ScanIndexes;
@@ -164,7 +165,10 @@ public final class OrderedScanOperator implements Operator {
       Operators factory,
       Supplier<Operator> whole) {
     PhysicalPlan.TableScan scan = Pipelines.scan(sort.input());
-    if (scan == null || rowsNeeded == 0 || !Pipelines.mayReadAgain(sort.input())) {
+    if (scan == null
+        || rowsNeeded == 0
+        || scan.isByKey()
+        || !Pipelines.mayReadAgain(sort.input())) {
       return null;
     }
     ScanSplits splits = TableScanOperator.splits(scan, factory);
@@ -180,6 +184,10 @@ public final class OrderedScanOperator implements Operator {
       return null;
     }
     IndexOrder index = match.index();
+    if (rowsNeeded * LookupBudget.LOOKUP_COST
+        > rowCount * OrderedChunks.shareInTime(request, index, splits.all())) {
+      return null;
+    }
     ScanIndexes others = scan.indexes();
     boolean isOther =
         match.valueCount() == 0 && (others.ofBounds() != 0 || !others.asked().excluded().isEmpty());
@@ -187,6 +195,9 @@ public final class OrderedScanOperator implements Operator {
         demand == Demand.ANY ? Math.max(Batch.ROWS_MAX, rowCount / SHARE) : Long.MAX_VALUE;
     var budget =
         new LookupBudget(rowsNeeded, rowCount, isOther ? rowCount / SHARE : rowCount, lookupsMax);
+    if (scan.table().partitioning() == null && !FewRows.asksForValues(scan)) {
+      budget.askBy(rowsMax -> factory.findsAtMost(scan, rowsMax));
+    }
     int oid =
         scan.indexes()
             .byFirstColumn()

@@ -83,6 +83,9 @@ public final class RepeatedOrder {
 
   private long starts;
 
+  /** How many rows the execution had scanned before the first start. */
+  private final long scannedBefore;
+
   /** The rows for all rows around; negative until there were {@link #STARTS_MIN} starts. */
   private long allRows = -1;
 
@@ -123,6 +126,7 @@ public final class RepeatedOrder {
     this.sort = sort;
     this.scan = scan;
     this.factory = factory;
+    this.scannedBefore = factory.context().scannedRows();
     this.bounds = new OuterBounds(scan);
     this.keyColumns = bounds.keyColumns();
     this.edges = bounds.edges(sortColumn(0));
@@ -275,15 +279,19 @@ public final class RepeatedOrder {
 
   /**
    * Reads the first rows of the keys, if they are enough and storage knows them. Where an index
-   * serves each start, they must not cost more than the starts so far; it then tries again later.
+   * serves each start, or a filter may make storage give all rows, they must not cost more than the
+   * starts so far; it then tries again later.
    */
   private void readKnown() {
     if (groups == null && starts >= startOfAsking) {
       ScanSplits known = isFirstEnough() ? firstOfKeys(told()) : null;
-      boolean isBounded = known != null && (isLookup() || isFilteredLookup());
+      boolean isBounded = known != null && (isLookup() || bounds.alone().filter() != null);
       startOfAsking = isBounded ? 4 * starts : Long.MAX_VALUE;
-      groups =
-          known == null ? null : read(known, isBounded ? starts * KEYS_PER_LOOKUP : Long.MAX_VALUE);
+      long searched =
+          (factory.context().scannedRows() - scannedBefore) / SearchCosts.REJECTED_A_KEPT_ROW;
+      long rowsMax =
+          Math.max(starts * KEYS_PER_LOOKUP, isLookup() || isFilteredLookup() ? 0 : searched);
+      groups = known == null ? null : read(known, isBounded ? rowsMax : Long.MAX_VALUE);
     }
   }
 

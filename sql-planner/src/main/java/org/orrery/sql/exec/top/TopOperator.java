@@ -95,6 +95,11 @@ public final class TopOperator implements Operator {
     return new Batch(batch.columns(), count);
   }
 
+  /** Whether the rows that it has read were too much for memory. */
+  public boolean isFiled() {
+    return file != null;
+  }
+
   /** The wanted rows in no order, in memory. */
   public RowStore rows() {
     read();
@@ -154,9 +159,9 @@ public final class TopOperator implements Operator {
       }
     }
     memory.set(buffer.retainedBytes());
-    // The first cut lets the scan skip.
-    boolean isFirst = bound != null && !isCut && buffer.rowCount() > rowsWanted;
-    if (isFirst || buffer.rowCount() >= Math.max(BUFFER_ROWS_MIN, 2L * rowsWanted)) {
+    // Each cut lets the scan skip more.
+    boolean isDue = bound != null && buffer.rowCount() > rowsWanted + (isCut ? rowsWanted / 2 : 0);
+    if (isDue || buffer.rowCount() >= Math.max(BUFFER_ROWS_MIN, 2L * rowsWanted)) {
       cut();
     }
   }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.orrery.data.Batch;
-import org.orrery.data.PhysicalKind;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.join.SystemSizes;
@@ -96,17 +95,9 @@ public final class RowEstimates {
             && filter != null
             && scan.bounds().isEmpty()
             && scan.indexes().asked().equals(ScanIndexes.NONE.asked())
-            && Exprs.has(filter, RowEstimates::isCostly)
+            && Exprs.has(filter, Exprs::isCostlyCall)
         ? rowsOf(scan.table().tableOid())
         : rows(plan);
-  }
-
-  private static boolean isCostly(Expr node) {
-    return node instanceof Expr.Call call
-        && !call.function().isLeakproof()
-        && call.arguments().stream()
-            .anyMatch(
-                each -> each.type().kind() == PhysicalKind.BYTES && !Exprs.isSameForAllRows(each));
   }
 
   private double share(PhysicalPlan input, Expr condition) {

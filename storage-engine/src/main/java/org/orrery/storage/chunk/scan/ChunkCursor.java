@@ -169,6 +169,11 @@ final class ChunkCursor implements ScanCursor {
   }
 
   @Override
+  public boolean isGathered() {
+    return source instanceof FoundRowsSource;
+  }
+
+  @Override
   public Vector column(int index) {
     return column(index, null);
   }
