@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
       TsbsCommand.class,
       FlightsCommand.class,
       TpchCommand.class,
+      DrawnCommand.class,
       ChangesCommand.class,
       RestartCommand.class,
       ChunksCommand.class,

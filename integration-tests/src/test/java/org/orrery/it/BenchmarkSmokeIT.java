@@ -15,6 +15,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.orrery.base.tier.Lengthy;
+import org.orrery.bench.drawn.DrawnTimes;
+import org.orrery.bench.drawn.DrawnWorkload;
+import org.orrery.bench.drawn.QueryFamily;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.bench.report.Measurement;
 import org.orrery.bench.report.Repetition;
@@ -72,6 +75,26 @@ class BenchmarkSmokeIT {
       Report report = workload.run(targets);
 
       assertThat(report.table()).contains("q1 ", "q22 ", "sum ");
+    }
+  }
+
+  @Test
+  void orreryAnswersDrawnQueriesAsPostgresDoes() throws SQLException, IOException {
+    Oracle oracle = Oracle.require();
+    try (OrreryServer server = OrreryServer.start("1g");
+        var workload =
+            new DrawnWorkload(
+                List.of(
+                    new UrlTarget("postgres", oracle.url(oracle.createDatabase())),
+                    new UrlTarget("orrery", server.url())),
+                200)) {
+      for (QueryFamily family : QueryFamily.values()) {
+        workload.load(family, 0.02);
+
+        DrawnTimes times = workload.run(family, Long.getLong("orrery.seed", 1), 150, 0);
+
+        assertThat(times.count()).as("queries whose answers were compared").isGreaterThan(50);
+      }
     }
   }
 

@@ -30,7 +30,12 @@ public final class Answer {
 
   /** Reads all rows. */
   public static Answer read(ResultSet result) throws SQLException {
-    int columns = result.getMetaData().getColumnCount();
+    return read(result, Integer.MAX_VALUE);
+  }
+
+  /** Reads the first columns of all rows. */
+  public static Answer read(ResultSet result, int columnsMax) throws SQLException {
+    int columns = Math.min(columnsMax, result.getMetaData().getColumnCount());
     List<Row> rows = new ArrayList<>();
     while (result.next()) {
       var key = new StringBuilder();

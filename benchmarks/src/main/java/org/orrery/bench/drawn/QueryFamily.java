@@ -1,0 +1,52 @@
+package org.orrery.bench.drawn;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Objects;
+import org.orrery.bench.target.Jdbc;
+import org.orrery.bench.target.Target;
+import org.orrery.bench.target.TargetDialect;
+
+/** A set of tables, made by the script of its name, and the queries that are drawn for it. */
+public enum QueryFamily {
+  JOINS("readings"),
+  SERIES("indexed_late");
+
+  private final String lastTable;
+
+  QueryFamily(String lastTable) {
+    this.lastTable = lastTable;
+  }
+
+  DrawnQuery draw(Draws draws) {
+    return switch (this) {
+      case JOINS -> JoinQueries.draw(draws);
+      case SERIES -> SeriesQueries.draw(draws);
+    };
+  }
+
+  /** Makes the tables. PostgreSQL gets plain ones in the place of hypertables. */
+  void load(Target target, double scale) throws SQLException, IOException {
+    String name = name().toLowerCase(Locale.ROOT) + ".sql";
+    try (InputStream file = Objects.requireNonNull(QueryFamily.class.getResourceAsStream(name));
+        Connection session = target.connect()) {
+      String script =
+          new String(file.readAllBytes(), UTF_8)
+              .replace(":n", String.valueOf(Math.max(1, Math.round(1_000 * scale))));
+      Jdbc.execute(session, "SET TimeZone = 'UTC'");
+      for (String statement : script.strip().split(";\n", -1)) {
+        if (target.dialect() == TargetDialect.TIMESCALE
+            || !statement.contains("create_hypertable")) {
+          Jdbc.execute(session, statement);
+        }
+      }
+      Jdbc.execute(session, "VACUUM ANALYZE", "CHECKPOINT");
+    }
+    target.settle(lastTable);
+  }
+}
