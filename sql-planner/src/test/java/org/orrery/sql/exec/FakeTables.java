@@ -97,6 +97,14 @@ public final class FakeTables extends TablesDouble {
   }
 
   @Override
+  public double rowsEstimate(long storageId) {
+    return chunks.getOrDefault(storageId, List.of()).stream()
+        .flatMap(chunk -> chunk.blocks().stream())
+        .mapToInt(Block::rowCount)
+        .sum();
+  }
+
+  @Override
   public Transaction begin(Transaction.Isolation isolation, SessionLocks locks) {
     return new FakeTransaction(this);
   }

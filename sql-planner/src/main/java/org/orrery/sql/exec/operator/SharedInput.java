@@ -298,12 +298,7 @@ final class SharedInput implements AutoCloseable {
       case PhysicalPlan.Project project
           when project.expressions().stream().allMatch(Pipelines::isStable) ->
           project(project, filters, kept);
-      case HashJoin join -> {
-        PhysicalPlan turned = givenRight(join) == null ? factory.builds().beginRun(join) : null;
-        // Below a turned join lies the scan of another table.
-        bound = turned == null ? bound : null;
-        yield turned == null ? join(join, filters, wanted) : chain(turned, filters, null);
-      }
+      case HashJoin join -> run(join, filters, wanted);
       case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
           new Chain(() -> new AggregateOperator(groups, factory, filters), null);
       case PhysicalPlan.Append append when !filters.isEmpty() ->
@@ -423,6 +418,17 @@ final class SharedInput implements AutoCloseable {
         .below(
             isParallelSafe || outputs.stream().allMatch(this::isSafe),
             rows -> new ProjectOperator(rows, outputs, factory.expressions()));
+  }
+
+  /** Prepares one run of a join, which may have exchanged its sides after earlier runs. */
+  private Chain run(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
+    PhysicalPlan turned = givenRight(join) == null ? factory.builds().beginRun(join) : null;
+    if (turned == null) {
+      return join(join, filters, wanted);
+    }
+    // The scan at the bottom now reads another table.
+    bound = null;
+    return chain(turned, filters, null);
   }
 
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
