@@ -37,6 +37,7 @@ import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.TimeSpan;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.lock.LockSpace;
 import org.orrery.storage.api.lock.SessionLocks;
@@ -409,6 +410,13 @@ final class LocalTables implements TableAccess {
       chunks.add(chunk);
     }
     return Chunk.inOrder(chunks, request, order);
+  }
+
+  @Override
+  public @Nullable TimeSpan sealedTimes(Split split) {
+    ChunkPlace place = context.meta().place(split.chunk().chunkId());
+    Chunk chunk = place == null ? null : chunk(place);
+    return chunk == null ? null : chunk.sealedTimes();
   }
 
   @Override

@@ -15,6 +15,7 @@ import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.TimeSpan;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.lock.LockSpace;
 import org.orrery.storage.api.lock.SessionLocks;
@@ -89,6 +90,11 @@ public abstract class TablesDouble implements TableAccess {
 
   @Override
   public void renewIndexes(TableSchema schema, Runnable checkCancelled) {}
+
+  @Override
+  public @Nullable TimeSpan sealedTimes(Split split) {
+    return null;
+  }
 
   @Override
   public @Nullable OrderedScan openInOrder(

@@ -133,6 +133,17 @@ public record ScanRequest(
         .flatMapToInt(each -> each);
   }
 
+  /** The range of a hypertable's time; null when there is none. */
+  public @Nullable ColumnRange timeRange() {
+    TableSchema.Partitioning partitioning = schema.partitioning();
+    for (int i = 0; partitioning != null && i < ranges.size(); i++) {
+      if (ranges.get(i).column() == schema.indexOf(partitioning.timeColumnId())) {
+        return ranges.get(i);
+      }
+    }
+    return null;
+  }
+
   /** This request for all rows. */
   public ScanRequest whole() {
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, lookups, null);

@@ -15,6 +15,7 @@ import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess.ChunkSize;
+import org.orrery.storage.api.TimeSpan;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.BetterRows;
@@ -23,6 +24,8 @@ import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.container.SegmentOpener;
+import org.orrery.storage.chunk.container.SegmentView;
+import org.orrery.storage.chunk.container.TimeIndex;
 import org.orrery.storage.chunk.scan.ChunkScan;
 import org.orrery.storage.chunk.scan.OrderedCursor;
 import org.orrery.storage.chunk.scan.RowFetch;
@@ -337,6 +340,21 @@ public final class Chunk implements AutoCloseable {
       }
     }
     return isOpen ? cursor : null;
+  }
+
+  /** See {@link org.orrery.storage.api.TableAccess#sealedTimes}. */
+  public @Nullable TimeSpan sealedTimes() {
+    TimeSpan all = null;
+    for (SegmentView segment : version.segments()) {
+      try (SealedRows.Reader reader = segment.rows().open()) {
+        TimeIndex times = reader == null ? null : reader.times();
+        if (times == null) {
+          return null;
+        }
+        all = all == null ? times.span() : all.with(times.span());
+      }
+    }
+    return all;
   }
 
   /** A token that changes whenever rows may have got other ids. */

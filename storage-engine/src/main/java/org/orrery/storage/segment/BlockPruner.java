@@ -58,6 +58,13 @@ public final class BlockPruner {
     return new BlockPruner(bounds, -1, true);
   }
 
+  /** Whether one value is wanted, or a list of fewer than so many. */
+  public boolean wantsFewerThan(int valueCount) {
+    return listed >= 0
+        ? listed < valueCount
+        : !wanted.isNull(0) && !wanted.isNull(1) && PlainOrder.compare(wanted, 0, wanted, 1) == 0;
+  }
+
   /** Whether NULL is wanted, and nothing else. */
   public boolean wantsNull() {
     return wantsNull;

@@ -71,6 +71,11 @@ public final class DecodedBlocks {
     this.bytesMax = bytesMax;
   }
 
+  /** Whether so many blocks of numbers take at most half of the room. */
+  public boolean hasRoomFor(long blockCount) {
+    return blockCount * Batch.ROWS_MAX * Long.BYTES <= bytesMax / 2;
+  }
+
   /** Whether the block that is decoded next should be offered. */
   boolean takesNext() {
     return !isFull || asked.incrementAndGet() % TAKEN_EVERY == 0;

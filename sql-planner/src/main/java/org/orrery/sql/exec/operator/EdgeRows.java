@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -15,6 +16,7 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.sql.exec.top.LastBlocks;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.TopOfParts;
 
@@ -89,11 +91,22 @@ final class EdgeRows implements Operator {
   private static boolean hasShortCut(
       PhysicalPlan.Sort sort, OperatorFactory factory, boolean isSummarised) {
     TopOfParts parts = factory.parts(sort, 1);
-    return parts != null
-        ? parts.areScans()
-        : !isSummarised
-            && Pipelines.topBound(sort.input(), sort.keys().getFirst()) != null
-            && Pipelines.mayReadAgain(sort.input());
+    if (parts != null) {
+      return parts.areScans();
+    }
+    TopBound bound = Pipelines.topBound(sort.input(), sort.keys().getFirst());
+    return bound != null
+        && (!isSummarised || (bound.isTimeColumn() && testsAllSeries(sort, factory)))
+        && Pipelines.mayReadAgain(sort.input());
+  }
+
+  /** Whether a condition may keep statistics from answering for a block of each series. */
+  private static boolean testsAllSeries(PhysicalPlan.Sort sort, OperatorFactory factory) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(sort.input());
+    return scan != null
+        && scan.filter() != null
+        && !FewRows.asksForValues(scan)
+        && factory.readsTableOf(LastBlocks.ROWS_MIN, scan);
   }
 
   /**

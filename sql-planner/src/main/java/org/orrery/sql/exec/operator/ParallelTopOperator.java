@@ -2,6 +2,7 @@ package org.orrery.sql.exec.operator;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
@@ -21,17 +22,26 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.top.EndTimes;
+import org.orrery.sql.exec.top.Guesses;
 import org.orrery.sql.exec.top.JoinedSizes;
 import org.orrery.sql.exec.top.LastBlocks;
 import org.orrery.sql.exec.top.TopOperator;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
 
 /**
  * The first rows of a sort: each part of a large input keeps its own, and the best of these count.
  */
 final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
+  /** Each guess reads the joined tables anew, so they must be so many times smaller. */
+  private static final int JOINED_SHARE = 32;
+
   private final PhysicalPlan.Sort sort;
   private final int rowsWanted;
   private final OperatorFactory factory;
@@ -74,20 +84,37 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     Operator few = CountedPage.of(sort, rowsWanted, factory);
     few = few != null ? few : WideRows.candidates(sort, List.of(), rowsWanted, factory, top);
     few = few != null ? few : LateStrings.winners(sort, rowsWanted, factory, top);
-    return few != null ? few : ofLastBlocks();
+    return few != null ? few : byGuesses();
   }
 
-  /** The wanted rows, if they all reach one of the guesses of {@link LastBlocks}; else null. */
-  private @Nullable Operator ofLastBlocks() {
+  /**
+   * The wanted rows, if they all reach a guess of {@link EndTimes} or {@link LastBlocks}; else
+   * null.
+   */
+  private @Nullable Operator byGuesses() {
     PhysicalPlan.TableScan scan = Pipelines.joinedScan(sort.input());
     if (bound == null || scan == null || !bound.isOfLongs() || !mayGuess(scan)) {
       return null;
     }
     TableAccess tables = factory.context().access();
     long joinedRows = Plans.tableRows(sort.input(), tables) - Plans.tableRows(scan, tables);
-    for (long guess : LastBlocks.guesses(scan, bound, rowsWanted, joinedRows, factory)) {
+    ScanSplits splits = TableScanOperator.splits(scan, factory, List.of(), bound);
+    ScanRequest request = splits.request();
+    List<Split> best = splits.first();
+    long rows = best.stream().mapToLong(Split::rowsEstimate).sum();
+    if (request == null || rows < Math.max(LastBlocks.ROWS_MIN, JOINED_SHARE * joinedRows)) {
+      return null;
+    }
+    return reaching(
+        bound.isTimeColumn()
+            ? EndTimes.of(request, best, bound.isDescending(), rowsWanted, tables)
+            : LastBlocks.guesses(request, best.getFirst(), bound, rowsWanted, factory));
+  }
+
+  private @Nullable Operator reaching(Guesses guesses) {
+    for (OptionalLong guess = guesses.next(0); guess.isPresent(); ) {
       try (var attempt = new ParallelTopOperator(sort, rowsWanted, factory)) {
-        Objects.requireNonNull(attempt.bound).guess(guess);
+        Objects.requireNonNull(attempt.bound).guess(guess.getAsLong());
         TopOperator found = attempt.readAll();
         if (found.isFiled()) {
           return null;
@@ -96,6 +123,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
         if (rows.rowCount() >= rowsWanted && !hasLastNull(rows)) {
           return new StoredRowsOperator(rows);
         }
+        guess = guesses.next(rows.rowCount());
       }
     }
     return null;

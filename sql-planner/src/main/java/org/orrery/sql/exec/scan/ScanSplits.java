@@ -196,9 +196,16 @@ public final class ScanSplits {
     return all;
   }
 
-  /** The split that is read first; null when there is none. */
-  public @Nullable Split first() {
-    return ordered.isEmpty() ? null : ordered.getFirst();
+  /**
+   * The splits that are read first and begin at one time, as the chunks of a space dimension do.
+   */
+  public List<Split> first() {
+    int count = 0;
+    while (count < ordered.size()
+        && ordered.get(count).chunk().rangeStart() == ordered.getFirst().chunk().rangeStart()) {
+      count++;
+    }
+    return ordered.subList(0, count);
   }
 
   /** About how many rows {@link #all} have. */

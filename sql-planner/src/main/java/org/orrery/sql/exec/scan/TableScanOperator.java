@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -237,7 +238,12 @@ public final class TableScanOperator implements Operator {
       Operators factory,
       List<ScanRequest.ColumnRange> further,
       TopBound bound) {
-    ScanSplits plain = splits(scan, factory, further);
+    ScanRequest.ColumnRange times = bound.timeRange(scan);
+    ScanSplits plain =
+        splits(
+            scan,
+            factory,
+            times == null ? further : Stream.concat(further.stream(), Stream.of(times)).toList());
     return new ScanSplits(plain.request(), plain.all(), bound, plain.reads());
   }
 

@@ -17,6 +17,7 @@ import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -147,6 +148,17 @@ public final class TopBound implements ScanBound {
     worst = key;
     needed = key;
     isKnown = true;
+  }
+
+  /** The times that reach the bound; null for another key, and while no rank is known. */
+  ScanRequest.@Nullable ColumnRange timeRange(PhysicalPlan.TableScan scan) {
+    if (!isKnown || !isTimeColumn || !testsRows) {
+      return null;
+    }
+    int position = scan.columns().get(column);
+    return isDescending
+        ? new ScanRequest.ColumnRange(position, worst, null)
+        : new ScanRequest.ColumnRange(position, null, worst);
   }
 
   /** Says which {@link #rank} the worst row kept has. */

@@ -1,14 +1,12 @@
 package org.orrery.sql.exec.top;
 
 import java.util.Arrays;
-import java.util.List;
+import java.util.OptionalLong;
+import java.util.PrimitiveIterator;
 import java.util.stream.LongStream;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.scan.ScanSplits;
-import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -38,11 +36,6 @@ public final class LastBlocks {
    * A guess may be wrong, so it must leave only this part of the rising blocks; the first, half.
    */
   private static final int SHARE = 4;
-
-  /** Each guess reads the joined tables anew, so they must be so many times smaller. */
-  private static final int JOINED_SHARE = 32;
-
-  private static final long[] NONE = {};
 
   private final TopBound bound;
 
@@ -80,39 +73,28 @@ public final class LastBlocks {
   }
 
   /**
-   * Keys that the wanted rows may well reach, the boldest first; none where guessing does not pay.
+   * The guesses for a scan.
    *
    * @param bound by an integer or a time of the scan
-   * @param joinedRows of the other tables that each try reads
+   * @param best the chunk that the scan reads first
    */
-  public static long[] guesses(
-      PhysicalPlan.TableScan scan,
-      TopBound bound,
-      int rowsWanted,
-      long joinedRows,
-      Operators factory) {
-    ScanSplits splits = TableScanOperator.splits(scan, factory, List.of(), bound);
-    ScanRequest request = splits.request();
-    Split best = splits.first();
-    if (request == null
-        || best == null
-        || best.rowsEstimate() < Math.max(ROWS_MIN, JOINED_SHARE * joinedRows)) {
-      return NONE;
-    }
+  public static Guesses guesses(
+      ScanRequest request, Split best, TopBound bound, int rowsWanted, Operators factory) {
     var last = new LastBlocks(bound, request);
     try (ScanCursor blocks = factory.context().access().open(request, best)) {
       for (int count = 0; blocks.next(); count++) {
         if (blocks.isGathered()
             || (count == SAMPLE_BLOCKS && last.risingCount < RISING_IN_SAMPLE_MIN)) {
-          return NONE;
+          return Guesses.NONE;
         }
         factory.context().checkCancelled();
         if (!last.add(blocks)) {
-          return NONE;
+          return Guesses.NONE;
         }
       }
     }
-    return last.guesses(rowsWanted);
+    PrimitiveIterator.OfLong keys = last.guesses(rowsWanted).iterator();
+    return _ -> keys.hasNext() ? OptionalLong.of(keys.nextLong()) : OptionalLong.empty();
   }
 
   /** False if the range lies inside the block: it has few rows, and each try would decode all. */
@@ -141,7 +123,7 @@ public final class LastBlocks {
     return found;
   }
 
-  private long[] guesses(int rowsWanted) {
+  private LongStream guesses(int rowsWanted) {
     long[] ranks = ofBlocks.build().toArray();
     Arrays.sort(ranks);
 
@@ -153,7 +135,6 @@ public final class LastBlocks {
         // The last blocks of many series may end at one time.
         .filter(rank -> rank > ranks[ranks.length - readMax - 1])
         .distinct()
-        .map(rank -> rank ^ turn)
-        .toArray();
+        .map(rank -> rank ^ turn);
   }
 }

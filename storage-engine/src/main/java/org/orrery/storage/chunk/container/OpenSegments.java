@@ -23,7 +23,7 @@ public final class OpenSegments {
   private final DecodedBlocks decoded = new DecodedBlocks();
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** What sums of runs and pages have taken since all were forgotten. */
+  /** What sums of runs, sorted times and pages have taken since all were forgotten. */
   private final AtomicLong keptBytes = new AtomicLong();
 
   @GuardedBy("lock")
@@ -118,8 +118,8 @@ public final class OpenSegments {
   }
 
   /**
-   * Takes note of heap that sums of runs, or pages of a file, take from now on. All are forgotten
-   * once they may take half of what there is for open segments.
+   * Takes note of heap that sums of runs, sorted times or pages of a file take from now on. All are
+   * forgotten once they may take half of what there is for open segments.
    */
   void keeps(long bytes) {
     if (keptBytes.addAndGet(bytes) > heapBytesMax / 2 && lock.tryLock()) {

@@ -91,6 +91,9 @@ public interface SealedRows {
       return null;
     }
 
+    /** The rows by their time; null when they have no time, or an endless span of it. */
+    @Nullable TimeIndex times();
+
     @Override
     void close();
   }

@@ -14,6 +14,7 @@ import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.TimeSpan;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.manifest.AtomicFiles;
 import org.orrery.storage.manifest.SegmentFile;
@@ -45,6 +46,8 @@ final class SegmentRows implements SealedRows {
 
   /** By column. */
   private final Map<Integer, RunSums> sums = new ConcurrentHashMap<>();
+
+  private volatile @Nullable TimeIndex times;
 
   SegmentRows(SegmentFiles files, SegmentFile file) {
     this.files = files;
@@ -191,9 +194,10 @@ final class SegmentRows implements SealedRows {
     return segment.retainedBytes() + indexes.retainedBytes();
   }
 
-  /** Lets go of sums and of pages of the file that were kept. */
+  /** Lets go of the sums, sorted times and pages of the file that were kept. */
   void forget() {
     sums.clear();
+    times = null;
     segment.forgetPages();
   }
 
@@ -317,6 +321,20 @@ final class SegmentRows implements SealedRows {
       }
       BlockStats whole = segment.summary().columns().get(segment.columnIndex(columnId));
       return new LateColumn(this, columnId, whole.nullCount() > 0, known);
+    }
+
+    @Override
+    public @Nullable TimeIndex times() {
+      TimeIndex known = times;
+      long first = segment.summary().timeMin();
+      long last = segment.summary().timeMax();
+      if (known == null && first <= last && last - first >= 0) {
+        known =
+            new TimeIndex(
+                SegmentRows.this, new TimeSpan(first, last, rowCount()), files.openSegments());
+        times = known;
+      }
+      return known;
     }
 
     @Override

@@ -96,6 +96,9 @@ public final class ChunkScan {
         sources.forEach(BlockSource::close);
         return null;
       }
+      if (shared == null) {
+        lookUpTimes(segments, request, ownDeletes, sources);
+      }
       Stripes stripes = shared == null ? new Stripes(sources) : shared;
       // What an index has found is little, and another lookup may find it otherwise.
       boolean isWhole = true;
@@ -115,6 +118,35 @@ public final class ChunkScan {
       sources.forEach(BlockSource::close);
       throw e;
     }
+  }
+
+  /** Narrows the sources of segments, which come first, to the rows of a short time. */
+  private static void lookUpTimes(
+      SegmentView[] segments,
+      ScanRequest request,
+      StagedDeletes ownDeletes,
+      List<BlockSource> sources) {
+    TimeLookup lookup = TimeLookup.of(request, sources);
+    for (int i = 0; lookup != null && i < segments.length; i++) {
+      if (sources.get(i) instanceof SegmentSource whole) {
+        WantedRows found = lookup.in(whole);
+        if (found != null) {
+          sources.set(i, gathered(segments[i], whole.reader(), request, ownDeletes, found));
+        }
+      }
+    }
+  }
+
+  private static BlockSource gathered(
+      SegmentView segment,
+      SealedRows.Reader reader,
+      ScanRequest request,
+      StagedDeletes ownDeletes,
+      WantedRows found) {
+    long readTimestamp = request.snapshot().readTimestamp();
+    long first = RowIds.sealed(segment.file().container(), 0);
+    WantedRows left = undeleted(found, segment.deletes(), readTimestamp, ownDeletes, first);
+    return FoundRowsSource.of(segment, reader, readTimestamp, left);
   }
 
   private record Shared(ChunkVersion version, ScanRequest request, Stripes stripes)
@@ -243,8 +275,7 @@ public final class ChunkScan {
       }
       WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader, first);
       if (found != null && (found.areFew() || found.areScattered())) {
-        WantedRows left = undeleted(found, segment.deletes(), readTimestamp, ownDeletes, first);
-        return FoundRowsSource.of(segment, reader, readTimestamp, left);
+        return gathered(segment, reader, request, ownDeletes, found);
       }
       DeletedRows hidden = hidden(segment.deletes(), readTimestamp, ownDeletes, first, rows);
       return new SegmentSource(segment, reader, readTimestamp, request, hidden, found);

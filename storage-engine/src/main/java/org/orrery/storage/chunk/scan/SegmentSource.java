@@ -150,6 +150,39 @@ class SegmentSource extends BlockSource {
     return blocks;
   }
 
+  SealedRows.Reader reader() {
+    return reader;
+  }
+
+  /** False if the rows are sorted by time, or by a column of which fewer values are wanted. */
+  boolean mayReadSeries(int count) {
+    List<SortColumn> order = rows.meta().sortColumns();
+    if (order.isEmpty()
+        || wanted.isEmpty()
+        || wanted.getFirst().columnId() != order.getFirst().columnId()) {
+      return true;
+    }
+    return order.getFirst().columnId() != rows.meta().timeColumnId()
+        && !wanted.getFirst().pruner().wantsFewerThan(count);
+  }
+
+  /** How many blocks the statistics leave. */
+  int unprunedCount() {
+    int count = 0;
+    for (int block = nextUnpruned(0); block < blockCount(); block = nextUnpruned(block + 1)) {
+      count++;
+    }
+    return count;
+  }
+
+  /** Whether the statistics leave a block. Quick while the blocks ascend. */
+  boolean isUnpruned(int block) {
+    if (block / PAGE_BLOCKS_MAX != prunedPage) {
+      prune(block / PAGE_BLOCKS_MAX);
+    }
+    return (candidates[block % PAGE_BLOCKS_MAX / Long.SIZE] & (1L << block)) != 0;
+  }
+
   private void prune(int page) {
     Arrays.fill(candidates, 0);
     VersionRuns.setRange(
