@@ -6,6 +6,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexBuilder;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.ReadWaits;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.plan.Expr;
@@ -30,25 +31,25 @@ public final class Planner {
    *
    * @param bound algebra in the vocabulary of this package
    * @param catalog the catalog it was bound against
-   * @param switches tells whether a condition on parameters alone is true in all runs of the plan,
-   *     or in none; null where that is not known
+   * @param given tells the value that a switch (1 or 0) or a count of rows has in all runs of the
+   *     plan; null where that is not known. Both follow from the parameters alone
    */
-  public PhysicalPlan plan(
-      RelNode bound, Catalog catalog, Function<Expr, @Nullable Boolean> switches) {
+  public PhysicalPlan plan(RelNode bound, Catalog catalog, Function<Expr, @Nullable Long> given) {
     // Estimates read samples of tables.
     return ReadWaits.cancellable(
-        () -> RulePlanner.check(bound), () -> planned(bound, catalog, switches));
+        () -> RulePlanner.check(bound), () -> planned(bound, catalog, given));
   }
 
   private PhysicalPlan planned(
-      RelNode bound, Catalog catalog, Function<Expr, @Nullable Boolean> switches) {
+      RelNode bound, Catalog catalog, Function<Expr, @Nullable Long> given) {
     RexBuilder rex = bound.getCluster().getRexBuilder();
     var context = new PlanContext(catalog, rex, statistics);
-    context.decideSwitchesBy(
-        condition -> {
-          Boolean isTrue =
-              switches.apply(RowExpressions.lower(List.of(condition), rex, catalog).getFirst());
-          return isTrue == null ? condition : rex.makeLiteral(isTrue);
+    context.decideBy(
+        bound,
+        value -> {
+          Expr lowered = RowExpressions.lower(List.of(value), rex, catalog).getFirst();
+          Long known = given.apply(lowered);
+          return known == null ? value : Folding.constant(rex, lowered.type(), known);
         });
     PhysicalPlan plan =
         SharedLowering.statement(LogicalOptimizer.optimized(bound, context), context);

@@ -88,13 +88,13 @@ public final class SqlPlanner implements StatementPlanner {
   /**
    * Plans a statement.
    *
-   * @param decided whether each switch is true; empty for the general plan
+   * @param decided the values of switches and counts; empty for the general plan
    */
   private PlannedStatement plan(
       PreparableStatement statement,
       List<@Nullable SqlType> parameterTypes,
       PlanningContext context,
-      Map<Expr, Boolean> decided) {
+      Map<Expr, Long> decided) {
     try {
       return planned(statement, parameterTypes, new PlanGrounds.Watch(context), decided);
     } catch (StackOverflowError _) {
@@ -107,26 +107,27 @@ public final class SqlPlanner implements StatementPlanner {
       PreparableStatement statement,
       List<@Nullable SqlType> parameterTypes,
       PlanGrounds.Watch watch,
-      Map<Expr, Boolean> decided) {
+      Map<Expr, Long> decided) {
     PlanningContext context = watch.context();
     BoundStatement bound = Binder.bind(statement, parameterTypes, context);
-    var switches = new LinkedHashSet<Expr>();
+    var given = new LinkedHashSet<Expr>();
     PhysicalPlan plan =
         planner.plan(
             bound.rel(),
             context.catalog(),
             each -> {
-              switches.add(each);
+              given.add(each);
               return decided.get(each);
             });
     PlanVariants variants = null;
-    int scans = decided.isEmpty() && !switches.isEmpty() ? scans(plan) : 0;
+    int scans = decided.isEmpty() && !given.isEmpty() ? scans(plan) : 0;
     // A single scan decides its switches when it starts.
-    if (scans > 1 && mayHaveVariants(bound, context)) {
+    if ((scans > 1 || (scans == 1 && hasCorrelatedLimit(plan)))
+        && mayHaveVariants(bound, context)) {
       var types = new ArrayList<@Nullable SqlType>(parameterTypes);
       variants =
           new PlanVariants(
-              List.copyOf(switches),
+              List.copyOf(given),
               scans,
               context,
               (known, now) -> plan(statement, types, now, known));
@@ -158,6 +159,13 @@ public final class SqlPlanner implements StatementPlanner {
     return context.use() == PlanningContext.Use.STATEMENT
         && context.calledAt() < 0
         && !bound.namesPresent();
+  }
+
+  private static boolean hasCorrelatedLimit(PhysicalPlan plan) {
+    boolean[] found = {false};
+    Plans.visit(
+        plan, node -> found[0] |= node instanceof PhysicalPlan.Limit && Plans.readsAround(node));
+    return found[0];
   }
 
   private static int scans(PhysicalPlan plan) {

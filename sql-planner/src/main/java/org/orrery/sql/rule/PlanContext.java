@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -44,7 +45,8 @@ public final class PlanContext {
   private final RexBuilder rexBuilder;
   private final RowEstimates estimates;
   private final AtomicInteger nextCorrelation;
-  private UnaryOperator<RexNode> switches = UnaryOperator.identity();
+  private UnaryOperator<RexNode> given = UnaryOperator.identity();
+  private @Nullable RelNode outermostLimit;
 
   public PlanContext(Catalog catalog, RexBuilder rexBuilder, TableStatistics statistics) {
     this(catalog, rexBuilder, statistics, CORRELATIONS_FIRST);
@@ -62,16 +64,22 @@ public final class PlanContext {
     this.estimates = new RowEstimates(catalog, statistics);
   }
 
-  /** Has each of the statement's {@link Switches} replaced by what a function gives for it. */
-  public void decideSwitchesBy(UnaryOperator<RexNode> decision) {
-    switches = decision;
+  /**
+   * Has a statement's {@link Switches} and {@link GivenLimits} replaced by what a function gives.
+   */
+  public void decideBy(RelNode statement, UnaryOperator<RexNode> decision) {
+    outermostLimit = GivenLimits.outermost(statement);
+    given = decision;
   }
 
-  /**
-   * Whether a switch is true, as a literal; the switch itself if the plan must serve either way.
-   */
-  RexNode decided(RexNode condition) {
-    return switches.apply(condition);
+  /** A switch or a count as a constant; the value itself if the plan must serve any. */
+  RexNode decided(RexNode value) {
+    return given.apply(value);
+  }
+
+  /** Whether a node of the bound statement limits the statement's own rows. */
+  boolean isOutermostLimit(RelNode node) {
+    return node.equals(outermostLimit);
   }
 
   public Catalog catalog() {

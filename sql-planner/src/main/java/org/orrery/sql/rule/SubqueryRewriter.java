@@ -129,6 +129,9 @@ final class SubqueryRewriter {
     @Override
     public RelNode visit(RelNode node) {
       RelNode withInputs = visitChildren(node);
+      if (withInputs instanceof LimitRel limit && !context.isOutermostLimit(node)) {
+        withInputs = GivenLimits.decided(limit, context);
+      }
       return withInputs.accept(new ExpressionShuttle(withInputs));
     }
   }

@@ -223,6 +223,11 @@ final class Switches {
             || call.getOperands().stream().anyMatch(Switches::callsFunction));
   }
 
+  /** Whether a value reads a parameter, and follows from the parameters alone. */
+  static boolean isOfParameters(RexNode value) {
+    return isGiven(value) && hasParameter(value);
+  }
+
   private static boolean hasParameter(RexNode node) {
     return node instanceof RexDynamicParam
         || (node instanceof RexCall call
