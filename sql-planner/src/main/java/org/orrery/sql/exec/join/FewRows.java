@@ -141,7 +141,8 @@ public record FewRows(
             bound -> isEquality(bound) && SearchCosts.leadsOrder(scan.table(), bound.column()));
   }
 
-  private static boolean isEquality(Bound bound) {
+  /** Whether a bound gives its column one value or a list. */
+  public static boolean isEquality(Bound bound) {
     return bound.comparison() == Comparison.EQUAL || bound.comparison() == Comparison.ANY;
   }
 

@@ -18,6 +18,8 @@ import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
+import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeyFilterOperator;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.sort.SortedRows;
@@ -35,6 +37,10 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   private final PhysicalPlan.DistinctOn distinct;
   private final PhysicalPlan.Sort sort;
   private final OperatorFactory factory;
+
+  /** Filters on the keys, which the input gets. A key that fails one may get a wrong row. */
+  private List<KeyFilter> filters = List.of();
+
   private final Queue<QueryMemory.Share> memories = new ConcurrentLinkedQueue<>();
   private final ReentrantLock lock = new ReentrantLock();
   private @Nullable SortedRows sorted;
@@ -62,19 +68,32 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
     this.factory = factory;
   }
 
+  /** The first rows of the keys that pass some filters. */
+  static Operator ofKeys(
+      PhysicalPlan.DistinctOn distinct,
+      PhysicalPlan.Sort sort,
+      List<KeyFilter> filters,
+      OperatorFactory factory) {
+    var first = new FirstOfKeyOperator(distinct, sort, factory);
+    first.filters = filters;
+    return new KeyFilterOperator(first, filters);
+  }
+
   @Override
   public @Nullable Batch next() {
     if (sorted == null && ofFile == null) {
       maySpill = true;
       Operator few =
-          WideRows.candidates(
-              sort,
-              distinct.keys(),
-              1,
-              factory,
-              narrow ->
-                  new FirstOfKeyOperator(
-                      new PhysicalPlan.DistinctOn(narrow, distinct.keys()), narrow, factory));
+          !filters.isEmpty()
+              ? null
+              : WideRows.candidates(
+                  sort,
+                  distinct.keys(),
+                  1,
+                  factory,
+                  narrow ->
+                      new FirstOfKeyOperator(
+                          new PhysicalPlan.DistinctOn(narrow, distinct.keys()), narrow, factory));
       FirstRowByKey first = few == null ? readAll() : read(few);
       if (file == null) {
         sorted = first.sorted(sort.keys(), factory.context());
@@ -118,7 +137,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   private FirstRowByKey readAll(PhysicalPlan rows, boolean isPart) {
     UnionParts parts = UnionParts.of(rows, factory);
     if (parts == null) {
-      try (var input = new SharedInput(rows, factory, List.of(), null)) {
+      try (var input = new SharedInput(rows, factory, filters, null)) {
         ScanSplits splits = input.splits();
         if (splits != null && isPart) {
           splits.shareOnce(() -> !hasManyKeys);

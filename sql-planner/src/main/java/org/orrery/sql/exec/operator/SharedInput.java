@@ -383,12 +383,18 @@ final class SharedInput implements AutoCloseable {
   /** Null unless few keys are wanted: storage may know the first rows of all keys. */
   private @Nullable Chain distinctOn(PhysicalPlan.DistinctOn first, List<KeyFilter> filters) {
     List<KeyFilter> ofKeys = KeyFilter.moved(filters, i -> KeySources.key(first, i));
-    return new FewRows(factory.context().access()).of(first.input(), ofKeys)
-        ? new Chain(
-            () ->
-                new DistinctOnOperator(
-                    alone(first.input(), factory, ofKeys), first, factory.context()),
-            null)
+    if (new FewRows(factory.context().access()).of(first.input(), ofKeys)) {
+      return new Chain(
+          () ->
+              new DistinctOnOperator(
+                  alone(first.input(), factory, ofKeys), first, factory.context()),
+          null);
+    }
+    return first.input() instanceof PhysicalPlan.Sort sort
+            && factory.context().measures() == null
+            && factory.context().isParallelSafe()
+            && ofKeys.stream().anyMatch(each -> each.listed() != null)
+        ? new Chain(() -> FirstOfKeyOperator.ofKeys(first, sort, ofKeys, factory), null)
         : null;
   }
 

@@ -23,11 +23,13 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeyFilterOperator;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.top.IndexedKey;
 import org.orrery.sql.exec.top.JoinedParts;
 import org.orrery.sql.exec.top.JoinedSizes;
 import org.orrery.sql.exec.top.OrderedScanOperator;
+import org.orrery.sql.exec.top.TopBySeries;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
 import org.orrery.storage.api.TableAccess;
@@ -115,9 +117,16 @@ final class TopByKeys implements Operator {
   /** The first rows of a sort, by its first key's values where that is likely to pay. */
   static Operator of(PhysicalPlan.Sort sort, int rows, OperatorFactory factory) {
     TopByKeys top = ifLikely(sort, rows, factory);
-    return top == null
-        ? factory.topOfAll(JoinedParts.of(withoutFixedKeys(sort, factory), factory), rows)
-        : top;
+    if (top != null) {
+      return top;
+    }
+    PhysicalPlan.Sort rest = withoutFixedKeys(sort, factory);
+    return TopBySeries.of(
+        rest,
+        rows,
+        factory,
+        filter -> passing(rest.input(), List.of(filter), factory),
+        () -> factory.topOfAll(JoinedParts.of(rest, factory), rows));
   }
 
   /** Null where the first key's values are not likely to pay. */
@@ -655,30 +664,7 @@ final class TopByKeys implements Operator {
 
   /** The rows of a plan that pass filters, which its scans go by. */
   static Operator passing(PhysicalPlan plan, List<KeyFilter> filters, OperatorFactory factory) {
-    Operator input = SharedInput.alone(plan, factory, filters);
-    return new Operator() {
-      private final int[] selection = new int[Batch.ROWS_MAX];
-
-      @Override
-      public @Nullable Batch next() {
-        for (Batch batch = input.next(); batch != null; batch = input.next()) {
-          Batch kept = batch;
-          for (KeyFilter filter : filters) {
-            kept =
-                kept.at(selection, filter.select(kept, kept.selection(), kept.size(), selection));
-          }
-          if (kept.size() > 0) {
-            return kept;
-          }
-        }
-        return null;
-      }
-
-      @Override
-      public void close() {
-        input.close();
-      }
-    };
+    return new KeyFilterOperator(SharedInput.alone(plan, factory, filters), filters);
   }
 
   @Override

@@ -29,7 +29,7 @@ import org.orrery.storage.api.schema.TableSchema;
 final class OrderedChunks implements Operator {
 
   /** More chunks are not kept open together. */
-  private static final int MERGED_MAX = 512;
+  static final int MERGED_MAX = 512;
 
   private final PhysicalPlan.Sort sort;
   private final Operators factory;

@@ -20,6 +20,7 @@ import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.index.IndexPlace;
 import org.orrery.storage.chunk.index.IndexWindows;
 import org.orrery.storage.chunk.index.WantedRows;
+import org.orrery.storage.segment.StoredOrder;
 
 /**
  * Rows of {@link ChunkVersion}s in the order of an index: sorted runs of all their containers,
@@ -53,6 +54,11 @@ public final class OrderedCursor implements OrderedScan {
 
   private int rowCount;
   private int rowsWanted;
+
+  /** The first column of the last row, where its repeats are skipped; else null. */
+  private Vector @Nullable [] skipped;
+
+  private long passedCount;
 
   private record Source(long chunkId, ChunkVersion version, OrderedRuns runs) {}
 
@@ -97,11 +103,40 @@ public final class OrderedCursor implements OrderedScan {
       } else {
         source = head.source;
         rowIds[rowCount++] = head.run.name();
-        advance(head);
+        if (skipped == null) {
+          advance(head);
+        } else {
+          passValue(head, skipped);
+        }
       }
     }
-    rowsWanted = Math.clamp(2L * rowsWanted, BLOCK_ROWS_MIN, Batch.ROWS_MAX);
+    if (skipped == null) {
+      rowsWanted = Math.clamp(2L * rowsWanted, BLOCK_ROWS_MIN, Batch.ROWS_MAX);
+    }
     return true;
+  }
+
+  @Override
+  public void skipRepeats() {
+    skipped = new Vector[1];
+    rowsWanted = 1;
+  }
+
+  @Override
+  public long passedCount() {
+    return passedCount;
+  }
+
+  /** Takes all runs past the first column's value in the row that was given last. */
+  private void passValue(Head given, Vector[] value) {
+    Head head = given;
+    do {
+      passedCount += 1 + head.run.passGroup(value);
+      advance(head);
+      head = first;
+    } while (head != null
+        && StoredOrder.compare(IndexPlace.ASCENDING, head.run.keys[0], head.run.keyRow, value[0], 0)
+            == 0);
   }
 
   /** A run stays the first among equal entries, so that blocks seldom end at another chunk. */

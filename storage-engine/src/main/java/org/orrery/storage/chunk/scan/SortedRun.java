@@ -90,6 +90,17 @@ abstract class SortedRun {
     }
   }
 
+  /**
+   * Passes the entries that begin with the values of the present one, which are noted; gives their
+   * number.
+   */
+  final int passGroup(Vector[] values) {
+    int others = Math.min(left, othersOfGroup(values));
+    position += step * others;
+    left -= others;
+    return others;
+  }
+
   /** Turns around behind the group of the present entry. */
   private void enter(Turn turn) {
     int others = Math.min(left, othersOfGroup(turn.values));
