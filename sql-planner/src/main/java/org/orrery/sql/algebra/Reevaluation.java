@@ -6,10 +6,12 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
+import org.orrery.data.type.Oids;
 
 /**
  * Says which expressions a rewrite may evaluate more often, or for other rows, than written. {@link
@@ -92,5 +94,31 @@ public final class Reevaluation {
 
   private static boolean isVolatile(RelNode plan) {
     return hasVolatileCall(plan) || plan.getInputs().stream().anyMatch(Reevaluation::isVolatile);
+  }
+
+  /**
+   * Whether a value may be computed wherever it is read: it has no column, no user's function, no
+   * subquery.
+   */
+  public static boolean isPlainValue(RexNode value) {
+    if (Folding.isConstant(value) || value instanceof RexDynamicParam) {
+      return true;
+    }
+    if (!(value instanceof RexCall call)) {
+      return false;
+    }
+    boolean isOwnPlain =
+        switch (call.getOperator()) {
+          case PgOperator operator ->
+              Oids.isBuiltIn(operator.function().oid())
+                  && operator.isDeterministic()
+                  && !operator.function().runsStatements();
+          case PgForm form ->
+              form.form() instanceof PgForm.Relabel
+                  || form.form() instanceof PgForm.TextCast
+                  || form.form() instanceof PgForm.ArrayOf;
+          default -> !(call instanceof RexSubQuery);
+        };
+    return isOwnPlain && call.getOperands().stream().allMatch(Reevaluation::isPlainValue);
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.type.RelDataType;
@@ -14,8 +15,10 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
@@ -26,18 +29,22 @@ import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.ValueRows;
 import org.orrery.sql.function.FunctionDef;
 
 /**
  * Makes one look-up of equalities with constants that are joined by OR: {@code a = 1 OR a = 2} is
  * {@code a IN (1, 2)}, and {@code (a = 1 AND b = 2) OR (a = 3 AND b = 4)} is {@code (a, b) IN
- * (VALUES (1, 2), (3, 4))}.
+ * (VALUES (1, 2), (3, 4))}. Parameters count as constants in a long OR; in a short one they may be
+ * {@link Switches}.
  */
 final class ListedValues extends RexShuttle {
 
   /** Fewer rows of several values are compared faster than they are looked up. */
   private static final int ROWS_MIN = 16;
+
+  private static final int BRANCHES_WITH_PARAMETERS_MIN = 8;
 
   private final RelOptCluster cluster;
   private final RexBuilder rex;
@@ -61,7 +68,8 @@ final class ListedValues extends RexShuttle {
     Map<List<Object>, Listed> lists = new LinkedHashMap<>();
     List<RexNode> others = new ArrayList<>();
     for (RexNode branch : branches) {
-      List<RexCall> equalities = equalities(branch);
+      List<RexCall> equalities =
+          equalities(branch, branches.size() >= BRANCHES_WITH_PARAMETERS_MIN);
       if (equalities == null) {
         others.add(branch.accept(this));
         continue;
@@ -85,13 +93,14 @@ final class ListedValues extends RexShuttle {
   }
 
   /** What a branch consists of, if these are equalities of expressions with constants. */
-  private @Nullable List<RexCall> equalities(RexNode branch) {
+  private @Nullable List<RexCall> equalities(RexNode branch, boolean takesParameters) {
     List<RexCall> equalities = new ArrayList<>();
     for (RexNode part : RelOptUtil.conjunctions(branch)) {
       if (ofOneType(part) instanceof RexCall call
           && call.getKind() == SqlKind.EQUALS
           && call.getOperator() instanceof PgOperator
-          && constant(call.getOperands().get(1)) != null
+          && (constant(call.getOperands().get(1)) != null
+              || (takesParameters && hasParameter(call)))
           && Reevaluation.isRepeatable(call.getOperands().get(0))
           && isKey(call)) {
         equalities.add(call);
@@ -100,6 +109,18 @@ final class ListedValues extends RexShuttle {
       }
     }
     return equalities;
+  }
+
+  /** Whether a built-in equality compares something of a row with a parameter. */
+  private static boolean hasParameter(RexCall equality) {
+    RexNode value = equality.getOperands().get(1);
+    SqlType type = PgRelType.typeOf(value.getType());
+    return Oids.isBuiltIn(((PgOperator) equality.getOperator()).function().oid())
+        && RexUtil.containsInputRef(equality.getOperands().get(0))
+        && Reevaluation.isPlainValue(value)
+        && Failures.isSafe(value)
+        && ScanOrder.isKept(type)
+        && BuiltinTypes.arrayOf(type) != null;
   }
 
   /** An equality with an integer as one of the other side's type, if the integer fits that. */
@@ -128,7 +149,9 @@ final class ListedValues extends RexShuttle {
 
   private static boolean isKey(RexCall equality) {
     SqlType type = PgRelType.typeOf(equality.getOperands().get(0).getType());
-    return type == PgRelType.typeOf(equality.getOperands().get(1).getType())
+    RexNode value = equality.getOperands().get(1);
+    SqlType given = PgRelType.typeOf(value.getType());
+    return (type == given || (constant(value) == null && type.isInteger() && given.isInteger()))
         && HashKeys.areComparable(type, type);
   }
 
@@ -143,12 +166,7 @@ final class ListedValues extends RexShuttle {
   private void add(Listed list, List<RexNode> result) {
     int width = list.first.size();
     if (width == 1 && list.rows.size() > 1) {
-      RexCall equality = list.first.getFirst();
-      List<RexNode> operands = new ArrayList<>(list.rows.size() + 1);
-      operands.add(equality.getOperands().get(0));
-      list.rows.forEach(row -> operands.add(row.getFirst()));
-      var in = new PgForm.In(((PgOperator) equality.getOperator()).function());
-      result.add(rex.makeCall(equality.getType(), new PgForm(in, equality.getType()), operands));
+      result.add(among(list.first.getFirst(), list.rows.stream().map(List::getFirst).toList()));
     } else if (width > 1 && list.rows.size() >= ROWS_MIN) {
       result.add(memberOf(list));
     } else {
@@ -165,6 +183,21 @@ final class ListedValues extends RexShuttle {
     }
   }
 
+  private RexNode among(RexCall equality, List<RexNode> values) {
+    FunctionDef equals = ((PgOperator) equality.getOperator()).function();
+    var operands = new ArrayList<>(List.of(equality.getOperands().get(0)));
+    boolean areConstant = values.stream().allMatch(each -> constant(each) != null);
+    if (areConstant) {
+      operands.addAll(values);
+    } else {
+      SqlType element = PgRelType.typeOf(values.getFirst().getType());
+      RelDataType array = context.types().of(Objects.requireNonNull(BuiltinTypes.arrayOf(element)));
+      operands.add(rex.makeCall(array, new PgForm(new PgForm.ArrayOf(false), array), values));
+    }
+    PgForm.Form form = areConstant ? new PgForm.In(equals) : new PgForm.Quantified(equals, false);
+    return rex.makeCall(equality.getType(), new PgForm(form, equality.getType()), operands);
+  }
+
   private RexNode memberOf(Listed list) {
     List<RexNode> operands = new ArrayList<>();
     List<FunctionDef> operators = new ArrayList<>();
@@ -175,15 +208,20 @@ final class ListedValues extends RexShuttle {
       RexNode operand = equality.getOperands().get(0);
       operands.add(operand);
       operators.add(((PgOperator) equality.getOperator()).function());
-      types.add(PgRelType.typeOf(operand.getType()));
+      types.add(PgRelType.typeOf(equality.getOperands().get(1).getType()));
       relTypes.add(equality.getOperands().get(1).getType());
       names.add("column" + operands.size());
     }
     var rows = new ValueRows.Builder<RexNode>(types, list.rows.size());
     for (int row = 0; row < list.rows.size(); row++) {
       for (int column = 0; column < types.size(); column++) {
-        PgForm.Constant constant = constant(list.rows.get(row).get(column));
-        rows.constants(column).set(row, constant == null ? null : constant.value());
+        RexNode value = list.rows.get(row).get(column);
+        PgForm.Constant constant = constant(value);
+        if (constant == null) {
+          rows.set(row, column, value);
+        } else {
+          rows.constants(column).set(row, constant.value());
+        }
       }
     }
     var values =

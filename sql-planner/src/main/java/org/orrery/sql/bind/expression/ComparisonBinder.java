@@ -20,6 +20,7 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Composites;
@@ -313,7 +314,7 @@ final class ComparisonBinder {
         List.of(analysis.coercion.implicit(operand, type), array));
   }
 
-  /** The test against constants of one type; null when they are not. */
+  /** The test against values of one type that read no row; null for other lists. */
   private @Nullable RexNode inConstants(
       Bound operand, List<Bound> written, boolean negated, int position) {
     var all = new ArrayList<Bound>();
@@ -348,13 +349,13 @@ final class ComparisonBinder {
                             each, type, -1, CastDef.Context.IMPLICIT, each.position())
                         : each)
             .toList();
+    boolean takesComputed = !readsNoRow(operand) && !type.isArray() && !match.operator().isUsers();
     var constants = new ArrayList<RexNode>();
     for (Bound value : values) {
       if (value instanceof Bound.Row) {
         return null;
       }
-      if (!(value instanceof Bound.Parameter)
-          && !Folding.isConstant(analysis.fold(analysis.coercion.implicit(value, match.right())))) {
+      if (!(value instanceof Bound.Parameter) && !isListed(value, match.right(), takesComputed)) {
         return null;
       }
     }
@@ -366,6 +367,13 @@ final class ComparisonBinder {
             ? inWider(operand, type, constants, position)
             : inValues(operand, match, constants);
     return test != null && negated ? not(test) : test;
+  }
+
+  /** Whether a value is a constant, or perhaps one such as {@code $1::uuid} or {@code now()}. */
+  private boolean isListed(Bound value, SqlType type, boolean takesComputed) {
+    RexNode folded = analysis.fold(analysis.coercion.implicit(value, type));
+    return Folding.isConstant(folded)
+        || (takesComputed && readsNoRow(value) && Reevaluation.isPlainValue(folded));
   }
 
   /** A whole number among wider ones. It is not cast, since then no index would serve it. */

@@ -19,7 +19,7 @@ import org.orrery.storage.api.schema.TableSchema;
 public final class Alternatives {
 
   /** Each branch is computed when a scan starts, and tested against each page of statistics. */
-  private static final int BRANCHES_MAX = 256;
+  private static final int BRANCHES_MAX = 4096;
 
   private Alternatives() {}
 

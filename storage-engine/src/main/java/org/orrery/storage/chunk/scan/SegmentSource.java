@@ -5,6 +5,7 @@ import static org.orrery.storage.segment.SegmentFormat.PAGE_BLOCKS_MAX;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
@@ -28,7 +29,7 @@ import org.orrery.storage.segment.SortColumn;
 /** Rows of a segment; skips blocks by their statistics. */
 class SegmentSource extends BlockSource {
 
-  /** Testing a block's statistics for more branches of an OR costs as much as reading it. */
+  /** Testing a block's statistics for more combinations of values costs as much as reading it. */
   private static final int PRUNING_BRANCHES_MAX = 256;
 
   private final SealedRows rows;
@@ -84,11 +85,17 @@ class SegmentSource extends BlockSource {
     this.reader = reader;
     this.wanted = wanted(rows, request.schema(), request.ranges(), List.of());
     List<ScanRequest.Branch> branches = request.lookups().oneOf();
-    if (found == null && branches.size() <= PRUNING_BRANCHES_MAX) {
+    if (found == null
+        && (branches.size() <= PRUNING_BRANCHES_MAX || hasSpan(branches.getFirst()))) {
       for (ScanRequest.Branch branch : branches) {
         oneOf.add(wanted(rows, request.schema(), branch.ranges(), branch.nullColumns()));
       }
     }
+  }
+
+  /** The scan tests such branches one by one, while it finds single values by their hashes. */
+  private static boolean hasSpan(ScanRequest.Branch branch) {
+    return branch.ranges().stream().anyMatch(each -> !Objects.deepEquals(each.low(), each.high()));
   }
 
   private static List<Wanted> wanted(
