@@ -23,6 +23,9 @@ public final class JoinPairs {
 
   private static final int SMALL_ROWS = 32;
 
+  /** Testing fewer pairs costs as much. */
+  private static final int RUN_MIN = 8;
+
   private final JoinKind kind;
   private final int leftWidth;
   private final List<SqlType> types;
@@ -38,6 +41,10 @@ public final class JoinPairs {
   private @Nullable BitSet copied;
   private @Nullable List<PagedColumn> rightColumns;
   private int count;
+
+  /** A semi or anti join tests its pairs once one left row has so many. The number adapts. */
+  private int runMax = Batch.ROWS_MAX;
+
   private @Nullable PaddedInOrder inOrder;
 
   public JoinPairs(
@@ -96,7 +103,18 @@ public final class JoinPairs {
 
   /** Whether {@link #flush} must be called before the next {@link #add}. */
   public boolean isFull() {
-    return count == Batch.ROWS_MAX;
+    return count >= runMax
+        && (count == Batch.ROWS_MAX || leftPositions[count - runMax] == leftPositions[count - 1]);
+  }
+
+  /** Tests sooner while left rows with many candidates find a partner among the first ones. */
+  private void adaptRun(int rows) {
+    int last = leftPositions[rows - 1];
+    if (rows >= RUN_MIN && leftPositions[rows - RUN_MIN] == last) {
+      runMax =
+          Math.clamp(
+              leftMatched.get(last) ? runMax * 3L / 4 : 2L * runMax, RUN_MIN, Batch.ROWS_MAX);
+    }
   }
 
   /** Adds a candidate pair. */
@@ -166,6 +184,9 @@ public final class JoinPairs {
       if (kind.keepsRight()) {
         rightMatched.set(rightRows[pair]);
       }
+    }
+    if (kind == JoinKind.SEMI || kind == JoinKind.ANTI) {
+      adaptRun(rows);
     }
     if (!kind.givesPairs() || batch.size() == 0) {
       return null;
