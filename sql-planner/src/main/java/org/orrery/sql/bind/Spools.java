@@ -10,6 +10,7 @@ import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.plan.SharedResult;
+import org.orrery.sql.rule.OneRowJoins;
 
 /** Takes away shared results that only one place reads. */
 final class Spools {
@@ -52,7 +53,7 @@ final class Spools {
         definitions.put(shared.number(), definition);
       }
       boolean hasReaders = analysis.spoolReferences.getOrDefault(shared.number(), 0) > 1;
-      return hasReaders
+      return (hasReaders && !OneRowJoins.isRowOfSettings(definition))
               || analysis.materialized.contains(shared.number())
               || Volatility.isVolatile(definition)
           ? new SharedResult(definition, shared.number())

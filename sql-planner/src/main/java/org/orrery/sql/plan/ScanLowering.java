@@ -37,6 +37,7 @@ import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.exec.plan.RowSource;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.ScanValues;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.exec.scan.TextTests;
@@ -61,6 +62,9 @@ final class ScanLowering {
 
   /** Each branch also tests the branches before it, which costs as much as reading so many rows. */
   private static final int ROWS_A_PAIR_OF_BRANCHES = 60;
+
+  /** Each OR is tried with all other conditions, and NOT IN of rows has an OR for each row. */
+  private static final int TRIED_ORS_MAX = 16;
 
   private final PlanContext context;
 
@@ -218,7 +222,7 @@ final class ScanLowering {
     List<Expr> tests = new ArrayList<>(scan.tests());
     for (Expr conjunct : Exprs.conjuncts(condition)) {
       new ConditionBounds(context, scan.columns(), ScanIndexes.NONE).addBounds(conjunct, bounds);
-      if (isForScan(conjunct) && TextTests.suits(conjunct, scan.types())) {
+      if (!Exprs.hasSubquery(conjunct) && TextTests.suits(conjunct, scan.types())) {
         tests.add(conjunct);
       }
     }
@@ -316,9 +320,10 @@ final class ScanLowering {
    */
   private @Nullable PhysicalPlan byBranches(PhysicalPlan.TableScan scan, Expr condition) {
     List<Expr> conjuncts = Exprs.conjuncts(condition);
-    for (Expr conjunct : conjuncts) {
-      if (!(conjunct instanceof Expr.Or(List<Expr> branches))
-          || context.rowsOf(scan.table().tableOid())
+    for (Expr conjunct :
+        conjuncts.stream().filter(Expr.Or.class::isInstance).limit(TRIED_ORS_MAX).toList()) {
+      List<Expr> branches = Exprs.children(conjunct);
+      if (context.rowsOf(scan.table().tableOid())
               < Math.max(BRANCHED_ROWS_MIN, ROWS_A_PAIR_OF_BRANCHES * Math.pow(branches.size(), 2))
           || (branches.size() > BranchBounds.BRANCHES_MAX && isListed(scan, conjunct))
           || !Plans.isRepeatable(new PhysicalPlan.Filter(scan, condition))) {
@@ -392,7 +397,7 @@ final class ScanLowering {
 
   /** A correlated subquery in a filter is better run after everything cheap. */
   private static boolean isForScan(Expr condition) {
-    return !Exprs.hasSubquery(condition);
+    return ScanValues.areAllSubqueries(condition);
   }
 
   private static Expr with(List<Expr> conjuncts, Expr last) {

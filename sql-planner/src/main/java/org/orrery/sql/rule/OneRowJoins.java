@@ -9,26 +9,25 @@ import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.type.Oids;
-import org.orrery.sql.algebra.Folding;
-import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.ValuesRel;
 
 /**
  * Replaces an inner join with a row of settings, as in {@code WITH p AS (SELECT 5 AS device, NULL
  * AS site) … FROM readings, p}, by the settings themselves. Conditions then compare with values
- * that a scan knows at its start.
+ * that a scan knows at its start. So do conditions that read such a row as {@code (SELECT device
+ * FROM p)}.
  */
-final class OneRowJoins extends PlanShuttle {
+public final class OneRowJoins extends PlanShuttle {
 
   private OneRowJoins() {}
 
@@ -79,7 +78,7 @@ final class OneRowJoins extends PlanShuttle {
         RexNode value = project.getProjects().get(column);
         yield value instanceof RexInputRef below
             ? setting(project.getInput(), below.getIndex())
-            : isPlain(value) ? value : null;
+            : Reevaluation.isPlainValue(value) ? value : null;
       }
       case LogicalFilter _ -> settingOfInputs(rows, column);
       case LogicalJoin join
@@ -117,6 +116,39 @@ final class OneRowJoins extends PlanShuttle {
     return join;
   }
 
+  /**
+   * The value of a scalar subquery that only reads a row of settings; else null. A subquery without
+   * FROM is written to run once, and stays.
+   */
+  static @Nullable RexNode valueOf(RexSubQuery subquery) {
+    List<RexNode> values =
+        subquery.isA(SqlKind.SCALAR_QUERY)
+                && subquery.rel instanceof LogicalProject project
+                && !(project.getInput() instanceof ValuesRel)
+            ? settings(project)
+            : null;
+    return values != null
+            && values.size() == 1
+            && values.getFirst().getType().equals(subquery.getType())
+            && !readsSetting(values.getFirst())
+        ? values.getFirst()
+        : null;
+  }
+
+  /** Whether a query gives one row of settings, which each of its readers may compute again. */
+  public static boolean isRowOfSettings(RelNode query) {
+    List<RexNode> values = settings(query);
+    return values != null && values.stream().noneMatch(OneRowJoins::readsSetting);
+  }
+
+  /** Whether a value calls {@code current_setting}, whose result a statement may change. */
+  private static boolean readsSetting(RexNode value) {
+    return value instanceof RexCall call
+        && ((call.getOperator() instanceof PgOperator operator
+                && operator.function().name().equals("current_setting"))
+            || call.getOperands().stream().anyMatch(OneRowJoins::readsSetting));
+  }
+
   /** The values of a query without FROM; null for other queries and other values. */
   private static @Nullable List<RexNode> settings(RelNode query) {
     if (query instanceof ValuesRel values) {
@@ -133,37 +165,12 @@ final class OneRowJoins extends PlanShuttle {
     for (RexNode value : project.getProjects()) {
       if (value instanceof RexInputRef column) {
         values.add(below.get(column.getIndex()));
-      } else if (isPlain(value)) {
+      } else if (Reevaluation.isPlainValue(value)) {
         values.add(value);
       } else {
         return null;
       }
     }
     return values;
-  }
-
-  /**
-   * Whether a value may be computed wherever it is read: it has no user's function, no subquery.
-   */
-  private static boolean isPlain(RexNode value) {
-    if (Folding.isConstant(value) || value instanceof RexDynamicParam) {
-      return true;
-    }
-    if (!(value instanceof RexCall call)) {
-      return false;
-    }
-    boolean isOwnPlain =
-        switch (call.getOperator()) {
-          case PgOperator operator ->
-              Oids.isBuiltIn(operator.function().oid())
-                  && operator.isDeterministic()
-                  && !operator.function().runsStatements();
-          case PgForm form ->
-              form.form() instanceof PgForm.Relabel
-                  || form.form() instanceof PgForm.TextCast
-                  || form.form() instanceof PgForm.ArrayOf;
-          default -> true;
-        };
-    return isOwnPlain && call.getOperands().stream().allMatch(OneRowJoins::isPlain);
   }
 }

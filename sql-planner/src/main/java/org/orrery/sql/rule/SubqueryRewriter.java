@@ -8,6 +8,7 @@ import java.util.Map;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalAggregate;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
@@ -186,6 +187,13 @@ final class SubqueryRewriter {
     }
 
     private RexNode rewritten(RexSubQuery subquery) {
+      RexNode setting =
+          node instanceof LogicalFilter || node instanceof LogicalJoin
+              ? OneRowJoins.valueOf(subquery)
+              : null;
+      if (setting != null) {
+        return setting;
+      }
       List<RelNode> branches = branches(subquery);
       if (!branches.isEmpty()) {
         return context

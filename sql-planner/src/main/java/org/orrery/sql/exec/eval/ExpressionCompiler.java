@@ -3,6 +3,7 @@ package org.orrery.sql.exec.eval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -14,6 +15,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.ScanValues;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.RandomNumbers;
 import org.orrery.sql.function.ScalarKernel;
@@ -31,6 +33,8 @@ public final class ExpressionCompiler {
   /** The OID of {@code random()}. */
   private static final int RANDOM = 1598;
 
+  private static final int KEPT_ELEMENTS_MIN = 8;
+
   private final ExecutionContext context;
   private final Subplans operators;
   private final @Nullable RoutineVariables variables;
@@ -42,6 +46,9 @@ public final class ExpressionCompiler {
   private @Nullable RepeatedCalls repeated;
 
   private @Nullable KeptValues kept;
+
+  /** Keeps the {@link ScanValues} while a condition of a scan is compiled; else null. */
+  private @Nullable KeptValues ofScan;
 
   private final SettledSubqueries settled;
 
@@ -75,6 +82,7 @@ public final class ExpressionCompiler {
   ExpressionCompiler holding(Vector[] values) {
     var inner = new ExpressionCompiler(context, operators, variables, settled);
     inner.held = values;
+    inner.ofScan = ofScan;
     return inner;
   }
 
@@ -112,10 +120,24 @@ public final class ExpressionCompiler {
 
   /** An evaluator for a conjunct of a scan's filter. */
   public Evaluator compileConjunct(Expr conjunct) {
-    Evaluator evaluator = compile(conjunct);
+    Evaluator evaluator = forScan(conjunct).compile(conjunct);
     return variables == null && OneTimeCondition.is(conjunct)
         ? new OneTimeCondition(evaluator)
         : evaluator;
+  }
+
+  /**
+   * The compiler for a condition or a bound of a scan. Its {@link ScanValues} are computed once for
+   * the statement, or for each use where a setting may change meanwhile.
+   */
+  public ExpressionCompiler forScan(Expr expression) {
+    if (variables != null || !Exprs.has(expression, ScanValues::isCall)) {
+      return this;
+    }
+    ExpressionCompiler inner = holding(held);
+    inner.kept = kept();
+    inner.ofScan = operators.keepsSettings() ? kept() : new KeptValues();
+    return inner;
   }
 
   /** An evaluator for an expression. */
@@ -132,6 +154,8 @@ public final class ExpressionCompiler {
           new ConstantEvaluator(type, context.parameter(index));
       case Expr.Outer(int correlation, int index, SqlType type) ->
           new OuterEvaluator(context, correlation, index, type);
+      case Expr.Call call when ofScan != null && ScanValues.isCall(call) ->
+          ofScan.of(call, () -> call(call));
       case Expr.Call call -> isSameInAllRuns(call) ? kept().of(call, () -> call(call)) : call(call);
       case Expr.ArrayCast cast ->
           new ArrayCastEvaluator(compile(cast.operand()), compile(cast.element()), cast);
@@ -166,7 +190,7 @@ public final class ExpressionCompiler {
               compile(quantified.array()),
               quantified,
               variables == null && Exprs.isSameForAllRows(quantified.array()));
-      case Expr.ArrayOf array -> new ArrayEvaluators.Construct(compileAll(array.elements()), array);
+      case Expr.ArrayOf array -> array(array);
       case Expr.Subscript(Expr.Parameter(int index, SqlType _), var places, SqlType type)
           when variables != null ->
           new VariableElement(() -> variables.array(index), compileAll(places), type);
@@ -181,6 +205,17 @@ public final class ExpressionCompiler {
       case Expr.RowOf row -> new ArrayEvaluators.Row(compileAll(row.fields()), row);
       case Expr.Subquery subquery -> subquery(subquery);
     };
+  }
+
+  /** A long list of parameters is put together once. */
+  private Evaluator array(Expr.ArrayOf array) {
+    Supplier<Evaluator> made =
+        () -> new ArrayEvaluators.Construct(compileAll(array.elements()), array);
+    boolean isKept =
+        variables == null
+            && array.elements().size() >= KEPT_ELEMENTS_MIN
+            && !Exprs.any(array.elements(), each -> !Exprs.isConstant(each, true));
+    return isKept ? kept().of(array, made) : made.get();
   }
 
   /** An expression's evaluator, which runs once for a batch if no row matters. */

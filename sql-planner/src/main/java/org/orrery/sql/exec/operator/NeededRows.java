@@ -32,16 +32,16 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
       case PhysicalPlan.Project project ->
           Exprs.any(project.expressions(), NeededRows::matter) || matter(project.input());
       case PhysicalPlan.Filter filter -> matter(filter.condition()) || matter(filter.input());
-      case PhysicalPlan.TableScan scan -> scan.filter() != null && matter(scan.filter());
+      case PhysicalPlan.TableScan scan ->
+          scan.filter() != null && matter(scan.filter()) && Plans.hasEffects(scan);
       case PhysicalPlan.NestedLoop join ->
           join.correlation() >= 0 && Plans.hasExpression(join.right(), Exprs::isCountedSet);
       // Partitions all compute the same.
       case PhysicalPlan.Append append ->
-          Plans.hasExpression(
+          Plans.hasEffects(
               append.choice() == null || append.inputs().isEmpty()
                   ? append
-                  : append.inputs().getFirst(),
-              Exprs::isCallWithEffects);
+                  : append.inputs().getFirst());
       case PhysicalPlan.Sort sort -> testedInOrder(sort) != null;
       case PhysicalPlan.ProjectSet sets ->
           sets.calls().stream().anyMatch(call -> Exprs.has(call, Exprs::isCountedSet))

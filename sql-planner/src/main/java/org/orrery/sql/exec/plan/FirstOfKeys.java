@@ -417,7 +417,7 @@ public final class FirstOfKeys {
     List<Integer> tableKeys =
         Stream.concat(keys.stream(), tested.stream()).map(scan.columns()::get).toList();
     if (tableKeys.subList(0, keys.size()).contains(ordered)
-        || !alike.stream().allMatch(Exprs::isRepeatable)) {
+        || Exprs.any(alike, each -> Exprs.isVolatile(each) || !ScanValues.areAllSubqueries(each))) {
       return null;
     }
     List<Bound> bounds = new ArrayList<>(scan.bounds());

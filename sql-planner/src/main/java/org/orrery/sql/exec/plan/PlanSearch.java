@@ -23,9 +23,18 @@ final class PlanSearch {
   /** The numbers of the shared results that were searched. */
   private @Nullable Set<Integer> results;
 
+  private boolean skipsScanValues;
+  private boolean isInScan;
+
   PlanSearch(@Nullable Predicate<PhysicalPlan> ofNodes, @Nullable Predicate<Expr> ofExpressions) {
     this.ofNodes = ofNodes;
     this.ofExpressions = ofExpressions;
+  }
+
+  /** Has the search take {@link ScanValues} for constants. */
+  PlanSearch withoutScanValues() {
+    skipsScanValues = true;
+    return this;
   }
 
   boolean finds(PhysicalPlan plan) {
@@ -38,6 +47,7 @@ final class PlanSearch {
     if (ofNodes != null && ofNodes.test(plan)) {
       return true;
     }
+    isInScan = plan instanceof PhysicalPlan.TableScan;
     List<Expr> expressions = Plans.expressions(plan);
     for (int i = 0; i < expressions.size(); i++) {
       if (Exprs.has(expressions.get(i), ofParts)) {
@@ -59,6 +69,9 @@ final class PlanSearch {
   }
 
   private boolean passes(Expr node) {
+    if (skipsScanValues && (ScanValues.isSubquery(node) || (isInScan && ScanValues.isCall(node)))) {
+      return false;
+    }
     if (node instanceof Expr.Subquery subquery) {
       met = met == null ? new ArrayList<>() : met;
       // The plan of its membership reads and computes nothing else.

@@ -191,17 +191,19 @@ public final class Plans {
   }
 
   private static boolean writesOrHas(PhysicalPlan plan, Predicate<Expr> test) {
-    return new PlanSearch(node -> node instanceof Modify, test).finds(plan);
+    return new PlanSearch(node -> node instanceof Modify, test).withoutScanValues().finds(plan);
   }
 
-  /** Whether expressions of a plan have subqueries. */
+  /** Whether expressions of a plan have subqueries, apart from {@link ScanValues}. */
   public static boolean hasSubqueries(PhysicalPlan plan) {
-    return hasExpression(plan, node -> node instanceof Expr.Subquery);
+    return new PlanSearch(null, node -> node instanceof Expr.Subquery)
+        .withoutScanValues()
+        .finds(plan);
   }
 
   /** Whether it matters for how many rows a plan runs; see {@link Exprs#hasEffects}. */
   public static boolean hasEffects(PhysicalPlan plan) {
-    return hasExpression(plan, Exprs::isCallWithEffects);
+    return new PlanSearch(null, Exprs::isCallWithEffects).withoutScanValues().finds(plan);
   }
 
   /**

@@ -54,7 +54,7 @@ public final class ScanBounds {
    */
   public static @Nullable Object valueOf(Expr value, ExpressionCompiler expressions) {
     try {
-      return expressions.valueOf(value);
+      return expressions.forScan(value).valueOf(value);
     } catch (OrreryException e) {
       boolean mayWait =
           isOfComputedTime(value)
@@ -140,7 +140,7 @@ public final class ScanBounds {
   private static List<ColumnRange> around(List<Bound> excluded, ExpressionCompiler expressions) {
     var values = new TreeSet<Object>(PlainOrder::compare);
     for (Bound bound : excluded) {
-      Object value = expressions.valueOf(bound.value());
+      Object value = expressions.forScan(bound.value()).valueOf(bound.value());
       if (value != null) {
         values.addAll(
             bound.comparison() == Comparison.ANY
