@@ -1,11 +1,11 @@
 package org.orrery.sql.plan;
 
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexBuilder;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.ReadWaits;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.catalog.Catalog;
@@ -15,6 +15,7 @@ import org.orrery.sql.plan.estimate.RowEstimates;
 import org.orrery.sql.plan.estimate.TableStatistics;
 import org.orrery.sql.rule.LogicalOptimizer;
 import org.orrery.sql.rule.PlanContext;
+import org.orrery.sql.session.PlanVariants;
 
 /** From bound algebra to a physical plan. Thread-safe. */
 public final class Planner {
@@ -31,26 +32,34 @@ public final class Planner {
    *
    * @param bound algebra in the vocabulary of this package
    * @param catalog the catalog it was bound against
-   * @param given tells the value that a switch (1 or 0) or a count of rows has in all runs of the
-   *     plan; null where that is not known. Both follow from the parameters alone
+   * @param decided what holds of the parameters in all runs of the plan
+   * @param asked is told each switch and each count of a limit that the rules would like to know
    */
-  public PhysicalPlan plan(RelNode bound, Catalog catalog, Function<Expr, @Nullable Long> given) {
+  public PhysicalPlan plan(
+      RelNode bound, Catalog catalog, PlanVariants.Decided decided, Consumer<Expr> asked) {
     // Estimates read samples of tables.
     return ReadWaits.cancellable(
-        () -> RulePlanner.check(bound), () -> planned(bound, catalog, given));
+        () -> RulePlanner.check(bound), () -> planned(bound, catalog, decided, asked));
   }
 
   private PhysicalPlan planned(
-      RelNode bound, Catalog catalog, Function<Expr, @Nullable Long> given) {
+      RelNode bound, Catalog catalog, PlanVariants.Decided decided, Consumer<Expr> asked) {
     RexBuilder rex = bound.getCluster().getRexBuilder();
     var context = new PlanContext(catalog, rex, statistics);
     context.decideBy(
         bound,
         value -> {
           Expr lowered = RowExpressions.lower(List.of(value), rex, catalog).getFirst();
-          Long known = given.apply(lowered);
-          return known == null ? value : Folding.constant(rex, lowered.type(), known);
+          asked.accept(lowered);
+          Boolean holds = decided.switches().get(lowered);
+          Expr.Constant count =
+              lowered.type() == BuiltinTypes.BOOL ? null : decided.values().get(lowered);
+          if (count != null) {
+            return Folding.constant(rex, count.type(), count.value());
+          }
+          return holds == null ? value : rex.makeLiteral(holds);
         });
+    context.assume(decided.values());
     PhysicalPlan plan =
         SharedLowering.statement(LogicalOptimizer.optimized(bound, context), context);
     return new AttributeOrder(context).kept(plan);

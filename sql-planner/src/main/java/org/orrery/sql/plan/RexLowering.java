@@ -84,6 +84,15 @@ final class RexLowering {
    * Lowers an expression; {@code columns} maps its input columns to the lowered input's columns.
    */
   Expr lower(RexNode node, IntUnaryOperator columns) {
+    Expr lowered = asWritten(node, columns);
+    Expr known =
+        context.values().isEmpty() || !ShapingValues.isGiven(lowered)
+            ? null
+            : context.values().get(lowered);
+    return known == null ? lowered : known;
+  }
+
+  private Expr asWritten(RexNode node, IntUnaryOperator columns) {
     SqlType type = PgRelType.typeOf(node.getType());
     return switch (node) {
       case RexInputRef input -> new Expr.Input(columns.applyAsInt(input.getIndex()), type);

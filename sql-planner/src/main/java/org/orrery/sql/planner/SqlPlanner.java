@@ -46,6 +46,7 @@ import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.ShownQueries;
 import org.orrery.sql.plan.Planner;
 import org.orrery.sql.plan.RowExpressions;
+import org.orrery.sql.plan.ShapingValues;
 import org.orrery.sql.plan.estimate.TableStatistics;
 import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.role.Permissions;
@@ -78,7 +79,8 @@ public final class SqlPlanner implements StatementPlanner {
       PlanningContext context) {
     Variables names = context.variables();
     NotedVariables noted = names == null ? null : new NotedVariables(names);
-    PlannedStatement plan = plan(statement, parameterTypes, context.with(noted), Map.of());
+    PlannedStatement plan =
+        plan(statement, parameterTypes, context.with(noted), PlanVariants.Decided.NOTHING);
     if (noted != null) {
       noted.end();
     }
@@ -88,13 +90,13 @@ public final class SqlPlanner implements StatementPlanner {
   /**
    * Plans a statement.
    *
-   * @param decided the values of switches and counts; empty for the general plan
+   * @param decided what holds of the parameters; nothing for the general plan
    */
   private PlannedStatement plan(
       PreparableStatement statement,
       List<@Nullable SqlType> parameterTypes,
       PlanningContext context,
-      Map<Expr, Long> decided) {
+      PlanVariants.Decided decided) {
     try {
       return planned(statement, parameterTypes, new PlanGrounds.Watch(context), decided);
     } catch (StackOverflowError _) {
@@ -107,30 +109,26 @@ public final class SqlPlanner implements StatementPlanner {
       PreparableStatement statement,
       List<@Nullable SqlType> parameterTypes,
       PlanGrounds.Watch watch,
-      Map<Expr, Long> decided) {
+      PlanVariants.Decided decided) {
     PlanningContext context = watch.context();
     BoundStatement bound = Binder.bind(statement, parameterTypes, context);
-    var given = new LinkedHashSet<Expr>();
-    PhysicalPlan plan =
-        planner.plan(
-            bound.rel(),
-            context.catalog(),
-            each -> {
-              given.add(each);
-              return decided.get(each);
-            });
+    var asked = new LinkedHashSet<Expr>();
+    PhysicalPlan plan = planner.plan(bound.rel(), context.catalog(), decided, asked::add);
     PlanVariants variants = null;
-    int scans = decided.isEmpty() && !given.isEmpty() ? scans(plan) : 0;
-    // A single scan decides its switches when it starts.
-    if ((scans > 1 || (scans == 1 && hasCorrelatedLimit(plan)))
-        && mayHaveVariants(bound, context)) {
+    int scans =
+        decided.equals(PlanVariants.Decided.NOTHING) && mayHaveVariants(bound, context)
+            ? scans(plan)
+            : 0;
+    if (scans > 0) {
+      // A single scan decides its switches when it starts.
+      PlanVariants.Open open =
+          ShapingValues.of(plan, scans > 1 || hasCorrelatedLimit(plan) ? asked : Set.of());
       var types = new ArrayList<@Nullable SqlType>(parameterTypes);
       variants =
-          new PlanVariants(
-              List.copyOf(given),
-              scans,
-              context,
-              (known, now) -> plan(statement, types, now, known));
+          open.isEmpty()
+              ? null
+              : new PlanVariants(
+                  open, scans, context, (known, now) -> plan(statement, types, now, known));
     }
     List<ResultColumn> columns = null;
     if (bound.kind() == PlannedStatement.Kind.SELECT || !bound.columns().isEmpty()) {

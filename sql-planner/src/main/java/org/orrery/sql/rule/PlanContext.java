@@ -47,6 +47,7 @@ public final class PlanContext {
   private final AtomicInteger nextCorrelation;
   private UnaryOperator<RexNode> given = UnaryOperator.identity();
   private @Nullable RelNode outermostLimit;
+  private Map<Expr, Expr.Constant> values = Map.of();
 
   public PlanContext(Catalog catalog, RexBuilder rexBuilder, TableStatistics statistics) {
     this(catalog, rexBuilder, statistics, CORRELATIONS_FIRST);
@@ -80,6 +81,16 @@ public final class PlanContext {
   /** Whether a node of the bound statement limits the statement's own rows. */
   boolean isOutermostLimit(RelNode node) {
     return node.equals(outermostLimit);
+  }
+
+  /** Says what some expressions of parameters come to in all runs of the plan. */
+  public void assume(Map<Expr, Expr.Constant> known) {
+    values = known;
+  }
+
+  /** See {@link #assume}. */
+  public Map<Expr, Expr.Constant> values() {
+    return values;
   }
 
   public Catalog catalog() {

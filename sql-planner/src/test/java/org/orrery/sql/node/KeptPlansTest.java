@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,11 @@ class KeptPlansTest {
             .<Expr>mapToObj(i -> new Expr.Parameter(i, BuiltinTypes.BOOL))
             .toList();
     var variants =
-        new PlanVariants(switches, scans, client.session().access().planning(), (_, _) -> any);
+        new PlanVariants(
+            new PlanVariants.Open(switches, Map.of(), List.of()),
+            scans,
+            client.session().access().planning(),
+            (_, _) -> any);
 
     for (int holding = 0; holding < variantCount; holding++) {
       assertThat(variant(variants, holding)).isSameAs(any);

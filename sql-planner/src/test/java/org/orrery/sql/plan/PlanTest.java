@@ -18,6 +18,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.plan.estimate.TableStatistics;
+import org.orrery.sql.session.PlanVariants;
 
 /**
  * What plans look like where it matters: bounds of scans, kinds of joins, what is evaluated once.
@@ -31,7 +32,7 @@ class PlanTest {
   private static PhysicalPlan plan(String sql) {
     var bound =
         Binder.bind(PgParser.parse(sql).getFirst().statement(), List.of(), CATALOG.context());
-    return new Planner(ROWS).plan(bound.rel(), CATALOG, _ -> null);
+    return new Planner(ROWS).plan(bound.rel(), CATALOG, PlanVariants.Decided.NOTHING, _ -> {});
   }
 
   /** The bounds of all scans, as {@code column < kind of value}. */

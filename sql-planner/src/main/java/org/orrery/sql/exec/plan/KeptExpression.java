@@ -41,7 +41,7 @@ public record KeptExpression(int column, SqlType type, Expr value) {
   }
 
   /** Whether two expressions are the same apart from their operands. */
-  private static boolean isAlike(Expr a, Expr b, IntUnaryOperator columns) {
+  public static boolean isAlike(Expr a, Expr b, IntUnaryOperator columns) {
     return switch (a) {
       case Expr.Input(int index, SqlType type) ->
           b instanceof Expr.Input(int other, SqlType otherType)
