@@ -29,14 +29,17 @@ final class UniformEvaluator implements Evaluator {
     return switch (node) {
       case Expr.Constant _, Expr.Parameter _, Expr.Relabel _, Expr.ArrayOf _ -> true;
       case Expr.Case _, Expr.Coalesce _, Expr.IsNull _, Expr.And _, Expr.Or _, Expr.Not _ -> true;
-      case Expr.TextCast cast -> !cast.type().isDefined() && !cast.operand().type().isDefined();
+      case Expr.In _, Expr.Subscript _ -> true;
+case Expr.TextCast cast -> isPlain(cast.type()) && isPlain(cast.operand().type());
       case Expr.Call call -> !call.function().isVolatile() && !call.function().runsStatements();
       default -> false;
     };
   }
 
-  @Override
-  public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
+  /** Reading another type of a user may test the conditions of a domain. */
+private static boolean isPlain(SqlType type) { return !type.isDefined() || type.variety() == SqlType.Variety.ENUM; }
+
+@Override public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
     if (count <= 1) {
       return ofRows.evaluate(input, selection, count);
     }
