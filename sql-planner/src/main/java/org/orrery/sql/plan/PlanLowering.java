@@ -54,6 +54,7 @@ import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.algebra.WithRowsRel;
 import org.orrery.sql.algebra.WorkTableRel;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -124,7 +125,9 @@ final class PlanLowering {
   /** Whether a subquery's value may be computed before a row asks, and kept for all its copies. */
   private static boolean mayRunAhead(PhysicalPlan plan) {
     return Plans.isRepeatable(plan)
-        && (!Plans.readsAround(plan) || (!Plans.hasEffects(plan) && Plans.rowLock(plan) == null));
+        && (!Plans.readsAround(plan)
+            || (!Plans.hasExpression(plan, Exprs::isCallWithEffects)
+                && Plans.rowLock(plan) == null));
   }
 
   /** Lowers a plan that runs for each outer row, with a plan for all rows where keys find them. */

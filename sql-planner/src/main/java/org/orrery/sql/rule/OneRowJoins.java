@@ -16,7 +16,10 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
-import org.orrery.sql.algebra.PgOperator;
+import org.orrery.data.PhysicalKind;
+import org.orrery.sql.algebra.Folding;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.ValuesRel;
@@ -130,7 +133,7 @@ public final class OneRowJoins extends PlanShuttle {
     return values != null
             && values.size() == 1
             && values.getFirst().getType().equals(subquery.getType())
-            && !readsSetting(values.getFirst())
+            && isCheap(values.getFirst())
         ? values.getFirst()
         : null;
   }
@@ -138,15 +141,21 @@ public final class OneRowJoins extends PlanShuttle {
   /** Whether a query gives one row of settings, which each of its readers may compute again. */
   public static boolean isRowOfSettings(RelNode query) {
     List<RexNode> values = settings(query);
-    return values != null && values.stream().noneMatch(OneRowJoins::readsSetting);
+    return values != null && values.stream().allMatch(OneRowJoins::isCheap);
   }
 
-  /** Whether a value calls {@code current_setting}, whose result a statement may change. */
-  private static boolean readsSetting(RexNode value) {
-    return value instanceof RexCall call
-        && ((call.getOperator() instanceof PgOperator operator
-                && operator.function().name().equals("current_setting"))
-            || call.getOperands().stream().anyMatch(OneRowJoins::readsSetting));
+  /**
+   * Whether a value makes no string, which might be long. That also rules out {@code
+   * current_setting}, whose result a statement may change.
+   */
+  private static boolean isCheap(RexNode value) {
+    if (!(value instanceof RexCall call) || Folding.isConstant(value)) {
+      return true;
+    }
+    boolean isRelabel =
+        call.getOperator() instanceof PgForm form && form.form() instanceof PgForm.Relabel;
+    return (isRelabel || PgRelType.typeOf(call.getType()).kind() != PhysicalKind.BYTES)
+        && call.getOperands().stream().allMatch(OneRowJoins::isCheap);
   }
 
   /** The values of a query without FROM; null for other queries and other values. */

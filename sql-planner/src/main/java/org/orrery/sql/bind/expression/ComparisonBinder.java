@@ -349,8 +349,12 @@ final class ComparisonBinder {
                             each, type, -1, CastDef.Context.IMPLICIT, each.position())
                         : each)
             .toList();
-    boolean takesComputed = !readsNoRow(operand) && !type.isArray() && !match.operator().isUsers();
-    var constants = new ArrayList<RexNode>();
+    boolean takesComputed =
+        !readsNoRow(operand)
+            && !type.isArray()
+            && !match.operator().isUsers()
+            && staysUncast(operand.type(), type);
+
     for (Bound value : values) {
       if (value instanceof Bound.Row) {
         return null;
@@ -359,14 +363,44 @@ final class ComparisonBinder {
         return null;
       }
     }
-    for (Bound value : values) {
-      constants.add(analysis.fold(analysis.coercion.implicit(value, match.right())));
-    }
+    List<RexNode> constants = listed(values, type, match);
     RexNode test =
         type.isInteger() && operand.type().isInteger() && operand.type() != type
             ? inWider(operand, type, constants, position)
             : inValues(operand, match, constants);
     return test != null && negated ? not(test) : test;
+  }
+
+  /** The values as the operator takes them. Parameters without a type may get the common one. */
+  private List<RexNode> listed(List<Bound> values, SqlType type, OperatorResolver.Match match) {
+    var constants = new ArrayList<RexNode>();
+    boolean typesParameters =
+        type.kind() == PhysicalKind.LONG
+            || values.stream()
+                .anyMatch(
+                    each ->
+                        each instanceof Bound.Value known
+                            && !Folding.isConstant(analysis.fold(known.rex())));
+    for (Bound value : values) {
+      Bound typed =
+          value instanceof Bound.Parameter && typesParameters
+              ? analysis.coercion.convertOrFail(
+                  analysis.parameters.again(value),
+                  type,
+                  -1,
+                  CastDef.Context.IMPLICIT,
+                  value.position())
+              : value;
+      constants.add(analysis.fold(analysis.coercion.implicit(typed, match.right())));
+    }
+    return constants;
+  }
+
+  /** Other types meet by operators of their own, which an index serves and which lose nothing. */
+  private static boolean staysUncast(SqlType operand, SqlType common) {
+    return operand == common
+        || (operand.isInteger() && common.isInteger())
+        || (operand == BuiltinTypes.VARCHAR && common == BuiltinTypes.TEXT);
   }
 
   /** Whether a value is a constant, or perhaps one such as {@code $1::uuid} or {@code now()}. */

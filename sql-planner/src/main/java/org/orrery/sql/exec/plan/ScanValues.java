@@ -3,7 +3,7 @@ package org.orrery.sql.exec.plan;
 /**
  * The values in a scan's conditions that count as constants, although they call a user's function
  * or are subqueries. Row policies are full of them: {@code tenant = current_tenant()}, {@code owner
- * = (SELECT user_id())}. A scan computes each of them once at most, however many rows it reads.
+ * = (SELECT user_id())}. A scan computes them for its start, not for each row.
  */
 public final class ScanValues {
 
