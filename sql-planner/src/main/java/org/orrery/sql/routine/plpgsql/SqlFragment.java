@@ -397,7 +397,9 @@ final class SqlFragment {
           SqlState.SYNTAX_ERROR, "assignment source returned %d columns", width);
     }
     Expr expression =
-        kind == Kind.STATEMENT || width != 1 ? null : Plans.onlyExpression(plan.plan());
+        kind == Kind.STATEMENT || width != 1 || plan.variants() != null
+            ? null
+            : Plans.onlyExpression(plan.plan());
     boolean[] isPure = {true};
     boolean[] isSimple = {expression != null};
     if (expression != null) {
