@@ -39,6 +39,20 @@ class TimescaleIT extends HypertableSession {
           + " relnamespace WHERE c.oid < 16384 AND relkind <> 'S' AND nspname LIKE"
           + " '%timescaledb%'";
 
+  /** Gives a query's rows, and how often and how much it has read of a table. */
+  private static final String WORK_OF =
+      """
+      CREATE FUNCTION work_of(query text, relation name, OUT answer text, OUT scans bigint, OUT rows_read bigint)
+      LANGUAGE plpgsql AS $$
+      BEGIN
+        SELECT -(seq_scan + coalesce(idx_scan, 0)), -(seq_tup_read + coalesce(idx_tup_fetch, 0))
+          INTO scans, rows_read FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
+        EXECUTE format('SELECT array(SELECT x::text FROM (%s) x)', query) INTO answer;
+        SELECT scans + seq_scan + coalesce(idx_scan, 0), rows_read + seq_tup_read + coalesce(idx_tup_fetch, 0)
+          INTO scans, rows_read FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
+      END $$
+      """;
+
   /** One in so many scripts runs a second time, through psql. */
   private static final int PSQL_STEP = Integer.getInteger("orrery.it.psql.step", 5);
 
@@ -88,8 +102,11 @@ class TimescaleIT extends HypertableSession {
     execute("CREATE SCHEMA " + script);
     execute(settings.toArray(String[]::new));
 
-    List<String> differences =
-        run.differences(GoldenFile.of("timescale/" + script + ".sql"), settings);
+    String file = "timescale/" + script + ".sql";
+    if (SqlFile.read(file).stream().anyMatch(each -> each.sql().contains("work_of("))) {
+      execute(WORK_OF);
+    }
+    List<String> differences = run.differences(GoldenFile.of(file), settings);
 
     execute("ROLLBACK", "RESET ALL", "SET TimeZone = 'UTC'", "DROP SCHEMA " + script + " CASCADE");
     assertThat(differences).as(script).isEmpty();

@@ -1,12 +1,4 @@
 -- Keys and known values reach the scans behind joins, LATERALs and subqueries.
-CREATE FUNCTION work_of(query text, relation name, OUT answer text, OUT scans bigint, OUT rows_read bigint) LANGUAGE plpgsql AS $$
-BEGIN
-  SELECT -(seq_scan + coalesce(idx_scan, 0)), -(seq_tup_read + coalesce(idx_tup_fetch, 0)) INTO scans, rows_read
-    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
-  EXECUTE format('SELECT array(SELECT x::text FROM (%s) x)', query) INTO answer;
-  SELECT scans + seq_scan + coalesce(idx_scan, 0), rows_read + seq_tup_read + coalesce(idx_tup_fetch, 0) INTO scans, rows_read
-    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
-END $$;
 CREATE TABLE shops (id int PRIMARY KEY, name text UNIQUE, code uuid, rank numeric);
 CREATE TABLE goods (id int PRIMARY KEY, shop int, price int);
 CREATE TABLE sales (id int PRIMARY KEY, good int, shop int, amount int);

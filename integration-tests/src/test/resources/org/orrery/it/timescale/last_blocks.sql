@@ -1,12 +1,4 @@
 -- ORDER BY with LIMIT where blocks come in the reverse of the order, or tie.
-CREATE FUNCTION work_of(query text, relation name, OUT answer text, OUT scans bigint, OUT rows_read bigint) LANGUAGE plpgsql AS $$
-BEGIN
-  SELECT -(seq_scan + coalesce(idx_scan, 0)), -(seq_tup_read + coalesce(idx_tup_fetch, 0)) INTO scans, rows_read
-    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
-  EXECUTE format('SELECT array(SELECT x::text FROM (%s) x)', query) INTO answer;
-  SELECT scans + seq_scan + coalesce(idx_scan, 0), rows_read + seq_tup_read + coalesce(idx_tup_fetch, 0) INTO scans, rows_read
-    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
-END $$;
 SET TimeZone = 'UTC';
 CREATE TABLE log (id int, at timestamptz, late int, falling int);
 INSERT INTO log SELECT g, timestamptz '2024-01-05' + g * interval '1 s', CASE WHEN g % 3 > 0 THEN g END, -g FROM generate_series(1, 120000) g;

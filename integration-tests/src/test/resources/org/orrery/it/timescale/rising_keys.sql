@@ -1,12 +1,4 @@
 -- Sorts, min and max of expressions that rise with the time, and windows, read only the rows at one end.
-CREATE FUNCTION work_of(query text, relation name, OUT answer text, OUT scans bigint, OUT rows_read bigint) LANGUAGE plpgsql AS $$
-BEGIN
-  SELECT -(seq_scan + coalesce(idx_scan, 0)), -(seq_tup_read + coalesce(idx_tup_fetch, 0)) INTO scans, rows_read
-    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
-  EXECUTE format('SELECT array(SELECT x::text FROM (%s) x)', query) INTO answer;
-  SELECT scans + seq_scan + coalesce(idx_scan, 0), rows_read + seq_tup_read + coalesce(idx_tup_fetch, 0) INTO scans, rows_read
-    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
-END $$;
 CREATE TABLE m (time timestamptz NOT NULL, device int, value int);
 SELECT table_name FROM create_hypertable('m', 'time', chunk_time_interval => interval '2 days');
 --> (table_name name)

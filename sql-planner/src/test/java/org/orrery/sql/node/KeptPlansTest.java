@@ -97,6 +97,33 @@ class KeptPlansTest {
     assertThat(variant(variants, 0)).isSameAs(any);
   }
 
+  @Test
+  void freeValuesLeaveRoomForTheVariantsOfSwitches() {
+    client.run("BEGIN; SELECT 1");
+    PlannedStatement ofValues = plan("SELECT 1");
+    PlannedStatement ofSwitch = plan("SELECT true");
+    var open =
+        new PlanVariants.Open(
+            List.of(new Expr.Parameter(5, BuiltinTypes.BOOL)),
+            Map.of(),
+            IntStream.range(0, 5)
+                .<Expr>mapToObj(i -> new Expr.Parameter(i, BuiltinTypes.INT8))
+                .toList());
+    var variants =
+        new PlanVariants(
+            open,
+            2,
+            client.session().access().planning(),
+            (decided, _) -> decided.values().isEmpty() ? ofSwitch : ofValues);
+
+    for (int values = 0; values < 16; values++) {
+      assertThat(variant(variants, values)).isSameAs(ofValues);
+    }
+
+    assertThat(variant(variants, 16)).isSameAs(ofSwitch);
+    assertThat(variant(variants, 0)).isSameAs(ofValues);
+  }
+
   /** The variant for six switches, of which those with a bit in {@code holding} are true. */
   private @Nullable PlannedStatement variant(PlanVariants variants, long holding) {
     RunningSession access = client.session().access();

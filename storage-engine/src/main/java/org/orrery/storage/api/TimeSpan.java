@@ -16,12 +16,19 @@ public record TimeSpan(long first, long last, long rowCount) {
 
   /** How many rows lie from {@code low} to {@code high}, if they are spread evenly. */
   public double rowsWithin(long low, long high) {
-    double length = (double) Math.min(high, last) - Math.max(low, first) + 1;
-    return Math.max(0, length) / lengthOf(1);
+    return length(Math.max(low, first), Math.min(high, last)) / lengthOf(1);
   }
 
   /** The time that so many rows take, if they are spread evenly. */
   public double lengthOf(double rows) {
-    return ((double) last - first + 1) / rowCount * rows;
+    return length(first, last) / rowCount * rows;
+  }
+
+  /** With both ends. Doubles could not tell large times apart, and longs may overflow. */
+  private static double length(long low, long high) {
+    if (high < low) {
+      return 0;
+    }
+    return high - low < 0 ? (double) high - low : high - low + 1.0;
   }
 }

@@ -198,7 +198,10 @@ public final class ExpressionCompiler {
           when context.expandedParameter(index) != null ->
           new VariableElement(() -> context.expandedParameter(index), compileAll(places), type);
       case Expr.Subscript subscript ->
-          once(subscript, new ArrayEvaluators.Subscript(compile(subscript.array()), compileAll(subscript.indexes()), subscript));
+          once(
+              subscript,
+              new ArrayEvaluators.Subscript(
+                  compile(subscript.array()), compileAll(subscript.indexes()), subscript));
       case Expr.Constrained constrained ->
           new ConstrainedEvaluator(compile(constrained.operand()), constrained.rules(), this);
       case Expr.RowOf row -> new ArrayEvaluators.Row(compileAll(row.fields()), row);

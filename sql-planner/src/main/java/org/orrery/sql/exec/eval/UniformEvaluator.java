@@ -30,16 +30,19 @@ final class UniformEvaluator implements Evaluator {
       case Expr.Constant _, Expr.Parameter _, Expr.Relabel _, Expr.ArrayOf _ -> true;
       case Expr.Case _, Expr.Coalesce _, Expr.IsNull _, Expr.And _, Expr.Or _, Expr.Not _ -> true;
       case Expr.In _, Expr.Subscript _ -> true;
-case Expr.TextCast cast -> isPlain(cast.type()) && isPlain(cast.operand().type());
+      case Expr.TextCast cast -> isPlain(cast.type()) && isPlain(cast.operand().type());
       case Expr.Call call -> !call.function().isVolatile() && !call.function().runsStatements();
       default -> false;
     };
   }
 
   /** Reading another type of a user may test the conditions of a domain. */
-private static boolean isPlain(SqlType type) { return !type.isDefined() || type.variety() == SqlType.Variety.ENUM; }
+  private static boolean isPlain(SqlType type) {
+    return !type.isDefined() || type.variety() == SqlType.Variety.ENUM;
+  }
 
-@Override public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
+  @Override
+  public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
     if (count <= 1) {
       return ofRows.evaluate(input, selection, count);
     }

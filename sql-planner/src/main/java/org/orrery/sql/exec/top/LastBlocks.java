@@ -14,9 +14,9 @@ import org.orrery.storage.api.Split;
 
 /**
  * Guesses the worst key that a top-N will keep, where blocks come in the reverse of its order. That
- * is so when the newest rows are wanted of a chunk in the order of time, or of series that report
- * one after the other. Block after block then beats all before it, and a {@link TopBound} leaves
- * out none. The best keys of the blocks give the guesses.
+ * is so when the newest rows are wanted of a plain table, or by a rising id. Block after block then
+ * beats all before it, and a {@link TopBound} leaves out none. The best keys of the blocks give the
+ * guesses.
  *
  * <p>A rank is a key, or its complement where the least are wanted: the higher, the better.
  */
