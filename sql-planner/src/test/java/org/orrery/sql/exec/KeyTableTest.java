@@ -2,16 +2,22 @@ package org.orrery.sql.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.rows.BytesInterner;
 import org.orrery.sql.exec.rows.KeyTable;
 
 class KeyTableTest {
@@ -33,6 +39,68 @@ class KeyTableTest {
       }
       assertThat(table.keys().rowCount()).isEqualTo(model.size());
     }
+  }
+
+  /** Short ranges that move fill the grid; long ones, and many strings, are guessed by hashes. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 40, 30_000})
+  void keysOfSeveralColumnsAreNumberedInOrderOfFirstSight(int spread) {
+    var table = new KeyTable(List.of(BuiltinTypes.INT8, BuiltinTypes.BPCHAR));
+    Map<List<@Nullable Object>, Integer> model = new HashMap<>();
+    for (int batch = 0; batch < 160; batch++) {
+      long first = STARTS[batch / 40] + batch / 8;
+      var longs = new LongVector(random.longs(Batch.ROWS_MAX, first, first + 4).toArray());
+      BytesVector strings = strings(spread, batch % 3 == 0);
+      Vector[] key = {longs, strings};
+      for (int i = 0; batch % 20 > 14 && i < 100; i++) {
+        key[i % 2].setNull(random.nextInt(Batch.ROWS_MAX));
+      }
+      int every = 1 + random.nextInt(3);
+      int[] rows =
+          IntStream.range(0, Batch.ROWS_MAX).filter(_ -> random.nextInt(every) == 0).toArray();
+      boolean isAdding = random.nextInt(6) > 0;
+      var expected = new int[rows.length];
+      for (int i = 0; i < rows.length; i++) {
+        String text = strings.isNull(rows[i]) ? null : strings.getString(rows[i]).stripTrailing();
+        var values = new ArrayList<@Nullable Object>();
+        values.add(longs.get(rows[i]));
+        values.add(text);
+        if (isAdding) {
+          model.putIfAbsent(values, model.size());
+        }
+        expected[i] = model.getOrDefault(values, -1);
+      }
+      var numbers = new int[rows.length];
+
+      if (isAdding) {
+        table.assign(key, every == 1 ? null : rows, rows.length, numbers);
+      } else {
+        table.find(key, every == 1 ? null : rows, rows.length, numbers);
+      }
+
+      assertThat(numbers).isEqualTo(expected);
+    }
+    assertThat(table.keys().rowCount()).isEqualTo(model.size());
+  }
+
+  /** Strings of up to three words that differ at one end, and in their trailing blanks. */
+  private BytesVector strings(int spread, boolean areCoded) {
+    var strings = new BytesVector(Batch.ROWS_MAX);
+    for (int row = 0; row < Batch.ROWS_MAX; row++) {
+      int number = random.nextInt(spread);
+      String filler = "x".repeat(number % 19);
+      String text = number % 2 == 0 ? filler + number : number + filler;
+      strings.setString(row, (number == 0 ? "" : text) + " ".repeat(5 * random.nextInt(3)));
+    }
+    if (areCoded) {
+      var interner = new BytesInterner();
+      int[] codes =
+          IntStream.range(0, Batch.ROWS_MAX)
+              .map(row -> interner.id(strings, row, false, true))
+              .toArray();
+      strings.setCodes(interner.dictionary(), codes, Batch.ROWS_MAX);
+    }
+    return strings;
   }
 
   private LongVector keys(long first, int spread) {

@@ -30,6 +30,13 @@ class LongKeysTest {
     }
   }
 
+  @Test
+  void aLargeSetFindsValuesThatShareTheirSlots() {
+    var random = new SplittableRandom(Long.getLong("orrery.seed", 1));
+
+    check(random.longs(60_000, 0, 50_000).map(each -> each << 30).toArray(), 40_000);
+  }
+
   private static void check(long[] asked, int count) {
     var model = new TreeSet<>(Arrays.stream(asked, 0, count).boxed().toList());
     LongKeys keys = LongKeys.of(asked, count);

@@ -18,6 +18,8 @@ public final class CharacterTypes {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
 
+  private static final long BLANKS = 0x2020_2020_2020_2020L;
+
   private CharacterTypes() {}
 
   /** Characters (code points) of UTF-8 text. */
@@ -75,6 +77,12 @@ public final class CharacterTypes {
   /** The length without trailing blanks: what bpchar values are compared and cast to text by. */
   public static int trimmedLength(byte[] text, int offset, int length) {
     int kept = length;
+    for (; kept >= Long.BYTES; kept -= Long.BYTES) {
+      long others = (long) WORDS.get(text, offset + kept - Long.BYTES) ^ BLANKS;
+      if (others != 0) {
+        return kept - Long.numberOfLeadingZeros(others) / Byte.SIZE;
+      }
+    }
     while (kept > 0 && text[offset + kept - 1] == ' ') {
       kept--;
     }

@@ -70,6 +70,17 @@ public final class NullKernels {
     return any != 0;
   }
 
+  /** Keeps some bits and sets others in the longs of the NULL rows in {@code [from, to)}. */
+  public static void mark(long[] nulls, int from, int to, long kept, long set, long[] target) {
+    for (int first = from & -Long.SIZE; first < to; first += Long.SIZE) {
+      long word = nulls[first >> 6] & firstBits(to - first) & ~firstBits(Math.max(0, from - first));
+      for (; word != 0; word &= word - 1) {
+        int row = first + Long.numberOfTrailingZeros(word);
+        target[row] = (target[row] & kept) | set;
+      }
+    }
+  }
+
   private static long firstBits(int count) {
     return count >= Long.SIZE ? -1 : (1L << count) - 1;
   }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
@@ -44,11 +45,11 @@ public final class JoinTable {
   private final @Nullable LongKeys longs;
   private final @Nullable KeyTable others;
 
-  /** For each key its first row, counted from 1; 0 for a key with NULL. */
+  /** For each key its first row, counted from 1. */
   private final int[] firstRow;
 
   /** For each row the next one with the same key, counted from 1; null when no key repeats. */
-  private int @Nullable [] nextRow;
+  private final int @Nullable [] nextRow;
 
   /** The number of each row's key, counted from 1; kept only for {@link Finder#isPartner}. */
   private final int @Nullable [] keyOfRow;
@@ -68,10 +69,15 @@ public final class JoinTable {
     this.packing =
         (nullsMatch || columns.right().isEmpty()) ? null : PackedKeys.of(rows, columns.right());
     this.longs = packing == null ? null : packing.keys();
-    this.others = packing == null ? keyTable(checkCancelled) : null;
+    this.others =
+        packing == null
+            ? new KeyTable(columns.right().stream().map(rows.types()::get).toList())
+            : null;
+    int[] keys = numberKeys(checkCancelled);
     this.firstRow = RightRows.ints(keyCount());
-    this.keyOfRow = join.alternatives().size() > 1 ? RightRows.ints(rows.rowCount()) : null;
-    chain(checkCancelled);
+    this.keyOfRow =
+        join.alternatives().size() > 1 ? HeapGuard.allocate(4L * keys.length, keys::clone) : null;
+    this.nextRow = chain(keys);
   }
 
   /** What a table will take for the rows of a batch, roughly. */
@@ -88,58 +94,35 @@ public final class JoinTable {
     return bytes;
   }
 
-  private KeyTable keyTable(Runnable checkCancelled) {
-    var table = new KeyTable(columns.right().stream().map(rows.types()::get).toList());
-    var numbers = new int[Math.min(rows.rowCount(), Batch.ROWS_MAX)];
-    RowStore.Reader reader = rows.reader();
-    for (Batch page = reader.next(); page != null; page = reader.next()) {
-      checkCancelled.run();
-      table.assign(page.columns(columns.right()), null, page.size(), numbers);
-    }
-    return table;
-  }
-
-  private void chain(Runnable checkCancelled) {
-    var finder = new Finder(columns.right());
+  /** The number of each row's key, counted from 1; 0 for a row that equals no other. */
+  private int[] numberKeys(Runnable checkCancelled) {
+    int[] keys = RightRows.ints(rows.rowCount());
+    var finder = new Finder(columns.right(), true);
     RowStore.Reader reader = rows.reader();
     int first = 0;
     for (Batch page = reader.next(); page != null; page = reader.next()) {
       checkCancelled.run();
       int count = finder.find(page);
       for (int i = 0; i < count; i++) {
-        link(first + finder.positions[i], finder.numbers[i]);
+        keys[first + finder.positions[i]] = finder.numbers[i] + 1;
       }
       first += page.size();
     }
-    if (nextRow != null) {
-      openRings(nextRow);
-    }
+    return keys;
   }
 
-  /** Until all rows are linked, a key names its last row, and that row leads back to the first. */
-  private void link(int row, int key) {
-    int last = firstRow[key] - 1;
-    if (last != NONE) {
-      if (nextRow == null) {
-        nextRow = RightRows.ints(rows.rowCount());
-      }
-      nextRow[row] = nextRow[last] == 0 ? last + 1 : nextRow[last];
-      nextRow[last] = row + 1;
-    }
-    firstRow[key] = row + 1;
-    if (keyOfRow != null) {
-      keyOfRow[row] = key + 1;
-    }
-  }
-
-  private void openRings(int[] next) {
-    for (int key = 0; key < firstRow.length; key++) {
-      int last = firstRow[key] - 1;
-      if (last != NONE && next[last] != 0) {
-        firstRow[key] = next[last];
-        next[last] = 0;
+  /** Sets the first rows, and turns the keys into {@link #nextRow}. */
+  private int @Nullable [] chain(int[] keys) {
+    int any = 0;
+    for (int row = keys.length - 1; row >= 0; row--) {
+      int key = keys[row] - 1;
+      if (key != NONE) {
+        keys[row] = firstRow[key];
+        firstRow[key] = row + 1;
+        any |= keys[row];
       }
     }
+    return any == 0 ? null : keys;
   }
 
   HashJoin.Keys columns() {
@@ -230,13 +213,14 @@ public final class JoinTable {
 
   /** A finder of the partners of left rows. */
   Finder finder() {
-    return new Finder(columns.left());
+    return new Finder(columns.left(), false);
   }
 
   /** Looks up the keys of one batch after the other. Used by one thread. */
   final class Finder {
     private final List<Integer> keyColumns;
-    private final @Nullable KeyTable table = others == null ? null : others.forFinding();
+    private final boolean isAdding;
+    private final @Nullable KeyTable table;
     private int[] positions = new int[0];
     private int[] numbers = new int[0];
     private long[] packed = new long[0];
@@ -244,8 +228,10 @@ public final class JoinTable {
     /** By position, the number of the row's key counted from 1; only for {@link #isPartner}. */
     private int[] keyAt = new int[0];
 
-    private Finder(List<Integer> keyColumns) {
+    private Finder(List<Integer> keyColumns, boolean isAdding) {
       this.keyColumns = keyColumns;
+      this.isAdding = isAdding;
+      this.table = others == null || isAdding ? others : others.forFinding();
     }
 
     /** Finds the rows of a batch that have partners; returns how many there are. */
@@ -285,7 +271,11 @@ public final class JoinTable {
     }
 
     private int find(KeyTable known, Vector[] key, int @Nullable [] selection, int count) {
-      known.find(key, selection, count, numbers);
+      if (isAdding) {
+        known.assign(key, selection, count, numbers);
+      } else {
+        known.find(key, selection, count, numbers);
+      }
       int kept = 0;
       for (int i = 0; i < count; i++) {
         int number = numbers[i];

@@ -7,9 +7,11 @@ import java.util.Arrays;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.Batch;
 import org.orrery.data.ByteArrays;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
+import org.orrery.data.text.CharacterTypes;
 
 /**
  * Numbers distinct byte strings from 0 in order of first sight, so that operators compare longs.
@@ -22,19 +24,37 @@ public final class BytesInterner {
   /** The numbers of so many codes are cleared in the time of hashing one string. */
   private static final int CODES_A_HASH = 32;
 
+  /** In the place of a guess that was wrong. The string may be known all the same. */
+  private static final int MISSED = -2;
+
+  /** Fewer rows are looked up one by one. */
+  private static final int TOGETHER_MIN = 64;
+
+  /** So many strings stay in the processor's cache. */
+  private static final int CACHED_STRINGS_MAX = 2_048;
+
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private byte[] data = new byte[256];
   private int[] offsets = new int[17];
+  private int[] hashesById = new int[17];
   private int count;
   private int last = -1;
 
   /** Coded rows that {@link #idsOf} has had no numbers for since it last made some. */
   private int hashedCount;
 
-  /** A string's hash in the upper half, its number counted from 1 in the lower; 0 when free. */
-  private long[] slots = new long[16];
+  private HashSlots slots = HashSlots.toGrow(0);
+
+  /** Whether most strings of the last batch were known, and came in the order of their numbers. */
+  private boolean areInTurn;
+
+  /** For each row of a batch its string's length, its hash and its number. */
+  private int[] lengths = new int[0];
+
+  private int[] hashes = new int[0];
+  private int[] found = new int[0];
 
   private final IdentityHashMap<Dictionary, int[]> idsByDictionary = new IdentityHashMap<>();
 
@@ -62,20 +82,95 @@ public final class BytesInterner {
    * @param isAdding whether an unknown value gets a number; otherwise it gives -1
    */
   public int id(BytesVector vector, int row, boolean isTrimmed, boolean isAdding) {
-    int offset = vector.offsets()[row];
+    return id(vector.data(), vector.offsets()[row], length(vector, row, isTrimmed), isAdding);
+  }
+
+  private static int length(BytesVector vector, int row, boolean isTrimmed) {
     int length = vector.lengths()[row];
-    byte[] bytes = vector.data();
-    if (isTrimmed) {
-      while (length > 0 && bytes[offset + length - 1] == ' ') {
-        length--;
-      }
+    return isTrimmed
+        ? CharacterTypes.trimmedLength(vector.data(), vector.offsets()[row], length)
+        : length;
+  }
+
+  /** Sets the numbers of some rows that are not NULL, at their positions in {@code target}. */
+  void ids(
+      BytesVector vector,
+      int @Nullable [] rows,
+      int rowCount,
+      boolean isTrimmed,
+      boolean isAdding,
+      long[] target) {
+    boolean isGuessed = rowCount >= TOGETHER_MIN && count > 0 && !areInTurn;
+    if (isGuessed) {
+      guess(vector, rows, rowCount, isTrimmed);
     }
-    return id(bytes, offset, length, isAdding);
+    int known = count;
+    int inTurn = 0;
+    for (int i = 0; i < rowCount; i++) {
+      int row = rows == null ? i : rows[i];
+      int next = last + 1;
+      if (!isGuessed) {
+        last = id(vector, row, isTrimmed, isAdding);
+      } else if (found[i] == MISSED || (found[i] < 0 && isAdding)) {
+        last = find(vector.data(), vector.offsets()[row], lengths[i], hashes[i], isAdding);
+      } else {
+        last = found[i];
+      }
+      target[row] = last;
+      inTurn += last == next && next < known ? 1 : 0;
+    }
+    areInTurn = 8L * inTurn > 7L * rowCount;
   }
 
   /**
-   * Numbers by code of a dictionary; -1 (when not adding) or unset (-2) until asked for. Null while
-   * so few rows have asked that hashing them costs less than making these.
+   * Sets in {@link #found} the numbers of nearly all known strings. Each loop reads one place of
+   * the table for a row, so the processor waits for many cache misses at once.
+   */
+  private void guess(BytesVector vector, int @Nullable [] rows, int rowCount, boolean isTrimmed) {
+    if (found.length < rowCount) {
+      found = new int[Math.max(rowCount, Batch.ROWS_MAX)];
+      lengths = new int[found.length];
+      hashes = new int[found.length];
+    }
+    byte[] bytes = vector.data();
+    int[] starts = vector.offsets();
+    for (int i = 0; i < rowCount; i++) {
+      int row = rows == null ? i : rows[i];
+      lengths[i] = length(vector, row, isTrimmed);
+      hashes[i] = hash(bytes, starts[row], lengths[i]);
+    }
+    slots.guess(hashes, rowCount, found);
+    if (count > CACHED_STRINGS_MAX) {
+      compareBeginnings(vector, rows, rowCount);
+    }
+    for (int i = 0; i < rowCount; i++) {
+      if (found[i] >= 0 && !isAt(found[i], bytes, starts[rows == null ? i : rows[i]], lengths[i])) {
+        found[i] = MISSED;
+      }
+    }
+  }
+
+  /** Drops guesses by their length and first byte, which brings the strings into the cache. */
+  private void compareBeginnings(BytesVector vector, int @Nullable [] rows, int rowCount) {
+    byte[] bytes = vector.data();
+    int[] starts = vector.offsets();
+    for (int i = 0; i < rowCount; i++) {
+      if (found[i] >= 0 && offsets[found[i] + 1] - offsets[found[i]] != lengths[i]) {
+        found[i] = MISSED;
+      }
+    }
+    for (int i = 0; i < rowCount; i++) {
+      if (found[i] >= 0
+          && lengths[i] > 0
+          && data[offsets[found[i]]] != bytes[starts[rows == null ? i : rows[i]]]) {
+        found[i] = MISSED;
+      }
+    }
+  }
+
+  /**
+   * Numbers by code of a dictionary; -1 until the caller has set them. Null while so few rows have
+   * asked that hashing them costs less than making these.
    */
   int @Nullable [] idsOf(Dictionary dictionary, int rowCount) {
     int[] ids = idsByDictionary.get(dictionary);
@@ -89,7 +184,7 @@ public final class BytesInterner {
         idsByDictionary.clear();
       }
       ids = new int[dictionary.size()];
-      Arrays.fill(ids, -2);
+      Arrays.fill(ids, -1);
       idsByDictionary.put(dictionary, ids);
     }
     return ids;
@@ -101,29 +196,55 @@ public final class BytesInterner {
     last =
         next < count && isAt(next, bytes, offset, length)
             ? next
-            : find(bytes, offset, length, isAdding);
+            : find(bytes, offset, length, hash(bytes, offset, length), isAdding);
     return last;
   }
 
   private boolean isAt(int id, byte[] bytes, int offset, int length) {
-    return Arrays.equals(data, offsets[id], offsets[id + 1], bytes, offset, offset + length);
+    int start = offsets[id];
+    if (offsets[id + 1] - start != length) {
+      return false;
+    }
+    if (length < Long.BYTES) {
+      return shortWord(data, start, length) == shortWord(bytes, offset, length);
+    }
+    if (length > 2 * Long.BYTES) {
+      return Arrays.equals(data, start, start + length, bytes, offset, offset + length);
+    }
+    int rest = length - Long.BYTES;
+    return word(data, start) == word(bytes, offset)
+        && word(data, start + rest) == word(bytes, offset + rest);
   }
 
-  private int find(byte[] bytes, int offset, int length, boolean isAdding) {
-    int mask = slots.length - 1;
-    int hash = hash(bytes, offset, length);
-    for (int slot = hash & mask; ; slot = (slot + 1) & mask) {
-      int id = (int) slots[slot] - 1;
-      if (id < 0) {
-        return isAdding ? add(bytes, offset, length, hash, slot) : -1;
+  private static long word(byte[] bytes, int offset) {
+    return (long) WORDS.get(bytes, offset);
+  }
+
+  /** Fewer bytes than a word has, with zeros above them. */
+  private static long shortWord(byte[] bytes, int offset, int length) {
+    if (offset <= bytes.length - Long.BYTES) {
+      return word(bytes, offset) & ~(-1L << (Byte.SIZE * length));
+    }
+    long word = 0;
+    for (int i = 0; i < length; i++) {
+      word |= (bytes[offset + i] & 0xffL) << (Byte.SIZE * i);
+    }
+    return word;
+  }
+
+  private int find(byte[] bytes, int offset, int length, int hash, boolean isAdding) {
+    for (int slot = slots.first(hash); ; slot = slots.next(hash, slot)) {
+      int id = slots.number(slot);
+      if (id == HashSlots.NONE) {
+        return isAdding ? add(bytes, offset, length, hash) : -1;
       }
-      if ((int) (slots[slot] >>> Integer.SIZE) == hash && isAt(id, bytes, offset, length)) {
+      if (isAt(id, bytes, offset, length)) {
         return id;
       }
     }
   }
 
-  private int add(byte[] bytes, int offset, int length, int hash, int slot) {
+  private int add(byte[] bytes, int offset, int length, int hash) {
     int start = offsets[count];
     if (data.length - start < length) {
       data = ByteArrays.grown(data, start, length);
@@ -132,48 +253,33 @@ public final class BytesInterner {
     if (count + 2 > offsets.length) {
       int longer = offsets.length * 2;
       offsets = HeapGuard.allocate(4L * longer, () -> Arrays.copyOf(offsets, longer));
+      hashesById = HeapGuard.allocate(4L * longer, () -> Arrays.copyOf(hashesById, longer));
     }
     offsets[count + 1] = start + length;
-    slots[slot] = ((long) hash << Integer.SIZE) | ++count;
-    if (count * 2 > slots.length) {
-      rehash();
+    hashesById[count] = hash;
+    slots.add(hash, count++);
+    if (slots.isCrowdedBy(count)) {
+      slots = HashSlots.toGrow(count);
+      slots.addAll(count, id -> hashesById[id]);
     }
     return count - 1;
   }
 
-  private void rehash() {
-    long[] before = slots;
-    slots = HeapGuard.allocate(16L * before.length, () -> new long[2 * before.length]);
-    int mask = slots.length - 1;
-    for (long entry : before) {
-      if (entry != 0) {
-        int slot = (int) (entry >>> Integer.SIZE) & mask;
-        while (slots[slot] != 0) {
-          slot = (slot + 1) & mask;
-        }
-        slots[slot] = entry;
-      }
-    }
-  }
-
   private static int hash(byte[] bytes, int offset, int length) {
-    long hash = length;
+    long hash = (long) length << (Long.SIZE - Byte.SIZE);
     int end = offset + length;
-    int at = offset;
-    for (; at + Long.BYTES <= end; at += Long.BYTES) {
-      hash = (hash ^ (long) WORDS.get(bytes, at)) * 0x9E3779B97F4A7C15L;
+    for (int at = offset; at + Long.BYTES < end; at += Long.BYTES) {
+      hash = (hash ^ word(bytes, at)) * 0x9E3779B97F4A7C15L;
       hash ^= hash >>> 32;
     }
-    long tail = 0;
-    for (; at < end; at++) {
-      tail = tail << Byte.SIZE | (bytes[at] & 0xff);
-    }
+    long tail =
+        length < Long.BYTES ? shortWord(bytes, offset, length) : word(bytes, end - Long.BYTES);
     hash = (hash ^ tail) * 0x9E3779B97F4A7C15L;
     return (int) (((hash ^ (hash >>> 32)) * 0xD6E8FEB86659FD93L) >>> 32);
   }
 
   /** Bytes of heap held, roughly. */
   long retainedBytes() {
-    return data.length + 4L * offsets.length + 8L * slots.length;
+    return data.length + 8L * offsets.length + slots.retainedBytes();
   }
 }

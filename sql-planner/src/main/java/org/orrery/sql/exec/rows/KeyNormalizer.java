@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
@@ -17,6 +18,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.kernel.CanonicalValue;
+import org.orrery.storage.kernel.NullKernels;
 
 /**
  * Turns the values of a key column into longs that are equal exactly when PostgreSQL's {@code =}
@@ -28,6 +30,9 @@ final class KeyNormalizer {
   /** What an unknown value becomes when nothing may be added; equals no known value's number. */
   private static final long UNKNOWN = -1;
 
+  /** Marks a code whose first row is about to be looked up. */
+  private static final int CHOSEN = -2;
+
   private static final int ROWS_SMALL_MAX = 16;
   private static final int SCALE_BITS = 5;
 
@@ -36,6 +41,8 @@ final class KeyNormalizer {
   private final boolean isCanonical;
   private final BytesInterner interner;
   private long[] normalized = new long[0];
+  private int[] notNull = new int[0];
+  private int[] firstRows = new int[0];
 
   KeyNormalizer(SqlType type) {
     this(type, new BytesInterner());
@@ -54,15 +61,30 @@ final class KeyNormalizer {
   }
 
   /**
-   * The longs of the selected rows, at the rows' positions; unspecified for NULLs.
+   * The longs of the selected rows, at the rows' positions; 0 for NULLs.
    *
    * @param isAdding whether new values may be interned; unknown ones become {@link #UNKNOWN}, which
    *     only interned kinds have
    */
   long[] normalize(Vector vector, int @Nullable [] selection, int count, boolean isAdding) {
-    if (!(vector instanceof LongVector)) {
-      ensureRows(count == 0 ? 0 : selection == null ? count : selection[count - 1] + 1);
+    long[] nulls = vector.nulls();
+    int extent = selection == null || count == 0 ? count : selection[count - 1] + 1;
+    if (nulls != null || !(vector instanceof LongVector)) {
+      ensureRows(extent);
     }
+    long[] values = longs(vector, selection, count, isAdding);
+    if (nulls == null || count == 0) {
+      return values;
+    }
+    int first = selection == null ? 0 : selection[0];
+    if (vector instanceof LongVector) {
+      System.arraycopy(values, first, normalized, first, extent - first);
+    }
+    NullKernels.mark(nulls, first, extent, 0, 0, normalized);
+    return normalized;
+  }
+
+  private long[] longs(Vector vector, int @Nullable [] selection, int count, boolean isAdding) {
     return switch (vector) {
       case LongVector longs -> longs.values();
       case DoubleVector doubles -> doubles(doubles.values(), selection, count);
@@ -131,7 +153,8 @@ final class KeyNormalizer {
 
   private void ensureRows(int extent) {
     if (normalized.length < extent) {
-      normalized = new long[extent <= ROWS_SMALL_MAX ? ROWS_SMALL_MAX : Batch.ROWS_MAX];
+      normalized =
+          new long[extent <= ROWS_SMALL_MAX ? ROWS_SMALL_MAX : Math.max(extent, Batch.ROWS_MAX)];
     }
   }
 
@@ -155,31 +178,55 @@ final class KeyNormalizer {
       }
       return normalized;
     }
+    if (notNull.length < count) {
+      notNull = new int[normalized.length];
+    }
+    long[] nulls = vector.nulls();
+    int[] rows = nulls == null ? selection : notNull;
+    int left = nulls == null ? count : NullKernels.select(nulls, false, selection, count, notNull);
     Dictionary dictionary = vector.dictionary();
     int[] codes = vector.codes();
     int[] ids = dictionary == null || codes == null ? null : interner.idsOf(dictionary, count);
     if (ids == null || codes == null) {
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        if (!vector.isNull(row)) {
-          normalized[row] = interner.id(vector, row, isTrimmed, isAdding);
-        }
-      }
+      interner.ids(vector, rows, left, isTrimmed, isAdding, normalized);
       return normalized;
     }
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      if (vector.isNull(row)) {
-        continue;
-      }
+    int unknown = 0;
+    for (int i = 0; i < left; i++) {
+      int row = rows == null ? i : rows[i];
       int id = ids[codes[row]];
-      if (id < 0) {
-        id = interner.id(vector, row, isTrimmed, isAdding);
-        ids[codes[row]] = id;
-      }
       normalized[row] = id;
+      unknown |= id;
+    }
+    if (unknown < 0) {
+      internCodes(vector, rows, left, ids, isAdding);
     }
     return normalized;
+  }
+
+  /** Looks up the first row of each code that has no number, and numbers the rows anew. */
+  private void internCodes(
+      BytesVector vector, int @Nullable [] rows, int count, int[] ids, boolean isAdding) {
+    int[] codes = Objects.requireNonNull(vector.codes());
+    if (firstRows.length < count) {
+      firstRows = new int[notNull.length];
+    }
+    int found = 0;
+    for (int i = 0; i < count; i++) {
+      int row = rows == null ? i : rows[i];
+      if (ids[codes[row]] == UNKNOWN) {
+        ids[codes[row]] = CHOSEN;
+        firstRows[found++] = row;
+      }
+    }
+    interner.ids(vector, firstRows, found, isTrimmed, isAdding, normalized);
+    for (int i = 0; i < found; i++) {
+      ids[codes[firstRows[i]]] = (int) normalized[firstRows[i]];
+    }
+    for (int i = 0; i < count; i++) {
+      int row = rows == null ? i : rows[i];
+      normalized[row] = ids[codes[row]];
+    }
   }
 
   private long intern(String canonical, boolean isAdding) {

@@ -3,11 +3,13 @@ package org.orrery.sql.exec.rows;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.storage.kernel.NullKernels;
 
 /**
  * Numbers distinct keys from 0 in order of first sight: the hash table of grouping, DISTINCT, IN
@@ -21,10 +23,6 @@ public final class KeyTable {
   public static final int COLUMNS_MAX = Long.SIZE;
 
   private static final int SMALL_ROWS = 16;
-  private static final int SLOTS_MIN = 16;
-
-  /** Tables with fewer slots keep most of them free, so that nearly all keys are in their first. */
-  private static final int SPARSE_SLOTS_MAX = 1 << 14;
 
   /** Room for keys by value that even the first few get, so that the next ones fit too. */
   private static final int DENSE_ROOM_MIN = 32;
@@ -34,27 +32,48 @@ public final class KeyTable {
 
   private static final int DENSE_RANGE_MAX = 1 << 28;
 
+  /** A grid pays once each key has been looked up so often, on average. */
+  private static final int ROWS_A_KEY_FOR_GRID = 4;
+
   private final @Nullable List<Integer> deciding;
   private final int columns;
   private final int width;
   private final KeyNormalizer[] normalizers;
   private final RowStore keys;
+
+  /** The longs of the rows being looked up, by position; the last column has the NULL bits. */
   private final long[][] current;
+
   private long[] rows;
   private final KeyRuns runs = new KeyRuns();
   private int[] positions = new int[0];
-  private int[] slots = new int[SLOTS_MIN];
+  private HashSlots slots = HashSlots.toGrow(0);
   private int count;
 
   /**
    * The number, counted from 1, of each value from {@link #denseBase} on; null while keys are
-   * hashed. Beside it, {@link #slots} has only the key NULL.
+   * hashed.
    */
   private int @Nullable [] dense;
 
   private long denseBase;
 
-  /** For each row of a look-up its hash, later how it differs from the key in its first slot. */
+  /** The number of the key NULL beside {@link #dense}. */
+  private int denseNull = HashSlots.NONE;
+
+  /** Whether any key so far, even one that was not added, may have had a NULL. */
+  private boolean hasMetNulls;
+
+  private @Nullable KeyGrid grid;
+  private long rowsLookedUp;
+
+  /** The rows that the grid does not know, and their numbers. */
+  private int[] missed = new int[0];
+
+  private int[] ofMissed = new int[0];
+  private int[] hashes = new int[0];
+
+  /** For each row of a look-up its hash so far, later how it differs from the guessed key. */
   private long[] work = new long[0];
 
   /** Positions of the rows whose keys the current look-up has added, from {@link #firstAdded}. */
@@ -85,7 +104,8 @@ public final class KeyTable {
       normalizers[i] = new KeyNormalizer(types.get(deciding == null ? i : deciding.get(i)));
     }
     this.keys = new RowStore(types);
-    this.current = new long[columns][];
+    this.current = new long[width][];
+    current[columns] = new long[0];
     this.rows = new long[8 * width];
   }
 
@@ -93,12 +113,15 @@ public final class KeyTable {
     this.deciding = complete.deciding;
     this.dense = complete.dense;
     this.denseBase = complete.denseBase;
+    this.denseNull = complete.denseNull;
+    this.hasMetNulls = complete.hasMetNulls;
     this.columns = complete.columns;
     this.width = complete.width;
     this.normalizers =
         Arrays.stream(complete.normalizers).map(KeyNormalizer::new).toArray(KeyNormalizer[]::new);
     this.keys = complete.keys;
-    this.current = new long[columns][];
+    this.current = new long[width][];
+    current[columns] = new long[0];
     this.rows = complete.rows;
     this.slots = complete.slots;
     this.count = complete.count;
@@ -189,23 +212,22 @@ public final class KeyTable {
   private void lookUp(
       Vector[] whole, int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
     Vector[] key = compared(whole);
-    boolean mayHaveNulls = false;
-    for (int column = 0; column < columns; column++) {
-      current[column] = normalizers[column].normalize(key[column], selection, rowCount, isAdding);
-      mayHaveNulls |= key[column].mayHaveNulls();
-    }
     if (work.length < rowCount) {
       work = new long[rowCount <= SMALL_ROWS ? SMALL_ROWS : Math.max(rowCount, Batch.ROWS_MAX)];
+
+      hashes = new int[work.length];
       added = new int[work.length];
     }
+    for (int column = 0; column < columns; column++) {
+      current[column] = normalizers[column].normalize(key[column], selection, rowCount, isAdding);
+    }
+    setNullBits(key, selection, rowCount);
     int before = count;
     firstAdded = before;
-    if (mayHaveNulls || rowCount <= SMALL_ROWS) {
-      lookUpEach(key, selection, rowCount, numbers, isAdding);
-    } else if (dense != null) {
+    if (dense != null) {
       lookUpDense(selection, rowCount, numbers, isAdding);
-    } else {
-      lookUpTogether(selection, rowCount, numbers, isAdding);
+    } else if (!isAdding || !assignByGrid(selection, rowCount, numbers)) {
+      lookUpHashed(selection, rowCount, numbers, isAdding);
     }
     if (count > before) {
       var newKeys = new Batch(whole, added[count - before - 1] + 1);
@@ -214,29 +236,78 @@ public final class KeyTable {
     }
   }
 
-  /**
-   * Compares all rows with the keys in their first slots by loops without branches, in which the
-   * processor waits for many cache misses at once. Only rows that differ are probed one by one.
-   */
-  private void lookUpTogether(
-      int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
-    Arrays.fill(work, 0, rowCount, 0);
-    for (long[] values : current) {
-      hash(values, selection, rowCount, work);
+  private void setNullBits(Vector[] key, int @Nullable [] selection, int rowCount) {
+    int extent = selection == null || rowCount == 0 ? rowCount : selection[rowCount - 1] + 1;
+    if (current[columns].length < extent) {
+      current[columns] =
+          new long[extent <= SMALL_ROWS ? SMALL_ROWS : Math.max(extent, Batch.ROWS_MAX)];
     }
-    int mask = slots.length - 1;
-    for (int i = 0; i < rowCount; i++) {
-      numbers[i] = slots[fold(work[i]) & mask] - 1;
-    }
-    for (int i = 0; i < rowCount; i++) {
-      work[i] = (numbers[i] >> 31) | rows[Math.max(0, numbers[i]) * width + columns];
+    int first = selection == null || rowCount == 0 ? 0 : selection[0];
+    if (hasMetNulls) {
+      Arrays.fill(current[columns], first, extent, 0);
     }
     for (int column = 0; column < columns; column++) {
+      long[] bitmap = key[column].nulls();
+      if (bitmap != null) {
+        hasMetNulls = true;
+        NullKernels.mark(bitmap, first, extent, -1, 1L << column, current[columns]);
+      }
+    }
+  }
+
+  /** Hashes only the keys that the grid does not know; false when it cannot serve the rows. */
+  private boolean assignByGrid(int @Nullable [] selection, int rowCount, int[] numbers) {
+    rowsLookedUp += rowCount;
+    if (columns < 2
+        || rowCount <= SMALL_ROWS
+        || rowsLookedUp < ROWS_A_KEY_FOR_GRID * ((long) count + Batch.ROWS_MAX)) {
+      return false;
+    }
+    grid = grid == null ? new KeyGrid(width) : grid;
+    if (!grid.find(current, selection, rowCount, numbers, count)) {
+      return false;
+    }
+    if (missed.length < rowCount) {
+      missed = new int[work.length];
+      ofMissed = new int[work.length];
+    }
+    int missedCount = 0;
+    for (int i = 0; i < rowCount; i++) {
+      if (numbers[i] < 0) {
+        missed[missedCount++] = selection == null ? i : selection[i];
+      }
+    }
+    lookUpHashed(missed, missedCount, ofMissed, true);
+    for (int i = 0, next = 0; next < missedCount; i++) {
+      if (numbers[i] < 0) {
+        numbers[i] = ofMissed[next++];
+        grid.remember(i, numbers[i]);
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Compares all rows with the keys that their hashes suggest by loops without branches, in which
+   * the processor waits for many cache misses at once. Only rows that differ are probed one by one.
+   */
+  private void lookUpHashed(
+      int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
+    // Zeros leave a hash of 0 as it is, so the NULL bits come first.
+    int compared = hasMetNulls ? width : columns;
+    Arrays.fill(work, 0, rowCount, 0);
+    for (int column = compared - 1; column >= 0; column--) {
+      hash(current[column], selection, rowCount, work);
+    }
+    fold(work, rowCount, hashes);
+    slots.guess(hashes, rowCount, numbers);
+    Arrays.fill(work, 0, rowCount, 0);
+    for (int column = 0; column < compared; column++) {
       compare(column, selection, rowCount, numbers);
     }
     for (int i = 0; i < rowCount; i++) {
-      if (work[i] != 0 && (isAdding || numbers[i] >= 0)) {
-        numbers[i] = probe(selection == null ? i : selection[i], 0, isAdding);
+      if (numbers[i] < 0 ? isAdding : work[i] != 0) {
+        numbers[i] = probe(selection == null ? i : selection[i], hashes[i], isAdding);
       }
     }
   }
@@ -244,14 +315,21 @@ public final class KeyTable {
   private void lookUpDense(
       int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
     long[] values = current[0];
+    long[] nulls = current[1];
     for (int i = 0; i < rowCount; i++) {
       int row = selection == null ? i : selection[i];
-      int number = denseNumber(values[row]);
-      numbers[i] = (number < 0 && isAdding) ? probe(row, 0, true) : number;
+      int number = denseNumber(values[row], nulls[row]);
+      numbers[i] =
+          number < 0 && isAdding
+              ? probe(row, fold(mix(mix(0, nulls[row]), values[row])), true)
+              : number;
     }
   }
 
-  private int denseNumber(long value) {
+  private int denseNumber(long value, long nullBits) {
+    if (nullBits != 0) {
+      return denseNull;
+    }
     long offset = value - denseBase;
     return (dense != null && offset >= 0 && offset < dense.length) ? dense[(int) offset] - 1 : -1;
   }
@@ -270,111 +348,62 @@ public final class KeyTable {
     }
   }
 
-  private void lookUpEach(
-      Vector[] key, int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
-    if (dense != null) {
-      Vector column = key[0];
-      long[] values = current[0];
-      for (int i = 0; i < rowCount; i++) {
-        int row = selection == null ? i : selection[i];
-        boolean isNull = column.isNull(row);
-        int number = isNull ? -1 : denseNumber(values[row]);
-        numbers[i] = number >= 0 ? number : probe(row, isNull ? 1 : 0, isAdding);
-      }
-      return;
+  /** Looks one row up. The keys that earlier rows have added may have changed the table's kind. */
+  private int probe(int row, int hash, boolean isAdding) {
+    int number = dense == null ? search(row, hash) : denseNumber(current[0][row], current[1][row]);
+    if (number >= 0 || !isAdding) {
+      return number;
     }
-    for (int i = 0; i < rowCount; i++) {
-      int row = selection == null ? i : selection[i];
-      long nulls = 0;
-      for (int column = 0; column < columns; column++) {
-        if (key[column].isNull(row)) {
-          nulls |= 1L << column;
-        }
-      }
-      numbers[i] = probe(row, nulls, isAdding);
+    append(row);
+    if (dense == null && !slots.isCrowdedBy(count)) {
+      slots.add(hash, count - 1);
+    } else if (dense == null || !place(count - 1, dense)) {
+      rebuild();
     }
+    return count - 1;
   }
 
-  private long value(int column, int row, long nulls) {
-    return (nulls & (1L << column)) != 0 ? 0 : current[column][row];
-  }
-
-  private int probe(int row, long nulls, boolean isAdding) {
-    if (dense != null && nulls == 0) {
-      int number = denseNumber(current[0][row]);
-      return (number < 0 && isAdding) ? addDense(row, dense) : number;
-    }
-    long hash = nulls;
-    for (int column = 0; column < columns; column++) {
-      hash = mix(hash, value(column, row, nulls));
-    }
-    int mask = slots.length - 1;
-    int home = fold(hash) & mask;
-    int slot = home;
-    while (true) {
-      int number = slots[slot] - 1;
-      if (number < 0 && isAdding) {
-        // Where time is part of the key the newest keys are asked for, so they take their first
-        // slot.
-        slots[slot] = slots[home];
-        return add(row, nulls, home);
-      } else if (number < 0) {
-        return -1;
-      }
-      if (matches(number, row, nulls)) {
+  private int search(int row, int hash) {
+    for (int slot = slots.first(hash); ; slot = slots.next(hash, slot)) {
+      int number = slots.number(slot);
+      if (number == HashSlots.NONE || matches(number, row)) {
         return number;
       }
-      slot = (slot + 1) & mask;
     }
   }
 
-  private boolean matches(int number, int row, long nulls) {
+  private boolean matches(int number, int row) {
     int at = number * width;
-    if (rows[at + columns] != nulls) {
-      return false;
-    }
-    for (int column = 0; column < columns; column++) {
-      if (rows[at + column] != value(column, row, nulls)) {
+    for (int column = 0; column < width; column++) {
+      if (rows[at + column] != current[column][row]) {
         return false;
       }
     }
     return true;
   }
 
-  private int addDense(int row, int[] numbers) {
-    append(row, 0);
-    long offset = current[0][row] - denseBase;
-    if (offset >= 0 && offset < numbers.length) {
-      numbers[(int) offset] = count;
+  /** Notes a key's number at its value; false when that lies outside. */
+  private boolean place(int number, int[] byValue) {
+    long offset = rows[number * width] - denseBase;
+    if (rows[number * width + columns] != 0) {
+      denseNull = number;
+    } else if (offset >= 0 && offset < byValue.length) {
+      byValue[(int) offset] = number + 1;
     } else {
-      rebuild();
+      return false;
     }
-    return count - 1;
+    return true;
   }
 
-  private int add(int row, long nulls, int slot) {
-    append(row, nulls);
-    slots[slot] = count;
-    if (dense == null && isFull(slots.length)) {
-      rebuild();
-    }
-    return count - 1;
-  }
-
-  private boolean isFull(int slotCount) {
-    return (long) count * (slotCount < SPARSE_SLOTS_MAX ? 8 : 2) > slotCount;
-  }
-
-  private void append(int row, long nulls) {
+  private void append(int row) {
     if ((count + 1) * width > rows.length) {
       int longer = rows.length * 2;
       rows = HeapGuard.allocate(8L * longer, () -> Arrays.copyOf(rows, longer));
     }
     int at = count * width;
-    for (int column = 0; column < columns; column++) {
-      rows[at + column] = value(column, row, nulls);
+    for (int column = 0; column < width; column++) {
+      rows[at + column] = current[column][row];
     }
-    rows[at + columns] = nulls;
     added[count - firstAdded] = row;
     count++;
   }
@@ -382,28 +411,21 @@ public final class KeyTable {
   /** Makes room for more keys: by value if they lie close together, else in more slots. */
   private void rebuild() {
     dense = columns == 1 ? newDense() : null;
-    int slotCount = SLOTS_MIN;
-    while (dense == null && isFull(slotCount)) {
-      slotCount *= slotCount < SPARSE_SLOTS_MAX ? 4 : 2;
+    slots = HashSlots.toGrow(dense == null ? count : 0);
+    if (dense == null) {
+      slots.addAll(count, this::hashOf);
     }
-    slots = ints(slotCount);
-    int mask = slots.length - 1;
-    for (int number = 0; number < count; number++) {
-      int at = number * width;
-      long hash = rows[at + columns];
-      if (dense != null && hash == 0) {
-        dense[(int) (rows[at] - denseBase)] = number + 1;
-        continue;
-      }
-      for (int column = 0; column < columns; column++) {
-        hash = mix(hash, rows[at + column]);
-      }
-      int slot = fold(hash) & mask;
-      while (slots[slot] != 0) {
-        slot = (slot + 1) & mask;
-      }
-      slots[slot] = number + 1;
+    for (int number = 0; dense != null && number < count; number++) {
+      Invariant.check(place(number, dense), "the range holds all keys");
     }
+  }
+
+  private int hashOf(int number) {
+    long hash = 0;
+    for (int column = columns; column >= 0; column--) {
+      hash = mix(hash, rows[number * width + column]);
+    }
+    return fold(hash);
   }
 
   /** Room for the range of the keys and some more on both sides; null when it is too wide. */
@@ -421,16 +443,19 @@ public final class KeyTable {
       return null;
     }
     denseBase = min - range / 8;
-    return ints((int) (range + range * 5 / 8 + DENSE_ROOM_MIN));
-  }
-
-  private static int[] ints(int length) {
+    int length = (int) (range + range * 5 / 8 + DENSE_ROOM_MIN);
     return HeapGuard.allocate(4L * length, () -> new int[length]);
   }
 
   private static long mix(long hash, long value) {
     long mixed = (hash ^ value) * 0x9E3779B97F4A7C15L;
     return mixed ^ (mixed >>> 32);
+  }
+
+  private static void fold(long[] hashes, int count, int[] target) {
+    for (int i = 0; i < count; i++) {
+      target[i] = fold(hashes[i]);
+    }
   }
 
   private static int fold(long hash) {
@@ -442,7 +467,9 @@ public final class KeyTable {
   public long retainedBytes() {
     long bytes =
         8L * rows.length
-            + 4L * (slots.length + (dense == null ? 0 : dense.length))
+            + slots.retainedBytes()
+            + (dense == null ? 0 : 4L * dense.length)
+            + (grid == null ? 0 : grid.retainedBytes())
             + keys.retainedBytes();
     for (KeyNormalizer normalizer : normalizers) {
       bytes += normalizer.retainedBytes();

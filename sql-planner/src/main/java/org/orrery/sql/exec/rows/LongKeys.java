@@ -176,24 +176,30 @@ public abstract sealed class LongKeys {
 
     private final long[] bloom;
 
-    /** The number of a value, counted from 1; 0 for a free slot. */
-    private final int[] slots;
-
+    private final HashSlots slots;
     private final long[] byNumber;
     private int count;
 
     Hashed(long[] values, int valueCount, long min, long max) {
       super(min, max);
-      slots = ints(Math.clamp(Long.highestOneBit(4L * valueCount), SLOTS_A_WORD, 1 << 30));
-      bloom = longs(slots.length / SLOTS_A_WORD);
+      slots = new HashSlots(Math.clamp(Long.highestOneBit(4L * valueCount), SLOTS_A_WORD, 1 << 30));
+      bloom = longs(slots.count() / SLOTS_A_WORD);
       byNumber = longs(valueCount);
-      for (int i = 0; i < valueCount; i++) {
-        long hash = hash(values[i]);
-        int slot = slot(values[i], hash);
-        if (slots[slot] == 0) {
-          byNumber[count] = values[i];
-          slots[slot] = ++count;
+      var hashes = new int[Math.min(valueCount, HashSlots.TOGETHER)];
+      var found = new int[hashes.length];
+      for (int first = 0; first < valueCount; first += hashes.length) {
+        int size = Math.min(hashes.length, valueCount - first);
+        for (int i = 0; i < size; i++) {
+          long hash = hash(values[first + i]);
+          hashes[i] = (int) (hash >>> 32);
           bloom[word(hash)] |= bits(hash);
+        }
+        slots.fetch(hashes, size, found);
+        for (int i = 0; i < size; i++) {
+          if (search(values[first + i], hashes[i]) == HashSlots.NONE) {
+            byNumber[count] = values[first + i];
+            slots.add(hashes[i], count++);
+          }
         }
       }
     }
@@ -211,14 +217,13 @@ public abstract sealed class LongKeys {
       return 1L << (hash >>> 26) | 1L << (hash >>> 20);
     }
 
-    /** The slot of a value, or the free slot where it would go. */
-    private int slot(long value, long hash) {
-      int mask = slots.length - 1;
-      int slot = (int) (hash >>> 32) & mask;
-      while (slots[slot] != 0 && byNumber[slots[slot] - 1] != value) {
-        slot = (slot + 1) & mask;
+    private int search(long value, int hash) {
+      for (int slot = slots.first(hash); ; slot = slots.next(hash, slot)) {
+        int number = slots.number(slot);
+        if (number == HashSlots.NONE || byNumber[number] == value) {
+          return number;
+        }
       }
-      return slot;
     }
 
     @Override
@@ -238,12 +243,18 @@ public abstract sealed class LongKeys {
         int row = selection == null ? i : selection[i];
         long hash = hash(values[row]);
         target[candidates] = row;
-        candidates += (bits(hash) & ~bloom[word(hash)]) == 0 ? 1 : 0;
+        candidates += (Long.bitCount(bits(hash) & ~bloom[word(hash)]) - 1) >>> 31;
+      }
+      if (numbers != null) {
+        for (int i = 0; i < candidates; i++) {
+          numbers[i] = (int) (hash(values[target[i]]) >>> 32);
+        }
+        slots.fetch(numbers, candidates, numbers);
       }
       int kept = 0;
       for (int i = 0; i < candidates; i++) {
         int row = target[i];
-        int number = slots[slot(values[row], hash(values[row]))] - 1;
+        int number = search(values[row], (int) (hash(values[row]) >>> 32));
         if (number >= 0) {
           if (numbers != null) {
             numbers[kept] = number;
@@ -261,7 +272,7 @@ public abstract sealed class LongKeys {
 
     @Override
     public long retainedBytes() {
-      return 8L * bloom.length + 4L * slots.length + 8L * byNumber.length;
+      return 8L * bloom.length + slots.retainedBytes() + 8L * byNumber.length;
     }
   }
 }
