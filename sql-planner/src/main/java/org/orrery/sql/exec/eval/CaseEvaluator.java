@@ -40,6 +40,12 @@ final class CaseEvaluator implements Evaluator {
     Vector result = scratch.cleared(extent);
     open = Scratch.positions(open, count);
     taken = Scratch.positions(taken, count);
+    // A pivot's CASE has no ELSE, and most rows take none of its branches.
+    boolean isRestNull =
+        otherwise instanceof ConstantEvaluator constant && constant.value() == null;
+    if (isRestNull) {
+      result.setAllNull(extent);
+    }
     // Until a branch has taken rows, those without a selection keep their faster loops.
     int[] left = selection;
     int openCount = count;
@@ -47,11 +53,14 @@ final class CaseEvaluator implements Evaluator {
       int takenCount = conditions[i].filter(input, left, openCount, taken);
       if (takenCount > 0) {
         Selections.copy(results[i].evaluate(input, taken, takenCount), taken, takenCount, result);
+        if (isRestNull && i == conditions.length - 1) {
+          break;
+        }
         openCount = Selections.minus(left, openCount, taken, takenCount, open);
         left = open;
       }
     }
-    if (openCount > 0) {
+    if (openCount > 0 && !isRestNull) {
       Selections.copy(otherwise.evaluate(input, left, openCount), left, openCount, result);
     }
     return result;

@@ -1,8 +1,10 @@
 package org.orrery.sql.exec.eval;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.storage.kernel.NullKernels;
 
@@ -84,10 +86,38 @@ public final class Selections {
         to[row] = from[row];
       }
       copyNulls(source, selection, count, target);
+    } else if (source instanceof NumericVector numerics && numerics.big() == null) {
+      var to = (NumericVector) target;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        to.setSmall(row, numerics.mantissas()[row], numerics.scales()[row]);
+      }
+      copyNulls(source, selection, count, target);
+    } else if (source instanceof BytesVector strings && !strings.hasPacked()) {
+      copyStrings(strings, selection, count, (BytesVector) target);
+      copyNulls(source, selection, count, target);
     } else {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         target.copyFrom(source, row, row);
+      }
+    }
+  }
+
+  /** A string that several rows in turn share, as a constant, is copied once. */
+  private static void copyStrings(
+      BytesVector source, int @Nullable [] selection, int count, BytesVector target) {
+    int copied = -1;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      if (source.isNull(row)) {
+        continue;
+      }
+      if (copied >= 0 && source.isAt(row, copied)) {
+        target.repeat(copied, row);
+      } else {
+        target.setBytes(row, source.data(), source.offsets()[row], source.lengths()[row]);
+        copied = row;
       }
     }
   }

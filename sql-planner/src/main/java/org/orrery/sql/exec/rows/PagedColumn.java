@@ -37,7 +37,15 @@ public final class PagedColumn {
   /** Such strings become a dictionary at once if each stands for so many rows, on average. */
   private static final int ROWS_A_RUN_MIN = 16;
 
+  /** The strings of fewer pages are in the processor's cache anyway. */
+  private static final int CACHED_PAGES_MAX = 16;
+
   private final Vector[] pages;
+
+  /** The pages' arrays of longs or doubles; a row is then one cache miss away, not three. */
+  private final long[][] longs;
+
+  private final double[][] doubles;
   private final int rowCount;
   private final boolean mayHaveNulls;
   private final AtomicLong readsBeforeCodes;
@@ -54,6 +62,15 @@ public final class PagedColumn {
       hasNulls |= page.mayHaveNulls();
     }
     this.mayHaveNulls = hasNulls;
+    this.longs = new long[pages.length][];
+    this.doubles = new double[pages.length][];
+    for (int i = 0; i < pages.length; i++) {
+      if (pages[i] instanceof LongVector page) {
+        longs[i] = page.values();
+      } else if (pages[i] instanceof DoubleVector page) {
+        doubles[i] = page.values();
+      }
+    }
     this.readsBeforeCodes = new AtomicLong((long) READS_BEFORE_CODES * rowCount + Batch.ROWS_MAX);
   }
 
@@ -68,8 +85,8 @@ public final class PagedColumn {
       return;
     }
     switch (target) {
-      case LongVector longs -> longs(rows, positions, count, longs.values());
-      case DoubleVector doubles -> doubles(rows, positions, count, doubles.values());
+      case LongVector into -> longs(rows, positions, count, into.values());
+      case DoubleVector into -> doubles(rows, positions, count, into.values());
       case NumericVector numerics -> numerics(rows, positions, count, numerics);
       case BytesVector bytes -> bytes(rows, positions, count, bytes);
       default -> {
@@ -93,14 +110,14 @@ public final class PagedColumn {
   private void longs(int[] rows, int @Nullable [] positions, int count, long[] target) {
     for (int i = 0; i < count; i++) {
       target[positions == null ? i : positions[i]] =
-          ((LongVector) page(rows[i])).values()[rows[i] & POSITION_MASK];
+          longs[rows[i] >>> PAGE_SHIFT][rows[i] & POSITION_MASK];
     }
   }
 
   private void doubles(int[] rows, int @Nullable [] positions, int count, double[] target) {
     for (int i = 0; i < count; i++) {
       target[positions == null ? i : positions[i]] =
-          ((DoubleVector) page(rows[i])).values()[rows[i] & POSITION_MASK];
+          doubles[rows[i] >>> PAGE_SHIFT][rows[i] & POSITION_MASK];
     }
   }
 
@@ -144,12 +161,30 @@ public final class PagedColumn {
       coded = interned();
     }
     target.expect(bytes);
+    if (pages.length > CACHED_PAGES_MAX) {
+      fetch(rows, positions, count, target.lengths());
+    }
+    int before = 0;
     for (int i = 0; i < count; i++) {
       var page = (BytesVector) page(rows[i]);
       int from = rows[i] & POSITION_MASK;
-      if (!page.isNull(from)) {
-        int to = positions == null ? i : positions[i];
+      int to = positions == null ? i : positions[i];
+      if (i > 0 && rows[i] == rows[i - 1]) {
+        target.repeat(before, to);
+      } else if (!page.isNull(from)) {
         target.setBytes(to, page.data(), page.offsets()[from], page.lengths()[from]);
+      }
+      before = to;
+    }
+  }
+
+  /** Brings strings into the processor's cache, by a loop so short that many misses overlap. */
+  private void fetch(int[] rows, int @Nullable [] positions, int count, int[] scratch) {
+    for (int i = 0; i < count; i++) {
+      var page = (BytesVector) page(rows[i]);
+      int from = rows[i] & POSITION_MASK;
+      if (!page.isNull(from) && page.lengths()[from] > 0) {
+        scratch[positions == null ? i : positions[i]] = page.data()[page.offsets()[from]];
       }
     }
   }

@@ -58,6 +58,26 @@ final class RankSort {
     }
     this.ranks = new long[isRanked ? rows.length : 0];
     this.radix = new RadixSort(rows, ranks);
+    // Series mostly come in the order of their time, which a stable sort keeps.
+    while (columns.size() > 1 && isInOrder(columns.getLast())) {
+      columns.removeLast();
+    }
+  }
+
+  private boolean isInOrder(@Nullable RankedColumn column) {
+    if (column == null || !column.isOneRank()) {
+      return false;
+    }
+    for (int from = 0; from < rows.length; from += ROWS_MIN) {
+      int to = Math.min(rows.length, from + ROWS_MIN);
+      column.load(rows, from, to, 0, ranks);
+      for (int i = Math.max(1, from); i < to; i++) {
+        if (ranks[i - 1] > ranks[i]) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** The numbers of a store's rows, sorted. */

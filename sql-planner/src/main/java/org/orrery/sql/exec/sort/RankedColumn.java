@@ -3,6 +3,7 @@ package org.orrery.sql.exec.sort;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
@@ -40,6 +41,10 @@ final class RankedColumn {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private final Vector[] pages;
+
+  /** The pages' arrays if they have longs; a row is then one cache miss away, not three. */
+  private final long[][] longs;
+
   private final SortKey key;
   private final PhysicalKind kind;
   private final boolean isTrimmed;
@@ -54,6 +59,8 @@ final class RankedColumn {
     this.kind = type.kind();
     this.isTrimmed = type == BuiltinTypes.BPCHAR;
     this.scale = scale;
+    this.longs = new long[kind == PhysicalKind.LONG ? pages.length : 0][];
+    Arrays.setAll(longs, page -> ((LongVector) pages[page]).values());
     boolean hasNulls = false;
     for (Vector page : pages) {
       hasNulls |= page.mayHaveNulls();
@@ -135,6 +142,11 @@ final class RankedColumn {
     return mayHaveNulls;
   }
 
+  /** Whether each row has one rank, which says all about its place. */
+  boolean isOneRank() {
+    return kind == PhysicalKind.LONG && !mayHaveNulls;
+  }
+
   boolean hasNullsFirst() {
     return key.nullsFirst();
   }
@@ -154,13 +166,17 @@ final class RankedColumn {
    */
   void load(int[] rows, int from, int to, int skipped, long[] ranks) {
     long flipped = key.isDescending() ? -1 : 0;
+    if (kind == PhysicalKind.LONG) {
+      for (int i = from; i < to; i++) {
+        ranks[i] = longs[rows[i] / Batch.ROWS_MAX][RowStore.positionOf(rows[i])] ^ flipped;
+      }
+      return;
+    }
     for (int i = from; i < to; i++) {
       int at = RowStore.positionOf(rows[i]);
       Vector page = page(rows[i]);
       long rank;
-      if (page instanceof LongVector longs) {
-        rank = longs.values()[at];
-      } else if (page instanceof DoubleVector doubles) {
+      if (page instanceof DoubleVector doubles) {
         rank = DoubleVector.sortable(doubles.getDouble(at));
       } else if (page instanceof BytesVector strings) {
         rank = rank(strings, at, skipped);

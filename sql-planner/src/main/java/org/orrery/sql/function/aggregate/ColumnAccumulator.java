@@ -45,11 +45,17 @@ abstract class ColumnAccumulator implements Accumulator {
     }
     reserve(count);
     int kept = 0;
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      rows[kept] = row;
-      rowGroups[kept] = groups[i];
-      kept += NullKernels.bit(nulls, row) ^ 1;
+    if (selection == null) {
+      kept = NullKernels.select(nulls, false, null, count, rows);
+      for (int i = 0; i < kept; i++) {
+        rowGroups[i] = groups[rows[i]];
+      }
+    } else {
+      for (int i = 0; i < count; i++) {
+        rows[kept] = selection[i];
+        rowGroups[kept] = groups[i];
+        kept += NullKernels.bit(nulls, selection[i]) ^ 1;
+      }
     }
     addRows(arguments, rows, kept, rowGroups);
   }

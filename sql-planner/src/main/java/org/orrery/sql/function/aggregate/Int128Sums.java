@@ -1,8 +1,13 @@
 package org.orrery.sql.function.aggregate;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
+import org.orrery.data.Numeric;
+import org.orrery.data.NumericVector;
 import org.orrery.sql.function.StateTransfer;
+import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.kernel.SmallQuotients;
 
 /**
  * Sums of longs that cannot overflow: the sum is {@code low + high × 2^64}, where {@code high}
@@ -62,6 +67,23 @@ final class Int128Sums {
   /** How many times 2^64 the sum has beside {@link #asLong}. */
   long overflows(int group) {
     return group < high.length ? high[group] : 0;
+  }
+
+  /** Sets a row to a sum of mantissas of this scale. */
+  void writeSum(int group, int scale, NumericVector target, int row) {
+    if (fitsLong(group)) {
+      target.setSmall(row, low[group], scale);
+    } else {
+      target.setNumeric(row, Numeric.of(new BigDecimal(get(group), scale)));
+    }
+  }
+
+  /** Sets a row to such a sum divided by a count. */
+  void writeAverage(int group, int scale, long count, NumericVector target, int row) {
+    if (!fitsLong(group) || !SmallQuotients.divide(low[group], scale, count, 0, target, row)) {
+      Numeric sum = Numeric.of(new BigDecimal(get(group), scale));
+      target.setNumeric(row, Numerics.divide(sum, Numeric.of(count)));
+    }
   }
 
   BigInteger get(int group) {

@@ -1,16 +1,13 @@
 package org.orrery.sql.function.aggregate;
 
-import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
-import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
-import org.orrery.sql.function.kernel.Numerics;
 
 /** {@code sum} and {@code avg} of integers: sums of 128 bits, results bigint or numeric. */
 final class IntegerSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
@@ -96,15 +93,9 @@ final class IntegerSumAccumulator extends ColumnAccumulator implements PortableA
         continue;
       }
       switch (kind) {
-        case BIGINT_SUM -> ((LongVector) target).setLong(row, sums.get(group).longValue());
-        case NUMERIC_SUM ->
-            ((NumericVector) target).setNumeric(row, Numeric.of(new BigDecimal(sums.get(group))));
-        case AVERAGE ->
-            ((NumericVector) target)
-                .setNumeric(
-                    row,
-                    Numerics.divide(
-                        Numeric.of(new BigDecimal(sums.get(group))), Numeric.of(counts[group])));
+        case BIGINT_SUM -> ((LongVector) target).setLong(row, sums.asLong(group));
+        case NUMERIC_SUM -> sums.writeSum(group, 0, (NumericVector) target, row);
+        case AVERAGE -> sums.writeAverage(group, 0, counts[group], (NumericVector) target, row);
       }
     }
   }

@@ -213,15 +213,15 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
       int group = firstGroup + row;
       if (counts[group] == 0) {
         target.setNull(row);
-        continue;
+      } else if (others[group] != null) {
+        Numeric total = total(group);
+        ((NumericVector) target)
+            .setNumeric(row, isAverage ? Numerics.divide(total, Numeric.of(counts[group])) : total);
+      } else if (isAverage) {
+        sums.writeAverage(group, scales[group], counts[group], (NumericVector) target, row);
+      } else {
+        sums.writeSum(group, scales[group], (NumericVector) target, row);
       }
-      if (!isAverage && others[group] == null && sums.fitsLong(group)) {
-        ((NumericVector) target).setSmall(row, sums.asLong(group), scales[group]);
-        continue;
-      }
-      Numeric total = total(group);
-      ((NumericVector) target)
-          .setNumeric(row, isAverage ? Numerics.divide(total, Numeric.of(counts[group])) : total);
     }
   }
 

@@ -31,25 +31,32 @@ public final class SmallQuotients {
       var target = (NumericVector) result;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        if (!isSmall(a, row) || !isSmall(b, row) || !divide(a, b, row, target)) {
+        if (a.isBig(row)
+            || b.isBig(row)
+            || !divide(
+                a.mantissas()[row],
+                a.scales()[row],
+                b.mantissas()[row],
+                b.scales()[row],
+                target,
+                row)) {
           target.setNumeric(row, Numerics.divide(a.getNumeric(row), b.getNumeric(row)));
         }
       }
     };
   }
 
-  private static boolean isSmall(NumericVector values, int row) {
-    return !values.isBig(row)
-        && values.mantissas()[row] != Long.MIN_VALUE
-        && values.scales()[row] <= WIDE_DIGITS;
-  }
-
-  /** Sets a row's quotient, unless the divisor is zero or has too many digits, or the quotient. */
-  private static boolean divide(NumericVector a, NumericVector b, int row, NumericVector target) {
-    long x = Math.abs(a.mantissas()[row]);
-    long y = Math.abs(b.mantissas()[row]);
-    int scaleX = a.scales()[row];
-    int scaleY = b.scales()[row];
+  /**
+   * Sets a row to the quotient of two mantissas with their scales. False if the divisor is zero, or
+   * if a number has too many digits.
+   */
+  public static boolean divide(
+      long dividend, int scaleX, long divisor, int scaleY, NumericVector target, int row) {
+    long x = Math.abs(dividend);
+    long y = Math.abs(divisor);
+    if ((x | y) < 0 || Math.max(scaleX, scaleY) > WIDE_DIGITS) {
+      return false;
+    }
     int weightX = weight(x, scaleX);
     int weightY = weight(y, scaleY);
     boolean isBelow = firstDigit(x, scaleX, weightX) <= firstDigit(y, scaleY, weightY);
@@ -79,7 +86,7 @@ public final class SmallQuotients {
       low++;
       high += low == 0 ? 1 : 0;
     }
-    int sign = (a.mantissas()[row] ^ b.mantissas()[row]) < 0 ? -1 : 1;
+    int sign = (dividend ^ divisor) < 0 ? -1 : 1;
     if (high == 0 && low >= 0) {
       target.setSmall(row, sign * low, scale);
     } else {

@@ -9,11 +9,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.data.Interval;
+import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -123,6 +125,35 @@ class SortsTest {
                             RowStore.positionOf(a),
                             store.pageOf(b),
                             RowStore.positionOf(b))));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-1, 1, 63, 64, 1024, 1499})
+  void aLastKeyIsSkippedOnlyIfAllRowsComeInItsOrder(int lateRow) {
+    List<SqlType> types = List.of(BuiltinTypes.INT8, BuiltinTypes.INT8);
+    ToLongFunction<Integer> time = row -> row == lateRow ? -1 : row / 2;
+    try (var store = new RowStore(types)) {
+      for (int row = 0; row < 1500; row++) {
+        store.appendRow(
+            new Vector[] {
+              new LongVector(new long[] {row / 2 % 7}),
+              new LongVector(new long[] {time.applyAsLong(row)})
+            },
+            0);
+      }
+      for (boolean isDescending : new boolean[] {false, true}) {
+        List<SortKey> keys =
+            List.of(
+                Lab.key(0, BuiltinTypes.INT8, false, false),
+                Lab.key(1, BuiltinTypes.INT8, isDescending, false));
+        Comparator<Integer> byTime = Comparator.comparingLong(time);
+        Comparator<Integer> bySeries = Comparator.comparingInt(row -> row / 2 % 7);
+
+        assertThat(RankSort.of(store, new RowOrder(keys, types), StatelessContext.INSTANCE))
+            .isEqualTo(
+                sorted(1500, bySeries.thenComparing(isDescending ? byTime.reversed() : byTime)));
       }
     }
   }
