@@ -14,6 +14,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.schema.ColumnSchema;
@@ -368,8 +369,10 @@ public final class SegmentIndex {
         addAmong(among, ordinals(block).values(), first, end);
         return true;
       }
+      boolean isWanted = false;
       for (int row = first; row < end; row++) {
-        if (!areAllWanted && !wanted.wants(keys, row)) {
+        isWanted = areAllWanted || (isWanted && repeats(row)) || wanted.wants(keys, row);
+        if (!isWanted) {
           row = wanted.after(keys, stretch, row) - 1;
           continue;
         }
@@ -380,6 +383,18 @@ public final class SegmentIndex {
           return false;
         }
         add((int) ordinals.values()[row]);
+      }
+      return true;
+    }
+
+    /** Whether a row has the keys of the row before, which spares it the search of a list. */
+    private boolean repeats(int row) {
+      for (Vector key : keys) {
+        if (key.isNull(row)
+            || key.isNull(row - 1)
+            || PlainOrder.compare(key, row, key, row - 1) != 0) {
+          return false;
+        }
       }
       return true;
     }

@@ -11,8 +11,11 @@ public final class WantedRows {
 
   public static final int FEW = 64;
 
-  /** With more rows in a block, decoding into a reused vector beats copying single values. */
+  /** A search for more rows than these in each block costs as much as a scan. */
   public static final int SCATTERED_PER_BLOCK = 16;
+
+  /** With more rows in a block, decoding into a reused vector beats copying single values. */
+  private static final int COPIED_PER_BLOCK = 48;
 
   private final int[] rows;
   private int position;
@@ -76,7 +79,7 @@ public final class WantedRows {
     for (int i = 0; i < rows.length; i++) {
       blocks += i == 0 || rows[i] / Batch.ROWS_MAX != rows[i - 1] / Batch.ROWS_MAX ? 1 : 0;
     }
-    return rows.length <= SCATTERED_PER_BLOCK * blocks;
+    return rows.length <= COPIED_PER_BLOCK * blocks;
   }
 
   /** These rows without the rows that a test rejects. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
@@ -50,6 +51,9 @@ public final class RowLookup {
 
   /** The limit for single values and lists, whose rows statistics of blocks seldom find. */
   private static final int PER_BLOCK_OF_VALUES = 12;
+
+  /** The limit for a plain table's list of strings or UUIDs, where a scan would hash each row. */
+  private static final int PER_BLOCK_OF_STRINGS = 64;
 
   /** The figure for a hot table, of which only the candidates are read. */
   private static final int PER_HOT_BLOCK = 128;
@@ -254,8 +258,7 @@ public final class RowLookup {
       return null;
     }
     try {
-      return index.find(
-          wanted, (areScattered ? PER_BLOCK_OF_VALUES : PER_BLOCK) * blocks(rows.rowCount()));
+      return index.find(wanted, perBlock(wanted, areScattered) * blocks(rowCount));
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
@@ -263,6 +266,15 @@ public final class RowLookup {
       rows.indexes().damaged(wanted.index(), index, e);
       return null;
     }
+  }
+
+  private int perBlock(KeyRanges wanted, boolean areScattered) {
+    if (isPlain
+        && wanted.ranges().getLast().anyOf() != null
+        && wanted.columns().getLast().kind() == PhysicalKind.BYTES) {
+      return PER_BLOCK_OF_STRINGS;
+    }
+    return areScattered ? PER_BLOCK_OF_VALUES : PER_BLOCK;
   }
 
   /** Whether a segment that should have the index has it not. */
