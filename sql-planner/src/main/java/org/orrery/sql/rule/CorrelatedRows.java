@@ -253,7 +253,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
   }
 
   /** Whether a call compares values that are equal just if sorts and groups take them for equal. */
-  private static boolean isPlainEquality(RexCall call) {
+  static boolean isPlainEquality(RexCall call) {
     if (call.getKind() != SqlKind.EQUALS
         || !(call.getOperator() instanceof PgOperator operator)
         || !Oids.isBuiltIn(operator.function().oid())) {
@@ -403,17 +403,16 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     int further = left.rows.getRowType().getFieldCount() - leftWidth;
     IntUnaryOperator places = column -> column < leftWidth ? column : column + further;
     var conditions = new ArrayList<RexNode>(left.conditions);
-    right.conditions.forEach(
-        condition -> conditions.add(RexUtil.shift(condition, leftWidth + further)));
-    var correlated = new ArrayList<RexNode>();
-    List<RexNode> own = separate(join.getCondition(), outer.correlation, correlated);
-    correlated.forEach(condition -> conditions.add(moved(condition, places)));
+    List<RexNode> ofRight = RexUtil.shift(right.conditions, leftWidth + further);
+    conditions.addAll(ofRight);
+
+    List<RexNode> own = separate(moved(join.getCondition(), places), outer.correlation, conditions);
     RelNode rows =
         LogicalJoin.create(
             left.rows,
             right.rows,
             join.getHints(),
-            moved(all(own, join), places),
+            all(CommonKeys.added(own, left.conditions, ofRight), join),
             join.getVariablesSet(),
             join.getJoinType());
     return new CorrelatedRows(rows, conditions).inOrderOf(join, places);
