@@ -18,7 +18,6 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
-import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -263,21 +262,7 @@ final class TopByKeys implements Operator {
     }
     return scan.table().partitioning() == null
         || few.isSmall(scan)
-        || FewRows.isIndexed(scan.table(), scan.columns().get(source.column()))
-        || mayTakeFirstSeries(scan, source.column(), sort.input());
-  }
-
-  /**
-   * Whether a window's first partitions are worth merging the chunks' indexes for. Groups cost too
-   * little.
-   */
-  private static boolean mayTakeFirstSeries(
-      PhysicalPlan.TableScan scan, int column, PhysicalPlan input) {
-    return isWindow(input)
-        && SearchCosts.leadsOrder(scan.table(), scan.columns().get(column))
-        && !FewRows.asksForValues(scan)
-        && !Plans.readsAround(input)
-        && !Plans.readsSeveral(input);
+        || FewRows.isIndexed(scan.table(), scan.columns().get(source.column()));
   }
 
   private static boolean isWindow(PhysicalPlan plan) {
