@@ -38,6 +38,9 @@ final class DrawnCommand extends BenchCommand {
       description = "At 1 the largest tables have 2 million rows.")
   private double scale;
 
+  @Option(names = "--keys-only", description = "Leaves out CREATE INDEX, as many schemas do.")
+  private boolean hasKeysOnly;
+
   @Option(names = "--seed", defaultValue = "1", description = "Chooses the queries.")
   private long seed;
 
@@ -66,7 +69,7 @@ final class DrawnCommand extends BenchCommand {
         if (targets.all().size() < 2) {
           throw new CommandFailed("drawn needs a reference and one more target");
         }
-        workload.load(family, scale);
+        workload.load(family, scale, !hasKeysOnly);
         out.println(family + ": " + workload.run(family, seed, count, runs).table(shownCount));
         out.flush();
       }

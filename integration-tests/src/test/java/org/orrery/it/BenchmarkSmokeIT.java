@@ -89,7 +89,7 @@ class BenchmarkSmokeIT {
                     new UrlTarget("orrery", server.url())),
                 200)) {
       for (QueryFamily family : QueryFamily.values()) {
-        workload.load(family, 0.02);
+        workload.load(family, 0.02, true);
 
         DrawnTimes times = workload.run(family, Long.getLong("orrery.seed", 1), 150, 0);
 

@@ -44,9 +44,10 @@ public final class DrawnWorkload implements AutoCloseable {
   }
 
   /** Makes a family's tables on all targets. At scale 1 the largest have 2 million rows. */
-  public void load(QueryFamily family, double scale) throws SQLException, IOException {
+  public void load(QueryFamily family, double scale, boolean withIndexes)
+      throws SQLException, IOException {
     for (Target target : targets) {
-      family.load(target, scale);
+      family.load(target, scale, withIndexes);
     }
   }
 

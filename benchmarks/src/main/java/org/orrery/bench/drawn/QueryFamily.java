@@ -31,7 +31,7 @@ public enum QueryFamily {
   }
 
   /** Makes the tables. PostgreSQL gets plain ones in the place of hypertables. */
-  void load(Target target, double scale) throws SQLException, IOException {
+  void load(Target target, double scale, boolean withIndexes) throws SQLException, IOException {
     String name = name().toLowerCase(Locale.ROOT) + ".sql";
     try (InputStream file = Objects.requireNonNull(QueryFamily.class.getResourceAsStream(name));
         Connection session = target.connect()) {
@@ -40,8 +40,11 @@ public enum QueryFamily {
               .replace(":n", String.valueOf(Math.max(1, Math.round(1_000 * scale))));
       Jdbc.execute(session, "SET TimeZone = 'UTC'");
       for (String statement : script.strip().split(";\n", -1)) {
-        if (target.dialect() == TargetDialect.TIMESCALE
-            || !statement.contains("create_hypertable")) {
+        boolean isWanted =
+            statement.contains("create_hypertable")
+                ? target.dialect() == TargetDialect.TIMESCALE
+                : withIndexes || !statement.contains("CREATE INDEX");
+        if (isWanted) {
           Jdbc.execute(session, statement);
         }
       }

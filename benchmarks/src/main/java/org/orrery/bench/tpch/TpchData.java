@@ -20,7 +20,7 @@ import java.util.Objects;
  */
 public record TpchData(double scale) {
 
-  static final int QUERY_COUNT = 22;
+  public static final int QUERY_COUNT = 22;
 
   /** The one constant that depends on the scale: the share of all stock that query 11 asks for. */
   private static final String STOCK_SHARE = "0.0001";
@@ -41,7 +41,7 @@ public record TpchData(double scale) {
   }
 
   /** The statements of a query, counted from 1. The last one asks; the others create views. */
-  List<String> statements(int query) throws IOException {
+  public List<String> statements(int query) throws IOException {
     try (InputStream file = TpchTable.class.getResourceAsStream("queries/q" + query + ".sql")) {
       String text =
           new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)

@@ -37,10 +37,7 @@ public final class TpchWorkload {
 
   /** Runs the workload. */
   public Report run(List<Target> targets) throws SQLException, IOException {
-    var report =
-        new Report(
-            "TPC-H-like, scale " + data.scale(), targets.stream().map(Target::name).toList());
-    load(targets, report);
+    Report report = load(targets);
     try (var measurement = new Measurement(report, targets, repetition)) {
       measurement.limit(QUERY_TIME_MAX.multipliedBy((long) Math.ceil(data.scale())));
       for (int query = 1; query <= TpchData.QUERY_COUNT; query++) {
@@ -56,7 +53,11 @@ public final class TpchWorkload {
     return report;
   }
 
-  private void load(List<Target> targets, Report report) throws SQLException, IOException {
+  /** Loads the tables; the report has the rates. */
+  public Report load(List<Target> targets) throws SQLException, IOException {
+    var report =
+        new Report(
+            "TPC-H-like, scale " + data.scale(), targets.stream().map(Target::name).toList());
     Map<Target, Duration> taken = new HashMap<>();
     long rowCount = 0;
     Path directory = Files.createTempDirectory("orrery-tpch");
@@ -81,6 +82,7 @@ public final class TpchWorkload {
       double seconds = taken.getOrDefault(target, Duration.ZERO).toNanos() / 1e9;
       report.fact("load, rows/s", target.name(), rowCount / seconds);
     }
+    return report;
   }
 
   private static void execute(Target target, List<String> statements) throws SQLException {
