@@ -22,6 +22,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.Batch;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.json.ListedJson;
@@ -75,6 +76,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private @Nullable IdentityHashMap<PhysicalPlan, RowStore> runOnce;
   private @Nullable PlanMeasures measures;
   private boolean isUndone;
+
+  /** The session's settings when the first subquery ran that asks for them. */
+  private @Nullable Object settingsOfRuns;
+
+  private volatile boolean haveSettingsChanged;
 
   /**
    * A new execution.
@@ -454,6 +460,27 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   public Reruns reruns(PhysicalPlan plan) {
     reruns = reruns == null ? new IdentityHashMap<>(1) : reruns;
     return reruns.computeIfAbsent(plan, Reruns::of);
+  }
+
+  /** Looks at the settings before a plan runs for outer rows; returns {@link #isOutdated}. */
+  public boolean beginRuns(PhysicalPlan plan) {
+    if (!hasTables() || !reruns(plan).asksForSettings()) {
+      return false;
+    }
+    Object now = session(SessionSettings.class).version();
+    settingsOfRuns = settingsOfRuns == null ? now : settingsOfRuns;
+    if (!now.equals(settingsOfRuns)) {
+      haveSettingsChanged = true;
+    }
+    return haveSettingsChanged;
+  }
+
+  /**
+   * Whether nothing of a plan's earlier runs may serve the next, because it asks for settings and
+   * these have changed between outer rows. Any thread.
+   */
+  public boolean isOutdated(PhysicalPlan plan) {
+    return haveSettingsChanged && Plans.asksForSettings(plan);
   }
 
   /** The rows of a plan that must not run twice, from its first run. */

@@ -20,7 +20,7 @@ import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.WrittenParts;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.TupleId;
-import org.orrery.sql.exec.scan.ColumnWidths;
+import org.orrery.sql.exec.scan.ColumnSamples;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.exec.write.TypeVersions;
 import org.orrery.sql.function.EvaluationContext;
@@ -93,7 +93,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(ServerStatistics.class, session.node().statistics()),
             Map.entry(ClusterAccess.class, session.node().cluster()),
             Map.entry(ScanSpread.class, new SessionSpread(session.node(), session.settings())),
-            Map.entry(ColumnWidths.class, session.node().planner().widths()),
+            Map.entry(ColumnSamples.class, session.node().planner().samples()),
             Map.entry(DatabaseCounters.class, session.counters()),
             Map.entry(TransactionCounters.class, access.counters()),
             Map.entry(TupleId.Names.class, session.tids()),

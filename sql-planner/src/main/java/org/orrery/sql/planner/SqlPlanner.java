@@ -36,7 +36,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
-import org.orrery.sql.exec.scan.ColumnWidths;
+import org.orrery.sql.exec.scan.ColumnSamples;
 import org.orrery.sql.function.CalledFunction;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.Expression;
@@ -195,8 +195,8 @@ public final class SqlPlanner implements StatementPlanner {
   }
 
   @Override
-  public ColumnWidths widths() {
-    return statistics::width;
+  public ColumnSamples samples() {
+    return statistics;
   }
 
   @Override

@@ -14,7 +14,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
-import org.orrery.sql.exec.scan.ColumnWidths;
+import org.orrery.sql.exec.scan.ColumnSamples;
 import org.orrery.sql.function.CalledFunction;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -40,9 +40,9 @@ public interface StatementPlanner {
   /** Rows that a node of a plan may give, roughly. */
   double rowsEstimate(PhysicalPlan node, Catalog catalog);
 
-  /** The lengths of strings, by which executions choose their ways. */
-  default ColumnWidths widths() {
-    return (_, _) -> 0;
+  /** What is known of columns, by which executions choose their ways. */
+  default ColumnSamples samples() {
+    return new ColumnSamples() {};
   }
 
   /**

@@ -15,7 +15,7 @@ import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.sim.SimClock;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.sql.exec.fragment.ScanSpread;
-import org.orrery.sql.exec.scan.ColumnWidths;
+import org.orrery.sql.exec.scan.ColumnSamples;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.sql.statistics.TransactionCounters;
@@ -74,9 +74,8 @@ public final class FakeSession implements EvaluationContext, Scheduler {
     if (type == ScanSpread.class) {
       return type.cast(new NoSpread());
     }
-    if (type == ColumnWidths.class) {
-      ColumnWidths unknown = (_, _) -> 0;
-      return type.cast(unknown);
+    if (type == ColumnSamples.class) {
+      return type.cast(new ColumnSamples() {});
     }
     if (type == TransactionCounters.class) {
       return type.cast(counters);

@@ -118,14 +118,6 @@ public final class ExpressionCompiler {
     return evaluators;
   }
 
-  /** An evaluator for a conjunct of a scan's filter. */
-  public Evaluator compileConjunct(Expr conjunct) {
-    Evaluator evaluator = forScan(conjunct).compile(conjunct);
-    return variables == null && OneTimeCondition.is(conjunct)
-        ? new OneTimeCondition(evaluator)
-        : evaluator;
-  }
-
   /**
    * The compiler for a condition or a bound of a scan. Its {@link ScanValues} are computed once for
    * the statement, or for each use where a setting may change meanwhile.

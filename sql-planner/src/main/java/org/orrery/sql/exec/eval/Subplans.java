@@ -1,13 +1,12 @@
 package org.orrery.sql.exec.eval;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.plan.ScanValues;
 import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 
@@ -16,6 +15,9 @@ public interface Subplans {
 
   /** Fewer outer rows are served as fast one by one as by {@link #readListed}. */
   int LISTED_MIN = 4;
+
+  /** The same for {@link #lists} that read tables. */
+  int LOOKED_UP_MIN = 16;
 
   /** Starts the operator of a plan node and the operators of its inputs. */
   Operator create(PhysicalPlan plan);
@@ -29,21 +31,21 @@ public interface Subplans {
   /** Whether the statement runs nothing that could change a setting, such as the time zone. */
   boolean keepsSettings();
 
-  /** Whether the {@link ScanValues} of a plan are the same in all its runs. */
-  default boolean keepsScanValues(PhysicalPlan plan) {
-    return keepsSettings() || !Plans.hasExpression(plan, ScanValues::isCall);
-  }
-
   /** The rows that a subquery finds by keys, shared within one execution. */
   Keyed keyed(PhysicalPlan.KeyedRows rows);
 
-  /** The runs of a plan that makes rows of its outer row alone; null for other plans. */
-  @Nullable Lists lists(PhysicalPlan plan, int correlation);
+  /**
+   * The runs of a plan that has a short list of rows for each outer row; null for other plans.
+   *
+   * @param mayEndEarly whether the reader of a single run may stop at its first row
+   */
+  @Nullable Lists lists(PhysicalPlan plan, int correlation, boolean mayEndEarly);
 
   /**
    * Reads the rows of a plan whose first columns have the keys of some outer rows. Other rows may
    * come too.
    *
+   * @param maySearch whether a scan without an index pays, since each single run would need one
    * @return false when that does not pay or fails, so that the subquery must run for each outer row
    */
   boolean readListed(
@@ -51,6 +53,7 @@ public interface Subplans {
       Vector[] keys,
       int @Nullable [] selection,
       int count,
+      boolean maySearch,
       Predicate<Batch> reader);
 
   /** The rows of a subquery for all outer rows, in chains by key. */
@@ -63,10 +66,16 @@ public interface Subplans {
      * Finds the rows for each selected row of a batch; null when the subquery should run for each.
      *
      * @param correlation the number that the subquery reads these rows by
+     * @param hasLists whether {@link Lists} will serve the rows in the place of single runs
      * @return what {@link #first} takes, for the {@code i}th selected row at {@code i}; valid until
      *     the next call
      */
-    int @Nullable [] find(int correlation, Batch around, int @Nullable [] selection, int count);
+    int @Nullable [] find(
+        int correlation,
+        Batch around,
+        int @Nullable [] selection,
+        int count,
+        BooleanSupplier hasLists);
 
     /** Where all rows are. */
     RowStore rows();
@@ -82,6 +91,9 @@ public interface Subplans {
   interface Lists {
     /** Whether its functions cost no more than remembering their results would. */
     boolean isCheap();
+
+    /** Whether it reads tables, and has not given up. */
+    boolean looksUp();
 
     /** The rows for some outer rows from an index on; null if each needs a run of its own. */
     @Nullable RowLists of(Batch outer, int from);

@@ -74,6 +74,7 @@ final class SubqueryEvaluator implements Evaluator {
   /** What the rows cost that EXISTS would reject in reading for all keys. */
   private final double searchCost;
 
+  private long listCount;
   private long singleRunCount;
   private long emptyRunCount;
 
@@ -90,12 +91,14 @@ final class SubqueryEvaluator implements Evaluator {
 
   private boolean mayRewind = true;
 
+  /** See {@link ExecutionContext#isOutdated}. */
+  private boolean isOutdated;
+
   /** The outer rows that were answered one by one, and the runs that they took. */
   private long askedCount;
 
   private long runCount;
-  private boolean hasLookedForLists;
-  private Subplans.@Nullable Lists lists;
+  private final @Nullable SubqueryLists lists;
 
   SubqueryEvaluator(
       ExecutionContext context,
@@ -122,6 +125,12 @@ final class SubqueryEvaluator implements Evaluator {
     this.captures = captures.toArray(Evaluator[]::new);
     this.operands = operands.toArray(Evaluator[]::new);
     this.scratch = new Scratch(subquery.type().kind());
+    boolean mayEndEarly =
+        subquery.kind() != Expr.Subquery.Kind.SCALAR && subquery.kind() != Expr.Subquery.Kind.ARRAY;
+    this.lists =
+        subquery.correlation() >= 0 && (!subquery.isByKey() || types.size() == 1)
+            ? new SubqueryLists(operators, subquery.plan(), subquery.correlation(), mayEndEarly)
+            : null;
     this.byKey =
         subquery.kind() != Expr.Subquery.Kind.EXISTS
                 && !subquery.isByKey()
@@ -148,6 +157,8 @@ final class SubqueryEvaluator implements Evaluator {
       members(this::uncorrelated).test(compared, selection, count, result);
       return result;
     }
+    isOutdated = subquery.correlation() >= 0 && context.beginRuns(subquery.plan());
+    together = isOutdated ? null : together;
     Expr.Subquery.Membership membership = together;
     if (membership != null
         && isWorthAll(membership, compared, selection, count)
@@ -163,14 +174,15 @@ final class SubqueryEvaluator implements Evaluator {
         new Batch(
             Evaluator.evaluateAll(captures, input, selection, count),
             Selections.extent(selection, count));
-    if (membership != null
-        && isListing
-        && count >= Subplans.LISTED_MIN
-        && listed(membership, compared, captured, selection, count, result)) {
-      return result;
+    if (membership != null && isListing && count >= Subplans.LISTED_MIN) {
+      // Rows that cannot be listed count anew, as single runs.
+      return listed(membership, compared, captured, selection, count, result)
+          ? result
+          : evaluate(input, selection, count);
     }
-    if (byKey != null) {
-      int[] keys = byKey.find(subquery.correlation(), captured, selection, count);
+    if (byKey != null && !isOutdated) {
+      int[] keys =
+          byKey.find(subquery.correlation(), captured, selection, count, () -> looksUp(count));
       if (keys != null) {
         if (subquery.kind() == Expr.Subquery.Kind.SCALAR) {
           scalars(byKey, keys, selection, count, result);
@@ -191,8 +203,9 @@ final class SubqueryEvaluator implements Evaluator {
     boolean isQuantified =
         subquery.kind() == Expr.Subquery.Kind.ANY || subquery.kind() == Expr.Subquery.Kind.ALL;
     Batch outer = selection == null ? captured : captured.at(selection, count);
+    boolean looksUp = looksUp(count);
     for (int i = 0; i < count; ) {
-      RowLists found = listsOf(outer, i);
+      RowLists found = listsOf(outer, i, looksUp);
       if (found != null) {
         answerAll(found, compared, outer.range(i, i + found.count()), result);
         i += found.count();
@@ -214,20 +227,18 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   /** The rows for several outer rows from an index on; null when the next needs its own run. */
-  private @Nullable RowLists listsOf(Batch outer, int from) {
-    // Remembered results are cheaper still, as long as they serve most rows.
-    if (runCount < RUNS_BEFORE_CHEAP_LISTS
-        || 2 * runCount < askedCount
-        || outer.size() - from < Subplans.LISTED_MIN) {
-      return null;
-    }
-    if (!hasLookedForLists && (!subquery.isByKey() || types.size() == 1)) {
-      hasLookedForLists = true;
-      lists = operators.lists(subquery.plan(), subquery.correlation());
-    }
-    return lists != null && (lists.isCheap() || runCount >= RUNS_BEFORE_LISTS)
-        ? lists.of(outer, from)
+  private @Nullable RowLists listsOf(Batch outer, int from, boolean looksUp) {
+    // Remembered results of functions are cheaper still, as long as they serve most rows.
+    boolean isDue = looksUp || (runCount >= RUNS_BEFORE_CHEAP_LISTS && 2 * runCount >= askedCount);
+    Subplans.Lists found =
+        lists == null || isOutdated || !isDue ? null : lists.forBatch(outer.size() - from);
+    return found != null && (looksUp || found.isCheap() || runCount >= RUNS_BEFORE_LISTS)
+        ? found.of(outer, from)
         : null;
+  }
+
+  private boolean looksUp(int rowCount) {
+    return lists != null && lists.lookUp(rowCount);
   }
 
   /** Sets what some lists say for the outer rows that a batch selects, one for each. */
@@ -433,7 +444,7 @@ final class SubqueryEvaluator implements Evaluator {
         count > OuterRuns.RUNS_A_KEY && OuterRuns.areShared(membership.operands())
             ? OuterRuns.of(membership.plan().types(), keys, selection, count)
             : count;
-    found.runs += mayList ? Plans.runsOfListed(asked, rowsARun) : asked;
+    found.runs += mayList || looksUp(count) ? Plans.runsOfListed(asked, rowsARun) : asked;
     double runs = found.runs;
     if (runs * rowsARun >= membership.rows() + searchCost) {
       return true;
@@ -477,6 +488,7 @@ final class SubqueryEvaluator implements Evaluator {
             keys,
             selection,
             count,
+            ++listCount <= Plans.SEARCHES_A_TABLE && !SearchCosts.needsNoSearch(subquery.plan()),
             batch -> {
               context.checkCancelled();
               matches.add(batch);
@@ -548,7 +560,7 @@ final class SubqueryEvaluator implements Evaluator {
       }
       return found.rows;
     }
-    if (!context.reruns(subquery.plan()).isRepeatable()) {
+    if (isOutdated || !context.reruns(subquery.plan()).isRepeatable()) {
       return runFor(captured, row, null);
     }
     if (results == null) {
@@ -573,7 +585,7 @@ final class SubqueryEvaluator implements Evaluator {
     context.bindOuter(subquery.correlation(), captured, row);
     Reruns reruns = context.reruns(subquery.plan());
     Operator operator = lastRun;
-    if (operator == null || !operator.rewind()) {
+    if (operator == null || isOutdated || !operator.rewind()) {
       mayRewind &= operator == null && reruns.mayRewind();
       operator = start();
     }

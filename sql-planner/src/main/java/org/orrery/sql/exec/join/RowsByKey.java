@@ -2,6 +2,7 @@ package org.orrery.sql.exec.join;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -65,6 +66,14 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the keys of a batch are looked up together; not after that has failed once. */
   private boolean isListing;
 
+  /** Whether a run scans a table, because no index finds its rows. */
+  private final boolean isSearched;
+
+  private boolean hasSearchedLists;
+
+  /** What there is for a key that no row has, and whether {@link #rows} has it. */
+  private @Nullable RowStore nothing;
+
   private boolean hasNothing;
   private boolean haveKeysRepeated;
   private final double rowsARun;
@@ -77,7 +86,7 @@ public final class RowsByKey implements Subplans.Keyed {
 
   private double runs;
 
-  /** How many rows the runs for single keys have looked at. */
+  /** How many rows the runs for single keys, and searches for lists, have looked at. */
   private long rowsSearched;
 
   /** How many of the next starts are for rows that {@link #find} has counted. */
@@ -94,21 +103,20 @@ public final class RowsByKey implements Subplans.Keyed {
     this.plan = plan;
     this.factory = factory;
     this.rowsARun = Plans.rowsARun(plan.each(), plan.rowsRead());
+    boolean isCollected = collects(plan.all());
     this.cost =
         plan.rowsRead()
-                * (collects(plan.all())
-                    ? COLLECT_COST
-                    : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST)
+                * (isCollected ? COLLECT_COST : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST)
             + (factory.context().hasTables()
                 ? SearchCosts.ofAll(plan.each(), factory.context().access())
                 : 0);
     this.memory = factory.context().shareOfExecution("A subquery");
-    this.isListing = plan.isListable();
+    this.isSearched = !SearchCosts.needsNoSearch(plan.each());
+    this.isListing = plan.isListable() || (isSearched && isCollected);
     this.rows = new RowStore(plan.types());
     this.keys = new KeyTable(keyTypes());
     // A serializable transaction would count all rows as read.
-    this.isHopeless =
-        factory.context().snapshot().watch() != null || !factory.keepsScanValues(plan.each());
+    this.isHopeless = factory.context().snapshot().watch() != null;
   }
 
   /** Whether a plan has an aggregate that takes each value in its turn, or builds JSON. */
@@ -133,7 +141,7 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(double count) {
     runs += count;
-    if (!isRead && !isHopeless && runs > 1 && (isUrged || isDue())) {
+    if (!isRead && !isHopeless && (runs > 1 || hasSearchedLists) && (isUrged || isDue())) {
       isRead = readAll();
       isHopeless = !isRead;
       if (isHopeless) {
@@ -181,8 +189,11 @@ public final class RowsByKey implements Subplans.Keyed {
 
   @Override
   public int @Nullable [] find(
-      int correlation, Batch around, int @Nullable [] selection, int count) {
-
+      int correlation,
+      Batch around,
+      int @Nullable [] selection,
+      int count,
+      BooleanSupplier hasLists) {
     Vector[] key = null;
     int asked = count;
     if (!isRead
@@ -194,7 +205,8 @@ public final class RowsByKey implements Subplans.Keyed {
     }
     haveKeysRepeated = asked < count;
     boolean mayList = isListing && count >= Subplans.LISTED_MIN;
-    boolean isReady = isReady(mayList ? Plans.runsOfListed(asked, rowsARun) : asked);
+    boolean isListed = mayList || (!isRead && hasLists.getAsBoolean());
+    boolean isReady = isReady(isListed ? Plans.runsOfListed(asked, rowsARun) : asked);
     if (!isReady && !mayList) {
       countedRuns = asked;
       return null;
@@ -203,14 +215,9 @@ public final class RowsByKey implements Subplans.Keyed {
     if (key == null) {
       return null;
     }
-    if (!isReady) {
-      forget();
-      if (!factory.readListed(plan.all(), key, selection, count, this::keep)) {
-        forget();
-        isListing = false;
-        countedRuns = asked;
-        return null;
-      }
+    if (!isReady && !readListed(key, selection, count)) {
+      // The rows now count as single runs, which may cost more than reading for all keys.
+      return find(correlation, around, selection, count, hasLists);
     }
     find(key, selection, count);
     for (int i = 0; i < count && !hasNothing; i++) {
@@ -221,6 +228,20 @@ public final class RowsByKey implements Subplans.Keyed {
       }
     }
     return found;
+  }
+
+  /** Reads the rows for the keys of a batch; false when it gives that up. */
+  private boolean readListed(Vector[] key, int @Nullable [] selection, int count) {
+    forget();
+    long before = factory.context().scannedRows();
+    isListing = factory.readListed(plan.all(), key, selection, count, isSearched, this::keep);
+    if (!isListing) {
+      forget();
+    } else if (isSearched) {
+      rowsSearched += factory.context().scannedRows() - before;
+      hasSearchedLists = true;
+    }
+    return isListing;
   }
 
   /** Whether most rows of the last {@link #find} had the keys of others. */
@@ -264,6 +285,9 @@ public final class RowsByKey implements Subplans.Keyed {
    * @param ofKept makes it of the rows that are kept for the key
    */
   public Operator start(Supplier<Operator> alone, UnaryOperator<Operator> ofKept) {
+    if (factory.context().isOutdated(plan.each())) {
+      return alone.get();
+    }
     int counted = Math.min(1, countedRuns);
     countedRuns -= counted;
     if (isReady(1 - counted)) {
@@ -410,12 +434,20 @@ public final class RowsByKey implements Subplans.Keyed {
     if (hasNothing) {
       return;
     }
-    try (Operator nothing = factory.create(plan.each())) {
-      for (Batch batch = nothing.next(); batch != null; batch = nothing.next()) {
-        var numbers = new int[batch.size()];
-        Arrays.fill(numbers, keys.count());
-        append(batch, numbers);
+    if (nothing == null) {
+      var read = new RowStore(plan.types());
+      try (Operator run = factory.create(plan.each())) {
+        for (Batch batch = run.next(); batch != null; batch = run.next()) {
+          read.append(batch);
+        }
       }
+      nothing = read;
+    }
+    RowStore.Reader reader = nothing.reader();
+    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
+      var numbers = new int[batch.size()];
+      Arrays.fill(numbers, keys.count());
+      append(batch, numbers);
     }
     hasNothing = true;
   }

@@ -16,6 +16,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
+import org.orrery.sql.exec.top.OuterBounds;
 
 /**
  * Makes the operators that run the plan of one list for a whole {@link OuterSlice}. Their batches
@@ -37,11 +38,43 @@ final class ListOperators {
   }
 
   Operator of(PhysicalPlan plan) {
-    var below = new Below(plan);
+    return switch (plan) {
+      case PhysicalPlan.KeyedRows keyed -> of(keyed.each());
+      case PhysicalPlan.TableScan scan -> lookedUp(scan);
+      case PhysicalPlan.Append union ->
+          new UnitedLists(
+              ListedTables.inputs(union, factory).stream().map(this::of).toList(),
+              union.types(),
+              slice);
+      default -> step(plan);
+    };
+  }
+
+  private Operator lookedUp(PhysicalPlan.TableScan scan) {
+    var bounds = new OuterBounds(scan);
+    List<Expr> keys = bounds.keyBounds().stream().map(PhysicalPlan.TableScan.Bound::value).toList();
+    var rows =
+        new LookedUpLists(
+            bounds.alone().withIndexes(scan.indexes().unasked()),
+            bounds.keyColumns(),
+            new Below(slice.rows(), 0, keys).project(keys),
+            slice,
+            factory);
+    List<Expr> conditions = bounds.conditionsOnAround();
+    return new Below(rows, scan.types().size(), conditions).filter(new Expr.And(conditions));
+  }
+
+  /** A node with one input or none. */
+  private Operator step(PhysicalPlan plan) {
+    List<PhysicalPlan> inputs = Plans.inputs(plan);
+    Below below =
+        inputs.isEmpty()
+            ? new Below(slice.rows(), 0, Plans.expressions(plan))
+            : new Below(
+                of(inputs.getFirst()), inputs.getFirst().types().size(), Plans.expressions(plan));
     Operator rows = below.rows;
     return switch (plan) {
-      case PhysicalPlan.Filter filter ->
-          new FilterOperator(rows, below.moved(filter.condition()), factory.expressions());
+      case PhysicalPlan.Filter filter -> below.filter(filter.condition());
       case PhysicalPlan.Project project -> below.project(project.expressions());
       case PhysicalPlan.ProjectSet sets ->
           counted(new ProjectSetOperator(below.moved(sets.calls()), factory, rows, below.width));
@@ -80,11 +113,9 @@ final class ListOperators {
     private final int width;
     private final Operator rows;
 
-    Below(PhysicalPlan node) {
-      Plans.expressions(node).forEach(each -> Exprs.visit(each, this::note));
-      List<PhysicalPlan> inputs = Plans.inputs(node);
-      Operator input = inputs.isEmpty() ? slice : of(inputs.getFirst());
-      this.width = 1 + (inputs.isEmpty() ? 0 : inputs.getFirst().types().size());
+    Below(Operator input, int columnCount, List<Expr> expressions) {
+      expressions.forEach(each -> Exprs.visit(each, this::note));
+      this.width = 1 + columnCount;
       this.rows =
           outerColumns.isEmpty()
               ? input
@@ -95,6 +126,10 @@ final class ListOperators {
       if (node instanceof Expr.Outer outer && !outerColumns.contains(outer)) {
         outerColumns.add(outer);
       }
+    }
+
+    Operator filter(Expr condition) {
+      return new FilterOperator(rows, moved(condition), factory.expressions());
     }
 
     Operator project(List<Expr> columns) {

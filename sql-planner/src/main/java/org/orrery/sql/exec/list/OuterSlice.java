@@ -1,45 +1,58 @@
 package org.orrery.sql.exec.list;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.rows.VectorCopy;
 
 /**
- * The outer rows whose lists are being made, and the budget for these lists. As an operator it
- * gives one row for each outer row.
+ * The outer rows whose lists are being made, and the budget for these lists. *
  *
- * <p>The first column of each batch above it is the row's <i>owner</i>: the index of its outer row
+ * <p>The first column of each batch of lists is the row's <i>owner</i>: the index of its outer row
  * in the slice. Owners ascend.
  */
-final class OuterSlice implements Operator {
+final class OuterSlice {
   /**
-   * The most rows that functions may make of an outer row, on average. Longer lists are better left
-   * to single runs, which compute an expression of the outer row only once.
+   * The most rows that functions or tables may give for an outer row, on average. Longer lists are
+   * better left to single runs, which compute an expression of the outer row only once.
    */
-  private static final int ROWS_MAX = 32;
+  static final int ROWS_MAX = 32;
+
+  /** A scan passes so many rows in the time of a single run. */
+  private static final int SEARCHED_MAX = 2_048;
 
   /** The most that one step may hold of a slice's lists. */
-  private static final long BYTES_MAX = 4L << 20;
+  static final long BYTES_MAX = 4L << 20;
 
   private Batch outer = Batch.withoutColumns(0);
-  private boolean hasGiven;
+
   private long outerCount;
+
+  /** The rows of all lists so far. */
   private long madeCount;
+
+  /** The same, and the unused budgets of slices long ago. */
+  private long spentCount;
+
+  private long searchesLeft;
   private boolean isGivenUp;
 
   /** Turns to the rows that a batch selects. */
   void begin(Batch rows) {
     outer = rows;
-    // What earlier slices have left of their budgets allows for a long list, but not for a huge
-    // one.
-    madeCount = Math.max(madeCount, ROWS_MAX * (outerCount - Batch.ROWS_MAX));
+    // What earlier slices have left allows for a long list, but not for a huge one.
+    spentCount = Math.max(spentCount, ROWS_MAX * (outerCount - Batch.ROWS_MAX));
     outerCount += rows.size();
+    searchesLeft = (long) SEARCHED_MAX * (rows.size() + Subplans.LOOKED_UP_MIN);
   }
 
   int size() {
@@ -51,11 +64,23 @@ final class OuterSlice implements Operator {
     return outerCount;
   }
 
-  /** Counts rows that a function has made; false if no more are wanted. */
+  /** How many rows the lists so far have had, on average. */
+  double listLength() {
+    return (double) madeCount / Math.max(1, outerCount);
+  }
+
+  /** Counts rows that a function or a table has given; false if no more are wanted. */
   boolean admits(int rowCount) {
     madeCount += rowCount;
-    isGivenUp |= madeCount > ROWS_MAX * outerCount + Batch.ROWS_MAX;
+    spentCount += rowCount;
+    isGivenUp |= spentCount > ROWS_MAX * outerCount + Batch.ROWS_MAX;
     return !isGivenUp;
+  }
+
+  /** Counts rows that a scan has looked at. */
+  void searched(long rowCount) {
+    searchesLeft -= rowCount;
+    isGivenUp |= searchesLeft < 0;
   }
 
   /** Tells how many bytes a step holds. */
@@ -77,6 +102,12 @@ final class OuterSlice implements Operator {
     var owners = new long[size()];
     Arrays.setAll(owners, i -> i);
     return new LongVector(owners);
+  }
+
+  static List<SqlType> withOwner(List<SqlType> types) {
+    var all = new ArrayList<>(types);
+    all.addFirst(BuiltinTypes.INT8);
+    return all;
   }
 
   static long[] owners(Batch rows) {
@@ -108,23 +139,30 @@ final class OuterSlice implements Operator {
     return same;
   }
 
-  @Override
-  public @Nullable Batch next() {
-    if (hasGiven) {
-      return null;
-    }
-    hasGiven = true;
-    return new Batch(new Vector[] {allOwners()}, size());
-  }
+  /** Gives one row for each outer row. */
+  Operator rows() {
+    return new Operator() {
+      private boolean hasGiven;
 
-  @Override
-  public boolean rewind() {
-    hasGiven = false;
-    return true;
-  }
+      @Override
+      public @Nullable Batch next() {
+        if (hasGiven) {
+          return null;
+        }
+        hasGiven = true;
+        return new Batch(new Vector[] {allOwners()}, size());
+      }
 
-  @Override
-  public void close() {
-    outer = Batch.withoutColumns(0);
+      @Override
+      public boolean rewind() {
+        hasGiven = false;
+        return true;
+      }
+
+      @Override
+      public void close() {
+        outer = Batch.withoutColumns(0);
+      }
+    };
   }
 }

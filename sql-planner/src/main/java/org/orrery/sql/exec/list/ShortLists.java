@@ -21,9 +21,9 @@ import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 
 /**
- * Runs a LATERAL or a subquery for many outer rows at once, if it makes its rows of the outer row
- * alone: by functions such as {@code unnest}, or by VALUES. A run for each outer row would cost
- * more than its two or three rows do.
+ * Runs a LATERAL or a subquery for many outer rows at once, if each has a short list of rows: from
+ * functions such as {@code unnest}, from VALUES, or from an index. A run for each outer row would
+ * cost more than its two or three rows do.
  *
  * <p>This computes rows that single runs might never reach, so the plan must have no effects. Outer
  * rows are taken in growing slices. Once a slice fails, or its lists prove to be long, it and all
@@ -40,25 +40,40 @@ public final class ShortLists implements Subplans.Lists {
   private final Operator top;
   private final boolean isCheap;
 
+  /** Null unless the plan reads tables. */
+  private final @Nullable OuterRepeats repeats;
+
   private ShortLists(PhysicalPlan plan, Operators factory) {
     var operators = new ListOperators(slice, factory);
     this.types = plan.types();
     this.top = operators.of(plan);
     this.isCheap = operators.onlySplit();
+    this.repeats = Plans.scansStorage(plan) ? new OuterRepeats(plan) : null;
   }
 
-  /** The lists of a plan; null for a plan of another shape, and when its runs are counted. */
-  public static @Nullable ShortLists of(PhysicalPlan plan, int correlation, Operators factory) {
+  /** See {@link Subplans#lists}; null also when the runs are measured. */
+  public static @Nullable ShortLists of(
+      PhysicalPlan plan, int correlation, boolean mayEndEarly, Operators factory) {
     return factory.context().measures() == null
             && isList(plan)
             && !Plans.hasExpression(
                 plan,
                 node -> node instanceof Expr.Outer outer && outer.correlation() != correlation)
+            && (!Plans.scansStorage(plan) || mayLookUp(plan, mayEndEarly, factory))
         ? new ShortLists(plan, factory)
         : null;
   }
 
+  private static boolean mayLookUp(PhysicalPlan plan, boolean mayEndEarly, Operators factory) {
+    // A serializable transaction would count other rows as read.
+    return factory.context().snapshot().watch() == null
+        && ListedTables.haveFewRows(plan, mayEndEarly, factory);
+  }
+
   private static boolean isList(PhysicalPlan plan) {
+    if (plan instanceof PhysicalPlan.TableScan scan) {
+      return ListedTables.suits(scan) && (scan.isByKey() || !hasOuterWork(scan));
+    }
     boolean hasShape =
         switch (plan) {
           case PhysicalPlan.Project _, PhysicalPlan.ProjectSet _, PhysicalPlan.FunctionScan _ ->
@@ -69,6 +84,10 @@ public final class ShortLists implements Subplans.Lists {
           case PhysicalPlan.Values values ->
               values.rows().size() > 0
                   && values.rows().size() <= VALUES_MAX / Math.max(1, values.types().size());
+          case PhysicalPlan.KeyedRows _ -> true;
+          case PhysicalPlan.Append(var _, var _, var choice) ->
+              choice == null
+                  || choice.wanted().stream().allMatch(each -> Exprs.isFixed(each.value()));
           case PhysicalPlan.Sort sort -> !sort.keys().isEmpty();
           case PhysicalPlan.Limit limit -> ListLimit.suits(limit);
           case PhysicalPlan.HashAggregate groups ->
@@ -87,12 +106,17 @@ public final class ShortLists implements Subplans.Lists {
   /** Whether a node would do for each element what a single run does once, at any cost. */
   private static boolean repeatsOuterWork(PhysicalPlan plan) {
     return Plans.inputs(plan).stream().anyMatch(ShortLists::hasElements)
-        && Exprs.any(Plans.expressions(plan), each -> Exprs.has(each, ShortLists::isOuterWork));
+        && !(plan instanceof PhysicalPlan.KeyedRows)
+        && hasOuterWork(plan);
+  }
+
+  private static boolean hasOuterWork(PhysicalPlan node) {
+    return Exprs.any(Plans.expressions(node), each -> Exprs.has(each, ShortLists::isOuterWork));
   }
 
   private static boolean hasElements(PhysicalPlan plan) {
     return switch (plan) {
-      case PhysicalPlan.ProjectSet _, PhysicalPlan.FunctionScan _ -> true;
+      case PhysicalPlan.ProjectSet _, PhysicalPlan.FunctionScan _, PhysicalPlan.TableScan _ -> true;
       case PhysicalPlan.Values values -> values.rows().size() > 1;
       case PhysicalPlan.HashAggregate groups when groups.keys().isEmpty() -> false;
       default -> Plans.inputs(plan).stream().anyMatch(ShortLists::hasElements);
@@ -119,12 +143,23 @@ public final class ShortLists implements Subplans.Lists {
   }
 
   @Override
+  public boolean looksUp() {
+    return repeats != null && !slice.isGivenUp();
+  }
+
+  @Override
   public @Nullable RowLists of(Batch outer, int from) {
     if (slice.isGivenUp()) {
       return null;
     }
-    int count = (int) Math.min(outer.size() - from, SLICE_GROWTH * (slice.outerCount() + 1));
-    slice.begin(outer.range(from, from + count));
+    int least = repeats == null ? 1 : Subplans.LOOKED_UP_MIN;
+    int count = (int) Math.min(outer.size() - from, SLICE_GROWTH * (slice.outerCount() + least));
+    Batch rows = outer.range(from, from + count);
+    if (repeats != null && repeats.areManyWith(rows, slice.listLength())) {
+      slice.giveUp();
+      return null;
+    }
+    slice.begin(rows);
     Invariant.check(top.rewind(), "a list cannot start over");
     try (top) {
       RowLists lists = read(count);

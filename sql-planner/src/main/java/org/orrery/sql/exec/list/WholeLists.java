@@ -7,8 +7,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
-import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.group.Grouping;
@@ -46,12 +44,6 @@ final class WholeLists implements Operator {
     return slice.isGivenUp() ? null : result.get();
   }
 
-  private static List<SqlType> withOwner(List<SqlType> types) {
-    var all = new ArrayList<>(types);
-    all.addFirst(BuiltinTypes.INT8);
-    return all;
-  }
-
   private static List<SortKey> moved(List<SortKey> keys) {
     return keys.stream()
         .map(
@@ -71,7 +63,7 @@ final class WholeLists implements Operator {
   }
 
   private SortedRows sorted(PhysicalPlan.Sort sort) {
-    var rows = new RowStore(withOwner(sort.types()));
+    var rows = new RowStore(OuterSlice.withOwner(sort.types()));
     for (Batch batch = input.next(); batch != null; batch = input.next()) {
       rows.append(batch);
       slice.holds(rows.retainedBytes());
@@ -89,7 +81,7 @@ final class WholeLists implements Operator {
     List<Integer> set = IntStream.range(0, keys.size()).boxed().toList();
     var ofAll =
         new PhysicalPlan.HashAggregate(
-            new PhysicalPlan.Values(List.of(), withOwner(ofOne.input().types())),
+            new PhysicalPlan.Values(List.of(), OuterSlice.withOwner(ofOne.input().types())),
             keys,
             List.of(set),
             ofOne.calls().stream().map(WholeLists::moved).toList());

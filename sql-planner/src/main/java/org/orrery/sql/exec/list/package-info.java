@@ -1,5 +1,5 @@
 /**
- * Subqueries and LATERALs over the parts of an outer row's values, run for many outer rows at once.
+ * Subqueries and LATERALs with a few rows for each outer row, run for many outer rows at once.
  * Begin with {@link org.orrery.sql.exec.list.ShortLists}. Each object serves one thread.
  */
 @NullMarked

@@ -87,7 +87,7 @@ final class KeptBuilds {
   /** All right rows of a join; null when they are not kept. */
   synchronized @Nullable JoinBuild of(HashJoin join) {
     Known known = joins.get(join);
-    return known == null ? null : known.kept;
+    return known == null || context.isOutdated(join.right()) ? null : known.kept;
   }
 
   /**
@@ -96,6 +96,9 @@ final class KeptBuilds {
    * @return what takes the join's place once its left rows are kept; else null
    */
   @Nullable PhysicalPlan beginRun(HashJoin join) {
+    if (context.isOutdated(join)) {
+      return null;
+    }
     HashJoin due = due(join);
     // Without the lock: other threads may help to read the input.
     JoinBuild build = due == null ? null : JoinBuild.ifItFits(due, factory);
@@ -235,6 +238,9 @@ final class KeptBuilds {
 
   /** The independent right rows of a loop, from its second run on; null when they are not kept. */
   @Nullable RowStore rightRows(NestedLoop join) {
+    if (context.isOutdated(join.right())) {
+      return null;
+    }
     Loop loop;
     synchronized (this) {
       loop = loops.computeIfAbsent(join, _ -> new Loop());

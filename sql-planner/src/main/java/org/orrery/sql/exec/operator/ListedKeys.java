@@ -14,10 +14,12 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySources;
 
 /**
  * Runs a subquery once for a batch of outer rows: its plan for all keys gets their keys as {@link
- * KeyFilter}s. Starting a join costs much more than looking up one more key.
+ * KeyFilter}s. Starting a join costs much more than looking up one more key, and without an index
+ * one scan serves the whole batch.
  */
 final class ListedKeys {
 
@@ -29,6 +31,7 @@ final class ListedKeys {
       Vector[] keys,
       int @Nullable [] selection,
       int count,
+      boolean maySearch,
       Predicate<Batch> reader,
       OperatorFactory factory) {
     // A serializable transaction would count other rows as read.
@@ -39,23 +42,19 @@ final class ListedKeys {
     var filters = new ArrayList<KeyFilter>();
     for (int key = 0; key < keys.length; key++) {
       if (KeyFilter.canList(types.get(key))) {
-        filters.add(KeyFilter.ofValues(key, types.get(key), values(keys[key], selection, count)));
+        filters.add(KeyFilter.ofRows(key, types.get(key), keys[key], selection, count));
       }
     }
-    return new FewRows(factory.context().access()).of(plan, filters)
+    return (new FewRows(factory.context().access()).of(plan, filters)
+            || (maySearch && filters.stream().anyMatch(each -> isTestedByScans(plan, each))))
         // A user's function may raise any error for a row that no outer row would reach.
         && !Plans.hasExpression(plan, Exprs::runsStatements)
         && RowsByKey.read(() -> SharedInput.alone(plan, factory, filters), reader);
   }
 
-  private static List<Object> values(Vector column, int @Nullable [] selection, int count) {
-    var values = new ArrayList<Object>(count);
-    for (int i = 0; i < count; i++) {
-      Object value = column.get(selection == null ? i : selection[i]);
-      if (value != null) {
-        values.add(value);
-      }
-    }
-    return values;
+  private static boolean isTestedByScans(PhysicalPlan plan, KeyFilter filter) {
+    List<KeySources.Source> sources = KeySources.of(plan, filter.column());
+    return !sources.isEmpty()
+        && sources.stream().allMatch(each -> each.scan() instanceof PhysicalPlan.TableScan);
   }
 }

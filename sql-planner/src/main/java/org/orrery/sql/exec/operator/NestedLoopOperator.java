@@ -3,18 +3,20 @@ package org.orrery.sql.exec.operator;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Subplans;
+import org.orrery.sql.exec.eval.SubqueryLists;
 import org.orrery.sql.exec.join.JoinCandidates;
 import org.orrery.sql.exec.join.JoinPairs;
 import org.orrery.sql.exec.join.RowsByKey;
-import org.orrery.sql.exec.list.ShortLists;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Reruns;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
@@ -70,8 +72,11 @@ final class NestedLoopOperator implements Operator {
   private int leftIndex;
   private int rightRow;
 
-  /** Found out for the first run: where rows are found by keys there is none. */
-  private @Nullable Reruns reruns;
+  /** See {@link ExecutionContext#isOutdated}. */
+  private boolean isOutdated;
+
+  /** A run's error, until the rows before it were passed on: LIMIT may never get to it. */
+  private @Nullable OrreryException held;
 
   /** The right input for the current left row. */
   private @Nullable Operator run;
@@ -88,10 +93,8 @@ final class NestedLoopOperator implements Operator {
 
   private int runIndex;
 
-  private boolean hasLookedForLists;
-
-  /** The right rows of many left rows at once, where functions or VALUES make them. */
-  private @Nullable ShortLists lists;
+  /** The right rows of many left rows at once, where each has few. */
+  private final SubqueryLists lists;
 
   /** The lists that are being paired, and which of them the current left row has. */
   private @Nullable RowLists listed;
@@ -120,6 +123,8 @@ final class NestedLoopOperator implements Operator {
             ? factory.keyed(keyed)
             : null;
     this.firstRows = isCorrelated() ? LateralFirstRows.of(join, factory) : null;
+    this.lists =
+        new SubqueryLists(factory, join.right(), join.correlation(), !join.kind().givesPairs());
     Expr condition = join.condition();
     this.pairs =
         new JoinPairs(
@@ -158,22 +163,20 @@ final class NestedLoopOperator implements Operator {
     while (true) {
       factory.context().checkCancelled();
       if (leftBatch == null) {
+        if (held != null) {
+          throw held;
+        }
         leftBatch = left.next();
         leftIndex = 0;
         rightRow = 0;
         pairs.startLeft();
+        isOutdated = isCorrelated() && factory.context().beginRuns(join.right());
       }
       Batch batch = leftBatch;
       if (batch == null) {
         return isCorrelated() ? null : pairs.finishRight(independentRight(), unmatched);
       }
-      if (byKey != null && leftIndex == 0 && rightRow == 0 && runBatch == null) {
-        keys = byKey.find(join.correlation(), batch, batch.selection(), batch.size());
-      }
-      boolean isDone =
-          (byKey != null && keys != null)
-              ? collect(batch, byKey, keys)
-              : isCorrelated() ? collectDependent(batch) : collect(batch);
+      boolean isDone = held != null || (isCorrelated() ? collectUntilError(batch) : collect(batch));
       Batch output = pairs.flush();
       if (output != null) {
         return output;
@@ -184,7 +187,7 @@ final class NestedLoopOperator implements Operator {
           factory.context().leaveOuter(join.correlation());
         }
         leftBatch = null;
-        Batch rest = pairs.finishLeft(batch);
+        Batch rest = pairs.finishLeft(held == null ? batch : batch.range(0, leftIndex));
         if (rest != null) {
           return rest;
         }
@@ -220,19 +223,51 @@ final class NestedLoopOperator implements Operator {
   }
 
   /** Like {@link #collect(Batch)}, for right rows that depend on the left row. */
-  private boolean collectDependent(Batch batch) {
-    if (!hasLookedForLists && batch.size() >= Subplans.LISTED_MIN) {
-      hasLookedForLists = true;
-      lists = factory.lists(join.right(), join.correlation());
+  private boolean collectUntilError(Batch batch) {
+    try {
+      return isOutdated ? collectRuns(batch) : collectDependent(batch);
+    } catch (OrreryException e) {
+      if (leftIndex == 0
+          || !ValueErrors.isOfValue(e)
+          || !Plans.isPure(join.right())
+          || Plans.has(join.right(), PhysicalPlan.Spool.class::isInstance)) {
+        throw e;
+      }
+      held = e;
+      return true;
     }
-    if (lists != null && listed == null && runBatch == null && leftIndex < batch.size()) {
+  }
+
+  private boolean collectDependent(Batch batch) {
+    if (byKey != null && leftIndex == 0 && rightRow == 0 && runBatch == null) {
+      keys =
+          byKey.find(
+              join.correlation(),
+              batch,
+              batch.selection(),
+              batch.size(),
+              () -> lists.lookUp(batch.size()));
+    }
+    if (byKey != null && keys != null) {
+      return collect(batch, byKey, keys);
+    }
+    if (listed == null && collectFirst(batch)) {
+      return true;
+    }
+    Subplans.Lists known =
+        listed == null && runBatch == null && leftIndex < batch.size()
+            ? lists.forBatch(batch.size())
+            : null;
+    if (known != null) {
       // Costly functions are left to single runs until remembering these has proved useless.
       boolean isBetter =
-          lists.isCheap() || (runCount >= RUNS_BEFORE_REMEMBERING && remembered == null);
-      listed = isBetter ? lists.of(batch, leftIndex) : null;
+          known.looksUp()
+              || known.isCheap()
+              || (runCount >= RUNS_BEFORE_REMEMBERING && remembered == null);
+      listed = isBetter ? known.of(batch, leftIndex) : null;
       listIndex = 0;
     }
-    return listed == null ? collectFirst(batch) || collectRuns(batch) : collect(batch, listed);
+    return listed == null ? collectRuns(batch) : collect(batch, listed);
   }
 
   /** Like {@link #collect(Batch)}, for the left rows that have these lists. */
@@ -362,10 +397,10 @@ final class NestedLoopOperator implements Operator {
     if (byKey != null && byKey.haveKeysRepeated()) {
       runCount = Math.max(runCount, RUNS_BEFORE_REMEMBERING - 1);
     }
-    if (++runCount == RUNS_BEFORE_REMEMBERING && factory.keepsScanValues(join.right())) {
+    if (++runCount == RUNS_BEFORE_REMEMBERING) {
       remembered = RememberedRuns.of(join, memory);
     }
-    if (remembered != null && !remembered.pays()) {
+    if (remembered != null && (isOutdated || !remembered.pays())) {
       remembered = null;
       memory.set(0);
     }
@@ -375,11 +410,11 @@ final class NestedLoopOperator implements Operator {
   }
 
   private Operator startRun(Batch batch, int position) {
-    if (reruns == null) {
-      reruns = factory.context().reruns(join.right());
-    }
     factory.context().bindOuter(join.correlation(), batch, position);
-    if (run == null || !reruns.mayRewind() || !run.rewind()) {
+    if (run == null
+        || isOutdated
+        || !factory.context().reruns(join.right()).mayRewind()
+        || !run.rewind()) {
       closeRun();
       run = factory.create(join.right());
     }
@@ -401,6 +436,9 @@ final class NestedLoopOperator implements Operator {
 
   @Override
   public boolean rewind() {
+    if (held != null) {
+      return false;
+    }
     leftBatch = null;
     listed = null;
     runBatch = null;

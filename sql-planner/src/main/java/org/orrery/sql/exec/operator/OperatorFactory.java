@@ -325,8 +325,8 @@ public final class OperatorFactory implements Operators {
   }
 
   @Override
-  public @Nullable ShortLists lists(PhysicalPlan plan, int correlation) {
-    return ShortLists.of(plan, correlation, this);
+  public @Nullable ShortLists lists(PhysicalPlan plan, int correlation, boolean mayEndEarly) {
+    return ShortLists.of(plan, correlation, mayEndEarly, this);
   }
 
   @Override
@@ -335,8 +335,9 @@ public final class OperatorFactory implements Operators {
       Vector[] keys,
       int @Nullable [] selection,
       int count,
+      boolean maySearch,
       Predicate<Batch> reader) {
-    return ListedKeys.read(plan, keys, selection, count, reader, this);
+    return ListedKeys.read(plan, keys, selection, count, maySearch, reader, this);
   }
 
   /** The input of expressions, read in advance when they may write what it scans. */

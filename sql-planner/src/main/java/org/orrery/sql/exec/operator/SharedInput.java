@@ -256,7 +256,7 @@ final class SharedInput implements AutoCloseable {
     }
     ExecutionContext context = factory.context();
     long begin = context.measures() == null ? 0 : context.clock().nanos();
-    Chain chain = unmeasured(plan, filters, wanted, kept);
+    Chain chain = takesTurns(plan) ? null : unmeasured(plan, filters, wanted, kept);
     if (chain == null) {
       return new Chain(() -> factory.create(plan), null);
     }
@@ -265,6 +265,11 @@ final class SharedInput implements AutoCloseable {
     }
     long nanos = context.clock().nanos() - begin;
     return chain.below(true, rows -> MeasuredOperator.of(plan, rows, context, chain, nanos));
+  }
+
+  private boolean takesTurns(PhysicalPlan plan) {
+    return (plan instanceof PhysicalPlan.Project || plan instanceof PhysicalPlan.Filter)
+        && RowTurns.matter(plan, factory.context());
   }
 
   /** Null for a node that neither is shared nor has a use for filters. */

@@ -284,6 +284,11 @@ public final class Plans {
                 });
   }
 
+  /** Whether a plan calls {@code current_setting}, or a user's function that may. */
+  public static boolean asksForSettings(PhysicalPlan plan) {
+    return hasExpression(plan, node -> Exprs.isSettingRead(node) || Exprs.runsStatements(node));
+  }
+
   /** Whether a SET between two runs of a plan could change its rows. */
   public static boolean mayReadSettings(PhysicalPlan plan) {
     return has(plan, PhysicalPlan.SystemScan.class::isInstance)

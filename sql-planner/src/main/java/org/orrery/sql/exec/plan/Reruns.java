@@ -7,14 +7,16 @@ package org.orrery.sql.exec.plan;
  * @param isRepeatable see {@link Plans#isRepeatable}
  * @param mayRewind whether its expressions may serve several runs. A subquery keeps results, which
  *     stay right only if it reads nothing but its own captured values
+ * @param asksForSettings see {@link Plans#asksForSettings}
  */
-public record Reruns(boolean isRepeatable, boolean mayRewind) {
+public record Reruns(boolean isRepeatable, boolean mayRewind, boolean asksForSettings) {
 
   public static Reruns of(PhysicalPlan plan) {
     return new Reruns(
         Plans.isRepeatable(plan),
         !Plans.hasExpression(
-            plan, node -> node instanceof Expr.Subquery subquery && !isOnItsOwn(subquery)));
+            plan, node -> node instanceof Expr.Subquery subquery && !isOnItsOwn(subquery)),
+        Plans.asksForSettings(plan));
   }
 
   private static boolean isOnItsOwn(Expr.Subquery subquery) {

@@ -49,6 +49,11 @@ public record ScanIndexes(
     return new ScanIndexes(0, 0, Map.of(), nothing, List.of(), kept, widths, null);
   }
 
+  /** The same indexes, which are asked nothing. */
+  public ScanIndexes unasked() {
+    return new ScanIndexes(0, 0, byFirstColumn, NONE.asked, List.of(), kept, widths, null);
+  }
+
   /**
    * What every wanted row satisfies.
    *

@@ -1,11 +1,11 @@
 package org.orrery.sql.exec.scan;
 
 import java.util.List;
+import org.orrery.data.type.SqlType;
 import org.orrery.storage.api.schema.TableSchema;
 
-/** How long the strings in tables are. Estimates: answers stay right when they are wrong. */
-@FunctionalInterface
-public interface ColumnWidths {
+/** What samples say of the columns of tables. Estimates: answers stay right when they are wrong. */
+public interface ColumnSamples {
 
   /**
    * The bytes that a row has in those of some columns that hold strings, on average; 0 when that is
@@ -13,5 +13,12 @@ public interface ColumnWidths {
    *
    * @param columns positions in the schema
    */
-  double of(TableSchema table, List<Integer> columns);
+  default double width(TableSchema table, List<Integer> columns) {
+    return 0;
+  }
+
+  /** Different values that a column has, roughly; 0 when that is not known. */
+  default double valueCount(TableSchema table, int column, SqlType type) {
+    return 0;
+  }
 }

@@ -84,6 +84,6 @@ final class Contenders {
       others.remove(/* element */ scan.columns().get(key.column()));
     }
     return context.hasTables()
-        && context.session(ColumnWidths.class).of(scan.table(), others) >= STRING_BYTES_MIN;
+        && context.session(ColumnSamples.class).width(scan.table(), others) >= STRING_BYTES_MIN;
   }
 }

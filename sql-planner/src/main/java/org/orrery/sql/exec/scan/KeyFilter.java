@@ -11,6 +11,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
+import org.orrery.data.Vector;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -100,6 +101,19 @@ public record KeyFilter(
                 ? values.stream().map(KeyFilter::trimmed).toList()
                 : values);
     return new KeyFilter(column, type, null, sorted == null ? List.of() : sorted.anyOf());
+  }
+
+  /** The same of the values in some rows, without NULL. */
+  public static KeyFilter ofRows(
+      int column, SqlType type, Vector rows, int @Nullable [] selection, int count) {
+    var values = new ArrayList<Object>(count);
+    for (int i = 0; i < count; i++) {
+      Object value = rows.get(selection == null ? i : selection[i]);
+      if (value != null) {
+        values.add(value);
+      }
+    }
+    return ofValues(column, type, values);
   }
 
   /** This filter as one of several whose values stand in the same rows. */

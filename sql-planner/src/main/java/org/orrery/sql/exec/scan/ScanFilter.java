@@ -118,7 +118,8 @@ final class ScanFilter {
           conjunct instanceof Expr.IsNull(Expr.Input _, boolean isNegated)
               && !isNegated
               && inputs.length == 1;
-      conditions.add(new Condition(expressions.compileConjunct(conjunct), inputs, wantsNull));
+      conditions.add(
+          new Condition(expressions.forScan(conjunct).compile(conjunct), inputs, wantsNull));
     }
     return new ScanFilter(ranges, keys, conditions, new LateError(rest));
   }

@@ -28,7 +28,7 @@ import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** What the row around says of a scan's columns, and the scan's rows for all rows around. */
-final class OuterBounds {
+public final class OuterBounds {
 
   /** Rows of a table that are read and sorted in the time of one start in one chunk, roughly. */
   static final int ROWS_PER_START = 1024;
@@ -50,7 +50,10 @@ final class OuterBounds {
   /** How many rows the execution had scanned when the surcharge was found. */
   private long scannedBefore;
 
-  OuterBounds(TableScan scan) {
+  /** The same when {@link #isDue} was first asked: negative before, huge if an index serves. */
+  private long scannedAtFirst = -1;
+
+  public OuterBounds(TableScan scan) {
     this.scan = scan;
     for (Bound bound : scan.bounds()) {
       int column = scan.columns().indexOf(bound.column());
@@ -112,12 +115,12 @@ final class OuterBounds {
   }
 
   /** The columns that must be equal to values of the row around. */
-  List<Integer> keyColumns() {
+  public List<Integer> keyColumns() {
     return keyColumns;
   }
 
   /** The bound of each such column. */
-  List<Bound> keyBounds() {
+  public List<Bound> keyBounds() {
     return keyBounds;
   }
 
@@ -190,7 +193,7 @@ final class OuterBounds {
   }
 
   /** The scan's conditions that read the row around. */
-  List<Expr> conditionsOnAround() {
+  public List<Expr> conditionsOnAround() {
     return conditions().stream().filter(OuterBounds::readsAround).toList();
   }
 
@@ -200,7 +203,7 @@ final class OuterBounds {
   }
 
   /** The scan without conditions on the row around. */
-  TableScan alone() {
+  public TableScan alone() {
     List<Bound> bounds =
         scan.bounds().stream().filter(bound -> !readsAround(bound.value())).toList();
     List<Expr> own = conditions().stream().filter(each -> !readsAround(each)).toList();
@@ -222,7 +225,7 @@ final class OuterBounds {
    */
   boolean isDue(long starts, long rows, long rowsAStart, Operators factory) {
     if (starts < rows / rowsAStart) {
-      return false;
+      return hasSearchedFor(rows, factory);
     }
     if (surcharge < 0) {
       surcharge = RowWidths.surcharge(scan, alone(), (double) rows, factory);
@@ -231,6 +234,15 @@ final class OuterBounds {
     // Starts that look at many rows may unpack their strings too.
     return starts >= (long) (rows + surcharge) / rowsAStart
         || factory.context().scannedRows() - scannedBefore >= rows;
+  }
+
+  /** Whether starts that no index serves have searched for as long as sorting the rows takes. */
+  private boolean hasSearchedFor(long rows, Operators factory) {
+    long scanned = factory.context().scannedRows();
+    if (scannedAtFirst < 0) {
+      scannedAtFirst = SearchCosts.needsNoSearch(scan) ? Long.MAX_VALUE : scanned;
+    }
+    return (scanned - scannedAtFirst) / SearchCosts.REJECTED_A_KEPT_ROW >= rows;
   }
 
   /** Whether the scan's own bounds, such as one device, leave rows that cost less than starts. */

@@ -189,6 +189,7 @@ public final class RepeatedOrder {
   /** The limit's rows for the row around that is bound now; null when a plain run is better. */
   public @Nullable Operator start() {
     starts++;
+    isHopeless |= factory.context().isOutdated(limit);
     if (isHopeless || current != null || starts < STARTS_MIN_KNOWN) {
       return null;
     }

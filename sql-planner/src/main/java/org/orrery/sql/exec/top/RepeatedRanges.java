@@ -22,6 +22,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.TableScanOperator;
@@ -89,7 +90,8 @@ public final class RepeatedRanges {
 
   private boolean suits() {
     List<Integer> keys = bounds.keyColumns();
-    return (!edges.isEmpty() || (!keys.isEmpty() && readsMoreThanKeys()))
+    return (!edges.isEmpty()
+            || (!keys.isEmpty() && (readsMoreThanKeys() || !SearchCosts.needsNoSearch(scan))))
         && keys.stream().map(scan.columnTypes()::get).allMatch(ScanOrder::isKept)
         && !scan.withRowIds()
         // A serializable transaction would count all rows as read.
@@ -97,7 +99,10 @@ public final class RepeatedRanges {
         && OuterBounds.servesAllRuns(scan);
   }
 
-  /** Whether the keys alone do not decide the rows; else {@code RowsByKey} has a better way. */
+  /**
+   * Whether the keys alone do not decide the rows. If they do, {@code RowsByKey} or an index has a
+   * better way.
+   */
   private boolean readsMoreThanKeys() {
     return bounds.hasList()
         || bounds.conditionsOnAround().size() > bounds.keyColumns().size()
@@ -113,6 +118,9 @@ public final class RepeatedRanges {
 
   /** Counts a start, and tells whether {@link #start} would give rows. */
   public boolean isReady() {
+    if (factory.context().isOutdated(scan)) {
+      return false;
+    }
     try {
       if (ranges == null && !isHopeless && ++starts >= STARTS_MIN) {
         readIfDue();

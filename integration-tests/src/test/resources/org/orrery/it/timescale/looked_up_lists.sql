@@ -1,0 +1,77 @@
+-- A subquery with a few rows for each outer row looks them up for many outer rows at once.
+CREATE TABLE buyers AS SELECT nullif(g, 7) AS id, md5(g::text)::uuid AS code, g % 5 AS level FROM generate_series(1, 300) g;
+--> 300 rows
+CREATE TABLE sales (id int PRIMARY KEY, buyer int, code uuid, amount int, note text);
+INSERT INTO sales SELECT g, b, md5(b::text)::uuid, nullif(g % 11, 10), CASE b WHEN 150 THEN 'x' ELSE (g % 9)::text END
+  FROM generate_series(1, 100000) g, nullif(3 + g * 7919 % 24989, 9) b;
+--> 100000 rows
+CREATE INDEX ON sales (buyer);
+CREATE INDEX ON sales (code, amount);
+CREATE TABLE parts (LIKE sales) PARTITION BY RANGE (id);
+CREATE TABLE early PARTITION OF parts FOR VALUES FROM (0) TO (10000);
+CREATE TABLE late PARTITION OF parts DEFAULT;
+INSERT INTO parts SELECT * FROM sales WHERE buyer < 3000;
+--> 11989 rows
+CREATE INDEX ON parts (buyer);
+CHECKPOINT;
+UPDATE sales SET amount = amount + 1 WHERE buyer BETWEEN 20 AND 30;
+--> 44 rows
+
+CREATE TABLE shapes (name, query) AS VALUES
+  ('last', 'SELECT amount FROM sales WHERE buyer = b.id ORDER BY id DESC LIMIT 1'),
+  ('second', 'SELECT id FROM sales WHERE code = b.code ORDER BY amount, id LIMIT 1 OFFSET 1'),
+  ('nearest', 'SELECT id FROM sales WHERE buyer = b.id ORDER BY abs(amount - b.level), id LIMIT 1'),
+  ('below', 'SELECT max(id) FROM sales WHERE buyer = b.id AND amount < b.level'),
+  ('weighted', 'SELECT sum(amount * b.level) FROM sales WHERE buyer = b.id AND id % 3 > 0'),
+  ('two keys', 'SELECT count(*) + min(id * b.level) FROM sales WHERE code = b.code AND amount = b.level'),
+  ('of the last two', 'SELECT sum(amount) FROM (SELECT amount FROM sales WHERE buyer = b.id ORDER BY id DESC LIMIT 2) s'),
+  ('most frequent', 'SELECT amount / 4 FROM sales WHERE buyer = b.id GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1');
+--> 8 rows
+SELECT name, s.answer, s.answer = l.answer AS same, greatest(s.scans, l.scans) < 10 AS few FROM shapes,
+  work_of(format('SELECT sum(b.id * (%s)) FROM buyers b', query), 'sales') s,
+  work_of(format('SELECT sum(b.id * x) FROM buyers b LEFT JOIN LATERAL (%s) l (x) ON true', query), 'sales') l ORDER BY name;
+--> (name text, answer text, same bool, few bool)
+--> below | {(1451957661)} | t | t
+--> last | {(198084)} | t | t
+--> most frequent | {(21086)} | t | t
+--> nearest | {(2018228155)} | t | t
+--> of the last two | {(381766)} | t | t
+--> second | {(2138950014)} | t | t
+--> two keys | {(1565856681)} | t | t
+--> weighted | {(985985)} | t | t
+SELECT answer, scans < 10 AS few FROM work_of('SELECT sum(id) FILTER (WHERE EXISTS (SELECT FROM sales
+  WHERE buyer = b.id AND amount < b.level)) FROM buyers b', 'sales');
+--> (answer text, few bool)
+--> {(27599)} | t
+SELECT answer, scans < 10 AS few FROM work_of('SELECT sum(b.id * (SELECT sum(amount * b.level) FROM parts WHERE buyer = b.id))
+  FROM buyers b', 'late');
+--> (answer text, few bool)
+--> {(1477382)} | t
+
+-- A value fails only if its outer row gets to it.
+SELECT count(*) FROM (SELECT FROM buyers b, LATERAL (SELECT sum(note::int * b.level) AS n FROM sales WHERE buyer = b.id) l
+  WHERE n >= 0 LIMIT 20) s;
+--> (count int8)
+--> 20
+SELECT sum((SELECT sum(note::int * b.level) FROM sales WHERE buyer = b.id)) FROM buyers b;
+--> ERROR | 22P02 | invalid input syntax for type integer: "x"
+SELECT sum((SELECT amount FROM sales WHERE buyer = b.id AND amount > b.level)) FROM buyers b;
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+
+-- A key with many rows leaves the rest to single runs.
+INSERT INTO sales SELECT -g, 100, NULL, g % 7 FROM generate_series(1, 15000) g;
+--> 15000 rows
+SELECT sum(b.id * (SELECT id FROM sales WHERE buyer = b.id AND amount > b.level ORDER BY id LIMIT 1)) FROM buyers b;
+--> (sum int8)
+--> 1103662653
+
+-- Two tables that are tied to one outer value are joined by it. All pairs would take minutes.
+SET statement_timeout = '20s';
+SELECT sum((SELECT count(*) FROM sales x, sales y WHERE x.code = b.code AND y.code = b.code AND x.amount < y.amount))
+  FROM (SELECT md5(g::text)::uuid AS code FROM generate_series(1, 20000) g) b;
+--> (sum numeric)
+--> 98273
+SELECT count(*) FROM generate_series(101, 20000) g
+  WHERE EXISTS (SELECT FROM sales x JOIN sales y ON y.amount = x.amount + 3 WHERE x.buyer = g AND y.buyer = g);
+--> (count int8)
+--> 19900

@@ -1,0 +1,46 @@
+package org.orrery.sql.exec.eval;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+
+/** The {@link Subplans.Lists} of a subquery or a LATERAL, made once enough outer rows ask. */
+public final class SubqueryLists {
+  private final Subplans operators;
+  private final PhysicalPlan plan;
+  private final int correlation;
+  private final boolean mayEndEarly;
+  private long askedCount;
+  private boolean isMade;
+  private Subplans.@Nullable Lists lists;
+
+  /** See {@link Subplans#lists}. */
+  public SubqueryLists(
+      Subplans operators, PhysicalPlan plan, int correlation, boolean mayEndEarly) {
+    this.operators = operators;
+    this.plan = plan;
+    this.correlation = correlation;
+    this.mayEndEarly = mayEndEarly;
+  }
+
+  /**
+   * The lists for a batch of so many outer rows; null if there are none, or the rows are too few.
+   */
+  public Subplans.@Nullable Lists forBatch(int rowCount) {
+    if (rowCount < Subplans.LISTED_MIN) {
+      return null;
+    }
+    askedCount += rowCount;
+    if (!isMade && (askedCount >= Subplans.LOOKED_UP_MIN || !Plans.scansStorage(plan))) {
+      isMade = true;
+      lists = operators.lists(plan, correlation, mayEndEarly);
+    }
+    return lists;
+  }
+
+  /** Whether lists will look up the rows of tables for such a batch. */
+  public boolean lookUp(int rowCount) {
+    Subplans.Lists found = isMade || Plans.scansStorage(plan) ? forBatch(rowCount) : null;
+    return found != null && found.looksUp();
+  }
+}

@@ -1,0 +1,57 @@
+package org.orrery.sql.exec.list;
+
+import java.util.List;
+import java.util.TreeMap;
+import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.rows.KeyTable;
+
+/**
+ * Finds out whether a subquery's outer values repeat so often that one remembered run for each
+ * costs less than lists do.
+ */
+final class OuterRepeats {
+  /** So many rows of lists are looked up in the time of one run. */
+  private static final int ROWS_A_RUN = 24;
+
+  /** As how many rows the search for a list counts. */
+  private static final int ROWS_A_SEARCH = 2;
+
+  /** With more values it stops counting. */
+  private static final int VALUES_MAX = 1 << 14;
+
+  private final List<Integer> columns;
+  private final KeyTable values;
+  private long rowCount;
+
+  OuterRepeats(PhysicalPlan plan) {
+    var read = new TreeMap<Integer, SqlType>();
+    Plans.visitExpressions(
+        plan,
+        node -> {
+          if (node instanceof Expr.Outer outer
+              && ScanOrder.isKept(outer.type())
+              && read.size() < KeyTable.COLUMNS_MAX) {
+            read.put(outer.index(), outer.type());
+          }
+        });
+    this.columns = List.copyOf(read.keySet());
+    this.values = new KeyTable(List.copyOf(read.values()));
+  }
+
+  /** Counts the next outer rows, whose lists are likely to have so many rows each. */
+  boolean areManyWith(Batch outer, double listLength) {
+    if (columns.isEmpty()
+        || values.count() > VALUES_MAX
+        || values.retainedBytes() > OuterSlice.BYTES_MAX) {
+      return false;
+    }
+    values.assign(outer.columns(columns), outer.selection(), outer.size(), new int[outer.size()]);
+    rowCount += outer.size();
+    return (rowCount - values.count()) * (ROWS_A_SEARCH + listLength) > ROWS_A_RUN * values.count();
+  }
+}

@@ -1,0 +1,67 @@
+package org.orrery.sql.exec.list;
+
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.sql.exec.sort.SortedRows;
+
+/** UNION ALL for each {@linkplain OuterSlice owner}: its rows of one input after the other. */
+final class UnitedLists implements Operator {
+  private final List<Operator> inputs;
+  private final List<SqlType> types;
+  private final OuterSlice slice;
+  private @Nullable SortedRows result;
+
+  /** {@code types} are those of a single list. */
+  UnitedLists(List<Operator> inputs, List<SqlType> types, OuterSlice slice) {
+    this.inputs = inputs;
+    this.types = OuterSlice.withOwner(types);
+    this.slice = slice;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (result == null) {
+      result = byOwner(readAll());
+    }
+    return slice.isGivenUp() ? null : result.next();
+  }
+
+  private RowStore readAll() {
+    var rows = new RowStore(types);
+    for (Operator input : inputs) {
+      for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        rows.append(batch);
+        slice.holds(rows.retainedBytes());
+      }
+    }
+    return rows;
+  }
+
+  private static SortedRows byOwner(RowStore rows) {
+    var order = new int[rows.rowCount()];
+    var owners = new LongVector(order.length);
+    Arrays.setAll(order, row -> row);
+    rows.paged(0).copy(order, null, order.length, owners);
+    new RadixSort(order, owners.values()).sort(0, order.length);
+    return new SortedRows(rows, order);
+  }
+
+  @Override
+  public boolean rewind() {
+    result = null;
+    return inputs.stream().allMatch(Operator::rewind);
+  }
+
+  @Override
+  public void close() {
+    result = null;
+    inputs.forEach(Operator::close);
+  }
+}
