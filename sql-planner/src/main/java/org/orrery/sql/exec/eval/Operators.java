@@ -2,6 +2,7 @@ package org.orrery.sql.exec.eval;
 
 import java.util.List;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 
 /** What an operator needs from its execution: its inputs, its expressions and the context. */
@@ -18,4 +19,10 @@ public interface Operators extends Subplans {
 
   /** The positions of a union's inputs that this run reads. Other partitions may not be locked. */
   List<Integer> chosen(PhysicalPlan.Append union);
+
+  /**
+   * Starts a join over given rows: the left ones of a nested loop, or the right ones of a hash
+   * join.
+   */
+  Operator join(PhysicalPlan join, Operator rows);
 }

@@ -2,10 +2,7 @@ package org.orrery.sql.exec.list;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
-import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
@@ -38,6 +35,11 @@ final class ListOperators {
   }
 
   Operator of(PhysicalPlan plan) {
+    PhysicalPlan list = PlainSteps.listOf(plan);
+    if (list != null) {
+      onlySplit = false;
+      return new PlainSteps(slice, factory).of(plan, of(list), list.types().size());
+    }
     return switch (plan) {
       case PhysicalPlan.KeyedRows keyed -> of(keyed.each());
       case PhysicalPlan.TableScan scan -> lookedUp(scan);
@@ -91,7 +93,7 @@ final class ListOperators {
         Operator wide = below.project(cells);
         yield rowCount == 1
             ? wide
-            : new Changed(
+            : new ChangedBatches(
                 new UnpivotOperator(wide, values.types(), rowCount),
                 batch -> slice.isGivenUp() ? null : batch);
       }
@@ -104,7 +106,7 @@ final class ListOperators {
 
   private Operator counted(ProjectSetOperator calls) {
     onlySplit &= calls.onlySplits();
-    return new Changed(calls, batch -> slice.admits(batch.size()) ? batch : null);
+    return new ChangedBatches(calls, batch -> slice.admits(batch.size()) ? batch : null);
   }
 
   /** The input of a node, followed by the outer columns that the node's expressions read. */
@@ -119,7 +121,7 @@ final class ListOperators {
       this.rows =
           outerColumns.isEmpty()
               ? input
-              : new Changed(input, batch -> slice.withOuter(batch, width, outerColumns));
+              : new ChangedBatches(input, batch -> slice.withOuter(batch, width, outerColumns));
     }
 
     private void note(Expr node) {
@@ -153,26 +155,6 @@ final class ListOperators {
                     new Expr.Input(width + outerColumns.indexOf(outer), outer.type());
                 default -> leaf;
               });
-    }
-  }
-
-  /** Changes each batch of an input; null from {@code change} ends the rows. */
-  private record Changed(Operator input, Function<Batch, @Nullable Batch> change)
-      implements Operator {
-    @Override
-    public @Nullable Batch next() {
-      Batch batch = input.next();
-      return batch == null ? null : change.apply(batch);
-    }
-
-    @Override
-    public boolean rewind() {
-      return input.rewind();
-    }
-
-    @Override
-    public void close() {
-      input.close();
     }
   }
 }

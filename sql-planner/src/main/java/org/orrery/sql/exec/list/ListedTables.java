@@ -54,6 +54,11 @@ final class ListedTables {
     if (plan instanceof TableScan scan) {
       return hasFewRows(scan, mayEndEarly, factory.context());
     }
+    PhysicalPlan list = PlainSteps.listOf(plan);
+    if (list != null) {
+      return PlainSteps.isCheap(plan, mayEndEarly, factory)
+          && haveFewRows(list, mayEndEarly, factory);
+    }
     boolean isEarly =
         switch (plan) {
           case PhysicalPlan.Limit _ -> true;

@@ -28,12 +28,13 @@ final class OuterRepeats {
   private final KeyTable values;
   private long rowCount;
 
-  OuterRepeats(PhysicalPlan plan) {
+  OuterRepeats(PhysicalPlan plan, int correlation) {
     var read = new TreeMap<Integer, SqlType>();
     Plans.visitExpressions(
         plan,
         node -> {
           if (node instanceof Expr.Outer outer
+              && outer.correlation() == correlation
               && ScanOrder.isKept(outer.type())
               && read.size() < KeyTable.COLUMNS_MAX) {
             read.put(outer.index(), outer.type());

@@ -12,7 +12,10 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
+import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.sql.exec.sort.SortedRows;
 
 /**
  * The outer rows whose lists are being made, and the budget for these lists. *
@@ -53,6 +56,11 @@ final class OuterSlice {
     spentCount = Math.max(spentCount, ROWS_MAX * (outerCount - Batch.ROWS_MAX));
     outerCount += rows.size();
     searchesLeft = (long) SEARCHED_MAX * (rows.size() + Subplans.LOOKED_UP_MIN);
+  }
+
+  /** Lets go of the outer rows. */
+  void end() {
+    outer = Batch.withoutColumns(0);
   }
 
   int size() {
@@ -133,7 +141,33 @@ final class OuterSlice {
     return like(rows, columns);
   }
 
-  private static Batch like(Batch rows, Vector[] columns) {
+  /** The {@code width} columns behind the owners, and then these. */
+  static Batch withOwnersLast(Batch rows, int width) {
+    Vector[] columns = Arrays.copyOfRange(rows.columns(), 1, width + 2);
+    columns[width] = rows.column(0);
+    return like(rows, columns);
+  }
+
+  /** Moves the owners from some column back to the front. */
+  static Batch withOwnersFirst(Batch rows, int column) {
+    Vector[] columns = rows.columns().clone();
+    System.arraycopy(columns, 0, columns, 1, column);
+    columns[0] = rows.column(column);
+    return like(rows, columns);
+  }
+
+  /** A stable sort by the integers in the first column. */
+  static SortedRows byFirstColumn(RowStore rows) {
+    var order = new int[rows.rowCount()];
+    var ranks = new LongVector(order.length);
+    Arrays.setAll(order, row -> row);
+    rows.paged(0).copy(order, null, order.length, ranks);
+    new RadixSort(order, ranks.values()).sort(0, order.length);
+    return new SortedRows(rows, order);
+  }
+
+  /** The same rows of other columns. */
+  static Batch like(Batch rows, Vector[] columns) {
     var same = new Batch(columns, rows.rowCount());
     same.select(rows.selection(), rows.size());
     return same;
@@ -160,9 +194,7 @@ final class OuterSlice {
       }
 
       @Override
-      public void close() {
-        outer = Batch.withoutColumns(0);
-      }
+      public void close() {}
     };
   }
 }

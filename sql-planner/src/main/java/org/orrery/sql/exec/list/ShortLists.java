@@ -43,12 +43,12 @@ public final class ShortLists implements Subplans.Lists {
   /** Null unless the plan reads tables. */
   private final @Nullable OuterRepeats repeats;
 
-  private ShortLists(PhysicalPlan plan, Operators factory) {
+  private ShortLists(PhysicalPlan plan, int correlation, Operators factory) {
     var operators = new ListOperators(slice, factory);
     this.types = plan.types();
     this.top = operators.of(plan);
     this.isCheap = operators.onlySplit();
-    this.repeats = Plans.scansStorage(plan) ? new OuterRepeats(plan) : null;
+    this.repeats = Plans.scansStorage(plan) ? new OuterRepeats(plan, correlation) : null;
   }
 
   /** See {@link Subplans#lists}; null also when the runs are measured. */
@@ -56,23 +56,21 @@ public final class ShortLists implements Subplans.Lists {
       PhysicalPlan plan, int correlation, boolean mayEndEarly, Operators factory) {
     return factory.context().measures() == null
             && isList(plan)
-            && !Plans.hasExpression(
-                plan,
-                node -> node instanceof Expr.Outer outer && outer.correlation() != correlation)
-            && (!Plans.scansStorage(plan) || mayLookUp(plan, mayEndEarly, factory))
-        ? new ShortLists(plan, factory)
+            && Plans.unbound(plan).stream().allMatch(Plans.Binding.outerRow(correlation)::equals)
+            // A serializable transaction would count other rows as read.
+            && (factory.context().snapshot().watch() == null || !Plans.scansStorage(plan))
+            && ListedTables.haveFewRows(plan, mayEndEarly, factory)
+        ? new ShortLists(plan, correlation, factory)
         : null;
-  }
-
-  private static boolean mayLookUp(PhysicalPlan plan, boolean mayEndEarly, Operators factory) {
-    // A serializable transaction would count other rows as read.
-    return factory.context().snapshot().watch() == null
-        && ListedTables.haveFewRows(plan, mayEndEarly, factory);
   }
 
   private static boolean isList(PhysicalPlan plan) {
     if (plan instanceof PhysicalPlan.TableScan scan) {
       return ListedTables.suits(scan) && (scan.isByKey() || !hasOuterWork(scan));
+    }
+    PhysicalPlan list = PlainSteps.listOf(plan);
+    if (list != null) {
+      return !Plans.isClosed(list) && isList(list);
     }
     boolean hasShape =
         switch (plan) {
@@ -171,6 +169,8 @@ public final class ShortLists implements Subplans.Lists {
       // Single runs tell whether the failing row is reached.
       slice.giveUp();
       return null;
+    } finally {
+      slice.end();
     }
   }
 

@@ -1,14 +1,11 @@
 package org.orrery.sql.exec.list;
 
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.LongVector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.sort.RadixSort;
 import org.orrery.sql.exec.sort.SortedRows;
 
 /** UNION ALL for each {@linkplain OuterSlice owner}: its rows of one input after the other. */
@@ -28,7 +25,7 @@ final class UnitedLists implements Operator {
   @Override
   public @Nullable Batch next() {
     if (result == null) {
-      result = byOwner(readAll());
+      result = OuterSlice.byFirstColumn(readAll());
     }
     return slice.isGivenUp() ? null : result.next();
   }
@@ -42,15 +39,6 @@ final class UnitedLists implements Operator {
       }
     }
     return rows;
-  }
-
-  private static SortedRows byOwner(RowStore rows) {
-    var order = new int[rows.rowCount()];
-    var owners = new LongVector(order.length);
-    Arrays.setAll(order, row -> row);
-    rows.paged(0).copy(order, null, order.length, owners);
-    new RadixSort(order, owners.values()).sort(0, order.length);
-    return new SortedRows(rows, order);
   }
 
   @Override

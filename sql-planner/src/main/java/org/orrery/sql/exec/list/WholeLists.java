@@ -44,7 +44,8 @@ final class WholeLists implements Operator {
     return slice.isGivenUp() ? null : result.get();
   }
 
-  private static List<SortKey> moved(List<SortKey> keys) {
+  /** The same keys of rows with their owners in front. */
+  static List<SortKey> moved(List<SortKey> keys) {
     return keys.stream()
         .map(
             key ->

@@ -279,6 +279,13 @@ public final class OperatorFactory implements Operators {
   }
 
   @Override
+  public Operator join(PhysicalPlan join, Operator rows) {
+    return join instanceof PhysicalPlan.NestedLoop loop
+        ? new NestedLoopOperator(loop, this, rows)
+        : SharedInput.withRight((PhysicalPlan.HashJoin) join, rows, this);
+  }
+
+  @Override
   public List<Integer> chosen(PhysicalPlan.Append union) {
     return new AppendOperator(union, this, List.of()).chosen();
   }

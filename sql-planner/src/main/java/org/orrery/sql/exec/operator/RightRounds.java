@@ -48,7 +48,6 @@ final class RightRounds implements Operator {
   /** How many more right rows this round may take. */
   private long allowed;
 
-  private @Nullable SharedInput prepared;
   private @Nullable Operator round;
 
   private RightRounds(HashJoin join, int firstRows, OperatorFactory factory) {
@@ -198,19 +197,15 @@ final class RightRounds implements Operator {
     isLast = roundRows > roundRowsMax;
     allowed = isLast ? Long.MAX_VALUE : roundRows;
     roundRows *= GROWTH;
-    prepared = SharedInput.withRight(join, new RoundRows(), factory);
-    return prepared.start();
+    return SharedInput.withRight(join, new RoundRows(), factory);
   }
 
   private void endRound() {
     if (round != null) {
       round.close();
     }
-    if (prepared != null) {
-      prepared.close();
-    }
+
     round = null;
-    prepared = null;
   }
 
   @Override

@@ -156,14 +156,18 @@ final class SharedInput implements AutoCloseable {
         && (factory.unfinished() != null || Plans.isClosed(plan));
   }
 
-  /** Prepares a join with these rows in the place of its right input. */
-  static SharedInput withRight(HashJoin join, Operator rows, OperatorFactory factory) {
-
-    return new SharedInput(join, factory, List.of(), null, rows);
+  /** Like {@link #alone}, for a join with these rows in the place of its right input. */
+  static Operator withRight(HashJoin join, Operator rows, OperatorFactory factory) {
+    return alone(() -> new SharedInput(join, factory, List.of(), null, rows), false);
   }
 
   /** One operator for all rows, which prepares the plan when the first row is asked for. */
   static Operator alone(PhysicalPlan plan, OperatorFactory factory, List<KeyFilter> filters) {
+    // Filters may belong to one run of a join above.
+    return alone(() -> new SharedInput(plan, factory, filters, null), filters.isEmpty());
+  }
+
+  private static Operator alone(Supplier<SharedInput> prepare, boolean mayRewind) {
     return new Operator() {
       private @Nullable SharedInput input;
       private @Nullable Operator rows;
@@ -171,7 +175,7 @@ final class SharedInput implements AutoCloseable {
       @Override
       public @Nullable Batch next() {
         if (rows == null) {
-          input = new SharedInput(plan, factory, filters, null);
+          input = prepare.get();
           rows = input.start();
         }
         return rows.next();
@@ -179,8 +183,7 @@ final class SharedInput implements AutoCloseable {
 
       @Override
       public boolean rewind() {
-        // Filters may belong to one run of a join above.
-        if (!filters.isEmpty()) {
+        if (!mayRewind) {
           return false;
         }
         if (input == null || rows == null || input.hasFreshJoin || !rows.rewind()) {

@@ -3,7 +3,6 @@ package org.orrery.sql.exec.top;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -191,14 +190,14 @@ public final class RepeatedRanges {
     private boolean isOpen;
 
     Ranges(RowStore rows) {
-      int[] bounded =
-          IntStream.range(0, rows.rowCount())
-              .filter(
-                  row ->
-                      edges.isEmpty()
-                          || !rows.columnOf(row, rangeColumn).isNull(RowStore.positionOf(row)))
-              .toArray();
-      this.groups = new KeyGroups(rows, bounded, bounds, factory);
+      var bounded = new int[rows.rowCount()];
+      int count = 0;
+      for (int row = 0; row < bounded.length; row++) {
+        if (edges.isEmpty() || !rows.columnOf(row, rangeColumn).isNull(RowStore.positionOf(row))) {
+          bounded[count++] = row;
+        }
+      }
+      this.groups = new KeyGroups(rows, Arrays.copyOf(bounded, count), bounds, factory);
       int[] order = groups.order();
       this.values = new long[edges.isEmpty() ? 0 : order.length];
       for (int i = 0; i < values.length; i++) {

@@ -1,0 +1,25 @@
+package org.orrery.sql.exec.list;
+
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.Operator;
+
+/** Changes each batch of an input; null from {@code change} ends the rows. */
+record ChangedBatches(Operator input, Function<Batch, @Nullable Batch> change) implements Operator {
+  @Override
+  public @Nullable Batch next() {
+    Batch batch = input.next();
+    return batch == null ? null : change.apply(batch);
+  }
+
+  @Override
+  public boolean rewind() {
+    return input.rewind();
+  }
+
+  @Override
+  public void close() {
+    input.close();
+  }
+}
