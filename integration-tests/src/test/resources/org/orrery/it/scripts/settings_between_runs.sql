@@ -50,4 +50,14 @@ SELECT sum(g * (SELECT sum(i * own_tenant()) FROM generate_series(0, v.topic) i)
 SELECT sum(g * x) FROM visits v, LATERAL (SELECT sum(i * own_tenant()) FROM generate_series(0, v.topic) i OFFSET 0) l (x);
 --> (sum numeric)
 --> 60198
+-- The same for a sequence that a function reads.
+CREATE SEQUENCE turns;
+SELECT nextval('turns');
+--> (nextval int8)
+--> 1
+CREATE FUNCTION turn() RETURNS int STABLE LANGUAGE plpgsql AS $$ BEGIN RETURN currval('turns') % 7; END $$;
+SELECT sum(x) FROM (SELECT g % 3 AS topic, setval('turns', g) FROM generate_series(1, 100) g) v,
+  LATERAL (SELECT sum(id) FROM notes n WHERE n.topic = v.topic AND tenant = turn()) l (x);
+--> (sum numeric)
+--> 1280508
 RESET enable_memoize;

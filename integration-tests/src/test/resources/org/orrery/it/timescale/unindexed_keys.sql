@@ -23,3 +23,10 @@ SELECT answer, scans < 40 AS few FROM work_of('SELECT sum(l.id) FROM parts p,
   LATERAL (SELECT id FROM uses WHERE part = p.id AND amount > 3 ORDER BY amount, id LIMIT 1 OFFSET 1) l WHERE p.id <= 140', 'uses');
 --> (answer text, few bool)
 --> {(10074507)} | t
+
+-- The change of another setting leaves the rows that are kept for all runs.
+SET app.least = 0;
+SELECT answer, scans < 8 AS few FROM work_of($$SELECT sum((SELECT sum(amount) FROM uses WHERE part = p.id
+  AND amount >= current_setting('app.least')::int)) FROM (SELECT id, set_config('app.other', id::text, true) FROM parts WHERE id <= 60) p$$, 'uses');
+--> (answer text, few bool)
+--> {(21581)} | t

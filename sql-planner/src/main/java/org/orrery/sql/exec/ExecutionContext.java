@@ -77,9 +77,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private @Nullable PlanMeasures measures;
   private boolean isUndone;
 
-  /** The session's settings when the first subquery ran that asks for them. */
-  private @Nullable Object settingsOfRuns;
-
+  private @Nullable IdentityHashMap<PhysicalPlan, SettingsOfRuns> settingsOfRuns;
   private volatile boolean haveSettingsChanged;
 
   /**
@@ -467,9 +465,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     if (!hasTables() || !reruns(plan).asksForSettings()) {
       return false;
     }
-    Object now = session(SessionSettings.class).version();
-    settingsOfRuns = settingsOfRuns == null ? now : settingsOfRuns;
-    if (!now.equals(settingsOfRuns)) {
+    settingsOfRuns = settingsOfRuns == null ? new IdentityHashMap<>(1) : settingsOfRuns;
+    SettingsOfRuns asked =
+        settingsOfRuns.computeIfAbsent(
+            plan, _ -> new SettingsOfRuns(plan, session(SessionSettings.class)));
+    if (asked.haveChanged()) {
       haveSettingsChanged = true;
     }
     return haveSettingsChanged;

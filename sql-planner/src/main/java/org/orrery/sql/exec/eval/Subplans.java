@@ -7,6 +7,8 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanValues;
 import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 
@@ -30,6 +32,11 @@ public interface Subplans {
 
   /** Whether the statement runs nothing that could change a setting, such as the time zone. */
   boolean keepsSettings();
+
+  /** Whether the {@link ScanValues} of a plan are the same in all its runs. */
+  default boolean keepsScanValues(PhysicalPlan plan) {
+    return keepsSettings() || !Plans.hasExpression(plan, ScanValues::isCall);
+  }
 
   /** The rows that a subquery finds by keys, shared within one execution. */
   Keyed keyed(PhysicalPlan.KeyedRows rows);

@@ -30,8 +30,10 @@ public final class SubqueryLists {
     if (rowCount < Subplans.LISTED_MIN) {
       return null;
     }
-    askedCount += rowCount;
-    if (!isMade && (askedCount >= Subplans.LOOKED_UP_MIN || !Plans.scansStorage(plan))) {
+    // Many small batches pay for the making as one large batch does.
+    if (!isMade
+        && (Math.max(rowCount, ++askedCount) >= Subplans.LOOKED_UP_MIN
+            || !Plans.scansStorage(plan))) {
       isMade = true;
       lists = operators.lists(plan, correlation, mayEndEarly);
     }

@@ -116,7 +116,8 @@ public final class RowsByKey implements Subplans.Keyed {
     this.rows = new RowStore(plan.types());
     this.keys = new KeyTable(keyTypes());
     // A serializable transaction would count all rows as read.
-    this.isHopeless = factory.context().snapshot().watch() != null;
+    this.isHopeless =
+        factory.context().snapshot().watch() != null || !factory.keepsScanValues(plan.each());
   }
 
   /** Whether a plan has an aggregate that takes each value in its turn, or builds JSON. */

@@ -51,6 +51,9 @@ final class ListedTables {
    * @param mayEndEarly whether the reader of a single run may stop at its first row
    */
   static boolean haveFewRows(PhysicalPlan plan, boolean mayEndEarly, Operators factory) {
+    if (mayEndEarly && isCostlyForLaterRows(plan)) {
+      return false;
+    }
     if (plan instanceof TableScan scan) {
       return hasFewRows(scan, mayEndEarly, factory.context());
     }
@@ -69,6 +72,21 @@ final class ListedTables {
           default -> mayEndEarly;
         };
     return inputs(plan, factory).stream().allMatch(each -> haveFewRows(each, isEarly, factory));
+  }
+
+  /** Whether a node computes with the texts or documents of all rows of a key. */
+  private static boolean isCostlyForLaterRows(PhysicalPlan node) {
+    return Exprs.any(Plans.expressions(node), each -> Exprs.has(each, Exprs::isCostlyCall))
+        && hasAllRows(node);
+  }
+
+  private static boolean hasAllRows(PhysicalPlan list) {
+    return switch (list) {
+      case TableScan scan -> !scan.isByKey();
+      case PhysicalPlan.Limit limit when limit.fetch() != null -> false;
+      case PhysicalPlan.HashAggregate _ -> false;
+      default -> Plans.inputs(list).stream().anyMatch(ListedTables::hasAllRows);
+    };
   }
 
   /** A node's inputs, without the partitions that this execution leaves out. */

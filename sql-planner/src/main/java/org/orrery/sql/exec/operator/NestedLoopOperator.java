@@ -397,7 +397,7 @@ final class NestedLoopOperator implements Operator {
     if (byKey != null && byKey.haveKeysRepeated()) {
       runCount = Math.max(runCount, RUNS_BEFORE_REMEMBERING - 1);
     }
-    if (++runCount == RUNS_BEFORE_REMEMBERING) {
+    if (++runCount == RUNS_BEFORE_REMEMBERING && factory.keepsScanValues(join.right())) {
       remembered = RememberedRuns.of(join, memory);
     }
     if (remembered != null && (isOutdated || !remembered.pays())) {
