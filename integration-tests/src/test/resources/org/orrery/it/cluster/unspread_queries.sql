@@ -20,3 +20,7 @@ SELECT count(CASE WHEN value < 0 THEN (SELECT id FROM devices) END) FROM reading
 SELECT count(CASE WHEN id = 299990 THEN (SELECT id FROM devices) END) FROM readings;
 SELECT sum(CASE WHEN id > 150000 THEN (SELECT max(id) FROM devices) END) FROM readings;
 SELECT count(*) FROM readings WHERE value > 99 OR id IN (SELECT id * 2 FROM readings);
+
+-- After some runs this join keeps the function's rows, and reads the table as its left input.
+SELECT sum(n) FROM generate_series(1, 40) g, LATERAL (SELECT count(*) AS n FROM unnest(string_to_array('1,2,3', ',')) u
+  JOIN (SELECT id::text FROM readings WHERE id BETWEEN g AND g + 2 AND device = g AND small = g) s ON s.id = u) l;

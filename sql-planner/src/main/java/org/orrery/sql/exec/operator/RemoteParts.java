@@ -101,6 +101,7 @@ final class RemoteParts<T> implements AutoCloseable {
     // Terms are looked up, which costs less than asking a node. Row ids must come from one cursor.
     if (request != null
         && request.lookups().terms().isEmpty()
+        && !input.isTurned()
         && !Pipelines.readsRowIds(input.links())) {
       splits.onVeryMuch(
           spread.blocksMin(),

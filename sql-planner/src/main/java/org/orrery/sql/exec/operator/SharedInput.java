@@ -93,6 +93,8 @@ final class SharedInput implements AutoCloseable {
   /** Whether a join has read rows for this run, so that the next run must be prepared anew. */
   private boolean hasFreshJoin;
 
+  private boolean isTurned;
+
   /**
    * The operators from a node down.
    *
@@ -218,6 +220,11 @@ final class SharedInput implements AutoCloseable {
 
   OperatorFactory factory() {
     return factory;
+  }
+
+  /** Whether a join has exchanged its sides, so that the {@link #links} do not tell what runs. */
+  boolean isTurned() {
+    return isTurned;
   }
 
   /** The nodes of a plan that has {@link #splits}, down to the scan. */
@@ -442,6 +449,7 @@ final class SharedInput implements AutoCloseable {
     }
     // The scan at the bottom now reads another table.
     bound = null;
+    isTurned = true;
     return chain(turned, filters, null);
   }
 
