@@ -25,6 +25,8 @@ CREATE TABLE shapes (name, query) AS VALUES
   ('weighted', 'SELECT sum(amount * b.level) FROM sales WHERE buyer = b.id AND id % 3 > 0'),
   ('two keys', 'SELECT count(*) + min(id * b.level) FROM sales WHERE code = b.code AND amount = b.level'),
   ('of the last two', 'SELECT sum(amount) FROM (SELECT amount FROM sales WHERE buyer = b.id ORDER BY id DESC LIMIT 2) s'),
+  ('of the last two, numbered', 'SELECT sum(amount) FROM (SELECT amount, row_number() OVER (ORDER BY id DESC) FROM sales WHERE buyer = b.id
+    ORDER BY id DESC LIMIT 2) s'),
   ('ties', 'SELECT sum(id) FROM (SELECT id FROM sales WHERE buyer = b.id ORDER BY amount / 4 FETCH FIRST 2 ROWS WITH TIES) s'),
   ('window', 'SELECT sum(n * amount * b.level) FROM (SELECT amount, row_number() OVER (ORDER BY id DESC) AS n FROM sales WHERE buyer = b.id) s'),
   ('joined', 'SELECT o.level + s.id FROM sales s JOIN buyers o ON o.id = s.amount WHERE buyer = b.id AND amount > b.level ORDER BY s.id LIMIT 1'),
@@ -33,7 +35,7 @@ CREATE TABLE shapes (name, query) AS VALUES
   ('nested lateral', 'SELECT sum(s.id * coalesce(o.id, -1)) FROM (SELECT * FROM sales WHERE buyer = b.id ORDER BY id LIMIT 3) s
     LEFT JOIN LATERAL (SELECT id FROM buyers WHERE level = amount ORDER BY id LIMIT 2) o ON true'),
   ('most frequent', 'SELECT amount / 4 FROM sales WHERE buyer = b.id GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1');
---> 14 rows
+--> 15 rows
 SELECT name, s.answer, s.answer = l.answer AS same, greatest(s.scans, l.scans) < 10 AS few FROM shapes,
   work_of(format('SELECT sum(b.id * (%s)) FROM buyers b', query), 'sales') s,
   work_of(format('SELECT sum(b.id * x) FROM buyers b LEFT JOIN LATERAL (%s) l (x) ON true', query), 'sales') l ORDER BY name;
@@ -46,6 +48,7 @@ SELECT name, s.answer, s.answer = l.answer AS same, greatest(s.scans, l.scans) <
 --> nested | {(219328)} | t | t
 --> nested lateral | {(25264355297)} | t | t
 --> of the last two | {(381766)} | t | t
+--> of the last two, numbered | {(381766)} | t | t
 --> padded | {(19847955405)} | t | t
 --> second | {(2138950014)} | t | t
 --> ties | {(5443607523)} | t | t

@@ -22,6 +22,7 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.window.WindowOperator;
+import org.orrery.sql.function.FunctionDef;
 
 /**
  * The steps over a list that read nothing of the outer row themselves: joins, LATERALs, windows,
@@ -44,7 +45,7 @@ final class PlainSteps {
           when Exprs.any(outputs, Exprs::hasSubquery) ->
           isOnItsOwn(new PhysicalPlan.Project(rowsOf(input), outputs)) ? input : null;
       case PhysicalPlan.Window window ->
-          !window.calls().isEmpty()
+          !(window.calls().isEmpty() && window.order().isEmpty())
                   && window.calls().stream().allMatch(call -> Oids.isBuiltIn(call.function().oid()))
                   && isOnItsOwn(byOwner(window))
               ? window.input()
@@ -105,7 +106,11 @@ final class PlainSteps {
     int owner = window.input().types().size();
     var partition = new ArrayList<>(window.partition());
     // Integers are ordered without their operator.
-    partition.addFirst(new SortKey(owner, window.calls().getFirst().function(), false, false));
+    FunctionDef unused =
+        window.order().isEmpty()
+            ? window.calls().getFirst().function()
+            : window.order().getFirst().lessThan();
+    partition.addFirst(new SortKey(owner, unused, false, false));
     return new PhysicalPlan.Window(
         rowsOf(window.input()), partition, window.order(), window.calls());
   }
