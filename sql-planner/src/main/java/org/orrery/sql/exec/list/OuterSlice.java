@@ -18,7 +18,7 @@ import org.orrery.sql.exec.sort.RadixSort;
 import org.orrery.sql.exec.sort.SortedRows;
 
 /**
- * The outer rows whose lists are being made, and the budget for these lists. *
+ * The outer rows whose lists are being made, and the budget for these lists.
  *
  * <p>The first column of each batch of lists is the row's <i>owner</i>: the index of its outer row
  * in the slice. Owners ascend.
