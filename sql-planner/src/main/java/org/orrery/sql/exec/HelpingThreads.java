@@ -1,25 +1,143 @@
 package org.orrery.sql.exec;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.ReadWaits;
 
 /**
- * Marks the threads that help a statement. A user's routine changes its session's role, settings
- * and snapshot while it runs, so a plan that lets such a thread reach one must fail.
+ * The threads of the compute pool that help a statement with one piece of work. A user's routine
+ * changes its session's role, settings and snapshot while it runs, so a plan that lets such a
+ * thread reach one must fail.
+ *
+ * @param <T> what each thread makes of its part
  */
-public final class HelpingThreads {
-
+public final class HelpingThreads<T> implements AutoCloseable {
   private static final ScopedValue<Boolean> IS_HELPING = ScopedValue.newInstance();
 
-  private HelpingThreads() {}
+  private final ExecutionContext context;
+  private final List<Helper<T>> helpers = new ArrayList<>();
 
-  /** Does work beside the session's own thread. */
-  public static <T> T help(Supplier<T> work) {
+  /** No threads yet. */
+  public HelpingThreads(ExecutionContext context) {
+    this.context = context;
+  }
+
+  private static <T> T help(Supplier<T> work) {
     return ScopedValue.where(IS_HELPING, true).call(work::get);
   }
 
   /** Fails inside {@link #help}. */
   public static void refuse() {
     Invariant.check(!IS_HELPING.isBound(), "a routine was called outside its session's thread");
+  }
+
+  /** Does short work on this thread, and on each other one that is free before that has ended. */
+  public static void onAll(ExecutionContext context, Runnable work) {
+    try (var threads = new HelpingThreads<Boolean>(context)) {
+      threads.ask(
+          () -> {
+            work.run();
+            return true;
+          });
+      work.run();
+      var _ = threads.results();
+    }
+  }
+
+  /**
+   * Deals the numbers below {@code count} to this thread and the free ones.
+   *
+   * @param worker makes what one thread does with its numbers
+   */
+  public static void deal(ExecutionContext context, int count, Supplier<IntConsumer> worker) {
+    var next = new AtomicInteger();
+    onAll(
+        context,
+        () -> {
+          try {
+            IntConsumer work = worker.get();
+            for (int i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
+              work.accept(i);
+            }
+          } finally {
+            next.set(count);
+          }
+        });
+  }
+
+  /** Asks all other threads to do some work once they are free. */
+  public void ask(Supplier<T> work) {
+    Supplier<T> help = () -> ReadWaits.cancellable(context::checkCancelled, () -> help(work));
+    for (int worker = 1; worker < context.scheduler().computeThreads(); worker++) {
+      helpers.add(Helper.ask(context.scheduler().compute(), help));
+    }
+  }
+
+  /** Waits for the threads that have begun, and gives their results or the first error. */
+  public List<T> results() {
+    var results = new ArrayList<T>();
+    for (Helper<T> helper : helpers) {
+      helper.dismiss();
+      join(helper.part()).ifPresent(results::add);
+    }
+    return results;
+  }
+
+  /** Waits for the threads that have begun, however they end. */
+  @Override
+  public void close() {
+    for (Helper<T> helper : helpers) {
+      helper.dismiss();
+      helper.part().handle((_, _) -> true).join();
+    }
+  }
+
+  private static <T> T join(CompletableFuture<T> part) {
+    try {
+      return part.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof OrreryException error) {
+        throw error;
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * A part that a thread reads once one is free. A statement that no longer needs the part does not
+   * wait for a thread: other statements may keep all threads for as long as they run.
+   *
+   * @param isTaken whether it is read, or dismissed
+   * @param part what became of it; nothing when it was dismissed
+   */
+  private record Helper<T>(AtomicBoolean isTaken, CompletableFuture<Optional<T>> part) {
+
+    static <T> Helper<T> ask(Executor threads, Supplier<T> reader) {
+      var helper = new Helper<T>(new AtomicBoolean(), new CompletableFuture<>());
+      threads.execute(
+          () -> {
+            if (helper.isTaken.compareAndSet(false, true)) {
+              helper.part.completeAsync(() -> Optional.of(reader.get()), Runnable::run);
+            }
+          });
+      return helper;
+    }
+
+    /** Keeps the part from being read, unless a thread has begun. */
+    void dismiss() {
+      if (isTaken.compareAndSet(false, true)) {
+        part.complete(Optional.empty());
+      }
+    }
   }
 }

@@ -37,13 +37,11 @@ public interface Accumulator {
   }
 
   /**
-   * Takes rows out of a group again that were added to it, if that leaves exactly the state of the
-   * others; else changes nothing.
+   * Takes a row out of a group again that was added to it.
    *
-   * @return whether they were taken out
+   * @return false if that cannot leave exactly the state of the others; the group is then useless
    */
-  default boolean removeFromGroup(
-      Vector[] arguments, int @Nullable [] selection, int count, int group) {
+  default boolean remove(Vector[] arguments, int row, int group) {
     return false;
   }
 

@@ -13,7 +13,10 @@ import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.WindowCall;
 
-/** Lowers window functions; calls and columns that nothing reads are left out. */
+/**
+ * Lowers window functions; calls and columns that nothing reads are left out, and so are repeated
+ * calls.
+ */
 final class WindowLowering {
 
   private final PlanLowering plans;
@@ -42,16 +45,19 @@ final class WindowLowering {
     Lowered input = plans.lower(window.getInput(), used);
     List<SqlType> types = PlanLowering.types(window.getInput().getRowType());
     int[] columns = Arrays.copyOf(input.columns(), width + window.calls().size());
-    int next = input.plan().types().size();
-    for (int i = 0; i < window.calls().size(); i++) {
-      columns[width + i] = needed.get(width + i) ? next++ : Lowered.ABSENT;
+    int inputWidth = input.plan().types().size();
+    List<WindowCall> calls = kept.stream().map(call -> call(call, input)).toList();
+    List<WindowCall> distinct = calls.stream().distinct().toList();
+    for (int i = 0, next = 0; i < window.calls().size(); i++) {
+      columns[width + i] =
+          needed.get(width + i) ? inputWidth + distinct.indexOf(calls.get(next++)) : Lowered.ABSENT;
     }
     return new Lowered(
         new PhysicalPlan.Window(
             input.plan(),
             plans.sortKeys(ascending(window.partition()), types, input::column),
             plans.sortKeys(window.order(), types, input::column),
-            kept.stream().map(call -> call(call, input)).toList()),
+            distinct),
         columns);
   }
 

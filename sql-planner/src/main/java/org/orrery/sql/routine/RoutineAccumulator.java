@@ -81,23 +81,18 @@ final class RoutineAccumulator implements RowAccumulator {
   }
 
   @Override
-  public boolean removeFromGroup(
-      Vector[] arguments, int @Nullable [] selection, int count, int group) {
+  public boolean remove(Vector[] arguments, int row, int group) {
     if (inverse == null) {
       return false;
     }
-    Object state = states[group];
-    long left = counts[group];
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      if (isSkipped(arguments, row)) {
-        continue;
-      }
-      state = --left == 0 ? initial : next(inverse, state, arguments, row);
-      if (state == null && left > 0) {
-        // The inverse function says that it cannot do it.
-        return false;
-      }
+    if (isSkipped(arguments, row)) {
+      return true;
+    }
+    long left = counts[group] - 1;
+    Object state = left == 0 ? initial : next(inverse, states[group], arguments, row);
+    if (state == null && left > 0) {
+      // The inverse function says that it cannot do it.
+      return false;
     }
     put(group, state);
     counts[group] = left;

@@ -40,6 +40,17 @@ public final class NullKernels {
     return selected;
   }
 
+  /** The first NULL row in {@code [from, to)}; {@code to} or more if there is none. */
+  public static int next(long[] nulls, int from, int to) {
+    for (int row = from; row < to; row = (row | (Long.SIZE - 1)) + 1) {
+      long word = nulls[row >> 6] >>> row;
+      if (word != 0) {
+        return row + Long.numberOfTrailingZeros(word);
+      }
+    }
+    return to;
+  }
+
   /** How many of some rows are NULL. */
   public static int count(long[] nulls, int @Nullable [] selection, int count) {
     int found = 0;

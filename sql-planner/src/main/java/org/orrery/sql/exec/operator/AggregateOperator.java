@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.fragment.ScanSpread;
@@ -233,8 +234,9 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
       // The size of a table was only estimated, from a few of its chunks.
       ScanSplits splits = input.splits();
       isBySteps = isBySteps && (splits == null || splits.rows() < EXACT_TABLE_ROWS_MIN);
-      if (splits != null && hasDistinct) {
-        splits.shareOnce(() -> !hasManyValues);
+      SharedWork work = input.work();
+      if (work != null && hasDistinct) {
+        work.shareOnce(() -> !hasManyValues);
       }
       if (splits != null) {
         // Where the time goes into new groups, merging the parts would take it again.

@@ -139,7 +139,11 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
     if (parts == null) {
       try (var input = new SharedInput(rows, factory, filters, null)) {
         ScanSplits splits = input.splits();
-        if (splits != null && isPart) {
+        if (splits == null) {
+          // A window's order decides among rows that the sort leaves equal.
+          return read(input.start());
+        }
+        if (isPart) {
           splits.shareOnce(() -> !hasManyKeys);
         }
         return ParallelParts.read(input, this);

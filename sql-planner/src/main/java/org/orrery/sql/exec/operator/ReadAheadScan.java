@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
@@ -151,7 +152,7 @@ final class ReadAheadScan implements Operator {
       return false;
     }
     parts.forEach(part -> part.isTaken = false);
-    ParallelParts.onAllThreads(context, () -> readUntil(now + nanos));
+    HelpingThreads.onAll(context, () -> readUntil(now + nanos));
     return true;
   }
 

@@ -11,6 +11,7 @@ import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.exec.eval.SettledSubqueries;
 import org.orrery.sql.exec.gapfill.GapFillOperator;
 import org.orrery.sql.exec.group.DistinctOnOperator;
@@ -44,13 +45,13 @@ import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.top.TimesOfKeys;
-import org.orrery.sql.exec.window.WindowOperator;
+import org.orrery.sql.exec.window.WindowSlices;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
- * A plan that is ready to be read, where possible by several threads that share the splits of one
- * scan. Between the scan and the readers there may be filters, projections, joins, and functions
- * that give sets.
+ * A plan that is ready to be read, where possible by several threads that share one scan or window.
+ * Between that and the readers there may be filters, projections, joins, and functions that give
+ * sets.
  *
  * <p>Preparing goes from the top down. Each join reads its right input, then hands its keys to the
  * plan below as {@link KeyFilter}s.
@@ -99,11 +100,11 @@ final class SharedInput implements AutoCloseable {
    * The operators from a node down.
    *
    * @param start makes them
-   * @param splits what several such chains share; null when only one may be started
+   * @param work what several such chains share; null when only one may be started
    */
-  private record Chain(Supplier<Operator> start, @Nullable ScanSplits splits) {
+  private record Chain(Supplier<Operator> start, @Nullable SharedWork work) {
     Chain below(boolean isParallelSafe, UnaryOperator<Operator> above) {
-      return new Chain(() -> above.apply(start.get()), isParallelSafe ? splits : null);
+      return new Chain(() -> above.apply(start.get()), isParallelSafe ? work : null);
     }
   }
 
@@ -133,8 +134,8 @@ final class SharedInput implements AutoCloseable {
     boolean isPrepared = false;
     try {
       this.top = chain(plan, filters, null);
-      if ((awaited != null || !loops.isEmpty()) && top.splits != null) {
-        top.splits.shareOnce(this::mayShare);
+      if ((awaited != null || !loops.isEmpty()) && top.work != null) {
+        top.work.shareOnce(this::mayShare);
       }
       isPrepared = true;
     } finally {
@@ -208,14 +209,19 @@ final class SharedInput implements AutoCloseable {
     };
   }
 
-  /** Operators for one reader, who closes them. Any thread, if there are {@link #splits}. */
+  /** Operators for one reader, who closes them. Any thread, if there is {@link #work}. */
   Operator start() {
     return top.start.get();
   }
 
-  /** The splits that readers share; null when the plan can have one reader only. */
+  /** What readers share; null when the plan can have one reader only. */
+  @Nullable SharedWork work() {
+    return top.work;
+  }
+
+  /** The {@link #work} if it is a scan; else null. */
   @Nullable ScanSplits splits() {
-    return top.splits;
+    return top.work instanceof ScanSplits splits ? splits : null;
   }
 
   OperatorFactory factory() {
@@ -323,12 +329,7 @@ final class SharedInput implements AutoCloseable {
               () ->
                   new SortOperator(alone(sort.input(), factory, filters), sort, factory.context()),
               null);
-      case PhysicalPlan.Window window when !filters.isEmpty() -> {
-        List<KeyFilter> ofKeys = KeyFilter.moved(filters, i -> KeySources.key(window, i));
-        yield new Chain(
-            () -> new WindowOperator(window, factory, () -> alone(window.input(), factory, ofKeys)),
-            null);
-      }
+      case PhysicalPlan.Window window -> window(window, filters);
       case GapFill filling when !filters.isEmpty() -> filled(filling, filters);
       case PhysicalPlan.ProjectSet sets when isLargeExpansion(sets) -> expanded(sets, filters);
       case PhysicalPlan.NestedLoop join when isLargeExpansion(join) -> expanded(join, filters);
@@ -386,6 +387,23 @@ final class SharedInput implements AutoCloseable {
         .below(
             join.condition() == null || isSafe(join.condition()),
             left -> new NestedLoopOperator(join, factory, left, right));
+  }
+
+  private @Nullable Chain window(PhysicalPlan.Window window, List<KeyFilter> filters) {
+    boolean isPlain = window.first() == null && factory.context().isParallelSafe();
+    if (filters.isEmpty() && !isPlain) {
+      return null;
+    }
+    List<KeyFilter> ofKeys = KeyFilter.moved(filters, i -> KeySources.key(window, i));
+    var slices =
+        new WindowSlices(
+            window,
+            factory,
+            () ->
+                filters.isEmpty()
+                    ? factory.create(window.input())
+                    : alone(window.input(), factory, ofKeys));
+    return new Chain(slices::reader, isPlain ? slices : null);
   }
 
   private Chain filled(GapFill filling, List<KeyFilter> filters) {
@@ -574,7 +592,7 @@ final class SharedInput implements AutoCloseable {
     Chain left = chain(join.left(), ofLeft, null);
     return new Chain(
         () -> new HashJoinOperator(build, factory, _ -> left.start.get(), false, wanted),
-        join.residual() == null || isSafe(join.residual()) ? left.splits : null);
+        join.residual() == null || isSafe(join.residual()) ? left.work : null);
   }
 
   private void noteSubstitute(HashJoin join, PhysicalPlan other) {

@@ -185,12 +185,11 @@ public final class RowStore implements AutoCloseable {
     }
   }
 
-  /**
-   * Makes room for {@code count} more rows, whose values the caller sets in the pages; at most as
-   * many as complete a page.
-   */
-  public void extend(int count) {
-    Vector[] _ = pageForAppend(ROWS);
+  /** Appends rows without a copy, behind full pages. No rows may follow a page that is not full. */
+  public void adopt(Vector[] page, int count) {
+    Invariant.check(rowCount == pages.size() * ROWS, "the earlier pages are full");
+    addPage(page);
+    capacity = count;
     rowCount += count;
   }
 
@@ -267,7 +266,7 @@ public final class RowStore implements AutoCloseable {
 
   /** Position of a row in its page. */
   public static int positionOf(int row) {
-    return row % ROWS;
+    return row & (ROWS - 1);
   }
 
   /**

@@ -11,6 +11,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.storage.kernel.NullKernels;
 
 /** Copies rows between vectors of one kind, by loops over their arrays. */
 public final class VectorCopy {
@@ -73,11 +74,22 @@ public final class VectorCopy {
       int count,
       Vector target,
       int targetRow) {
-    if (source.mayHaveNulls()) {
-      for (int i = 0; i < count; i++) {
-        if (source.isNull(selection == null ? first + i : selection[first + i])) {
-          target.setNull(targetRow + i);
-        }
+    long[] nulls = source.nulls();
+    if (nulls == null) {
+      return;
+    }
+    if (selection == null) {
+      int end = first + count;
+      for (int row = NullKernels.next(nulls, first, end);
+          row < end;
+          row = NullKernels.next(nulls, row + 1, end)) {
+        target.setNull(targetRow + row - first);
+      }
+      return;
+    }
+    for (int i = 0; i < count; i++) {
+      if (NullKernels.bit(nulls, selection[first + i]) != 0) {
+        target.setNull(targetRow + i);
       }
     }
   }

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.storage.api.ChunkInfo;
@@ -31,7 +32,7 @@ import org.orrery.storage.api.TableAccess;
  * The splits of a scan, shared by the operators that read it together. Each operator takes the next
  * split; when none is left, it helps another operator with its split.
  */
-public final class ScanSplits {
+public final class ScanSplits implements SharedWork {
 
   /** Blocks of a column after which others are asked for help: about a millisecond's work. */
   private static final int LOADED_BEFORE_HELP = 256;
@@ -232,12 +233,12 @@ public final class ScanSplits {
     return rows;
   }
 
-  /** Has {@code action} run once, by the reader that finds much to read. */
+  @Override
   public void onMuch(Runnable action) {
     help = action;
   }
 
-  /** Holds back other threads and nodes until a condition holds, which the only reader tests. */
+  @Override
   public void shareOnce(BooleanSupplier condition) {
     BooleanSupplier earlier = mayShare;
     mayShare =
@@ -519,7 +520,7 @@ public final class ScanSplits {
     return isClosed;
   }
 
-  /** Gives nothing more and ends all readers at their next block. */
+  @Override
   public synchronized void close() {
     isClosed = true;
   }

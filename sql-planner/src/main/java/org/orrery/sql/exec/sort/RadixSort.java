@@ -11,6 +11,8 @@ public final class RadixSort {
   /** A pass writes to at most 2 to this power places at a time, which the cache holds. */
   private static final int BITS_MAX = 11;
 
+  private static final int[] NO_BUCKETS = {};
+
   private final int[] rows;
   private final long[] ranks;
   private int[] spareRows = new int[0];
@@ -35,20 +37,36 @@ public final class RadixSort {
     if (unsorted == to) {
       return;
     }
+    int[] ends = divide(from, to, false);
+    for (int bucket = 0, start = 0; bucket < ends.length; start = ends[bucket++]) {
+      if (ends[bucket] - start > 1) {
+        sort(from + start, from + ends[bucket]);
+      }
+    }
+  }
+
+  /**
+   * The first pass of a sort, after which each bucket can be sorted by itself. Returns where the
+   * buckets end, counted from the first; nothing if all ranks are equal.
+   */
+  int[] divide(int from, int to) {
+    return divide(from, to, true);
+  }
+
+  private int[] divide(int from, int to, boolean wantsSorted) {
     long min = Long.MAX_VALUE;
     long max = Long.MIN_VALUE;
     for (int i = from; i < to; i++) {
       min = Math.min(min, ranks[i]);
       max = Math.max(max, ranks[i]);
     }
+    if (min == max) {
+      return NO_BUCKETS;
+    }
     int bits = Math.min(BITS_MAX, Integer.SIZE - 1 - Integer.numberOfLeadingZeros(to - from));
     int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(max - min) - bits);
     int[] ends = distribute(from, to, min, shift, (int) ((max - min) >>> shift) + 1);
-    for (int bucket = 0, start = 0; shift > 0 && start < to - from; start = ends[bucket++]) {
-      if (ends[bucket] - start > 1) {
-        sort(from + start, from + ends[bucket]);
-      }
-    }
+    return shift > 0 || wantsSorted ? ends : NO_BUCKETS;
   }
 
   /**

@@ -35,6 +35,9 @@ final class RankedColumn {
   /** Bytes of a string in one rank. The last byte says how many there are, or that more follow. */
   static final int STEP_BYTES = Long.BYTES - 1;
 
+  /** What {@link #commonBytes} gives for equal strings. */
+  static final int ALL = -1;
+
   private static final int NO_SCALE = -1;
 
   private static final VarHandle WORDS =
@@ -194,8 +197,7 @@ final class RankedColumn {
   private long rank(BytesVector strings, int at, int skipped) {
     byte[] data = strings.data();
     int start = strings.offsets()[at];
-    int length = strings.lengths()[at];
-    int left = (isTrimmed ? CharacterTypes.trimmedLength(data, start, length) : length) - skipped;
+    int left = length(strings, at) - skipped;
     long rank = Math.min(left, STEP_BYTES + 1);
     int count = Math.min(left, STEP_BYTES);
     if (start + skipped <= data.length - Long.BYTES) {
@@ -206,6 +208,44 @@ final class RankedColumn {
       }
     }
     return rank ^ Long.MIN_VALUE;
+  }
+
+  private int length(BytesVector strings, int at) {
+    int length = strings.lengths()[at];
+    return isTrimmed
+        ? CharacterTypes.trimmedLength(strings.data(), strings.offsets()[at], length)
+        : length;
+  }
+
+  /**
+   * How many bytes the strings of {@code rows[from, to)} begin with alike, or {@link #ALL}. Gives
+   * {@code known}, which they share at least, as soon as no rank can be saved.
+   */
+  int commonBytes(int[] rows, int from, int to, int known) {
+    var first = (BytesVector) page(rows[from]);
+    int start = first.offsets()[RowStore.positionOf(rows[from])];
+    int firstLength = length(first, RowStore.positionOf(rows[from]));
+    // One more than the length stands for the end of the string.
+    int common = firstLength + 1;
+    for (int i = to - 1; i > from; i--) {
+      var strings = (BytesVector) page(rows[i]);
+      int offset = strings.offsets()[RowStore.positionOf(rows[i])];
+      int length = Math.min(common, length(strings, RowStore.positionOf(rows[i])));
+      int same =
+          Arrays.mismatch(
+              first.data(),
+              start + known,
+              start + Math.min(common, firstLength),
+              strings.data(),
+              offset + known,
+              offset + length);
+      if (same >= STEP_BYTES) {
+        common = known + same;
+      } else if (same >= 0) {
+        return known;
+      }
+    }
+    return common > firstLength ? ALL : common;
   }
 
   /** Whether values with this rank may differ although they have no further one. */

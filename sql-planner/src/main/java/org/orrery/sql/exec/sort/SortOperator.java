@@ -2,6 +2,7 @@ package org.orrery.sql.exec.sort;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -29,7 +30,9 @@ public final class SortOperator implements Operator {
   /** What a merge holds of a run for each byte of a batch: the batch as it is read, and decoded. */
   private static final int RUN_BATCH_COPIES = 3;
 
-  private final Operator input;
+  /** Null once it is read; any thread may then close the sort. */
+  private @Nullable Operator input;
+
   private final PhysicalPlan.Sort sort;
   private final ExecutionContext context;
   private final QueryMemory.Share memory;
@@ -48,15 +51,22 @@ public final class SortOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    if (sorted == null && merged == null) {
+    if (input != null) {
       readAll();
     }
     return merged != null ? merged.next(Batch.ROWS_MAX) : sorted == null ? null : sorted.next();
   }
 
+  /** Sorts all rows, before the first is asked for; null when they did not fit into memory. */
+  public @Nullable SortedRows inMemory() {
+    readAll();
+    return sorted;
+  }
+
   private void readAll() {
     var rows = new RowStore(sort.types());
-    for (Batch batch = input.next(); batch != null; batch = input.next()) {
+    Operator all = Objects.requireNonNull(input);
+    for (Batch batch = all.next(); batch != null; batch = all.next()) {
       context.checkCancelled();
       rows.append(batch);
       memory.set(rows.retainedBytes() + (long) SortedRows.SCRATCH_BYTES * rows.rowCount());
@@ -65,7 +75,8 @@ public final class SortOperator implements Operator {
         rows = new RowStore(sort.types());
       }
     }
-    input.close();
+    all.close();
+    input = null;
     if (runs.isEmpty()) {
       sorted = SortedRows.sort(rows, order, context);
       memory.set(rows.retainedBytes() + (long) Integer.BYTES * rows.rowCount());
@@ -108,7 +119,9 @@ public final class SortOperator implements Operator {
 
   @Override
   public void close() {
-    input.close();
+    if (input != null) {
+      input.close();
+    }
     sorted = null;
     merged = null;
     runs.forEach(SpillFile::close);

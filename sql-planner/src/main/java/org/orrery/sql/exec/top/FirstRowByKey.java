@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.sort.SortedRows;
-import org.orrery.sql.function.EvaluationContext;
 
 /** The first row of each key under an order. Among equal rows, the earliest stays. */
 public final class FirstRowByKey {
@@ -72,7 +72,7 @@ public final class FirstRowByKey {
   }
 
   /** The first rows, sorted by the keys and the order that this was made with. */
-  public SortedRows sorted(List<SortKey> sortKeys, EvaluationContext context) {
+  public SortedRows sorted(List<SortKey> sortKeys, ExecutionContext context) {
     var whole = new RowOrder(sortKeys, rows.types());
     List<SortKey> leading =
         sortKeys.stream().takeWhile(key -> keys.contains(key.column())).toList();

@@ -2,7 +2,6 @@ package org.orrery.sql.exec.window;
 
 import java.util.Arrays;
 import org.orrery.base.limit.HeapGuard;
-import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.WindowCall;
@@ -10,8 +9,9 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.Extreme;
 
 /**
- * {@code min} or {@code max} over frames that move, at a cost that does not grow with their width.
- * A queue holds the rows of the frame that no later one replaces, so its first is the result.
+ * {@code min} or {@code max} over frames that move or grow, at a cost that does not grow with their
+ * width. A queue holds the rows of the frame that no later one replaces, so its first is the
+ * result.
  */
 final class MovingExtreme implements WindowEvaluator {
 
@@ -19,29 +19,51 @@ final class MovingExtreme implements WindowEvaluator {
   private final int argument;
   private final int filter;
   private final FrameBounds frame;
+
+  /** Whether the first of the queue stays, so that no other need wait. */
+  private final boolean onlyGrows;
+
+  private final WindowRows rows;
   private final ExecutionContext context;
+  private final ChosenRows chosen;
+  private final PageCursor entering;
+  private final PageCursor queued;
   private int[] queue = new int[16];
   private int head;
   private int tail;
 
-  MovingExtreme(Extreme extreme, WindowCall call, FrameBounds frame, ExecutionContext context) {
+  /** The frame of the row before. */
+  private int from;
+
+  private int to;
+
+  MovingExtreme(
+      Extreme extreme,
+      WindowCall call,
+      FrameBounds frame,
+      WindowRows rows,
+      ExecutionContext context) {
     this.extreme = extreme;
     this.argument = call.arguments().getFirst();
     this.filter = call.filter();
     this.frame = frame;
+    this.onlyGrows = frame.onlyGrows();
+    this.rows = rows;
     this.context = context;
+    this.chosen = new ChosenRows(rows);
+    this.entering = new PageCursor(rows.store());
+    this.queued = new PageCursor(rows.store());
   }
 
   @Override
-  public void evaluate(WindowRows rows, int partition, WindowColumn target) {
-    int from = Integer.MAX_VALUE;
-    int to = 0;
-    for (int row = rows.partitionStart(partition); row < rows.partitionEnd(partition); row++) {
-      context.checkCancelled();
-      int start = frame.start(rows, partition, row);
-      int end = Math.max(start, frame.end(rows, partition, row));
+  public void evaluate(Vector target) {
+    frame.find();
+    for (int i = 0; i < rows.count(); i++) {
+      int start = frame.starts()[i];
+      int end = frame.ends()[i];
       // A frame of days or months can move back.
       if (start < from || end < to) {
+        context.checkCancelled();
         head = tail;
         to = start;
       }
@@ -49,34 +71,30 @@ final class MovingExtreme implements WindowEvaluator {
         head++;
       }
       for (int next = Math.max(start, to); next < end; next++) {
-        add(rows.store(), next);
+        add(next);
       }
       from = start;
       to = end;
-      if (head == tail) {
-        target.of(row).setNull(RowStore.positionOf(row));
-      } else {
-        rows.copy(argument, queue[head], target.of(row), RowStore.positionOf(row));
-      }
+      chosen.rows()[i] = head == tail ? ChosenRows.NONE : queue[head];
     }
+    chosen.copy(argument, target);
   }
 
-  private void add(RowStore store, int row) {
-    Vector[] page = store.pageOf(row);
+  private void add(int row) {
+    Vector[] page = entering.pageOf(row);
     int position = RowStore.positionOf(row);
-    boolean isAdmitted =
-        filter < 0
-            || (!page[filter].isNull(position)
-                && ((LongVector) page[filter]).getLong(position) != 0);
-    if (!isAdmitted || page[argument].isNull(position)) {
+    if (!FrameState.isAdmitted(page, filter, position) || page[argument].isNull(position)) {
       return;
     }
     for (; head < tail; tail--) {
       int last = queue[tail - 1];
       if (!extreme.replaces(
-          page[argument], position, store.columnOf(last, argument), RowStore.positionOf(last))) {
+          page[argument], position, queued.pageOf(last)[argument], RowStore.positionOf(last))) {
         break;
       }
+    }
+    if (head < tail && onlyGrows) {
+      return;
     }
     if (tail == queue.length) {
       makeRoom();

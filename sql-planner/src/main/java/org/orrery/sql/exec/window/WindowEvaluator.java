@@ -1,9 +1,9 @@
 package org.orrery.sql.exec.window;
 
-/** Computes one window call. */
-@FunctionalInterface
-interface WindowEvaluator {
+import org.orrery.data.Vector;
 
-  /** Writes the results of a partition's rows. */
-  void evaluate(WindowRows rows, int partition, WindowColumn target);
+/** Computes one window call for the pages of some {@link WindowRows}, one after the other. */
+interface WindowEvaluator {
+  /** Writes the results of the current page to a cleared vector. */
+  void evaluate(Vector target);
 }

@@ -1,41 +1,45 @@
 package org.orrery.sql.exec.window;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.plan.WindowCall;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.exec.sort.RowOrder;
-import org.orrery.sql.exec.sort.SortOperator;
-import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.function.FunctionDef.Implementation;
 
 /**
- * Sorts all input rows by partition and order, then computes each call by partition. Rows and
- * results go to files when memory is short; what stays is where partitions and peers begin.
+ * Computes the calls of a window for the slices that it takes, a page at a time. A slice goes to a
+ * file when memory is short; what stays is where its partitions and peers begin.
  */
 public final class WindowOperator implements Operator {
+  /** So many pages of a slice are written over by the next, which finds them in the cache. */
+  private static final int SPARE_PAGES_MAX = 32;
 
   private final PhysicalPlan.Window plan;
-  private final Operators factory;
-  private final Supplier<Operator> input;
+  private final WindowSlices slices;
   private final ExecutionContext context;
   private final QueryMemory.Share memory;
   private final QueryMemory.Share places;
-  private @Nullable RowStore rows;
-  private final List<WindowColumn> results = new ArrayList<>();
-  private int next;
+  private final RowOrder partition;
+  private final RowOrder order;
+  private final List<WindowEvaluator> evaluators = new ArrayList<>();
+  private final Vector[] results;
+  private @Nullable RowStore slice;
+  private @Nullable WindowRows rows;
 
   public WindowOperator(PhysicalPlan.Window plan, Operators factory) {
     this(plan, factory, () -> factory.create(plan.input()));
@@ -43,80 +47,83 @@ public final class WindowOperator implements Operator {
 
   /** A window over the rows that {@code input} starts. */
   public WindowOperator(PhysicalPlan.Window plan, Operators factory, Supplier<Operator> input) {
-    this.input = input;
+    this(plan, new WindowSlices(plan, factory, input), factory.context());
+  }
+
+  WindowOperator(PhysicalPlan.Window plan, WindowSlices slices, ExecutionContext context) {
     this.plan = plan;
-    this.factory = factory;
-    this.context = factory.context();
+    this.slices = slices;
+    this.context = context;
     this.memory = context.memory().share("A window");
     this.places = context.memory().share("A window");
+    this.partition = new RowOrder(plan.partition(), plan.input().types());
+    this.order = new RowOrder(plan.order(), plan.input().types());
+
+    this.results = VectorCopy.allocate(plan.calls().stream().map(WindowCall::type).toList(), 0);
   }
 
   @Override
   public @Nullable Batch next() {
-    RowStore sorted = rows;
-    if (sorted == null) {
-      sorted = sorted();
-      rows = sorted;
-      compute(sorted);
-    }
-    int count = Math.min(Batch.ROWS_MAX, sorted.rowCount() - next);
-    if (count <= 0) {
-      return null;
-    }
-    Vector[] inputs = sorted.pageOf(next);
-    var columns = new Vector[inputs.length + results.size()];
-    System.arraycopy(inputs, 0, columns, 0, inputs.length);
-    for (int i = 0; i < results.size(); i++) {
-      columns[inputs.length + i] = results.get(i).of(next);
-    }
-    next += count;
-    return new Batch(columns, count);
-  }
-
-  private RowStore sorted() {
-    var keys = new ArrayList<SortKey>(plan.partition());
-    keys.addAll(plan.order());
-    if (keys.isEmpty()) {
-      try (Operator all = input.get()) {
-        return SpoolOperator.readAll(context, all, plan.input().types(), memory);
+    while (rows == null || !rows.nextPage()) {
+      slice = slices.take(memory, endSlice());
+      if (slice == null) {
+        return null;
       }
+      beginSlice(slice);
     }
-    var sort = new PhysicalPlan.Sort(plan.input(), keys);
-    try (var sorted = new SortOperator(input.get(), sort, context)) {
-      return SpoolOperator.readAll(context, sorted, plan.input().types(), memory);
+    context.checkCancelled();
+    Vector[] inputs = rows.page();
+    Vector[] columns = Arrays.copyOf(inputs, inputs.length + results.length);
+    for (int call = 0; call < results.length; call++) {
+      if (results[call].capacity() < rows.count()) {
+        results[call] = Vector.allocate(results[call].kind(), rows.count());
+      }
+      results[call].clear();
+      evaluators.get(call).evaluate(results[call]);
+      columns[inputs.length + call] = results[call];
     }
+    return new Batch(columns, rows.count());
   }
 
-  private void compute(RowStore sorted) {
-    List<SqlType> types = sorted.types();
+  private void beginSlice(RowStore sorted) {
     places.set(WindowRows.bytes(sorted.rowCount()));
-    var partitioned =
-        new WindowRows(
-            sorted, new RowOrder(plan.partition(), types), new RowOrder(plan.order(), types));
-    for (WindowCall call : plan.calls()) {
-      WindowEvaluator evaluator = evaluator(call);
-      var column = new WindowColumn(call.type(), sorted.rowCount(), context.memory());
-      results.add(column);
-      for (int partition = 0; partition < partitioned.partitionCount(); partition++) {
-        context.checkCancelled();
-        evaluator.evaluate(partitioned, partition, column);
-      }
+    rows = new WindowRows(sorted, partition, order);
+    for (int call = 0; call < results.length; call++) {
+      evaluators.add(evaluator(plan.calls().get(call), slices.offsets(call), rows));
     }
-    places.close();
   }
 
-  private WindowEvaluator evaluator(WindowCall call) {
-    var frame = new FrameBounds(call, plan.order(), plan.input().types(), factory.expressions());
+  /** Closes the slice; gives pages for the next one. */
+  private Queue<Vector[]> endSlice() {
+    var spare = new ArrayDeque<Vector[]>();
+    if (slice != null) {
+      int count = slice.isFiled() ? 0 : slice.rowCount() / Batch.ROWS_MAX;
+      for (int page = 0; page < Math.min(count, SPARE_PAGES_MAX); page++) {
+        spare.add(slice.pageOf(page * Batch.ROWS_MAX));
+      }
+      slice.close();
+    }
+    slice = null;
+    rows = null;
+    evaluators.clear();
+    memory.close();
+    places.close();
+    return spare;
+  }
+
+  private WindowEvaluator evaluator(WindowCall call, FrameOffsets offsets, WindowRows all) {
+    Supplier<FrameBounds> frame = () -> new FrameBounds(call, offsets, plan.order(), all);
     return switch (call.function().implementation()) {
-      case Implementation.Aggregate _ ->
-          WindowAggregate.of(call, frame, plan.input().types(), context);
-      case Implementation.Window window ->
-          switch (window.function()) {
+      case Implementation.Aggregate(var function) ->
+          WindowAggregate.of(call, function, frame.get(), all, context);
+      case Implementation.Window(var function) ->
+          switch (function) {
             case ROW_NUMBER, RANK, DENSE_RANK, PERCENT_RANK, CUME_DIST ->
-                WindowRanks.of(window.function());
-            case NTILE -> WindowRanks.tiles(call.arguments().getFirst());
-            case LAG, LEAD, FIRST_VALUE, LAST_VALUE, NTH_VALUE ->
-                new WindowValues(window.function(), call, frame);
+                new WindowRanks(function, all);
+            case NTILE -> new WindowTiles(call.arguments().getFirst(), all);
+            case LAG, LEAD -> new WindowValues(function, call, null, all);
+            case FIRST_VALUE, LAST_VALUE, NTH_VALUE ->
+                new WindowValues(function, call, frame.get(), all);
           };
       case Implementation.Scalar _,
           Implementation.Procedure _,
@@ -128,13 +135,7 @@ public final class WindowOperator implements Operator {
 
   @Override
   public void close() {
-    if (rows != null) {
-      rows.close();
-    }
-    rows = new RowStore(plan.input().types());
-    results.forEach(WindowColumn::close);
-    results.clear();
-    memory.close();
-    places.close();
+    slices.close();
+    var _ = endSlice();
   }
 }

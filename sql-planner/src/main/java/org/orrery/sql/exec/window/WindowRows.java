@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.window;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
@@ -8,104 +7,124 @@ import org.orrery.data.Vector;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.sort.RowOrder;
 
-/** Sorted rows cut into partitions, and those into peers: rows equal in the window's order. */
+/**
+ * Sorted rows cut into partitions, and those into peers: rows equal in the window's order. One page
+ * is current. A <i>row</i> counts from the first of all, a <i>position</i> from that page's first.
+ */
 final class WindowRows {
-
   private final RowStore rows;
-  private final int[] partitionStarts;
   private final RowOrder order;
+
+  /** The first row of each partition, and the row after the last. */
+  private final BitSet borders;
+
+  private final int[] starts;
+  private final int[] ends;
 
   /** Empty until a call asks for peers; row numbers, LAG and frames of ROWS do not. */
   private int[] peerStarts = {};
 
   private int[] peerEnds = {};
+  private Vector[] page = {};
+  private int first;
+  private int count;
 
-  /** Cuts rows sorted by {@code partition}, then {@code order}. */
+  /** Cuts rows sorted by {@code partition}, then {@code order}. No page is current yet. */
   WindowRows(RowStore rows, RowOrder partition, RowOrder order) {
     this.rows = rows;
     this.order = order;
-    BitSet starts = changes(partition);
-    starts.set(rows.rowCount());
-    partitionStarts =
-        HeapGuard.allocate(
-            (long) Integer.BYTES * starts.cardinality(), () -> starts.stream().toArray());
+    this.borders = partition.runs(rows);
+    borders.set(rows.rowCount());
+    this.starts = new int[pageRowsMax()];
+    this.ends = new int[pageRowsMax()];
   }
 
-  /** The first row, and the rows that differ from the row before. */
-  private BitSet changes(RowOrder keys) {
-    var changes = new BitSet(rows.rowCount() + 1);
-    var differs = new boolean[Math.min(rows.rowCount(), Batch.ROWS_MAX)];
-    for (int first = 0; first < rows.rowCount(); first += Batch.ROWS_MAX) {
-      int count = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
-      Vector[] page = rows.pageOf(first);
-      Arrays.fill(differs, false);
-      differs[0] =
-          first == 0 || keys.compare(rows.pageOf(first - 1), Batch.ROWS_MAX - 1, page, 0) != 0;
-      keys.markChanges(page, count, differs);
-      for (int row = 0; row < count; row++) {
-        if (differs[row]) {
-          changes.set(first + row);
-        }
+  /** Makes the next page current; false at the end. */
+  boolean nextPage() {
+    int start = count == 0 ? 0 : starts[count - 1];
+    int end = count == 0 ? 0 : ends[count - 1];
+    first += count;
+    count = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
+    for (int position = 0; position < count; ) {
+      if (first + position == end) {
+        start = end;
+        end = borders.nextSetBit(start + 1);
+      }
+      for (int limit = Math.min(count, end - first); position < limit; position++) {
+        starts[position] = start;
+        ends[position] = end;
       }
     }
-    return changes;
-  }
-
-  private void findPeers() {
-    int count = rows.rowCount();
-    peerStarts = HeapGuard.allocate((long) Integer.BYTES * count, () -> new int[count]);
-    peerEnds = HeapGuard.allocate((long) Integer.BYTES * count, () -> new int[count]);
-    BitSet starts = changes(order);
-    Arrays.stream(partitionStarts).forEach(starts::set);
-    for (int start = 0, end; start < count; start = end) {
-      end = starts.nextSetBit(start + 1);
-      for (int row = start; row < end; row++) {
-        peerStarts[row] = start;
-        peerEnds[row] = end;
-      }
-    }
+    page = count == 0 ? page : rows.pageOf(first);
+    return count > 0;
   }
 
   RowStore store() {
     return rows;
   }
 
-  int partitionCount() {
-    return partitionStarts.length - 1;
+  Vector[] page() {
+    return page;
   }
 
-  int partitionStart(int partition) {
-    return partitionStarts[partition];
+  /** The page's first row. */
+  int first() {
+    return first;
   }
 
-  /** The row after a partition's last. */
-  int partitionEnd(int partition) {
-    return partitionStarts[partition + 1];
+  /** How many rows the page has. */
+  int count() {
+    return count;
   }
 
-  /** A row's first peer. */
-  int peerStart(int row) {
-    if (peerStarts.length == 0) {
-      findPeers();
+  int pageRowsMax() {
+    return Math.min(Batch.ROWS_MAX, rows.rowCount());
+  }
+
+  /** By position, the first row of the partition. */
+  int[] partitionStarts() {
+    return starts;
+  }
+
+  /** By position, the row after the partition's last. */
+  int[] partitionEnds() {
+    return ends;
+  }
+
+  /** By row, its first peer. */
+  int[] peerStarts() {
+    findPeers();
+    return peerStarts;
+  }
+
+  /** By row, the row after its last peer. */
+  int[] peerEnds() {
+    findPeers();
+    return peerEnds;
+  }
+
+  private void findPeers() {
+    int rowCount = rows.rowCount();
+    if (peerEnds.length == rowCount) {
+      return;
     }
-    return peerStarts[row];
-  }
-
-  /** The row after a row's last peer. */
-  int peerEnd(int row) {
-    if (peerEnds.length == 0) {
-      findPeers();
+    peerStarts = HeapGuard.allocate((long) Integer.BYTES * rowCount, () -> new int[rowCount]);
+    peerEnds = HeapGuard.allocate((long) Integer.BYTES * rowCount, () -> new int[rowCount]);
+    BitSet changes = order.runs(rows);
+    changes.or(borders);
+    long[] words = changes.toLongArray();
+    for (int row = 0, start = 0; row < rowCount; row++) {
+      start = (words[row >> 6] & 1L << row) == 0 ? start : row;
+      peerStarts[row] = start;
     }
-    return peerEnds[row];
-  }
-
-  /** Copies a value. */
-  void copy(int column, int row, Vector target, int targetRow) {
-    target.copyFrom(rows.columnOf(row, column), RowStore.positionOf(row), targetRow);
+    for (int row = rowCount - 1, end = rowCount; row >= 0; row--) {
+      peerEnds[row] = end;
+      end = peerStarts[row] == row ? row : end;
+    }
   }
 
   /** Bytes of heap that the places of so many rows take, besides the rows. */
   static long bytes(int rowCount) {
-    return 3L * Integer.BYTES * rowCount;
+    return (2L * Integer.BYTES + 1) * rowCount;
   }
 }

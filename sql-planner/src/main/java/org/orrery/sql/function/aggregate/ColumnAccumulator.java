@@ -63,38 +63,24 @@ abstract class ColumnAccumulator implements Accumulator {
   @Override
   public final void addToGroup(
       Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    Vector input = arguments[0];
-    if (!input.mayHaveNulls()) {
+    long[] nulls = arguments[0].nulls();
+    if (nulls == null) {
       addRowsToGroup(arguments, selection, count, group);
       return;
     }
-    int kept = keepNotNull(input, selection, count);
-    addRowsToGroup(arguments, rows, kept, group);
+    reserve(count);
+    addRowsToGroup(
+        arguments, rows, NullKernels.select(nulls, false, selection, count, rows), group);
   }
 
-  /** Takes rows out whose first argument is not NULL, like {@link #removeFromGroup}. */
-  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
+  /** Takes a value out that is not NULL, like {@link #remove}. */
+  public boolean removeValue(Vector values, int row, int group) {
     return false;
   }
 
   @Override
-  public final boolean removeFromGroup(
-      Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    int kept = keepNotNull(arguments[0], selection, count);
-    return removeRows(arguments, rows, kept, group);
-  }
-
-  /** Puts the selected rows that are not NULL into {@link #rows}; returns how many they are. */
-  private int keepNotNull(Vector input, int @Nullable [] selection, int count) {
-    reserve(count);
-    long[] nulls = input.nulls();
-    if (nulls != null) {
-      return NullKernels.select(nulls, false, selection, count, rows);
-    }
-    for (int i = 0; i < count; i++) {
-      rows[i] = selection == null ? i : selection[i];
-    }
-    return count;
+  public final boolean remove(Vector[] arguments, int row, int group) {
+    return arguments[0].isNull(row) || removeValue(arguments[0], row, group);
   }
 
   private void reserve(int count) {

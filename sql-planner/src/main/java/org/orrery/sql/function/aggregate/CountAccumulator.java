@@ -7,11 +7,12 @@ import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.Counter;
 import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.RunningAccumulator;
 import org.orrery.sql.function.StateTransfer;
 import org.orrery.storage.kernel.NullKernels;
 
 /** {@code count(*)} and {@code count(x)}. */
-final class CountAccumulator implements Counter, PortableAccumulator {
+final class CountAccumulator implements Counter, PortableAccumulator, RunningAccumulator {
 
   private final boolean countsRows;
   private long[] counts = new long[16];
@@ -54,13 +55,19 @@ final class CountAccumulator implements Counter, PortableAccumulator {
   }
 
   @Override
-  public boolean removeFromGroup(
-      Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      counts[group] -=
-          countsRows || !arguments[0].isNull(selection == null ? i : selection[i]) ? 1 : 0;
-    }
+  public void addValue(Vector values, int row, int group) {
+    counts[group]++;
+  }
+
+  @Override
+  public boolean removeValue(Vector values, int row, int group) {
+    counts[group]--;
     return true;
+  }
+
+  @Override
+  public void result(int group, Vector target, int row) {
+    ((LongVector) target).setLong(row, counts[group]);
   }
 
   @Override

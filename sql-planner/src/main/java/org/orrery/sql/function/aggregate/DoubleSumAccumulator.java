@@ -6,11 +6,13 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.RunningAccumulator;
 import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Errors;
 
 /** {@code sum} and {@code avg} of float4 and float8. */
-final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
+final class DoubleSumAccumulator extends ColumnAccumulator
+    implements PortableAccumulator, RunningAccumulator {
 
   private final boolean isAverage;
   private final boolean isSingle;
@@ -79,11 +81,15 @@ final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAc
   }
 
   @Override
-  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
-    boolean isRemoved =
-        sums.remove(group, ((DoubleVector) arguments[0]).values(), selection, count);
-    counts[group] -= isRemoved ? count : 0;
-    return isRemoved;
+  public void addValue(Vector values, int row, int group) {
+    sums.add(group, ((DoubleVector) values).getDouble(row));
+    counts[group]++;
+  }
+
+  @Override
+  public boolean removeValue(Vector values, int row, int group) {
+    counts[group]--;
+    return sums.remove(group, ((DoubleVector) values).getDouble(row));
   }
 
   @Override
@@ -103,22 +109,25 @@ final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAc
 
   @Override
   public void results(int firstGroup, int count, Vector target) {
-    double[] values = ((DoubleVector) target).values();
     for (int row = 0; row < count; row++) {
-      int group = firstGroup + row;
-      if (counts[group] == 0) {
-        target.setNull(row);
-        continue;
-      }
-      // PostgreSQL's sum begins with the first value, and its average with 0.
-      boolean isNegativeZero = !isAverage && sums.negativeZeros(group) == counts[group];
-      double sum = isNegativeZero ? -0.0 : sums.get(group);
-      double value = isAverage ? sum / counts[group] : isSingle ? (float) sum : sum;
-      if (Double.isInfinite(value) && sums.isFinite(group)) {
-        throw Errors.floatOverflow();
-      }
-      values[row] = value;
+      result(firstGroup + row, target, row);
     }
+  }
+
+  @Override
+  public void result(int group, Vector target, int row) {
+    if (counts[group] == 0) {
+      target.setNull(row);
+      return;
+    }
+    // PostgreSQL's sum begins with the first value, and its average with 0.
+    boolean isNegativeZero = !isAverage && sums.negativeZeros(group) == counts[group];
+    double sum = isNegativeZero ? -0.0 : sums.get(group);
+    double value = isAverage ? sum / counts[group] : isSingle ? (float) sum : sum;
+    if (Double.isInfinite(value) && sums.isFinite(group)) {
+      throw Errors.floatOverflow();
+    }
+    ((DoubleVector) target).setDouble(row, value);
   }
 
   @Override

@@ -236,18 +236,15 @@ final class DoubleSums {
     return isExact;
   }
 
-  /** Takes values out that were added, if the group {@link #isFinite}; else changes nothing. */
-  boolean remove(int group, double[] values, int[] selection, int count) {
+  /** Takes a value out that was added, if the group {@link #isFinite}; else changes nothing. */
+  boolean remove(int group, double value) {
     if (!isFinite(group)) {
       return false;
     }
-    for (int i = 0; i < count; i++) {
-      double value = values[selection[i]];
-      if (value != 0) {
-        add(group, -value);
-      } else if (Double.doubleToRawLongBits(value) == NEGATIVE_ZERO) {
-        addNegativeZeros(group, -1);
-      }
+    if (value != 0) {
+      add(group, -value);
+    } else if (Double.doubleToRawLongBits(value) == NEGATIVE_ZERO) {
+      addNegativeZeros(group, -1);
     }
     return true;
   }

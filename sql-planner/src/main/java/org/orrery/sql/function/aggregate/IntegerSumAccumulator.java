@@ -7,10 +7,12 @@ import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.RunningAccumulator;
 import org.orrery.sql.function.StateTransfer;
 
 /** {@code sum} and {@code avg} of integers: sums of 128 bits, results bigint or numeric. */
-final class IntegerSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
+final class IntegerSumAccumulator extends ColumnAccumulator
+    implements PortableAccumulator, RunningAccumulator {
 
   /** What comes out. */
   enum Result {
@@ -60,12 +62,15 @@ final class IntegerSumAccumulator extends ColumnAccumulator implements PortableA
   }
 
   @Override
-  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
-    long[] values = ((LongVector) arguments[0]).values();
-    for (int i = 0; i < count; i++) {
-      sums.addProduct(group, values[selection[i]], -1);
-    }
-    counts[group] -= count;
+  public void addValue(Vector values, int row, int group) {
+    sums.add(group, ((LongVector) values).getLong(row));
+    counts[group]++;
+  }
+
+  @Override
+  public boolean removeValue(Vector values, int row, int group) {
+    sums.addProduct(group, ((LongVector) values).getLong(row), -1);
+    counts[group]--;
     return true;
   }
 
@@ -87,16 +92,20 @@ final class IntegerSumAccumulator extends ColumnAccumulator implements PortableA
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      int group = firstGroup + row;
-      if (counts[group] == 0) {
-        target.setNull(row);
-        continue;
-      }
-      switch (kind) {
-        case BIGINT_SUM -> ((LongVector) target).setLong(row, sums.asLong(group));
-        case NUMERIC_SUM -> sums.writeSum(group, 0, (NumericVector) target, row);
-        case AVERAGE -> sums.writeAverage(group, 0, counts[group], (NumericVector) target, row);
-      }
+      result(firstGroup + row, target, row);
+    }
+  }
+
+  @Override
+  public void result(int group, Vector target, int row) {
+    if (counts[group] == 0) {
+      target.setNull(row);
+      return;
+    }
+    switch (kind) {
+      case BIGINT_SUM -> ((LongVector) target).setLong(row, sums.asLong(group));
+      case NUMERIC_SUM -> sums.writeSum(group, 0, (NumericVector) target, row);
+      case AVERAGE -> sums.writeAverage(group, 0, counts[group], (NumericVector) target, row);
     }
   }
 

@@ -48,13 +48,9 @@ final class IntervalSumAccumulator extends ColumnAccumulator implements Portable
   }
 
   @Override
-  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      sums[group] =
-          TimeArithmetic.minus(
-              sums[group], ((IntervalVector) arguments[0]).getInterval(selection[i]));
-    }
-    counts[group] -= count;
+  public boolean removeValue(Vector values, int row, int group) {
+    sums[group] = TimeArithmetic.minus(sums[group], ((IntervalVector) values).getInterval(row));
+    counts[group]--;
     return true;
   }
 

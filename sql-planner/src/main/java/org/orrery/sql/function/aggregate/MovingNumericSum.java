@@ -11,12 +11,13 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.RunningAccumulator;
 
 /**
  * {@code sum} and {@code avg} of numeric over frames that rows leave again. The result has the
  * largest scale in its frame, so the values of each scale are counted.
  */
-final class MovingNumericSum extends ColumnAccumulator {
+final class MovingNumericSum extends ColumnAccumulator implements RunningAccumulator {
   private static final int[] NO_SCALES = {};
 
   private final NumericSumAccumulator sums;
@@ -85,19 +86,21 @@ final class MovingNumericSum extends ColumnAccumulator {
   }
 
   @Override
-  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
-    var input = (NumericVector) arguments[0];
-    for (int i = 0; i < count; i++) {
-      if (input.isBig(selection[i]) && !input.getNumeric(selection[i]).isFinite()) {
-        return false;
-      }
+  public void addValue(Vector values, int row, int group) {
+    sums.addValue(values, row, group);
+    countScale((NumericVector) values, row, group);
+  }
+
+  @Override
+  public boolean removeValue(Vector values, int row, int group) {
+    var input = (NumericVector) values;
+    if (input.isBig(row) && !input.getNumeric(row).isFinite()) {
+      return false;
     }
     int[] counts = scaleCounts[group];
     int before = largestScale(counts);
-    for (int i = 0; i < count; i++) {
-      sums.subtract(input, selection[i], group);
-      counts[scale(input, selection[i])]--;
-    }
+    sums.subtract(input, row, group);
+    counts[scale(input, row)]--;
     int after = largestScale(counts);
     if (after < before) {
       sums.narrow(group, after);
@@ -121,6 +124,11 @@ final class MovingNumericSum extends ColumnAccumulator {
   @Override
   public void results(int firstGroup, int count, Vector target) {
     sums.results(firstGroup, count, target);
+  }
+
+  @Override
+  public void result(int group, Vector target, int row) {
+    sums.result(group, target, row);
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.RunningAccumulator;
 import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
@@ -18,7 +19,8 @@ import org.orrery.sql.function.kernel.SmallNumerics;
  * {@code sum} and {@code avg} of numeric. Mantissas are brought to the largest scale of their group
  * and summed as 128-bit integers; everything else goes to a numeric per group.
  */
-final class NumericSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
+final class NumericSumAccumulator extends ColumnAccumulator
+    implements PortableAccumulator, RunningAccumulator {
 
   private static final int NO_SCALE = -1;
 
@@ -57,7 +59,7 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
       return;
     }
     for (int i = 0; i < count; i++) {
-      addRow(input, selection == null ? i : selection[i], groups[i]);
+      addValue(input, selection == null ? i : selection[i], groups[i]);
     }
   }
 
@@ -103,11 +105,13 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
       return;
     }
     for (int i = 0; i < count; i++) {
-      addRow(input, selection == null ? i : selection[i], group);
+      addValue(input, selection == null ? i : selection[i], group);
     }
   }
 
-  private void addRow(NumericVector input, int row, int group) {
+  @Override
+  public void addValue(Vector values, int row, int group) {
+    var input = (NumericVector) values;
     if (input.isBig(row)) {
       counts[group]++;
       addOther(group, input.getNumeric(row));
@@ -210,18 +214,22 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      int group = firstGroup + row;
-      if (counts[group] == 0) {
-        target.setNull(row);
-      } else if (others[group] != null) {
-        Numeric total = total(group);
-        ((NumericVector) target)
-            .setNumeric(row, isAverage ? Numerics.divide(total, Numeric.of(counts[group])) : total);
-      } else if (isAverage) {
-        sums.writeAverage(group, scales[group], counts[group], (NumericVector) target, row);
-      } else {
-        sums.writeSum(group, scales[group], (NumericVector) target, row);
-      }
+      result(firstGroup + row, target, row);
+    }
+  }
+
+  @Override
+  public void result(int group, Vector target, int row) {
+    if (counts[group] == 0) {
+      target.setNull(row);
+    } else if (others[group] != null) {
+      Numeric total = total(group);
+      ((NumericVector) target)
+          .setNumeric(row, isAverage ? Numerics.divide(total, Numeric.of(counts[group])) : total);
+    } else if (isAverage) {
+      sums.writeAverage(group, scales[group], counts[group], (NumericVector) target, row);
+    } else {
+      sums.writeSum(group, scales[group], (NumericVector) target, row);
     }
   }
 

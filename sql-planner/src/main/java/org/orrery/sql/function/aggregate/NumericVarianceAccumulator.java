@@ -82,16 +82,14 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
   }
 
   @Override
-  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      if (arguments[0] instanceof LongVector longs) {
-        long value = longs.values()[selection[i]];
-        sums.addProduct(group, value, -1);
-        squareSums.addProduct(group, value * value, -1);
-        squareTops.addProduct(group, squareTop(value), -1);
-        continue;
-      }
-      Numeric value = ((NumericVector) arguments[0]).getNumeric(selection[i]);
+  public boolean removeValue(Vector values, int row, int group) {
+    if (values instanceof LongVector longs) {
+      long value = longs.getLong(row);
+      sums.addProduct(group, value, -1);
+      squareSums.addProduct(group, value * value, -1);
+      squareTops.addProduct(group, squareTop(value), -1);
+    } else {
+      Numeric value = ((NumericVector) values).getNumeric(row);
       Numeric sum = otherSums[group];
       // The result's scale follows from the greatest scale, which must not leave with this value.
       if (sum == null || !sum.isFinite() || mixed.get(group)) {
@@ -100,8 +98,7 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
       Numeric negated = Numeric.of(value.value().negate());
       addOther(group, negated, Numerics.multiply(negated, value));
     }
-    counts[group] -= count;
-    if (counts[group] == 0) {
+    if (--counts[group] == 0) {
       otherSums[group] = null;
       otherSquares[group] = null;
     }

@@ -40,9 +40,9 @@ final class TruthAccumulator extends ColumnAccumulator implements PortableAccumu
   }
 
   @Override
-  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
-    counts[group] -= count;
-    trueCounts[group] -= trueCount(arguments[0], selection, count);
+  public boolean removeValue(Vector values, int row, int group) {
+    counts[group]--;
+    trueCounts[group] -= ((LongVector) values).getLong(row);
     return true;
   }
 

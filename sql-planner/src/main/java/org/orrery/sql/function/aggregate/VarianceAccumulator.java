@@ -6,6 +6,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.RunningAccumulator;
 import org.orrery.sql.function.kernel.Errors;
 
 /**
@@ -16,7 +17,7 @@ import org.orrery.sql.function.kernel.Errors;
  * @see <a href="https://doi.org/10.2307/1267176">Youngs and Cramer, Some Results Relevant to Choice
  *     of Sum and Sum-of-Product Algorithms</a>
  */
-final class VarianceAccumulator extends ColumnAccumulator {
+final class VarianceAccumulator extends ColumnAccumulator implements RunningAccumulator {
 
   /** One of the aggregates. */
   record Result(boolean isSample, boolean isDeviation) implements CentralSums.Statistic {
@@ -65,9 +66,41 @@ final class VarianceAccumulator extends ColumnAccumulator {
   @Override
   void addRowsToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
     double[] values = ((DoubleVector) arguments[0]).values();
-    for (int i = 0; i < count; i++) {
-      addValue(values[selection == null ? i : selection[i]], group);
+    if (counts[group] > 0 || count == 0 || !addFinite(values, selection, count, group)) {
+      for (int i = 0; i < count; i++) {
+        addValue(values[selection == null ? i : selection[i]], group);
+      }
     }
+  }
+
+  /** Fills an empty group, as each frame of a window does; false if a sum is not finite. */
+  private boolean addFinite(double[] values, int @Nullable [] selection, int count, int group) {
+    double n = 1;
+    double sum = 0.0 + values[selection == null ? 0 : selection[0]];
+    double square = 0;
+    for (int i = 1; i < count; i++) {
+      double value = values[selection == null ? i : selection[i]];
+      sum += value;
+      square += growth(value, ++n, sum);
+    }
+    if (!Double.isFinite(sum) || !Double.isFinite(square)) {
+      return false;
+    }
+    counts[group] = count;
+    sums[group] = sum;
+    squares[group] = square;
+    return true;
+  }
+
+  /** What the squares grow by with the {@code n}th value, which is part of the sum. */
+  private static double growth(double value, double n, double sum) {
+    double difference = value * n - sum;
+    return difference * difference / (n * (n - 1));
+  }
+
+  @Override
+  public void addValue(Vector values, int row, int group) {
+    addValue(((DoubleVector) values).getDouble(row), group);
   }
 
   private void addValue(double value, int group) {
@@ -75,8 +108,7 @@ final class VarianceAccumulator extends ColumnAccumulator {
     double before = sums[group];
     sums[group] += value;
     if (n > 1) {
-      double difference = value * n - sums[group];
-      squares[group] += difference * difference / (n * (n - 1));
+      squares[group] += growth(value, n, sums[group]);
       if (Double.isInfinite(sums[group]) || Double.isInfinite(squares[group])) {
         if (!Double.isInfinite(before) && !Double.isInfinite(value)) {
           throw Errors.floatOverflow();
@@ -96,10 +128,13 @@ final class VarianceAccumulator extends ColumnAccumulator {
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      int group = firstGroup + row;
-      result.write(
-          new CentralSums(counts[group], sums[group], 0, squares[group], 0, 0), target, row);
+      result(firstGroup + row, target, row);
     }
+  }
+
+  @Override
+  public void result(int group, Vector target, int row) {
+    result.write(new CentralSums(counts[group], sums[group], 0, squares[group], 0, 0), target, row);
   }
 
   @Override
