@@ -308,6 +308,13 @@ public final class GroupedCall implements AutoCloseable {
     }
   }
 
+  /** Whether a {@link #merge} into another call leaves this one as it is. */
+  boolean isReusable() {
+    return isFolding(call)
+        && accumulator instanceof PortableAccumulator portable
+        && portable.outlivesMerge();
+  }
+
   /** Whether another node can write its part. */
   boolean isPortable() {
     return distinct != null || accumulator instanceof PortableAccumulator;

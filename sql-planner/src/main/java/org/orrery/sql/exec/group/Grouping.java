@@ -244,6 +244,38 @@ public final class Grouping {
     }
   }
 
+  int keyCount() {
+    return keyIndexes.size();
+  }
+
+  /** Whether another set has all keys of this one. */
+  boolean isWithin(Grouping other) {
+    return other.keyIndexes.containsAll(keyIndexes);
+  }
+
+  /** Whether the states can be added to those of another set, and stay as they are. */
+  boolean hasReusableStates() {
+    return calls.stream().allMatch(GroupedCall::isReusable);
+  }
+
+  /** Adds the groups of a set that this one {@link #isWithin}, as if they were its rows. */
+  void addGroupsOf(Grouping finer) {
+    var numbers = new int[finer.groupCount()];
+    List<Integer> columns = keyIndexes.stream().map(finer.keyIndexes::indexOf).toList();
+    for (int first = 0; table != null && first < numbers.length; first += Batch.ROWS_MAX) {
+      context.checkCancelled();
+      int count = Math.min(Batch.ROWS_MAX, numbers.length - first);
+      ensureRows(count);
+      table.assign(
+          new Batch(finer.keys().pageOf(first), count).columns(columns), null, count, groups);
+      System.arraycopy(groups, 0, numbers, first, count);
+    }
+    for (int call = 0; call < calls.size(); call++) {
+      calls.get(call).ensureGroups(groupCount());
+      calls.get(call).merge(finer.calls.get(call), numbers);
+    }
+  }
+
   private void addAndClose(SpillFile file) {
     try (var rows = new SpillScanOperator(file)) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {

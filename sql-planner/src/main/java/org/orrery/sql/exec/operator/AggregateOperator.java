@@ -18,13 +18,13 @@ import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.group.BlockSummaries;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.group.Grouping;
+import org.orrery.sql.exec.group.GroupingSets;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
-import org.orrery.sql.exec.rows.SpillPartitions;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -40,7 +40,7 @@ import org.orrery.sql.exec.stream.MeasuredOperator;
  * memory, rows of further groups go to files by the hash of their keys, which are aggregated one
  * after the other at the end.
  */
-final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
+final class AggregateOperator implements Operator, PartReader<GroupingSets> {
 
   /** Smaller tables keep PostgreSQL's last digits of variances, and are read by one thread. */
   private static final int EXACT_TABLE_ROWS_MIN = 1 << 17;
@@ -49,6 +49,9 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   private final OperatorFactory factory;
   private final @Nullable BlockSummaries summaries;
   private final boolean hasDistinct;
+
+  /** Whether several grouping sets read a table that is large enough for parts. */
+  private final boolean hasLargeSets;
 
   /** Whether some calls round after each row, so that parts cannot be merged. */
   private boolean isBySteps;
@@ -84,7 +87,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   private final AtomicReference<@Nullable Total> begun = new AtomicReference<>();
 
   /** The groups of all parts of a union so far, and their memory. */
-  private record Total(List<Grouping> groupings, QueryMemory.Share memory) {}
+  private record Total(GroupingSets groupings, QueryMemory.Share memory) {}
 
   /**
    * Rows of groups that were not in a table.
@@ -104,6 +107,8 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     this.plan = plan;
     this.factory = factory;
     this.hasDistinct = plan.calls().stream().anyMatch(AggregateCall::isDistinct);
+    this.hasLargeSets =
+        plan.groupingSets().size() > 1 && factory.readsTableOf(EXACT_TABLE_ROWS_MIN, plan.input());
     this.summaries = BlockSummaries.of(plan);
     this.isBySteps =
         plan.calls().stream().anyMatch(GroupedCall::hasExactForm)
@@ -154,13 +159,21 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
       memories.clear();
       Operator rows = new SpillScanOperator(overflow.rows());
       start(
-          aggregate(rows, List.of(newGrouping(overflow.set())), overflow.level()),
+          aggregate(
+              rows,
+              new GroupingSets(List.of(newGrouping(overflow.set())), false),
+              overflow.level()),
           overflow.level());
     }
   }
 
   /** Makes groupings those whose results come next. */
-  private void start(List<Grouping> computed, int level) {
+  private void start(GroupingSets sets, int level) {
+    long before = sets.retainedBytes();
+    List<Grouping> computed = sets.completed();
+    if (computed.size() > 1) {
+      newMemory().set(Math.max(0, sets.retainedBytes() - before));
+    }
     for (Grouping grouping : computed) {
       grouping.finish();
       for (SpillFile file : grouping.finishOverflow()) {
@@ -190,7 +203,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     };
   }
 
-  private List<Grouping> compute() {
+  private GroupingSets compute() {
     if (listed == null && filters.isEmpty() && isListed(plan.input())) {
       listed = factory.create(plan.input());
     }
@@ -211,11 +224,11 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   }
 
   @Override
-  public List<Grouping> readAll() {
+  public GroupingSets readAll() {
     return readAll(null);
   }
 
-  private List<Grouping> readAll(@Nullable TopBound bound) {
+  private GroupingSets readAll(@Nullable TopBound bound) {
     List<SqlType> types = plan.input().types();
     boolean isMergeable =
         plan.calls().stream().allMatch(call -> GroupedCall.isMergeable(call, types));
@@ -246,19 +259,15 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
                     created.stream().mapToLong(Grouping::groupCount).sum(), addedRows.get()));
       }
       // Each merge goes through the files again.
-      boolean hasFiles = total != null && total.groupings().stream().anyMatch(Grouping::overflows);
+      boolean hasFiles = total != null && total.groupings().overflows();
       return isMergeable && !isBySteps && !hasFiles
           ? ParallelParts.read(input, this)
           : read(input.start());
     }
   }
 
-  private static long distinctCount(List<Grouping> target) {
-    return target.stream().mapToLong(Grouping::distinctCount).sum();
-  }
-
   /** Adds one part of a union after the other to the same groups. */
-  private List<Grouping> readParts(UnionParts parts) {
+  private GroupingSets readParts(UnionParts parts) {
     Total all = total == null ? new Total(newGroupings(), newMemory()) : total;
     for (PhysicalPlan input = parts.next(); input != null; input = parts.next()) {
       try (var part = new AggregateOperator(with(input), factory, List.of())) {
@@ -267,7 +276,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
         part.begun.set(all);
         var _ = part.readAll();
       }
-      count(all.groupings(), all.memory(), 0);
+      all.groupings().count(all.memory(), 0);
     }
     return all.groupings();
   }
@@ -291,7 +300,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   }
 
   @Override
-  public List<Grouping> read(Operator part) {
+  public GroupingSets read(Operator part) {
     Total earlier = begun.getAndSet(null);
     return earlier == null
         ? aggregate(part, newGroupings(), 0)
@@ -299,47 +308,44 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   }
 
   @Override
-  public List<Grouping> merge(List<List<Grouping>> parts) {
-    List<Grouping> result = total == null ? parts.getFirst() : total.groupings();
-    for (int i = 0; i < result.size() && parts.size() > 1; i++) {
-      var others = new ArrayList<Grouping>();
-      for (List<Grouping> part : parts) {
-        others.add(part.get(i));
-      }
-      others.remove(result.get(i));
-      result.get(i).merge(others, total == null);
+  public GroupingSets merge(List<GroupingSets> parts) {
+    GroupingSets result = total == null ? parts.getFirst() : total.groupings();
+    if (parts.size() > 1) {
+      var others = new ArrayList<>(parts);
+      others.remove(result);
+      result.merge(others, total == null);
     }
     return result;
   }
 
   @Override
-  public long valueCount(List<Grouping> result) {
-    return result.stream().mapToLong(Grouping::groupCount).sum() * plan.types().size();
+  public long valueCount(GroupingSets result) {
+    return result.groupCount() * plan.types().size();
   }
 
   @Override
-  public void write(List<Grouping> result, PortableWriter target) {
-    result.forEach(grouping -> grouping.write(target));
+  public void write(GroupingSets result, PortableWriter target) {
+    result.completed().forEach(grouping -> grouping.write(target));
   }
 
   @Override
-  public List<Grouping> decode(PortableReader source) {
+  public GroupingSets decode(PortableReader source) {
     if (takesRows) {
       RowStore rows = BatchBytes.readAll(plan.input().types(), source.source());
       return aggregate(new StoredRowsOperator(rows), newGroupings(), 0);
     }
-    List<Grouping> read = newGroupings();
-    read.forEach(grouping -> grouping.read(source));
-    newMemory().set(read.stream().mapToLong(Grouping::retainedBytes).sum());
+    GroupingSets read = newGroupings();
+    read.completed().forEach(grouping -> grouping.read(source));
+    newMemory().set(read.retainedBytes());
     return read;
   }
 
-  private List<Grouping> newGroupings() {
+  private GroupingSets newGroupings() {
     var fresh = new ArrayList<Grouping>();
     for (int set = 0; set < plan.groupingSets().size(); set++) {
       fresh.add(newGrouping(set));
     }
-    return fresh;
+    return new GroupingSets(fresh, hasLargeSets);
   }
 
   private Grouping newGrouping(int set) {
@@ -350,13 +356,13 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   }
 
   /** Tells a scan what the aggregates can do without: the order of rows, or rows themselves. */
-  private void prepare(TableScanOperator scan, List<Grouping> target) {
+  private void prepare(TableScanOperator scan, GroupingSets target) {
     if (plan.keys().isEmpty() && plan.calls().stream().allMatch(GroupedCall::isFolding)) {
       scan.inAnyOrder();
     }
     BlockSummaries known = summaries;
     if (known != null) {
-      scan.summarise(block -> target.getFirst().add(block, known));
+      scan.summarise(block -> target.first().add(block, known));
     }
   }
 
@@ -366,44 +372,31 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     return memory;
   }
 
-  private List<Grouping> aggregate(Operator input, List<Grouping> target, int level) {
+  private GroupingSets aggregate(Operator input, GroupingSets target, int level) {
     return aggregate(input, target, newMemory(), level);
   }
 
-  private List<Grouping> aggregate(
-      Operator input, List<Grouping> target, QueryMemory.Share memory, int level) {
+  private GroupingSets aggregate(
+      Operator input, GroupingSets target, QueryMemory.Share memory, int level) {
     if (MeasuredOperator.inner(input) instanceof TableScanOperator scan) {
       prepare(scan, target);
     }
     input.readLate();
-    long valuesBefore = hasDistinct ? distinctCount(target) : 0;
+    long valuesBefore = hasDistinct ? target.distinctCount() : 0;
     long rows = 0;
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
-        for (Grouping grouping : target) {
-          grouping.add(batch);
-        }
-        count(target, memory, level);
+        target.add(batch);
+        target.count(memory, level);
         addedRows.addAndGet(batch.size());
         if (hasDistinct) {
           rows += batch.size();
-          hasManyValues = ParallelParts.areMany(distinctCount(target) - valuesBefore, rows);
+          hasManyValues = ParallelParts.areMany(target.distinctCount() - valuesBefore, rows);
         }
       }
     }
     return target;
-  }
-
-  private static void count(List<Grouping> target, QueryMemory.Share memory, int level) {
-    long bytes = 0;
-    for (Grouping grouping : target) {
-      bytes += grouping.retainedBytes();
-    }
-    memory.set(bytes);
-    if (memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
-      target.forEach(grouping -> grouping.admitNoMore(level));
-    }
   }
 
   @Override

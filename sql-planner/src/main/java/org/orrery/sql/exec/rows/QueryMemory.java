@@ -124,11 +124,16 @@ public final class QueryMemory {
 
     /** Whether the operator should put what it holds into files. */
     public boolean isTight() {
-      if (held > heldMax) {
-        return true;
-      }
-      return held > pool.queryBytesMax() / SPILL_DIVISOR_MAX
-          && (bytes.get() > pool.queryBytesMax() / 2 || pool.bytes() > pool.bytesMax() / 2);
+      return isTightWith(held);
+    }
+
+    /** Whether it should if it held so many bytes. */
+    public boolean isTightWith(long newBytes) {
+      long more = newBytes - held;
+      return newBytes > heldMax
+          || (newBytes > pool.queryBytesMax() / SPILL_DIVISOR_MAX
+              && (bytes.get() + more > pool.queryBytesMax() / 2
+                  || pool.bytes() + more > pool.bytesMax() / 2));
     }
 
     /**

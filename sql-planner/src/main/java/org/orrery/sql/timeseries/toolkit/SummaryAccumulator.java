@@ -108,6 +108,11 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
     }
 
     @Override
+    public boolean outlivesMerge() {
+      return false;
+    }
+
+    @Override
     public void transfer(StateTransfer states) {
       var encoded = new @Nullable Object[states.groups()];
       for (int group = 0; group < encoded.length; group++) {

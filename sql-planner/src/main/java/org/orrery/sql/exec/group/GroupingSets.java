@@ -1,0 +1,120 @@
+package org.orrery.sql.exec.group;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.SpillPartitions;
+
+/**
+ * The {@link Grouping}s of all sets of a plan. A set whose keys another set has too, as the
+ * subtotals of a ROLLUP do, may wait and take that set's groups in the place of the rows. One
+ * thread.
+ */
+public final class GroupingSets {
+  private final List<Grouping> all;
+
+  /** The sets that get the rows. */
+  private final List<Grouping> direct;
+
+  /** The sets that have nothing yet, those with the most keys first. */
+  private final List<Grouping> waiting = new ArrayList<>(0);
+
+  /**
+   * Takes empty groupings.
+   *
+   * @param mayWait whether the order in which a group gets its rows may change
+   */
+  public GroupingSets(List<Grouping> all, boolean mayWait) {
+    this.all = all;
+    if (all.size() == 1 || !mayWait || !all.getFirst().hasReusableStates()) {
+      this.direct = all;
+      return;
+    }
+    this.direct = new ArrayList<>();
+    for (Grouping set :
+        all.stream().sorted(Comparator.comparingInt(each -> -each.keyCount())).toList()) {
+      (direct.stream().anyMatch(set::isWithin) ? waiting : direct).add(set);
+    }
+  }
+
+  /** The first set; it has all rows if it is the only one. */
+  public Grouping first() {
+    return all.getFirst();
+  }
+
+  /** Adds the selected rows of an input batch. */
+  public void add(Batch batch) {
+    for (int i = 0; i < direct.size(); i++) {
+      direct.get(i).add(batch);
+    }
+  }
+
+  /** All sets in the plan's order, each with all rows so far. None waits from now on. */
+  public List<Grouping> completed() {
+    for (Grouping set : waiting) {
+      set.addGroupsOf(
+          direct.stream()
+              .filter(set::isWithin)
+              .min(Comparator.comparingInt(Grouping::groupCount))
+              .orElseThrow());
+      direct.add(set);
+    }
+    waiting.clear();
+    return all;
+  }
+
+  /** See {@link Grouping#merge}. */
+  public void merge(List<GroupingSets> others, boolean isLast) {
+    if (waiting.isEmpty() || others.stream().anyMatch(other -> other.waiting.isEmpty())) {
+      var _ = completed();
+      others.forEach(GroupingSets::completed);
+    }
+    for (Grouping set : direct) {
+      set.merge(others.stream().map(other -> other.all.get(set.setNumber())).toList(), isLast);
+    }
+  }
+
+  /**
+   * Tells a share what the sets hold. Once that is too much, rows of new groups go to files. Sets
+   * wait only while each could still become as large as all that have the rows.
+   *
+   * @param level how often the rows have been partitioned
+   */
+  public void count(QueryMemory.Share memory, int level) {
+    long bytes = retainedBytes();
+    if (!waiting.isEmpty() && memory.isTightWith(bytes * (1 + waiting.size()))) {
+      var _ = completed();
+      bytes = retainedBytes();
+    }
+    memory.set(bytes);
+    if (memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
+      completed().forEach(set -> set.admitNoMore(level));
+    }
+  }
+
+  /** Whether rows of new groups go to files. */
+  public boolean overflows() {
+    return direct.stream().anyMatch(Grouping::overflows);
+  }
+
+  /** The groups in memory. */
+  public long groupCount() {
+    return direct.stream().mapToLong(Grouping::groupCount).sum();
+  }
+
+  /** The values that the calls with DISTINCT hold. */
+  public long distinctCount() {
+    return direct.stream().mapToLong(Grouping::distinctCount).sum();
+  }
+
+  /** Bytes of heap held, roughly. */
+  public long retainedBytes() {
+    long bytes = 0;
+    for (int i = 0; i < direct.size(); i++) {
+      bytes += direct.get(i).retainedBytes();
+    }
+    return bytes;
+  }
+}
