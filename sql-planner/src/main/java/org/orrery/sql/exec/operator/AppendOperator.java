@@ -16,6 +16,8 @@ import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySpans;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBounds;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.SharedScans;
 
 /** All rows of one input after the other. An input starts when the one before it has ended. */
 final class AppendOperator implements Operator {
@@ -89,6 +91,34 @@ final class AppendOperator implements Operator {
       positions.add(nextInput++);
     }
     return positions;
+  }
+
+  /**
+   * The {@link #chosen} inputs if they are scans that threads can share, and large together; else
+   * none.
+   */
+  List<SharedScans.Part> shared() {
+    List<PhysicalPlan> inputs = chosen().stream().map(append.inputs()::get).toList();
+    long rows = 0;
+    for (PhysicalPlan input : inputs) {
+      PhysicalPlan.TableScan scan = Pipelines.parallelScan(input);
+      if (scan == null) {
+        return List.of();
+      }
+      rows +=
+          scan.isByKey() ? 1 : factory.context().access().rowsEstimate(scan.table().storageId());
+    }
+    var parts = new ArrayList<SharedScans.Part>();
+    for (int i = 0; rows >= SharedInput.LARGE_ROWS_MIN && i < inputs.size(); i++) {
+      // Without joins and subqueries it holds nothing that must be closed.
+      var input = new SharedInput(inputs.get(i), factory, filters, null);
+      ScanSplits splits = input.splits();
+      if (splits == null) {
+        return List.of();
+      }
+      parts.add(new SharedScans.Part(input::start, splits));
+    }
+    return parts;
   }
 
   /** Goes to the next input that is not left out; false when there is none. */

@@ -3,6 +3,8 @@ package org.orrery.sql.exec.operator;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -35,6 +37,7 @@ import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.KeyTuples;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.SharedScans;
 import org.orrery.sql.exec.scan.SystemScanOperator;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
@@ -49,9 +52,9 @@ import org.orrery.sql.exec.window.WindowSlices;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
- * A plan that is ready to be read, where possible by several threads that share one scan or window.
- * Between that and the readers there may be filters, projections, joins, and functions that give
- * sets.
+ * A plan that is ready to be read, where possible by several threads that share a scan, a union of
+ * scans, or a window. Between that and the readers there may be filters, projections, joins, and
+ * functions that give sets.
  *
  * <p>Preparing goes from the top down. Each join reads its right input, then hands its keys to the
  * plan below as {@link KeyFilter}s.
@@ -59,7 +62,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 final class SharedInput implements AutoCloseable {
 
   /** A smaller table is read before further readers could help. */
-  private static final int LARGE_ROWS_MIN = 1 << 17;
+  static final int LARGE_ROWS_MIN = 1 << 17;
 
   private final OperatorFactory factory;
 
@@ -87,6 +90,9 @@ final class SharedInput implements AutoCloseable {
 
   /** The rows at the bottom of the chain, if they were read before the join's right input. */
   private @Nullable LeftRowsFirst early;
+
+  /** What {@link #early} reads. */
+  private @Nullable SharedInput ofEarly;
 
   /** The rows at the bottom of the chain, if look-ups took the place of a join. */
   private @Nullable LookedUpPairs lookedUp;
@@ -219,9 +225,9 @@ final class SharedInput implements AutoCloseable {
     return top.work;
   }
 
-  /** The {@link #work} if it is a scan; else null. */
+  /** The {@link #work} if it is a scan that nobody has begun; else null. */
   @Nullable ScanSplits splits() {
-    return top.work instanceof ScanSplits splits ? splits : null;
+    return early == null && top.work instanceof ScanSplits splits ? splits : null;
   }
 
   OperatorFactory factory() {
@@ -322,8 +328,7 @@ final class SharedInput implements AutoCloseable {
       case HashJoin join -> run(join, filters, wanted);
       case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
           new Chain(() -> new AggregateOperator(groups, factory, filters), null);
-      case PhysicalPlan.Append append when !filters.isEmpty() ->
-          new Chain(() -> new AppendOperator(append, factory, filters), null);
+      case PhysicalPlan.Append union -> union(union, filters);
       case PhysicalPlan.Sort sort when !filters.isEmpty() ->
           new Chain(
               () ->
@@ -387,6 +392,18 @@ final class SharedInput implements AutoCloseable {
         .below(
             join.condition() == null || isSafe(join.condition()),
             left -> new NestedLoopOperator(join, factory, left, right));
+  }
+
+  /** In a cluster each input may go to other nodes, which one thread asks. */
+  private @Nullable Chain union(PhysicalPlan.Append union, List<KeyFilter> filters) {
+    Supplier<Operator> alone = () -> new AppendOperator(union, factory, filters);
+    if (bound != null
+        || !factory.context().isParallelSafe()
+        || SpreadScanOperator.hasNodes(factory.context())) {
+      return filters.isEmpty() ? null : new Chain(alone, null);
+    }
+    var scans = new SharedScans(() -> new AppendOperator(union, factory, filters).shared(), alone);
+    return new Chain(scans::reader, scans);
   }
 
   private @Nullable Chain window(PhysicalPlan.Window window, List<KeyFilter> filters) {
@@ -529,16 +546,32 @@ final class SharedInput implements AutoCloseable {
       }
     }
     if (first != null && !first.hasLostTo(build.rows())) {
-      return new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null);
+      return goingOn(join, build, first, wanted);
     }
     closeEarly(first);
     return probed(join, build, handed, kept != null, wanted);
   }
 
+  /** A join whose first left rows were read. Other threads may help with the rest, but no nodes. */
+  private Chain goingOn(
+      HashJoin join, JoinBuild build, LeftRowsFirst first, @Nullable BitSet wanted) {
+    SharedInput left = Objects.requireNonNull(ofEarly);
+    var isTaken = new AtomicBoolean();
+    boolean isShared =
+        factory.context().isParallelSafe() && (join.residual() == null || isSafe(join.residual()));
+    return new Chain(
+        () ->
+            new HashJoinOperator(
+                build, factory, _ -> isTaken.getAndSet(true) ? left.start() : first, false, wanted),
+        isShared ? left.work() : null);
+  }
+
   private void closeEarly(@Nullable LeftRowsFirst rows) {
     if (rows != null) {
       rows.close();
+      Objects.requireNonNull(ofEarly).close();
       early = null;
+      ofEarly = null;
     }
   }
 
@@ -554,7 +587,8 @@ final class SharedInput implements AutoCloseable {
   }
 
   private LeftRowsFirst leftFirst(HashJoin join, JoinFilters handed) {
-    early = new LeftRowsFirst(join, factory, alone(join.left(), factory, handed.left()));
+    ofEarly = new SharedInput(join.left(), factory, handed.left(), null);
+    early = new LeftRowsFirst(join, factory, ofEarly.start());
     return early;
   }
 
@@ -636,6 +670,9 @@ final class SharedInput implements AutoCloseable {
   public void close() {
     if (early != null) {
       early.close();
+    }
+    if (ofEarly != null) {
+      ofEarly.close();
     }
     if (lookedUp != null) {
       lookedUp.close();

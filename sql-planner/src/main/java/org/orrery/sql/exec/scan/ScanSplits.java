@@ -252,6 +252,18 @@ public final class ScanSplits implements SharedWork {
     mayShareCostly = condition;
   }
 
+  /**
+   * Counts the blocks of an earlier scan towards {@link #onMuch}, if that has not called for help.
+   */
+  void countOnFrom(ScanSplits earlier) {
+    loaded = earlier.loaded;
+  }
+
+  /** Whether somebody is reading a split. */
+  boolean hasReaders() {
+    return !others().isEmpty();
+  }
+
   private boolean mayShare() {
     if (mayShare != null && mayShare.getAsBoolean()) {
       mayShare = null;

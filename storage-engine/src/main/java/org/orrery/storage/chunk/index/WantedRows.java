@@ -32,6 +32,11 @@ public final class WantedRows {
     }
   }
 
+  /** The same rows, for another thread to ask from the first on. */
+  public WantedRows(WantedRows same) {
+    this.rows = same.rows;
+  }
+
   /** The rows that are in both; null, for all rows, when both are. */
   public static @Nullable WantedRows both(@Nullable WantedRows a, @Nullable WantedRows b) {
     if (a == null || b == null) {

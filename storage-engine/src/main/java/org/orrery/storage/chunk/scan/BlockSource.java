@@ -31,6 +31,16 @@ abstract class BlockSource implements AutoCloseable {
     return wanted == null;
   }
 
+  /** The rows that an index has found, for another source; null for all rows. */
+  final @Nullable WantedRows wantedAgain() {
+    return wanted == null ? null : new WantedRows(wanted);
+  }
+
+  /** The rows that the scan must not see; null for none. */
+  final @Nullable DeletedRows deleted() {
+    return hidden == null ? null : hidden.all();
+  }
+
   final int blockCount() {
     return (rowCount + Batch.ROWS_MAX - 1) / Batch.ROWS_MAX;
   }

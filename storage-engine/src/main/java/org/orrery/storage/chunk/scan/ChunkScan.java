@@ -100,7 +100,6 @@ public final class ChunkScan {
         lookUpTimes(segments, request, ownDeletes, sources);
       }
       Stripes stripes = shared == null ? new Stripes(sources) : shared;
-      // What an index has found is little, and another lookup may find it otherwise.
       boolean isWhole = true;
       int vectorRows = 0;
       for (BlockSource source : sources) {
@@ -113,7 +112,9 @@ public final class ChunkScan {
           vectorRows,
           version.translations(),
           stripes,
-          isWhole ? new Shared(version, request, stripes) : null);
+          isWhole
+              ? new Shared(version, request, stripes)
+              : SharedLookup.of(version, request, sources, stripes));
     } catch (RuntimeException e) {
       sources.forEach(BlockSource::close);
       throw e;

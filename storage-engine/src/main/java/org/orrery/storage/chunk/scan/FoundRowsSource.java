@@ -44,6 +44,11 @@ final class FoundRowsSource extends BlockSource {
     return new FoundRowsSource(segment, reader, Arrays.copyOf(rows, count));
   }
 
+  /** The same rows, for another thread; closes {@code own}. */
+  FoundRowsSource with(SealedRows.Reader own) {
+    return new FoundRowsSource(segment, own, rows);
+  }
+
   @Override
   boolean isWhole() {
     return false;

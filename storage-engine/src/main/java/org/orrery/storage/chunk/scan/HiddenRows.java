@@ -17,6 +17,10 @@ final class HiddenRows {
     this.rows = rows;
   }
 
+  DeletedRows all() {
+    return rows;
+  }
+
   /** How many rows of a block there are. Does not move. */
   int count(int block) {
     return rows.count(block);

@@ -13,7 +13,7 @@ final class Stripes {
   static final int BLOCKS = SealedPiece.STRIPE_BLOCKS;
 
   private final int count;
-  private final AtomicInteger taken = new AtomicInteger();
+  private final AtomicInteger taken;
 
   /** Stripes of containers, which all readers have in this order. */
   Stripes(List<BlockSource> sources) {
@@ -22,12 +22,27 @@ final class Stripes {
       stripes += of(source);
     }
     this.count = stripes;
+    this.taken = new AtomicInteger();
   }
 
   /** The stripes from {@code first} to before {@code end}. */
   Stripes(int first, int end) {
-    this.count = end;
-    taken.set(first);
+    this(new AtomicInteger(first), end);
+  }
+
+  private Stripes(AtomicInteger taken, int count) {
+    this.taken = taken;
+    this.count = count;
+  }
+
+  /** The same stripes, for a reader that has only the first containers. */
+  Stripes within(List<BlockSource> first) {
+    return new Stripes(taken, new Stripes(first).count);
+  }
+
+  /** Whether there is more than one. */
+  boolean areSeveral() {
+    return count > 1;
   }
 
   /** How many stripes a container has. */
@@ -37,8 +52,12 @@ final class Stripes {
 
   /** The next stripe, counted through all containers; beyond any at the end. */
   int take() {
-    int stripe = taken.getAndIncrement();
-    return stripe < count ? stripe : Integer.MAX_VALUE;
+    for (int stripe = taken.get(); stripe < count; stripe = taken.get()) {
+      if (taken.compareAndSet(stripe, stripe + 1)) {
+        return stripe;
+      }
+    }
+    return Integer.MAX_VALUE;
   }
 
   /** Whether there is something left to take. */
