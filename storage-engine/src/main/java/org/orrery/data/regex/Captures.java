@@ -3,6 +3,7 @@ package org.orrery.data.regex;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.orrery.data.regex.Node.Greed;
@@ -52,7 +53,7 @@ final class Captures {
           case Piece.Whole _ -> true;
           case Piece.Reference reference -> repeats(reference, from, to);
           case Piece.Branches branches -> choose(branches, from, to);
-          case Piece.Series series -> share(series, 0, from, to);
+          case Piece.Series series -> shareAsLiked(series, from, to) || share(series, 0, from, to);
           case Piece.Rounds rounds -> new RoundSearch(rounds, from, to).run();
           case Piece.Capture(int number, var body) -> {
             bounds[2 * number] = from;
@@ -81,6 +82,30 @@ final class Captures {
       }
     }
     return false;
+  }
+
+  /**
+   * Gives each piece the stretch that it likes best, without asking the later ones. False if these
+   * cannot match then, as behind {@code (.*)}.
+   */
+  private boolean shareAsLiked(Piece.Series series, int from, int to) {
+    if (regex.hasReferences()) {
+      return false;
+    }
+    List<Piece> pieces = series.pieces();
+    var borders = new int[pieces.size() + 1];
+    borders[0] = from;
+    for (int i = 0; i < pieces.size(); i++) {
+      boolean isShortest = pieces.get(i).isShortest() && i < pieces.size() - 1;
+      borders[i + 1] = pieces.get(i).forward().scan(text, borders[i], to, isShortest, Dfa.ANYWHERE);
+      if (borders[i + 1] == Dfa.NO_MATCH) {
+        return false;
+      }
+    }
+    for (int i = 0; borders[pieces.size()] == to && i < pieces.size(); i++) {
+      divide(pieces.get(i), borders[i], borders[i + 1]);
+    }
+    return borders[pieces.size()] == to;
   }
 
   /** Shares a stretch among the pieces of a series from {@code index} on. */

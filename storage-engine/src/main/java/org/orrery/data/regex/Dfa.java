@@ -49,7 +49,7 @@ final class Dfa {
     /** The look-around that must be decided first; {@link #next} then has the two outcomes. */
     final int question;
 
-    /** Whether a scan has nothing to do here but to go on. */
+    /** Whether a scan goes on from here with the next character. */
     final boolean isPlain;
 
     /** By symbol. */
@@ -63,7 +63,7 @@ final class Dfa {
       this.followsMatch = key.followsMatch;
       this.isDead = key.steps.isEmpty();
       this.question = question;
-      this.isPlain = !followsMatch && !isDead && question == NO_QUESTION;
+      this.isPlain = !isDead && question == NO_QUESTION;
       this.next = new State[symbolCount];
     }
   }
@@ -130,6 +130,7 @@ final class Dfa {
    * @param isWanted is asked about each position at which a match ends, in the order of reading
    * @return the first or the last position that was wanted, or {@link #NO_MATCH}
    */
+  @SuppressWarnings("ReferenceEquality") // States and ANYWHERE are known by identity.
   int scan(MatchedText text, int from, int limit, boolean stopsAtFirst, IntPredicate isWanted) {
     byte[] data = text.data();
     int[] ascii = alphabet.ascii();
@@ -148,7 +149,20 @@ final class Dfa {
         if (next == null || !next.isPlain) {
           break;
         }
+        if (next == state && (!state.followsMatch || (isWanted == ANYWHERE && !stopsAtFirst))) {
+          at =
+              isBackward
+                  ? stayingBack(state, data, at, limit) + 1
+                  : staying(state, data, at, limit) - 1;
+        }
         state = next;
+        if (state.followsMatch && (isWanted == ANYWHERE || isWanted.test(at))) {
+          found = at;
+          if (stopsAtFirst) {
+            text.spend(Math.abs(at - from));
+            return at;
+          }
+        }
       }
       state = after(state, symbolBeside(text, at, isBackward), text);
       if (state.followsMatch && isWanted.test(at)) {
@@ -164,6 +178,27 @@ final class Dfa {
     }
     text.spend(Math.abs(at - from));
     return found;
+  }
+
+  /** Skips the characters that lead back to a state. No look-up waits for the one before. */
+  @SuppressWarnings("ReferenceEquality")
+  private int staying(State state, byte[] data, int from, int limit) {
+    int[] ascii = alphabet.ascii();
+    int at = from + 1;
+    while (at < limit && data[at] >= 0 && state.next[ascii[data[at]]] == state) {
+      at++;
+    }
+    return at;
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private int stayingBack(State state, byte[] data, int from, int limit) {
+    int[] ascii = alphabet.ascii();
+    int at = from - 1;
+    while (at > limit && data[at - 1] >= 0 && state.next[ascii[data[at - 1]]] == state) {
+      at--;
+    }
+    return at;
   }
 
   private int symbolBeside(MatchedText text, int at, boolean isBefore) {
