@@ -97,6 +97,10 @@ public final class JoinTable {
   /** The number of each row's key, counted from 1; 0 for a row that equals no other. */
   private int[] numberKeys(Runnable checkCancelled) {
     int[] keys = RightRows.ints(rows.rowCount());
+    if (longs != null && longs.isNumberedAsGiven() && longs.count() == keys.length) {
+      Arrays.setAll(keys, row -> row + 1);
+      return keys;
+    }
     var finder = new Finder(columns.right(), true);
     RowStore.Reader reader = rows.reader();
     int first = 0;

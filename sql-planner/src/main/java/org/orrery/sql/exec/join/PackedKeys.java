@@ -12,7 +12,7 @@ import org.orrery.sql.exec.rows.RowStore;
 
 /**
  * Turns a join's key of several integers or times into one long. Each column gets as many bits as
- * the range of its values in the right rows needs. A key of one column stays as it is. Immutable.
+ * its {@link KeySteps} in the right rows need. A key of one column stays as it is. Immutable.
  */
 final class PackedKeys {
 
@@ -21,34 +21,25 @@ final class PackedKeys {
 
   private final RowStore rows;
   private final List<Integer> columns;
-  private final Range[] ranges;
+  private final KeySteps[] ranges;
 
-  private record Range(long min, long max) {
-    static Range of(RowStore rows, int column) {
-      long min = Long.MAX_VALUE;
-      long max = Long.MIN_VALUE;
-      RowStore.Reader reader = rows.reader();
-      for (Batch page = reader.next(); page != null; page = reader.next()) {
-        var values = (LongVector) page.column(column);
-        for (int row = 0; row < page.size(); row++) {
-          if (!values.isNull(row)) {
-            min = Math.min(min, values.getLong(row));
-            max = Math.max(max, values.getLong(row));
-          }
-        }
-      }
-      return min > max ? new Range(0, 0) : new Range(min, max);
-    }
+  /** The columns from the highest bits to the lowest. Rows that follow each other get near keys. */
+  private final int[] order;
 
-    int bits() {
-      return Long.SIZE - Long.numberOfLeadingZeros(max - min);
-    }
-  }
-
-  private PackedKeys(RowStore rows, List<Integer> columns, Range[] ranges) {
+  private PackedKeys(RowStore rows, List<Integer> columns, KeySteps[] ranges) {
     this.rows = rows;
     this.columns = columns;
     this.ranges = ranges;
+    this.order = new int[ranges.length];
+    for (int i = 0, high = 0, low = order.length; i < order.length; i++) {
+      order[beginsWithRun(columns.get(i)) ? high++ : --low] = i;
+    }
+  }
+
+  private boolean beginsWithRun(int column) {
+    return rows.rowCount() > 1
+        && rows.column(0, column) instanceof LongVector values
+        && values.getLong(0) == values.getLong(1);
   }
 
   /** The packing of some columns; null when they are of other kinds or need too many bits. */
@@ -58,10 +49,10 @@ final class PackedKeys {
         return null;
       }
     }
-    var ranges = new Range[columns.size() == 1 ? 0 : columns.size()];
+    var ranges = new KeySteps[columns.size() == 1 ? 0 : columns.size()];
     int bits = 0;
     for (int i = 0; i < ranges.length; i++) {
-      ranges[i] = Range.of(rows, columns.get(i));
+      ranges[i] = KeySteps.of(rows, columns.get(i));
       bits += ranges[i].bits();
     }
     return bits < Long.SIZE ? new PackedKeys(rows, columns, ranges) : null;
@@ -73,8 +64,10 @@ final class PackedKeys {
     if (single == null) {
       return null;
     }
-    Range range = Range.of(rows, column);
-    return areFew || LongKeys.isDense(range.min, range.max, rows.rowCount()) ? single.keys() : null;
+    KeySteps range = KeySteps.ofOne(rows, column);
+    return areFew || LongKeys.isDense(range.min(), range.max(), rows.rowCount())
+        ? single.keys()
+        : null;
   }
 
   /** The packed keys of the right rows that have no NULL in them. */
@@ -90,12 +83,26 @@ final class PackedKeys {
         pack(key, null, page.size(), packed);
         values = packed;
       }
+      if (!mayHaveNulls(key)) {
+        System.arraycopy(values, 0, all, count, page.size());
+        count += page.size();
+        continue;
+      }
       for (int row = 0; row < page.size(); row++) {
         all[count] = values[row];
         count += hasNull(key, row) ? 0 : 1;
       }
     }
     return LongKeys.of(all, count);
+  }
+
+  private static boolean mayHaveNulls(Vector[] key) {
+    for (Vector column : key) {
+      if (column.mayHaveNulls()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean hasNull(Vector[] key, int row) {
@@ -110,16 +117,14 @@ final class PackedKeys {
   /** Packs keys of several columns, to the same positions of {@code target}. */
   void pack(Vector[] key, int @Nullable [] selection, int count, long[] target) {
     for (int column = 0; column < key.length; column++) {
-      long[] values = ((LongVector) key[column]).values();
-      long min = ranges[column].min;
-      long max = ranges[column].max;
-      int bits = ranges[column].bits();
+      long[] values = ((LongVector) key[order[column]]).values();
+      KeySteps steps = ranges[order[column]];
+      int bits = steps.bits();
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         long before = column == 0 ? 0 : target[row];
-        long value = values[row];
-        boolean isInside = before != OUTSIDE && value >= min && value <= max;
-        target[row] = isInside ? before << bits | (value - min) : OUTSIDE;
+        long step = steps.stepOf(values[row]);
+        target[row] = before != OUTSIDE && steps.has(step) ? before << bits | step : OUTSIDE;
       }
     }
   }

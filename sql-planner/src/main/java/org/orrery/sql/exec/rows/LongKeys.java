@@ -72,6 +72,11 @@ public abstract sealed class LongKeys {
     return low <= max && high >= min;
   }
 
+  /** Whether the values are known to be numbered in the order in which they first came. */
+  public boolean isNumberedAsGiven() {
+    return this instanceof Hashed;
+  }
+
   /** The values, in no order. */
   public abstract long[] values();
 
@@ -123,6 +128,11 @@ public abstract sealed class LongKeys {
         int rowCount,
         int[] target,
         int @Nullable [] numbers) {
+      if (count == max - min + 1
+          && numbers != null
+          && areAllInside(values, selection, rowCount, target, numbers)) {
+        return rowCount;
+      }
       // With the sign bit flipped, the signed minimum is the unsigned one, which needs no branch.
       long outside = (max - min + 1) ^ Long.MIN_VALUE;
       long base = min ^ Long.MIN_VALUE;
@@ -139,6 +149,20 @@ public abstract sealed class LongKeys {
         }
       }
       return kept;
+    }
+
+    /** Numbers all rows, as if the set had no gaps and all their values, as a foreign key's has. */
+    private boolean areAllInside(
+        long[] values, int @Nullable [] selection, int rowCount, int[] target, int[] numbers) {
+      long outside = 0;
+      for (int i = 0; i < rowCount; i++) {
+        int row = selection == null ? i : selection[i];
+        long offset = values[row] - min;
+        outside |= offset | (count - 1 - offset);
+        target[i] = row;
+        numbers[i] = (int) offset;
+      }
+      return outside >= 0;
     }
 
     private int rank(long offset) {
