@@ -53,10 +53,10 @@ final class Spools {
         definitions.put(shared.number(), definition);
       }
       boolean hasReaders = analysis.spoolReferences.getOrDefault(shared.number(), 0) > 1;
-      return (hasReaders && !OneRowJoins.isRowOfSettings(definition))
-              || analysis.materialized.contains(shared.number())
-              || Volatility.isVolatile(definition)
-          ? new SharedResult(definition, shared.number())
+      boolean isFence =
+          analysis.materialized.contains(shared.number()) || Volatility.isVolatile(definition);
+      return isFence || (hasReaders && !OneRowJoins.isRowOfSettings(definition))
+          ? new SharedResult(definition, shared.number(), isFence)
           : definition;
     }
   }

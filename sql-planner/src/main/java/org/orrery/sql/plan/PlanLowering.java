@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -85,7 +84,7 @@ final class PlanLowering {
   private final IdentityHashMap<RelNode, PhysicalPlan> subqueries = new IdentityHashMap<>();
 
   PlanLowering(PlanContext context) {
-    this(context, new SharedLowering(context, Map.of()));
+    this(context, new SharedLowering(context, null));
   }
 
   PlanLowering(PlanContext context, SharedLowering shared) {
@@ -277,7 +276,7 @@ final class PlanLowering {
                 keys));
       }
       case Union union -> union(union, union.all ? needed : all(union));
-      case SharedResult result -> Lowered.same(shared.read(result, needed, this));
+      case SharedResult result -> Lowered.same(shared.read(result, needed, null, this));
       case LockRowsRel lock -> lockRows(lock, needed);
       case ProjectSetRel projectSet -> projectSet(projectSet, needed);
       case WindowRel window -> windows.window(window, needed);
@@ -334,7 +333,7 @@ final class PlanLowering {
     }
     ImmutableBitSet used = needed.union(RelOptUtil.InputFinder.bits(filter.getCondition()));
     RelNode byKeys = OuterKeys.ofWindowBelow(filter);
-    Lowered input = byKeys == null ? lower(filter.getInput(), used) : keyed(byKeys, used);
+    Lowered input = byKeys == null ? tested(filter, used) : keyed(byKeys, used);
     RexNode condition = filter.getCondition();
     if (input.plan() instanceof PhysicalPlan.KeyedRows keyed
         && OuterKeys.isOfRowsAlone(condition)
@@ -361,6 +360,12 @@ final class PlanLowering {
     return rows.over(
         new PhysicalPlan.Filter(
             rows.plan(), new Expr.And(expressions.lowerAll(locks, rows::column))));
+  }
+
+  private Lowered tested(LogicalFilter filter, ImmutableBitSet used) {
+    return filter.getInput() instanceof SharedResult result
+        ? Lowered.same(shared.read(result, used, filter.getCondition(), this))
+        : lower(filter.getInput(), used);
   }
 
   /**

@@ -14,12 +14,19 @@ public final class SharedResult extends AbstractRelNode {
 
   private final RelNode definition;
   private final int number;
+  private final boolean isFence;
 
   /** A reader of the rows of {@code definition}, which reads no rows around it. */
   public SharedResult(RelNode definition, int number) {
+    this(definition, number, false);
+  }
+
+  /** Such a reader; see {@link #isFence}. */
+  public SharedResult(RelNode definition, int number, boolean isFence) {
     super(definition.getCluster(), definition.getCluster().traitSetOf(Convention.NONE));
     this.definition = definition;
     this.number = number;
+    this.isFence = isFence;
     this.rowType = definition.getRowType();
   }
 
@@ -31,6 +38,11 @@ public final class SharedResult extends AbstractRelNode {
   /** The result's number, unique in the statement. */
   public int number() {
     return number;
+  }
+
+  /** Whether the query says MATERIALIZED, or is volatile, so that no condition may enter it. */
+  boolean isFence() {
+    return isFence;
   }
 
   @Override
