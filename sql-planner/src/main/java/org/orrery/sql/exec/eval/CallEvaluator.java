@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.eval;
 
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -16,14 +17,16 @@ import org.orrery.storage.kernel.NullKernels;
  * A function call; removes rows with NULL arguments for strict functions. A built-in function that
  * is not volatile is computed once for a batch if no argument depends on the row, and once for each
  * different value if only one does and that comes as codes of a dictionary. A user's IMMUTABLE
- * function is computed once in the first case.
+ * function is computed once in the first case. Over many rows, {@link KnownResults} may save calls.
  */
 final class CallEvaluator implements Evaluator {
 
   private static final int NONE = -1;
   private static final int SEVERAL = -2;
 
+  private final ExpressionCompiler compiler;
   private final EvaluationContext context;
+  private final Volatility volatility;
   private final ScalarKernel kernel;
   private final boolean isStrict;
   private final Evaluator[] arguments;
@@ -37,16 +40,33 @@ final class CallEvaluator implements Evaluator {
   private int[] notNull = new int[0];
   private @Nullable ConstantEvaluator repeated;
   private @Nullable CodedCalls byCodes;
+  private @Nullable KnownResults known;
+
+  /** Rows until {@link #known} is decided; 0 or less from then on. */
+  private int rowsBeforeKnown;
 
   CallEvaluator(
-      EvaluationContext context,
+      ExpressionCompiler compiler,
       ScalarKernel kernel,
       FunctionDef function,
       List<Evaluator> arguments,
       SqlType type) {
-    this.context = context;
+    this(compiler, kernel, function.isStrict(), volatility(function, arguments), arguments, type);
+  }
+
+  /** A call that counts for each row if it is volatile. */
+  CallEvaluator(
+      ExpressionCompiler compiler,
+      ScalarKernel kernel,
+      boolean isStrict,
+      Volatility volatility,
+      List<Evaluator> arguments,
+      SqlType type) {
+    this.compiler = compiler;
+    this.context = compiler.context();
     this.kernel = kernel;
-    this.isStrict = function.isStrict();
+    this.isStrict = isStrict;
+    this.volatility = volatility;
     this.type = type;
     this.arguments = new Evaluator[arguments.size()];
     this.values = new Vector[this.arguments.length];
@@ -58,11 +78,16 @@ final class CallEvaluator implements Evaluator {
         found = found == NONE ? i : SEVERAL;
       }
     }
-    boolean isPure =
-        function.runsStatements()
-            ? function.volatility() == Volatility.IMMUTABLE && found == NONE
-            : function.volatility() != Volatility.VOLATILE;
-    this.varying = isPure ? found : SEVERAL;
+    this.varying = volatility == Volatility.VOLATILE ? SEVERAL : found;
+    this.rowsBeforeKnown = volatility == Volatility.VOLATILE ? 0 : KnownResults.ROWS_BEFORE;
+  }
+
+  private static Volatility volatility(FunctionDef function, List<Evaluator> arguments) {
+    return !function.runsStatements()
+            || (function.volatility() == Volatility.IMMUTABLE
+                && arguments.stream().allMatch(Evaluator::isUniform))
+        ? function.volatility()
+        : Volatility.VOLATILE;
   }
 
   @Override
@@ -115,9 +140,24 @@ final class CallEvaluator implements Evaluator {
       int different = byCodes.choose(strings, selection, count);
       kernel.evaluate(context, values, byCodes.chosen(), different, result);
       byCodes.spread(strings, selection, count, result);
-    } else {
+    } else if (known == null || !known.evaluate(values, selection, count, result)) {
       kernel.evaluate(context, values, selection, count, result);
+      if (rowsBeforeKnown > 0) {
+        rowsBeforeKnown -= count;
+        known = rowsBeforeKnown > 0 ? null : knownResults(result);
+      }
     }
+  }
+
+  private @Nullable KnownResults knownResults(Vector result) {
+    var ofRows = new BitSet();
+    for (int i = 0; i < arguments.length; i++) {
+      ofRows.set(i, !arguments[i].isUniform());
+    }
+    return KnownResults.suits(values, ofRows, result)
+            && (volatility == Volatility.IMMUTABLE || compiler.keepsSettings())
+        ? new KnownResults(kernel, ofRows, context)
+        : null;
   }
 
   /** The bitmap of the first rows in which an argument is NULL. */

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.eval;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
@@ -17,7 +18,7 @@ final class CaseEvaluator implements Evaluator {
   private int[] taken = new int[0];
 
   CaseEvaluator(Expr.Case branches, ExpressionCompiler around) {
-    repeated = around.isSharing() ? null : RepeatedCalls.of(branches);
+    repeated = around.isSharing() ? null : RepeatedCalls.of(List.of(branches));
     ExpressionCompiler compiler = repeated == null ? around : around.sharing(repeated);
 
     int count = branches.whens().size();
@@ -35,7 +36,7 @@ final class CaseEvaluator implements Evaluator {
   public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
     int extent = Selections.extent(selection, count);
     if (repeated != null) {
-      repeated.begin(extent);
+      repeated.begin(extent, count);
     }
     Vector result = scratch.cleared(extent);
     open = Scratch.positions(open, count);

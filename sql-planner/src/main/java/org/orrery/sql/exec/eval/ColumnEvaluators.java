@@ -3,6 +3,7 @@ package org.orrery.sql.exec.eval;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -19,18 +20,31 @@ public final class ColumnEvaluators {
 
   private static final int[] NONE = {};
 
+  /** Fewer rows are computed before the search for {@link RepeatedCalls} would pay. */
+  private static final int ROWS_BEFORE_SHARING = 2 * Batch.ROWS_MAX;
+
+  private final List<Expr> expressions;
+  private final ExpressionCompiler compiler;
   private final Evaluator[] evaluators;
 
   /** The columns that are computed row by row, ascending. */
   private final int[] ordered;
 
   private final List<SqlType> orderedTypes;
+  private int rowsBeforeSharing = ROWS_BEFORE_SHARING;
+  private @Nullable RepeatedCalls repeated;
+
+  /** The evaluators for whole batches, which may share calls. */
+  private Evaluator[] together;
 
   public ColumnEvaluators(List<Expr> expressions, ExpressionCompiler compiler) {
+    this.expressions = expressions;
+    this.compiler = compiler;
     this.evaluators = new Evaluator[expressions.size()];
     for (int i = 0; i < evaluators.length; i++) {
       evaluators[i] = compiler.compile(expressions.get(i));
     }
+    this.together = evaluators;
     this.ordered = ordered(expressions, compiler);
     this.orderedTypes =
         ordered.length == 0
@@ -77,13 +91,32 @@ public final class ColumnEvaluators {
     var columns = new Vector[evaluators.length];
     if (ordered.length > 0) {
       evaluateInOrder(batch, columns);
+    } else if (rowsBeforeSharing > 0) {
+      rowsBeforeSharing -= batch.size();
+      if (rowsBeforeSharing <= 0) {
+        shareCalls();
+      }
+    }
+    if (repeated != null) {
+      repeated.begin(Selections.extent(batch.selection(), batch.size()), batch.size());
     }
     for (int i = 0; i < columns.length; i++) {
       if (columns[i] == null) {
-        columns[i] = evaluators[i].evaluate(batch, batch.selection(), batch.size());
+        columns[i] = together[i].evaluate(batch, batch.selection(), batch.size());
       }
     }
     return columns;
+  }
+
+  /** Subqueries would lose what they have kept, and calls of users' functions can be counted. */
+  private void shareCalls() {
+    if (!Exprs.any(
+        expressions, each -> Exprs.hasSubquery(each) || Exprs.has(each, Exprs::runsStatements))) {
+      repeated = RepeatedCalls.of(expressions);
+    }
+    if (repeated != null) {
+      together = compiler.sharing(repeated).compileAll(expressions).toArray(Evaluator[]::new);
+    }
   }
 
   private void evaluateInOrder(Batch batch, Vector[] columns) {

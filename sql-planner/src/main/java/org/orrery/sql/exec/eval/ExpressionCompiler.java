@@ -42,7 +42,7 @@ public final class ExpressionCompiler {
   /** The values of the {@link Expr.Let} whose body is compiled. */
   private Vector[] held = {};
 
-  /** The calls that are repeated in the CASE whose parts are compiled. */
+  /** The calls that are repeated in the expressions whose parts are compiled. */
   private @Nullable RepeatedCalls repeated;
 
   private @Nullable KeptValues kept;
@@ -86,12 +86,21 @@ public final class ExpressionCompiler {
     return inner;
   }
 
-  /** A compiler of the parts of a CASE. */
+  /** A compiler of expressions with repeated calls. */
   ExpressionCompiler sharing(RepeatedCalls calls) {
     ExpressionCompiler inner = holding(held);
     inner.kept = kept();
     inner.repeated = calls;
     return inner;
+  }
+
+  ExecutionContext context() {
+    return context;
+  }
+
+  /** Whether a stable function gives the same for as long as the evaluators live. */
+  boolean keepsSettings() {
+    return variables == null && operators.keepsSettings();
   }
 
   boolean isSharing() {
@@ -152,7 +161,15 @@ public final class ExpressionCompiler {
       case Expr.ArrayCast cast ->
           new ArrayCastEvaluator(compile(cast.operand()), compile(cast.element()), cast);
       case Expr.TextCast cast ->
-          once(cast, new TextCastEvaluator(context, compile(cast.operand()), cast));
+          once(
+              cast,
+              new CallEvaluator(
+                  this,
+                  new TextCastKernel(cast),
+                  true,
+                  TextCastKernel.volatility(cast),
+                  List.of(compile(cast.operand())),
+                  cast.type()));
       case Expr.Relabel(Expr operand, SqlType _) -> compile(operand);
       case Expr.And(var operands) ->
           once(expression, new LogicEvaluator(compileAll(operands), true));
@@ -261,14 +278,14 @@ public final class ExpressionCompiler {
     CollatedComparison direct = CollatedComparison.of(call);
     if (direct != null) {
       return new CallEvaluator(
-          context, direct.kernel(), call.function(), compileAll(direct.texts()), call.type());
+          this, direct.kernel(), call.function(), compileAll(direct.texts()), call.type());
     }
     // Grafana groups times by floor(extract(epoch FROM time) / 60) * 60.
     if (isBuiltIn(call, "floor")
         && call.arguments().getFirst() instanceof Expr.Call quotient
         && isBuiltIn(quotient, "numeric_div")) {
       return new CallEvaluator(
-          context,
+          this,
           SmallNumerics.flooredQuotient(),
           quotient.function(),
           arguments(quotient),
@@ -276,7 +293,7 @@ public final class ExpressionCompiler {
     }
     var evaluator =
         new CallEvaluator(
-            context,
+            this,
             kernel(call.function(), Exprs.types(call.arguments()), call.type()),
             call.function(),
             arguments(call),

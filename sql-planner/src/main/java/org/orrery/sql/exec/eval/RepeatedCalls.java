@@ -15,7 +15,8 @@ import org.orrery.sql.exec.plan.KeptExpression;
 
 /**
  * The calls that a CASE has in several places, as {@code CASE doc->>'kind' WHEN …}, NULLIF and
- * GREATEST do. Each is computed once for a row, when the first of its places needs it.
+ * GREATEST do, or that several columns have. Each is computed once for a row, when the first of its
+ * places needs it.
  */
 final class RepeatedCalls {
 
@@ -27,14 +28,15 @@ final class RepeatedCalls {
 
   private RepeatedCalls() {}
 
-  /** Those of a CASE; null for none. */
-  static @Nullable RepeatedCalls of(Expr.Case branches) {
+  /** Those of some expressions over the same rows; null for none. */
+  static @Nullable RepeatedCalls of(List<Expr> expressions) {
     // A call with effects may change what a stable one gives.
-    if (!Exprs.has(branches, RepeatedCalls::isCostly) || Exprs.has(branches, Exprs::changesState)) {
+    if (!Exprs.any(expressions, each -> Exprs.has(each, RepeatedCalls::isCostly))
+        || Exprs.any(expressions, each -> Exprs.has(each, Exprs::changesState))) {
       return null;
     }
     var found = new RepeatedCalls();
-    found.search(branches);
+    expressions.forEach(found::search);
     found.calls.removeIf(each -> each.placeCount == 1);
     found.places.values().removeIf(each -> each.placeCount == 1);
     return found.calls.isEmpty() ? null : found;
@@ -70,7 +72,7 @@ final class RepeatedCalls {
   }
 
   /**
-   * The evaluator for a part of the CASE.
+   * The evaluator for a part of the expressions.
    *
    * @param own makes one that shares nothing
    */
@@ -85,12 +87,14 @@ final class RepeatedCalls {
     return repeated.shared;
   }
 
-  /** Forgets all values, before the CASE is computed for rows below {@code extent}. */
-  void begin(int extent) {
+  /**
+   * Forgets all values, before the expressions are computed for so many rows below {@code extent}.
+   */
+  void begin(int extent, int count) {
     for (int i = 0; i < calls.size(); i++) {
       Shared shared = calls.get(i).shared;
       if (shared != null) {
-        shared.begin(extent);
+        shared.begin(extent, count);
       }
     }
   }
@@ -109,6 +113,7 @@ final class RepeatedCalls {
     private final Evaluator call;
     private final Scratch scratch;
     private int extent;
+    private int unknownCount;
 
     /** The known rows: in the call's own result, until it has to run for further rows. */
     private @Nullable Vector values;
@@ -122,7 +127,8 @@ final class RepeatedCalls {
       this.scratch = scratch;
     }
 
-    void begin(int newExtent) {
+    void begin(int newExtent, int count) {
+      unknownCount = count;
       extent = newExtent;
       values = null;
       isCopied = false;
@@ -132,6 +138,13 @@ final class RepeatedCalls {
 
     @Override
     public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
+      if (values == null && count == unknownCount) {
+        values = call.evaluate(input, selection, count);
+        unknownCount = 0;
+      }
+      if (values != null && unknownCount == 0) {
+        return values;
+      }
       missing = Scratch.positions(missing, count);
       int missingCount = 0;
       for (int i = 0; i < count; i++) {
@@ -151,6 +164,7 @@ final class RepeatedCalls {
         isKnown[missing[i]] = true;
       }
       values = all;
+      unknownCount -= missingCount;
       return all;
     }
 

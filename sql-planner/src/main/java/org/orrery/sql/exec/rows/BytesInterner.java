@@ -69,6 +69,11 @@ public final class BytesInterner {
     slots = complete.slots;
   }
 
+  /** How many strings there are. */
+  public int count() {
+    return count;
+  }
+
   /** The strings by their numbers; the empty string if there is none, so that 0 is a code. */
   public Dictionary dictionary() {
     return new Dictionary(
@@ -279,7 +284,7 @@ public final class BytesInterner {
   }
 
   /** Bytes of heap held, roughly. */
-  long retainedBytes() {
+  public long retainedBytes() {
     return data.length + 8L * offsets.length + slots.retainedBytes();
   }
 }

@@ -55,22 +55,13 @@ public final class Formatting {
 
   private static void bindTimes(Bindings to) {
     to.scalar(
-        with(
-            DateTemplate::parse,
-            (_, a, row, template) -> {
-              long micros = Kernels.longAt(a, 0, row);
-              return isPrinted(micros, template) ? print(template, Moment.of(micros)) : null;
-            }),
+        with(TimeTexts::new, (_, a, row, texts) -> texts.of(Kernels.longAt(a, 0, row), null)),
         "to_char(timestamp,text)");
     to.scalar(
         with(
-            DateTemplate::parse,
-            (context, a, row, template) -> {
-              long micros = Kernels.longAt(a, 0, row);
-              return isPrinted(micros, template)
-                  ? print(template, Moment.of(micros, context.format().timeZone()))
-                  : null;
-            }),
+            TimeTexts::new,
+            (context, a, row, texts) ->
+                texts.of(Kernels.longAt(a, 0, row), context.format().timeZone())),
         "to_char(timestamptz,text)");
     to.scalar(
         with(
@@ -78,16 +69,8 @@ public final class Formatting {
             (_, a, row, template) ->
                 template.isEmpty()
                     ? null
-                    : print(template, Moment.of(Kernels.intervalAt(a, 0, row)))),
+                    : DatePrinter.print(template, Moment.of(Kernels.intervalAt(a, 0, row)))),
         "to_char(interval,text)");
-  }
-
-  private static boolean isPrinted(long micros, List<DateTemplate.Part> template) {
-    return Timestamps.isFinite(micros) && !template.isEmpty();
-  }
-
-  private static String print(List<DateTemplate.Part> template, Moment moment) {
-    return DatePrinter.print(template, moment);
   }
 
   private static void bindNumbers(Bindings to) {
@@ -130,15 +113,23 @@ public final class Formatting {
       var templates = (BytesVector) arguments[1];
       int known = -1;
       T template = null;
+      String lastText = null;
+      int lastRow = 0;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        if (template == null || BytesVector.compare(templates, known, templates, row) != 0) {
+        if (template == null
+            || (!templates.isAt(known, row)
+                && BytesVector.compare(templates, known, templates, row) != 0)) {
           template = parser.apply(templates.getString(row));
           known = row;
         }
         Object value = use.apply(context, arguments, row, template);
-        if (value instanceof String text) {
+        if (lastText != null && lastText.equals(value)) {
+          ((BytesVector) result).repeat(lastRow, row);
+        } else if (value instanceof String text) {
           ((BytesVector) result).setString(row, text);
+          lastText = text;
+          lastRow = row;
         } else if (value instanceof Numeric number) {
           ((NumericVector) result).setNumeric(row, number);
         } else {

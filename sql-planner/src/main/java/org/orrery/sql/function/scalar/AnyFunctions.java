@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.form.QuotedNames;
 import org.orrery.data.network.InetText;
@@ -50,7 +50,7 @@ final class AnyFunctions {
     to.scalar(
         Kernels.typed(
             (types, _) ->
-                Kernels.rows((context, a, row, result) -> append(context, types, a, row, result))),
+                Kernels.toBytes((context, a, row, sink) -> append(context, types, a, row, sink))),
         "textanycat(text,anynonarray)",
         "anytextcat(anynonarray,text)");
     to.scalar(
@@ -140,21 +140,19 @@ final class AnyFunctions {
   }
 
   /** Joins a text and another value; the text, which may be long, is not decoded. */
-  private static void append(
-      EvaluationContext context, List<SqlType> types, Vector[] arguments, int row, Vector result) {
-    int room = 32;
-    for (Vector argument : arguments) {
-      room = argument instanceof BytesVector text ? Math.max(room, text.lengths()[row] + 32) : room;
-    }
-    var sink = new ByteSink(Math.min(room, HeapGuard.REQUEST_BYTES_MIN));
+  private static boolean append(
+      EvaluationContext context, List<SqlType> types, Vector[] arguments, int row, ByteSink sink) {
     for (int i = 0; i < arguments.length; i++) {
       if (types.get(i) == BuiltinTypes.TEXT && arguments[i] instanceof BytesVector text) {
         text.writeTo(row, sink);
+      } else if (types.get(i).kind() != PhysicalKind.BYTES
+          && types.get(i).base() != BuiltinTypes.BOOL) {
+        types.get(i).codec().formatText(arguments[i], row, context.format(), sink);
       } else {
         sink.writeString(cast(context, types.get(i), arguments[i], row));
       }
     }
-    ((BytesVector) result).setBytes(row, sink);
+    return true;
   }
 
   /** The text that a cast gives, which for a few types is not their text form. */
