@@ -19,6 +19,14 @@ public final class BytesVector extends Vector {
   /** Codes of rows that all have a dictionary's first value. */
   private static final int[] FIRST_CODES = new int[Batch.ROWS_MAX];
 
+  /**
+   * With fewer bytes for each of many copied rows, as in a small dictionary, all are copied at
+   * once.
+   */
+  private static final int WHOLE_BYTES_A_ROW = 2;
+
+  private static final int WHOLE_ROWS_MIN = 64;
+
   private byte[] data;
   private int dataUsed;
   private final int[] offsets;
@@ -290,6 +298,12 @@ public final class BytesVector extends Vector {
       }
       return;
     }
+    if (source.dataUsed < (long) count * WHOLE_BYTES_A_ROW
+        && count >= WHOLE_ROWS_MIN
+        && packed == null) {
+      gatherWithAllBytes(source, selection, first, count, at);
+      return;
+    }
     long bytes = source.bytesOf(selection, first, count);
     if (bytes > ByteArrays.BYTES_MAX) {
       makeRoom(bytes);
@@ -313,6 +327,20 @@ public final class BytesVector extends Vector {
     }
     if (packed != null) {
       Arrays.fill(packed, at, at + count, null);
+    }
+  }
+
+  private void gatherWithAllBytes(
+      BytesVector source, int @Nullable [] selection, int first, int count, int at) {
+    int bytes = source.dataUsed;
+    int start = reserve(bytes);
+    System.arraycopy(source.data, 0, data, start, bytes);
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? first + i : selection[first + i];
+      if (!source.isNull(row)) {
+        offsets[at + i] = start + source.offsets[row];
+        lengths[at + i] = source.lengths[row];
+      }
     }
   }
 

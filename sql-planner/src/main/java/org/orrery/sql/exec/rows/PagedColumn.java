@@ -10,6 +10,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.storage.kernel.NullKernels;
 
 /**
  * One column of a complete {@link RowStore}, from which rows are copied in any order. Thread-safe.
@@ -47,7 +48,10 @@ public final class PagedColumn {
 
   private final double[][] doubles;
   private final int rowCount;
-  private final boolean mayHaveNulls;
+
+  /** The NULLs of all pages in one bitmap; null for none. */
+  private final long @Nullable [] nulls;
+
   private final AtomicLong readsBeforeCodes;
   private final AtomicBoolean hasLookedForRuns = new AtomicBoolean();
   private volatile @Nullable Coded coded;
@@ -57,11 +61,7 @@ public final class PagedColumn {
   PagedColumn(Vector[] pages, int rowCount) {
     this.pages = pages;
     this.rowCount = rowCount;
-    boolean hasNulls = false;
-    for (Vector page : pages) {
-      hasNulls |= page.mayHaveNulls();
-    }
-    this.mayHaveNulls = hasNulls;
+    this.nulls = pages.length == 1 ? pages[0].nulls() : nulls(pages);
     this.longs = new long[pages.length][];
     this.doubles = new double[pages.length][];
     for (int i = 0; i < pages.length; i++) {
@@ -72,6 +72,19 @@ public final class PagedColumn {
       }
     }
     this.readsBeforeCodes = new AtomicLong((long) READS_BEFORE_CODES * rowCount + Batch.ROWS_MAX);
+  }
+
+  private static long @Nullable [] nulls(Vector[] pages) {
+    long[] all = null;
+    int words = Batch.ROWS_MAX / Long.SIZE;
+    for (int page = 0; page < pages.length; page++) {
+      long[] own = pages[page].nulls();
+      if (own != null) {
+        all = all == null ? new long[pages.length * words] : all;
+        System.arraycopy(own, 0, all, page * words, Math.min(words, own.length));
+      }
+    }
+    return all;
   }
 
   /**
@@ -96,8 +109,8 @@ public final class PagedColumn {
         }
       }
     }
-    for (int i = 0; mayHaveNulls && i < count; i++) {
-      if (page(rows[i]).isNull(rows[i] & POSITION_MASK)) {
+    for (int i = 0; nulls != null && i < count; i++) {
+      if (NullKernels.bit(nulls, rows[i]) != 0) {
         target.setNull(positions == null ? i : positions[i]);
       }
     }
