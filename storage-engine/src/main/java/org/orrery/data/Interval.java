@@ -6,7 +6,7 @@ package org.orrery.data;
  */
 public record Interval(int months, int days, long micros) implements Comparable<Interval> {
 
-  private static final long MICROS_PER_DAY = 86_400_000_000L;
+  static final long MICROS_PER_DAY = 86_400_000_000L;
 
   /** Compares as PostgreSQL does: 30-day months, 24-hour days. */
   @Override

@@ -54,6 +54,18 @@ public final class IntervalVector extends Vector {
     return new Interval(months[row], days[row], micros[row]);
   }
 
+  /** The order of two values as -1, 0 or 1; see {@link Interval#compareTo}. */
+  public static int compare(IntervalVector a, int rowA, IntervalVector b, int rowB) {
+    long days = 30 * ((long) a.months[rowA] - b.months[rowB]) + a.days[rowA] - b.days[rowB];
+    long x = a.micros[rowA];
+    long y = b.micros[rowB];
+    // Below some thousand years nothing overflows.
+    if (Math.abs(days) >>> 20 == 0 && (Math.abs(x) | Math.abs(y)) >>> 60 == 0) {
+      return Long.signum(days * Interval.MICROS_PER_DAY + x - y);
+    }
+    return Integer.signum(a.getInterval(rowA).compareTo(b.getInterval(rowB)));
+  }
+
   /** Sets a value; the row must not be NULL already. */
   public void setInterval(int row, int newMonths, int newDays, long newMicros) {
     isConstant = false;

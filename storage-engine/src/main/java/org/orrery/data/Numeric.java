@@ -31,25 +31,36 @@ public final class Numeric implements Comparable<Numeric> {
   }
 
   private final Kind kind;
-  private final @Nullable BigDecimal value;
+
+  /** Null for what is not finite, and until it is needed if there are {@link #wide} digits. */
+  private @Nullable BigDecimal value;
 
   /** The digits, which a {@link BigDecimal} gives only as a new object; 0 when not known. */
   final long mantissa;
 
+  private final @Nullable WideDecimal wide;
+
   private Numeric(Kind kind, @Nullable BigDecimal value) {
-    this(kind, value, 0);
+    this(kind, value, 0, null);
   }
 
-  private Numeric(Kind kind, @Nullable BigDecimal value, long mantissa) {
+  private Numeric(
+      Kind kind, @Nullable BigDecimal value, long mantissa, @Nullable WideDecimal wide) {
     this.kind = kind;
     this.value = value;
     this.mantissa = mantissa;
+    this.wide = wide;
   }
 
   /** The number {@code mantissa / 10^scale}. */
   static Numeric of(long mantissa, int scale) {
     BigDecimal value = BigDecimal.valueOf(mantissa, scale);
-    return scale < 0 ? of(value) : new Numeric(Kind.FINITE, value, mantissa);
+    return scale < 0 ? of(value) : new Numeric(Kind.FINITE, value, mantissa, null);
+  }
+
+  /** A number whose digits do not fit one long. */
+  static Numeric of(WideDecimal wide) {
+    return new Numeric(Kind.FINITE, null, 0, wide);
   }
 
   /** A number; a negative scale becomes 0. */
@@ -78,16 +89,27 @@ public final class Numeric implements Comparable<Numeric> {
    * @throws IllegalStateException for NaN and the infinities
    */
   public BigDecimal value() {
-    if (value == null) {
-      throw new IllegalStateException("not a finite numeric");
+    // Threads may each make the value, which is immutable.
+    BigDecimal known = value;
+    if (known == null) {
+      if (wide == null) {
+        throw new IllegalStateException("not a finite numeric");
+      }
+      known = wide.toBigDecimal();
+      value = known;
     }
-    return value;
+    return known;
+  }
+
+  /** The digits, if the number was made of two longs; else null. */
+  public @Nullable WideDecimal wide() {
+    return wide;
   }
 
   @Override
   public int compareTo(Numeric other) {
-    if (value != null && other.value != null) {
-      return value.compareTo(other.value);
+    if (isFinite() && other.isFinite()) {
+      return value().compareTo(other.value());
     }
     return kind.compareTo(other.kind);
   }
@@ -99,7 +121,7 @@ public final class Numeric implements Comparable<Numeric> {
 
   @Override
   public int hashCode() {
-    return value == null ? kind.hashCode() : value.stripTrailingZeros().hashCode();
+    return isFinite() ? value().stripTrailingZeros().hashCode() : kind.hashCode();
   }
 
   @Override

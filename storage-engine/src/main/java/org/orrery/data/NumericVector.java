@@ -51,6 +51,21 @@ public final class NumericVector extends Vector {
     }
   }
 
+  /** Sets a number by the parts of a {@link WideDecimal}; the row must not be NULL already. */
+  public void setWide(int row, boolean isNegative, long high, long low, int scale) {
+    if (high == 0 && (low >= 0 || (isNegative && low == Long.MIN_VALUE))) {
+      setSmall(row, isNegative ? -low : low, scale);
+    } else {
+      setNumeric(row, Numeric.of(new WideDecimal(isNegative, high, low, scale)));
+    }
+  }
+
+  /** The row's value if it is big and has the digits as two longs; else null. */
+  public @Nullable WideDecimal wide(int row) {
+    Numeric value = big == null ? null : big[row];
+    return value == null ? null : value.wide();
+  }
+
   /** The value of a row that is not NULL. */
   public Numeric getNumeric(int row) {
     if (big != null) {
@@ -68,7 +83,8 @@ public final class NumericVector extends Vector {
       setSmall(row, value.mantissa, value.value().scale());
       return;
     }
-    BigInteger mantissa = value.isFinite() ? value.value().unscaledValue() : null;
+    BigInteger mantissa =
+        value.isFinite() && value.wide() == null ? value.value().unscaledValue() : null;
     if (mantissa != null && mantissa.bitLength() < Long.SIZE) {
       setSmall(row, mantissa.longValue(), value.value().scale());
       return;

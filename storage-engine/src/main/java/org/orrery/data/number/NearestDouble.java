@@ -2,6 +2,7 @@ package org.orrery.data.number;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import org.orrery.data.WideDecimal;
 
 /**
  * The double nearest to a decimal. Quotients, averages and the texts of measured values have 16 to
@@ -46,6 +47,24 @@ public final class NearestDouble {
     double low = (double) (digits.longValue() & ((1L << shift) - 1));
     double nearest = ofSum(high, low, value.scale());
     return Double.isNaN(nearest) ? value.doubleValue() : nearest;
+  }
+
+  /** The nearest double; zero for a number that is too small. */
+  public static double of(WideDecimal value) {
+    int shift = value.bits() - DOUBLE_BITS;
+    double nearest = Double.NaN;
+    if (shift < Long.SIZE - 1 && value.scale() <= SCALE_MAX) {
+      long leading = value.high() << (Long.SIZE - shift) | value.low() >>> shift;
+      nearest =
+          ofSum(
+              (double) leading * (double) (1L << shift),
+              (double) (value.low() & ((1L << shift) - 1)),
+              value.scale());
+    }
+    if (Double.isNaN(nearest)) {
+      return value.toBigDecimal().doubleValue();
+    }
+    return value.isNegative() ? -nearest : nearest;
   }
 
   /** NaN when the value lies too near to the middle between two doubles. */

@@ -8,6 +8,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
+import org.orrery.data.WideDecimal;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.TypeErrors;
 import org.orrery.data.form.Typmods;
@@ -34,6 +35,12 @@ public final class NumericText {
       POWERS[i] = POWERS[i - 1] * 10;
     }
   }
+
+  private static final long BILLION = 1_000_000_000;
+  private static final int BILLION_ZEROS = 9;
+
+  /** A billionth of so many bits fits a long. */
+  private static final int WIDE_BITS_MAX = 92;
 
   private NumericText() {}
 
@@ -234,13 +241,40 @@ public final class NumericText {
   static void format(NumericVector source, int row, ByteSink sink) {
     int scale = source.scales()[row];
     long mantissa = source.mantissas()[row];
-    if (source.isBig(row) || scale > FAST_DIGITS_MAX || mantissa == Long.MIN_VALUE) {
+    WideDecimal wide = source.wide(row);
+    if (wide == null ? source.isBig(row) : wide.bits() > WIDE_BITS_MAX) {
       sink.writeString(source.getNumeric(row).toString());
       return;
     }
-    if (mantissa < 0) {
+    if (wide == null ? mantissa < 0 : wide.isNegative()) {
       sink.writeByte('-');
     }
-    FloatText.writeFixed(Math.abs(mantissa), scale, sink);
+    if (wide != null) {
+      writeFixed(wide.high(), wide.low(), wide.scale(), sink);
+    } else if (scale > FAST_DIGITS_MAX || mantissa == Long.MIN_VALUE) {
+      writeFixed(0, Math.abs(mantissa), scale, sink);
+    } else {
+      FloatText.writeFixed(Math.abs(mantissa), scale, sink);
+    }
+  }
+
+  /** Writes an unsigned magnitude of up to {@link #WIDE_BITS_MAX} bits with its point. */
+  private static void writeFixed(long high, long low, int scale, ByteSink sink) {
+    long upper = high << Integer.SIZE | low >>> Integer.SIZE;
+    long lower = (upper % BILLION) << Integer.SIZE | (low & 0xffff_ffffL);
+    long leading = (upper / BILLION) << Integer.SIZE | lower / BILLION;
+    for (int digits = ByteSink.digitsOf(leading) + BILLION_ZEROS; digits <= scale; digits++) {
+      sink.writeByte('0');
+    }
+    if (leading > 0) {
+      sink.writeDecimal(leading);
+    }
+    sink.writeDigits(lower % BILLION, BILLION_ZEROS);
+    if (scale > 0) {
+      int point = sink.length() - scale;
+      sink.writeByte('0');
+      System.arraycopy(sink.array(), point, sink.array(), point + 1, scale);
+      sink.array()[point] = '.';
+    }
   }
 }

@@ -10,6 +10,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.Interval;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
@@ -102,7 +103,7 @@ final class KeyNormalizer {
         for (int i = 0; i < count; i++) {
           int row = selection == null ? i : selection[i];
           if (!vector.isNull(row)) {
-            normalized[row] = intern(CanonicalValue.of(intervals.getInterval(row)), isAdding);
+            normalized[row] = interval(intervals.getInterval(row), isAdding);
           }
         }
         yield normalized;
@@ -143,6 +144,14 @@ final class KeyNormalizer {
     return scale < 1 << SCALE_BITS && shifted >> (SCALE_BITS + 1) == digits
         ? shifted | (long) scale << 1
         : interned(BigInteger.valueOf(digits), scale, isAdding);
+  }
+
+  /** An even long with the microseconds, where they fit; else an odd one, as for a numeric. */
+  private long interval(Interval value, boolean isAdding) {
+    long micros = value.clampedMicros();
+    return micros << 1 >> 1 == micros
+        ? micros << 1
+        : intern(CanonicalValue.of(value), isAdding) << 1 | 1;
   }
 
   private long interned(BigInteger digits, int scale, boolean isAdding) {

@@ -43,8 +43,7 @@ public interface ValueOrder {
                   ((DoubleVector) a).getDouble(i) + 0.0, ((DoubleVector) b).getDouble(j) + 0.0);
       case NUMERIC -> SmallNumerics::compare;
       case INTERVAL ->
-          (a, i, b, j) ->
-              ((IntervalVector) a).getInterval(i).compareTo(((IntervalVector) b).getInterval(j));
+          (a, i, b, j) -> IntervalVector.compare((IntervalVector) a, i, (IntervalVector) b, j);
       case BYTES -> ofBytes(type, lessThan);
     };
   }

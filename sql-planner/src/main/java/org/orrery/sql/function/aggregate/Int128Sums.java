@@ -46,7 +46,8 @@ final class Int128Sums {
     addOverflows(group, other.overflows(otherGroup));
   }
 
-  private void addOverflows(int group, long count) {
+  /** Adds {@code count × 2^64}. */
+  void addOverflows(int group, long count) {
     if (count != 0) {
       if (group >= high.length) {
         high = Arrays.copyOf(high, low.length);

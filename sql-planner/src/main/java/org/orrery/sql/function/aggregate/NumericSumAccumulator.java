@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.WideDecimal;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.RunningAccumulator;
@@ -25,6 +26,9 @@ final class NumericSumAccumulator extends ColumnAccumulator
   private static final int NO_SCALE = -1;
 
   private static final int ROWS_A_GROUP_MIN = 8;
+
+  /** A sum has room for 2^41 values of so many bits. */
+  private static final int VALUE_BITS_MAX = 86;
 
   private final boolean isAverage;
   private final Int128Sums sums = new Int128Sums();
@@ -86,7 +90,7 @@ final class NumericSumAccumulator extends ColumnAccumulator
     counts[group] += count;
     if (scales[group] == scale) {
       sums.add(group, mantissa);
-    } else if (!addRescaled(group, mantissa, scale)) {
+    } else if (!addRescaled(group, 0, mantissa, 1, scale)) {
       addOther(group, Numeric.of(BigDecimal.valueOf(mantissa, scale)));
     }
   }
@@ -114,35 +118,48 @@ final class NumericSumAccumulator extends ColumnAccumulator
     var input = (NumericVector) values;
     if (input.isBig(row)) {
       counts[group]++;
-      addOther(group, input.getNumeric(row));
+      if (!addWide(group, input.wide(row), 1)) {
+        addOther(group, input.getNumeric(row));
+      }
     } else {
       addSum(group, input.mantissas()[row], input.scales()[row], 1);
     }
   }
 
-  /** Adds a value of another scale than the group's; false when the digits do not fit a long. */
-  private boolean addRescaled(int group, long mantissa, int scale) {
-    if (scales[group] == NO_SCALE) {
-      scales[group] = scale;
-      sums.add(group, mantissa);
-      return true;
-    }
+  private boolean addWide(int group, @Nullable WideDecimal value, int sign) {
+    return value != null
+        && value.bits() <= VALUE_BITS_MAX
+        && addRescaled(
+            group,
+            value.high() + (value.low() >>> 63),
+            value.low(),
+            value.isNegative() ? -sign : sign,
+            value.scale());
+  }
+
+  /** Adds {@code sign × (high × 2^64 + low)} of any scale; false when the digits are too many. */
+  private boolean addRescaled(int group, long high, long low, int sign, int scale) {
     int wider = Math.max(scale, scales[group]);
-    long value = SmallNumerics.shifted(mantissa, wider - scale);
-    if (value == SmallNumerics.TOO_LARGE) {
+    long factor = SmallNumerics.shifted(1, wider - scale);
+    int bits = high == 0 ? bits(Math.abs(low)) : Long.SIZE + bits(high);
+    if (factor == SmallNumerics.TOO_LARGE || bits + bits(factor) > VALUE_BITS_MAX) {
       return false;
     }
-    if (wider > scales[group]) {
+    if (scales[group] != NO_SCALE && wider > scales[group]) {
       BigInteger sum = sums.get(group).multiply(BigInteger.TEN.pow(wider - scales[group]));
-      if (sum.bitLength() >= Long.SIZE) {
+      if (sum.bitLength() > VALUE_BITS_MAX) {
         return false;
       }
       sums.set(group, sum);
-      scales[group] = wider;
     }
-    sums.add(group, value);
-
+    scales[group] = wider;
+    sums.addProduct(group, low, sign * factor);
+    sums.addOverflows(group, high * sign * factor);
     return true;
+  }
+
+  private static int bits(long magnitude) {
+    return Long.SIZE - Long.numberOfLeadingZeros(magnitude);
   }
 
   private void addOther(int group, Numeric value) {
@@ -154,7 +171,9 @@ final class NumericSumAccumulator extends ColumnAccumulator
   void subtract(NumericVector input, int row, int group) {
     if (input.isBig(row) || input.mantissas()[row] == Long.MIN_VALUE) {
       counts[group]--;
-      addOther(group, Numeric.of(input.getNumeric(row).value().negate()));
+      if (!addWide(group, input.wide(row), -1)) {
+        addOther(group, Numeric.of(input.getNumeric(row).value().negate()));
+      }
     } else {
       addSum(group, -input.mantissas()[row], input.scales()[row], -1);
     }

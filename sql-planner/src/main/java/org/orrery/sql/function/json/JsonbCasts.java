@@ -13,6 +13,7 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.kernel.SmallRoundings;
 import org.orrery.sql.function.scalar.Casts;
 
 /** Casts from jsonb to boolean and to numbers. */
@@ -23,9 +24,9 @@ final class JsonbCasts {
   static void bind(Bindings to) {
     to.scalar(Kernels.test((_, a, row) -> truth((BytesVector) a[0], row)), "bool(jsonb)");
     to.scalar(numbers("numeric"), "numeric(jsonb)");
-    to.scalar(converted("smallint", SmallNumerics.toLong(16, "smallint")), "int2(jsonb)");
-    to.scalar(converted("integer", SmallNumerics.toLong(32, "integer")), "int4(jsonb)");
-    to.scalar(converted("bigint", SmallNumerics.toLong(64, "bigint")), "int8(jsonb)");
+    to.scalar(converted("smallint", SmallRoundings.toLong(16, "smallint")), "int2(jsonb)");
+    to.scalar(converted("integer", SmallRoundings.toLong(32, "integer")), "int4(jsonb)");
+    to.scalar(converted("bigint", SmallRoundings.toLong(64, "bigint")), "int8(jsonb)");
     to.scalar(
         converted(
             "real", Kernels.toDouble((_, a, row) -> Casts.single(Kernels.numericAt(a, 0, row)))),

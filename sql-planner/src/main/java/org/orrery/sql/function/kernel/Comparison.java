@@ -3,6 +3,7 @@ package org.orrery.sql.function.kernel;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.EvaluationContext;
@@ -118,6 +119,20 @@ public enum Comparison {
         int row = selection == null ? i : selection[i];
         int order = Integer.signum(SmallNumerics.compare(arguments[0], row, arguments[1], row));
         target[row] = truths >> (order + 1) & 1;
+      }
+    };
+  }
+
+  /** Compares intervals. */
+  public ScalarKernel intervals() {
+    int truths = truths();
+    return (_, arguments, selection, count, result) -> {
+      var a = (IntervalVector) arguments[0];
+      var b = (IntervalVector) arguments[1];
+      long[] target = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        target[row] = truths >> (IntervalVector.compare(a, row, b, row) + 1) & 1;
       }
     };
   }

@@ -8,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Numeric;
 import org.orrery.data.Numeric.Kind;
+import org.orrery.data.WideDecimal;
 import org.orrery.data.number.NearestDouble;
 import org.orrery.data.number.NumericText;
 
@@ -317,7 +318,10 @@ public final class Numerics {
       case NAN -> Double.NaN;
       case INFINITY -> Double.POSITIVE_INFINITY;
       case NEGATIVE_INFINITY -> Double.NEGATIVE_INFINITY;
-      case FINITE -> NearestDouble.of(value.value());
+      case FINITE ->
+          value.wide() instanceof WideDecimal wide
+              ? NearestDouble.of(wide)
+              : NearestDouble.of(value.value());
     };
   }
 

@@ -9,6 +9,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.WideDecimal;
 import org.orrery.data.number.NearestDouble;
 import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.ScalarKernel;
@@ -212,12 +213,12 @@ public final class SmallNumerics {
         int row = selection == null ? i : selection[i];
         long product = times(a.mantissas()[row], b.mantissas()[row]);
         int scale = a.scales()[row] + b.scales()[row];
-        if (product == TOO_LARGE
-            || scale > NumericText.SCALE_MAX
-            || (mayBeBig && (a.isBig(row) || b.isBig(row)))) {
-          target.setNumeric(row, Numerics.multiply(a.getNumeric(row), b.getNumeric(row)));
-        } else {
+        if (product != TOO_LARGE
+            && scale <= NumericText.SCALE_MAX
+            && !(mayBeBig && (a.isBig(row) || b.isBig(row)))) {
           target.setSmall(row, product, scale);
+        } else if (!WideNumerics.multiply(a, b, row, target)) {
+          target.setNumeric(row, Numerics.multiply(a.getNumeric(row), b.getNumeric(row)));
         }
       }
     };
@@ -329,25 +330,7 @@ public final class SmallNumerics {
         return Comparison.order(x, y);
       }
     }
-    return a.getNumeric(rowA).compareTo(b.getNumeric(rowB));
-  }
-
-  /** A numeric rounded to a whole number of {@code bits} bits, as {@link Numerics#toLong} does. */
-  public static ScalarKernel toLong(int bits, String title) {
-    int unused = Long.SIZE - bits;
-    return (_, arguments, selection, count, result) -> {
-      var values = (NumericVector) arguments[0];
-      long[] target = ((LongVector) result).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        long whole =
-            values.isBig(row) ? TOO_LARGE : rounded(values.mantissas()[row], values.scales()[row]);
-        target[row] =
-            whole == TOO_LARGE || whole << unused >> unused != whole
-                ? Numerics.toLong(values.getNumeric(row), bits, title)
-                : whole;
-      }
-    };
+    return WideNumerics.compare(a, rowA, b, rowB);
   }
 
   /** A numeric as the nearest double. */
@@ -372,36 +355,26 @@ public final class SmallNumerics {
         : Numerics.toDouble(Numeric.of(BigDecimal.valueOf(mantissa, scale)));
   }
 
-  /** {@code round(a, scale)}: half away from zero. */
-  public static ScalarKernel round() {
+  /** {@code -a}, or {@code abs(a)}. */
+  public static ScalarKernel negation(boolean isAbsolute) {
     return (_, arguments, selection, count, result) -> {
       var values = (NumericVector) arguments[0];
       var target = (NumericVector) result;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        int scale = Kernels.intAt(arguments, 1, row);
-        boolean isSmall = !values.isBig(row) && scale >= 0 && scale <= DIGITS_MAX;
-        long mantissa =
-            isSmall ? rounded(values.mantissas()[row], values.scales()[row] - scale) : TOO_LARGE;
-        if (mantissa == TOO_LARGE) {
-          target.setNumeric(row, Numerics.round(values.getNumeric(row), scale));
+        long mantissa = values.mantissas()[row];
+        if (values.wide(row) instanceof WideDecimal wide) {
+          target.setWide(
+              row, !isAbsolute && !wide.isNegative(), wide.high(), wide.low(), wide.scale());
+        } else if (values.isBig(row) || mantissa == Long.MIN_VALUE) {
+          Numeric value = values.getNumeric(row);
+          target.setNumeric(
+              row,
+              isAbsolute && value.compareTo(Numeric.ZERO) >= 0 ? value : Numerics.negate(value));
         } else {
-          target.setSmall(row, mantissa, scale);
+          target.setSmall(row, isAbsolute ? Math.abs(mantissa) : -mantissa, values.scales()[row]);
         }
       }
     };
-  }
-
-  /** A mantissa with fewer digits, or with more if {@code dropped} is negative. */
-  private static long rounded(long mantissa, int dropped) {
-    if (dropped <= 0) {
-      return shifted(mantissa, -dropped);
-    }
-    if (dropped > DIGITS_MAX) {
-      return TOO_LARGE;
-    }
-    long quotient = mantissa / POWERS[dropped];
-    long rest = Math.abs(mantissa - quotient * POWERS[dropped]);
-    return 2 * rest >= POWERS[dropped] ? quotient + Long.signum(mantissa) : quotient;
   }
 }

@@ -2,10 +2,6 @@ package org.orrery.sql.function.kernel;
 
 import static org.orrery.data.ByteSink.digitsOf;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.ScalarKernel;
@@ -86,13 +82,7 @@ public final class SmallQuotients {
       low++;
       high += low == 0 ? 1 : 0;
     }
-    int sign = (dividend ^ divisor) < 0 ? -1 : 1;
-    if (high == 0 && low >= 0) {
-      target.setSmall(row, sign * low, scale);
-    } else {
-      byte[] magnitude = ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array();
-      target.setNumeric(row, Numeric.of(new BigDecimal(new BigInteger(sign, magnitude), scale)));
-    }
+    target.setWide(row, (dividend ^ divisor) < 0, high, low, scale);
     return true;
   }
 

@@ -170,6 +170,11 @@ public final class Timestamps {
 
   /** {@code a - b} as days and µs, as timestamp subtraction gives it. */
   public static Interval minus(long a, long b) {
+    return justifyHours(new Interval(0, 0, microsBetween(a, b)));
+  }
+
+  /** The same in µs. */
+  public static long microsBetween(long a, long b) {
     if (!isFinite(a) || !isFinite(b)) {
       throw OrreryException.of(
           SqlState.DATETIME_FIELD_OVERFLOW, "cannot subtract infinite timestamps");
@@ -178,7 +183,7 @@ public final class Timestamps {
     if (((a ^ b) & (a ^ difference)) < 0) {
       throw Errors.intervalOutOfRange();
     }
-    return justifyHours(new Interval(0, 0, difference));
+    return difference;
   }
 
   /** Moves whole days of the µs into the days and makes the signs agree. */

@@ -11,6 +11,7 @@ import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
 import org.orrery.sql.function.kernel.SmallQuotients;
+import org.orrery.sql.function.kernel.SmallRoundings;
 
 /** Operators and rounding functions of numeric. */
 public final class NumericArithmetic {
@@ -27,26 +28,16 @@ public final class NumericArithmetic {
         "numeric_div_trunc(numeric,numeric)",
         "div(numeric,numeric)");
     to.scalar(binary(Numerics::modulo), "numeric_mod(numeric,numeric)", "mod(numeric,numeric)");
-    to.scalar(unary(Numerics::negate), "numeric_uminus(numeric)");
+    to.scalar(SmallNumerics.negation(false), "numeric_uminus(numeric)");
     to.scalar(Kernels.identity(), "numeric_uplus(numeric)");
-    to.scalar(unary(NumericArithmetic::absolute), "numeric_abs(numeric)", "abs(numeric)");
+    to.scalar(SmallNumerics.negation(true), "numeric_abs(numeric)", "abs(numeric)");
     to.scalar(binary((a, b) -> a.compareTo(b) >= 0 ? a : b), "numeric_larger(numeric,numeric)");
     to.scalar(binary((a, b) -> a.compareTo(b) <= 0 ? a : b), "numeric_smaller(numeric,numeric)");
     to.scalar(unary(NumericArithmetic::sign), "sign(numeric)");
-    to.scalar(
-        unary(a -> Numerics.scaled(a, 0, RoundingMode.CEILING)),
-        "ceil(numeric)",
-        "ceiling(numeric)");
-    to.scalar(unary(a -> Numerics.scaled(a, 0, RoundingMode.FLOOR)), "floor(numeric)");
-    to.scalar(unary(a -> Numerics.round(a, 0)), "round(numeric)");
-    to.scalar(unary(a -> Numerics.truncate(a, 0)), "trunc(numeric)");
-    to.scalar(SmallNumerics.round(), "round(numeric,int4)");
-    to.scalar(
-        Kernels.toNumeric(
-            (_, arguments, row) ->
-                Numerics.truncate(
-                    Kernels.numericAt(arguments, 0, row), Kernels.intAt(arguments, 1, row))),
-        "trunc(numeric,int4)");
+    to.scalar(SmallRoundings.by(RoundingMode.CEILING), "ceil(numeric)", "ceiling(numeric)");
+    to.scalar(SmallRoundings.by(RoundingMode.FLOOR), "floor(numeric)");
+    to.scalar(SmallRoundings.by(RoundingMode.HALF_UP), "round(numeric)", "round(numeric,int4)");
+    to.scalar(SmallRoundings.by(RoundingMode.DOWN), "trunc(numeric)", "trunc(numeric,int4)");
     to.scalar(unary(Numerics::squareRoot), "sqrt(numeric)", "numeric_sqrt(numeric)");
     to.scalar(unary(a -> Numerics.add(a, Numeric.of(1))), "numeric_inc(numeric)");
     bindPowers(to);
@@ -105,12 +96,6 @@ public final class NumericArithmetic {
         (_, arguments, row) ->
             operator.apply(
                 Kernels.numericAt(arguments, 0, row), Kernels.numericAt(arguments, 1, row)));
-  }
-
-  private static Numeric absolute(Numeric a) {
-    return a.kind() == Numeric.Kind.NEGATIVE_INFINITY
-        ? Numeric.INFINITY
-        : a.isFinite() ? Numeric.of(a.value().abs()) : a;
   }
 
   private static Numeric sign(Numeric a) {

@@ -25,6 +25,7 @@ import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.kernel.SmallRoundings;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 import org.orrery.sql.function.time.TimeArithmetic;
@@ -53,9 +54,9 @@ public final class Casts {
     to.scalar(Kernels.doubleToLong(a -> round(a, 16, "smallint")), "int2(float4)", "int2(float8)");
     to.scalar(Kernels.doubleToLong(a -> round(a, 32, "integer")), "int4(float4)", "int4(float8)");
     to.scalar(Kernels.doubleToLong(a -> round(a, 64, "bigint")), "int8(float4)", "int8(float8)");
-    to.scalar(SmallNumerics.toLong(16, "smallint"), "int2(numeric)");
-    to.scalar(SmallNumerics.toLong(32, "integer"), "int4(numeric)");
-    to.scalar(SmallNumerics.toLong(64, "bigint"), "int8(numeric)");
+    to.scalar(SmallRoundings.toLong(16, "smallint"), "int2(numeric)");
+    to.scalar(SmallRoundings.toLong(32, "integer"), "int4(numeric)");
+    to.scalar(SmallRoundings.toLong(64, "bigint"), "int8(numeric)");
   }
 
   /** The value, or {@code 22003} when it needs more than {@code bits} bits. */
@@ -265,10 +266,7 @@ public final class Casts {
   }
 
   private static void bindModifiers(Bindings to) {
-    to.scalar(
-        Kernels.toNumeric(
-            (_, a, row) -> Typmods.applyNumeric(numericAt(a, 0, row), intAt(a, 1, row))),
-        "numeric(numeric,int4)");
+    to.scalar(SmallRoundings.toModifier(), "numeric(numeric,int4)");
     to.scalar(
         Kernels.longs((value, typmod) -> TimePrecision.roundTimestamp(value, (int) typmod)),
         "timestamp(timestamp,int4)",

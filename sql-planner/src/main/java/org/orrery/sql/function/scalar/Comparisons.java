@@ -2,7 +2,6 @@ package org.orrery.sql.function.scalar;
 
 import java.util.function.Function;
 import org.orrery.data.BytesVector;
-import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.text.CharacterTypes;
@@ -33,8 +32,7 @@ final class Comparisons {
         "(oidvector,oidvector)",
         c -> c.by((_, a, b, row) -> oidVectors(a, b, row)));
     family(to, "numeric_", "(numeric,numeric)", Comparison::numerics);
-    family(
-        to, "interval_", "(interval,interval)", c -> c.by((_, a, b, row) -> interval(a, b, row)));
+    family(to, "interval_", "(interval,interval)", Comparison::intervals);
     bindDates(to);
     bindSorters(to);
     bindExtremes(to);
@@ -262,15 +260,6 @@ final class Comparisons {
 
   private static int character(Vector a, Vector b, int row) {
     return Integer.compare((int) value(a, row) & 0xff, (int) value(b, row) & 0xff);
-  }
-
-  private static int interval(Vector a, Vector b, int row) {
-    var left = (IntervalVector) a;
-    var right = (IntervalVector) b;
-    if (left.months()[row] == right.months()[row] && left.days()[row] == right.days()[row]) {
-      return Long.compare(left.micros()[row], right.micros()[row]);
-    }
-    return left.getInterval(row).compareTo(right.getInterval(row));
   }
 
   private static int padded(Vector a, Vector b, int row) {

@@ -83,9 +83,23 @@ public final class TimeArithmetic {
     to.scalar(instantShift(1, 0, 1), "interval_pl_timestamptz(interval,timestamptz)");
     to.scalar(instantShift(0, 1, -1), "timestamptz_mi_interval(timestamptz,interval)");
     to.scalar(
-        Kernels.toInterval((_, a, row) -> Timestamps.minus(longAt(a, 0, row), longAt(a, 1, row))),
+        difference(),
         "timestamp_mi(timestamp,timestamp)",
         "timestamptz_mi(timestamptz,timestamptz)");
+  }
+
+  /** {@link Timestamps#minus}, as for the time since the row before. */
+  private static ScalarKernel difference() {
+    return (_, arguments, selection, count, result) -> {
+      long[] a = ((LongVector) arguments[0]).values();
+      long[] b = ((LongVector) arguments[1]).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        long micros = Timestamps.microsBetween(a[row], b[row]);
+        ((IntervalVector) result)
+            .setInterval(row, 0, (int) (micros / Timestamps.DAY), micros % Timestamps.DAY);
+      }
+    };
   }
 
   /** Adds {@code sign × interval} to a timestamp; plain µs are the short way. */
