@@ -126,8 +126,8 @@ public final class DecodeCursor {
       return value;
     }
     long at = take(count);
-    if (count < Long.BYTES && at + Long.BYTES <= source.byteSize()) {
-      return source.get(EncodeBuffer.LONG, at) & ((1L << (Byte.SIZE * count)) - 1);
+    if (count > 0 && at + Long.BYTES <= source.byteSize()) {
+      return source.get(EncodeBuffer.LONG, at) & (-1L >>> (Long.SIZE - Byte.SIZE * count));
     }
     for (int i = 0; i < count; i++) {
       value |= (source.get(ValueLayout.JAVA_BYTE, at + i) & 0xFFL) << (8 * i);

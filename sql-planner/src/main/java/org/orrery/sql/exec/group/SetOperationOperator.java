@@ -133,10 +133,13 @@ public final class SetOperationOperator implements Operator {
       for (Batch batch = side.next(); batch != null; batch = side.next()) {
         factory.context().checkCancelled();
         SpillPartitions others = isLeft ? left : right;
-        if (others == null) {
+        // A row that only the right side has gives nothing.
+        if (others == null && isLeft) {
           rows.assign(batch.columns(), batch.selection(), batch.size(), numbers);
         } else {
           rows.find(batch.columns(), batch.selection(), batch.size(), numbers);
+        }
+        if (others != null) {
           addUnknown(batch, numbers, others);
         }
         grow();
@@ -146,7 +149,9 @@ public final class SetOperationOperator implements Operator {
             counts[numbers[i]]++;
           }
         }
-        remember();
+        if (isLeft) {
+          remember();
+        }
       }
     }
     grow();

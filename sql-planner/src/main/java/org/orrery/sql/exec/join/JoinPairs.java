@@ -107,6 +107,11 @@ public final class JoinPairs {
         && (count == Batch.ROWS_MAX || leftPositions[count - runMax] == leftPositions[count - 1]);
   }
 
+  /** How many pairs can be added before the next {@link #flush}, at least, unless this is full. */
+  public int room() {
+    return Math.max(1, runMax - count);
+  }
+
   /** Tests sooner while left rows with many candidates find a partner among the first ones. */
   private void adaptRun(int rows) {
     int last = leftPositions[rows - 1];

@@ -376,13 +376,16 @@ final class NestedLoopOperator implements Operator {
       }
       Batch found = runBatch == null ? running.get() : runBatch;
       for (; found != null && !pairs.isDecided(position); found = running.get()) {
+        int next = rows.rowCount();
         for (; runIndex < found.size(); runIndex++) {
           if (pairs.isFull()) {
             runBatch = found;
             return false;
           }
-          pairs.add(
-              batch, position, rows, rows.appendRow(found.columns(), found.position(runIndex)));
+          if (next == rows.rowCount()) {
+            rows.append(found, runIndex, Math.min(found.size() - runIndex, pairs.room()));
+          }
+          pairs.add(batch, position, rows, next++);
         }
         runIndex = 0;
       }

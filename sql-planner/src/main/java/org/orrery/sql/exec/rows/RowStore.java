@@ -92,11 +92,17 @@ public final class RowStore implements AutoCloseable {
    * @throws org.orrery.base.error.OrreryException {@code 53200} when the heap has no room
    */
   public void append(Batch batch) {
-    int done = 0;
-    while (done < batch.size()) {
-      Vector[] page = pageForAppend(batch.size() - done);
+    append(batch, 0, batch.size());
+  }
+
+  /** Appends {@code length} selected rows, from the {@code first}th on. */
+  public void append(Batch batch, int first, int length) {
+    int end = first + length;
+    int done = first;
+    while (done < end) {
+      Vector[] page = pageForAppend(end - done);
       int start = rowCount % ROWS;
-      int count = Math.min(ROWS - start, batch.size() - done);
+      int count = Math.min(ROWS - start, end - done);
       for (int column = 0; column < page.length; column++) {
         VectorCopy.append(batch, column, done, count, page[column], start);
       }

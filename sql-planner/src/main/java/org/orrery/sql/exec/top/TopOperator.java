@@ -6,6 +6,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -219,7 +220,10 @@ public final class TopOperator implements Operator {
     return kept;
   }
 
-  /** Selects the rows but for those whose first key is a number behind the bound. */
+  /**
+   * Selects the rows but for those whose first key is a number behind the bound or the worst wanted
+   * row.
+   */
   private int selectCandidates(Batch batch) {
     SortKey key = sort.keys().getFirst();
     int size = batch.size();
@@ -229,6 +233,13 @@ public final class TopOperator implements Operator {
       if (bound.isKnown()) {
         return selectFrom(bound.worst(), batch, keys, key);
       }
+    } else if (isCut
+        && file == null
+        && batch.column(key.column()) instanceof LongVector keys
+        && !TypeOrder.isUnsigned(buffer.types().get(key.column()))
+        && buffer.columnOf(rowsWanted - 1, key.column()).get(RowStore.positionOf(rowsWanted - 1))
+            instanceof Long worst) {
+      return selectFrom(worst, batch, keys, key);
     }
     for (int i = 0; i < size; i++) {
       selection[i] = batch.position(i);

@@ -5,6 +5,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
@@ -115,6 +116,15 @@ public enum Comparison {
     int truths = truths();
     return (_, arguments, selection, count, result) -> {
       long[] target = ((LongVector) result).values();
+      if (SmallNumerics.compareAlike(
+          (NumericVector) arguments[0],
+          (NumericVector) arguments[1],
+          truths,
+          selection,
+          count,
+          target)) {
+        return;
+      }
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         int order = Integer.signum(SmallNumerics.compare(arguments[0], row, arguments[1], row));

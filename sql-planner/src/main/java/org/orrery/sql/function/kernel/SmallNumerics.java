@@ -80,8 +80,46 @@ public final class SmallNumerics {
       int @Nullable [] selection,
       int count,
       NumericVector target) {
-    if (count == 0 || a.big() != null || b.big() != null || target.big() != null) {
+    int scale =
+        target.big() == null ? addAlike(a, b, sign, selection, count, target.mantissas()) : -1;
+    int[] scales = target.scales();
+    for (int i = 0; scale >= 0 && i < count; i++) {
+      scales[selection == null ? i : selection[i]] = scale;
+    }
+    return scale >= 0;
+  }
+
+  /**
+   * Compares by the signs of differences; false when the results may be wrong. See {@link
+   * Comparison}.
+   */
+  static boolean compareAlike(
+      NumericVector a,
+      NumericVector b,
+      int truths,
+      int @Nullable [] selection,
+      int count,
+      long[] target) {
+    if (addAlike(a, b, -1, selection, count, target) < 0) {
       return false;
+    }
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      target[row] = truths >> (Long.signum(target[row]) + 1) & 1;
+    }
+    return true;
+  }
+
+  /** The loop of {@link #sumOfAlike}. Returns the scale of the sums, or -1 if they are wrong. */
+  private static int addAlike(
+      NumericVector a,
+      NumericVector b,
+      int sign,
+      int @Nullable [] selection,
+      int count,
+      long[] sums) {
+    if (count == 0 || a.big() != null || b.big() != null) {
+      return -1;
     }
     int first = selection == null ? 0 : selection[0];
     int[] scalesA = a.scales();
@@ -90,14 +128,13 @@ public final class SmallNumerics {
     int scaleB = scalesB[first];
     int scale = Math.max(scaleA, scaleB);
     if (Math.abs(scaleA - scaleB) > DIGITS_MAX) {
-      return false;
+      return -1;
     }
     long factorA = POWERS[scale - scaleA];
     long factorB = sign * POWERS[scale - scaleB];
     long[] x = a.mantissas();
     long[] y = b.mantissas();
-    long[] sums = target.mantissas();
-    int[] scales = target.scales();
+
     long magnitudes = 0;
     int otherScales = 0;
     for (int i = 0; i < count; i++) {
@@ -105,10 +142,11 @@ public final class SmallNumerics {
       magnitudes |= magnitude(x[row]) | magnitude(y[row]);
       otherScales |= (scalesA[row] ^ scaleA) | (scalesB[row] ^ scaleB);
       sums[row] = x[row] * factorA + y[row] * factorB;
-      scales[row] = scale;
     }
-    return otherScales == 0
-        && bits(magnitudes) + bits(POWERS[Math.abs(scaleA - scaleB)]) < Long.SIZE - 2;
+    return (otherScales == 0
+            && bits(magnitudes) + bits(POWERS[Math.abs(scaleA - scaleB)]) < Long.SIZE - 2)
+        ? scale
+        : -1;
   }
 
   /** The absolute value, less one for a negative value. */
