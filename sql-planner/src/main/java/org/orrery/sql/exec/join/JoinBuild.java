@@ -3,6 +3,7 @@ package org.orrery.sql.exec.join;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class JoinBuild implements AutoCloseable {
   private final int level;
   private final List<JoinTable> tables = new ArrayList<>();
   private final List<PagedColumn> columns = new ArrayList<>();
+  private final AtomicLong rowsLeft = new AtomicLong();
   private RowStore rows;
   private @Nullable JoinCandidates candidates;
 
@@ -59,11 +61,25 @@ public final class JoinBuild implements AutoCloseable {
       Operators factory,
       int level,
       Function<Function<Operator, RowStore>, List<RowStore>> input) {
+    return of(join, factory, level, Long.MAX_VALUE, input);
+  }
+
+  /** Reads the right input, but {@link #isGivenUp gives up} beyond so many rows. */
+  public static JoinBuild of(
+      HashJoin join,
+      Operators factory,
+      int level,
+      long rowsMax,
+      Function<Function<Operator, RowStore>, List<RowStore>> input) {
     var build = new JoinBuild(join, factory, level);
+    build.rowsLeft.set(rowsMax);
     boolean isBuilt = false;
     try {
-      build.index(input.apply(build::read));
-      isBuilt = true;
+      List<RowStore> parts = input.apply(build::read);
+      if (!build.isGivenUp()) {
+        build.index(parts);
+        isBuilt = true;
+      }
       return build;
     } finally {
       if (!isBuilt) {
@@ -118,6 +134,9 @@ public final class JoinBuild implements AutoCloseable {
     var part = new RowStore(rows.types());
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        if (rowsLeft.addAndGet(-batch.size()) < 0) {
+          break;
+        }
         if (isSpilled(part, append(batch, part))) {
           part = new RowStore(rows.types());
         }
@@ -169,6 +188,11 @@ public final class JoinBuild implements AutoCloseable {
     for (int column = 0; column < rows.types().size(); column++) {
       columns.add(rows.paged(column));
     }
+  }
+
+  /** Whether there were too many rows. It is then closed, and has none. */
+  public boolean isGivenUp() {
+    return rowsLeft.get() < 0;
   }
 
   HashJoin join() {

@@ -68,7 +68,7 @@ final class FragmentWriter {
     ExecutionContext context = input.factory().context();
     this.expressions = input.factory().expressions();
     this.builtins = builtins;
-    List<RowStore> tables = input.tables();
+    List<RowStore> tables = input.joins().tables();
     if (tables.stream().mapToLong(RowStore::retainedBytes).sum() > TABLE_BYTES_MAX) {
       throw new NotPortable("a joined table is too large");
     }

@@ -61,6 +61,7 @@ import org.orrery.sql.exec.top.TimeOrder;
 import org.orrery.sql.exec.top.TopByTime;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
+import org.orrery.sql.exec.write.LockRowsOperator;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;

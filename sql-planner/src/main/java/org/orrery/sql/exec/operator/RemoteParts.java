@@ -101,7 +101,7 @@ final class RemoteParts<T> implements AutoCloseable {
     // Terms are looked up, which costs less than asking a node. Row ids must come from one cursor.
     if (request != null
         && request.lookups().terms().isEmpty()
-        && !input.isTurned()
+        && !input.joins().isTurned()
         && !Pipelines.readsRowIds(input.links())) {
       splits.onVeryMuch(
           spread.blocksMin(),
@@ -235,7 +235,7 @@ final class RemoteParts<T> implements AutoCloseable {
         });
     shares.finish();
     deal = new Deal(fragment.planHash(), shares, Math.max(1, request.columns().length));
-    input.holdBack(unfinished);
+    input.joins().holdBack(unfinished);
     sentNanos = context.clock().nanos();
     for (String node : shares.others()) {
       NodeShares.Share share = shares.of(node);

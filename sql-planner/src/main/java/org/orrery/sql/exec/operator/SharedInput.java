@@ -1,10 +1,7 @@
 package org.orrery.sql.exec.operator;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -12,26 +9,17 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.exec.eval.SettledSubqueries;
 import org.orrery.sql.exec.gapfill.GapFillOperator;
 import org.orrery.sql.exec.group.DistinctOnOperator;
 import org.orrery.sql.exec.join.FewRows;
-import org.orrery.sql.exec.join.HashJoinOperator;
-import org.orrery.sql.exec.join.JoinBuild;
-import org.orrery.sql.exec.join.JoinFilters;
-import org.orrery.sql.exec.join.JoinTable;
-import org.orrery.sql.exec.join.LeftRowsFirst;
-import org.orrery.sql.exec.join.PartitionedJoin;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
-import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.KeyTuples;
@@ -42,7 +30,6 @@ import org.orrery.sql.exec.scan.SystemScanOperator;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.sort.SortOperator;
-import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
@@ -56,8 +43,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  * scans, or a window. Between that and the readers there may be filters, projections, joins, and
  * functions that give sets.
  *
- * <p>Preparing goes from the top down. Each join reads its right input, then hands its keys to the
- * plan below as {@link KeyFilter}s.
+ * <p>Preparing goes from the top down, since {@link PreparedJoins} narrow the plan below them.
  */
 final class SharedInput implements AutoCloseable {
 
@@ -66,18 +52,8 @@ final class SharedInput implements AutoCloseable {
 
   private final OperatorFactory factory;
 
-  /** The right rows of the joins, from the top down. */
-  private final List<Supplier<RowStore>> rightRows = new ArrayList<>(0);
-
-  /** The builds of joins that give right rows after all left ones, in that order. */
-  private final List<JoinBuild> keepingRight = new ArrayList<>(0);
-
-  private final List<SharedLoop> loops = new ArrayList<>(0);
-
-  /** The builds that no later run will use. */
-  private final List<JoinBuild> owned = new ArrayList<>(0);
-
   private final PhysicalPlan plan;
+  private final PreparedJoins joins;
 
   /** For the scan at the bottom of the plan's left inputs. */
   private @Nullable TopBound bound;
@@ -85,30 +61,13 @@ final class SharedInput implements AutoCloseable {
   private final Chain top;
   private SettledSubqueries.@Nullable Awaited awaited;
 
-  /** The rows that take the place of the right input of the join at the top. */
-  private final @Nullable Operator givenRight;
-
-  /** The rows at the bottom of the chain, if they were read before the join's right input. */
-  private @Nullable LeftRowsFirst early;
-
-  /** What {@link #early} reads. */
-  private @Nullable SharedInput ofEarly;
-
-  /** The rows at the bottom of the chain, if look-ups took the place of a join. */
-  private @Nullable LookedUpPairs lookedUp;
-
-  /** Whether a join has read rows for this run, so that the next run must be prepared anew. */
-  private boolean hasFreshJoin;
-
-  private boolean isTurned;
-
   /**
    * The operators from a node down.
    *
    * @param start makes them
    * @param work what several such chains share; null when only one may be started
    */
-  private record Chain(Supplier<Operator> start, @Nullable SharedWork work) {
+  record Chain(Supplier<Operator> start, @Nullable SharedWork work) {
     Chain below(boolean isParallelSafe, UnaryOperator<Operator> above) {
       return new Chain(() -> above.apply(start.get()), isParallelSafe ? work : null);
     }
@@ -133,14 +92,14 @@ final class SharedInput implements AutoCloseable {
       List<KeyFilter> filters,
       @Nullable TopBound bound,
       @Nullable Operator givenRight) {
-    this.givenRight = givenRight;
+    this.joins = new PreparedJoins(this, plan, givenRight, factory);
     this.plan = plan;
     this.bound = bound;
     this.factory = factory;
     boolean isPrepared = false;
     try {
       this.top = chain(plan, filters, null);
-      if ((awaited != null || !loops.isEmpty()) && top.work != null) {
+      if ((awaited != null || !joins.areReady()) && top.work != null) {
         top.work.shareOnce(this::mayShare);
       }
       isPrepared = true;
@@ -152,7 +111,7 @@ final class SharedInput implements AutoCloseable {
   }
 
   private boolean mayShare() {
-    return loops.stream().allMatch(SharedLoop::isReady) && (awaited == null || awaited.settle());
+    return joins.areReady() && (awaited == null || awaited.settle());
   }
 
   /** Whether a plan is joins of a large table, for no outer row and no round of a recursion. */
@@ -195,7 +154,7 @@ final class SharedInput implements AutoCloseable {
         if (!mayRewind) {
           return false;
         }
-        if (input == null || rows == null || input.hasFreshJoin || !rows.rewind()) {
+        if (input == null || rows == null || input.joins.hasFreshJoin() || !rows.rewind()) {
           close();
           input = null;
           rows = null;
@@ -227,16 +186,25 @@ final class SharedInput implements AutoCloseable {
 
   /** The {@link #work} if it is a scan that nobody has begun; else null. */
   @Nullable ScanSplits splits() {
-    return early == null && top.work instanceof ScanSplits splits ? splits : null;
+    return !joins.hasBegun() && top.work instanceof ScanSplits splits ? splits : null;
+  }
+
+  PreparedJoins joins() {
+    return joins;
+  }
+
+  /** Whether a top-N lets the scan skip rows. */
+  boolean hasBound() {
+    return bound != null;
+  }
+
+  /** The scan at the bottom now reads another table. */
+  void dropBound() {
+    bound = null;
   }
 
   OperatorFactory factory() {
     return factory;
-  }
-
-  /** Whether a join has exchanged its sides, so that the {@link #links} do not tell what runs. */
-  boolean isTurned() {
-    return isTurned;
   }
 
   /** The nodes of a plan that has {@link #splits}, down to the scan. */
@@ -244,22 +212,12 @@ final class SharedInput implements AutoCloseable {
     return Pipelines.links(plan);
   }
 
-  /** The right inputs of the joins among the {@link #links}, in their order. */
-  List<RowStore> tables() {
-    return rightRows.stream().map(Supplier::get).toList();
-  }
-
-  /** Holds back the right rows of the joins among the {@link #links} that keep them. */
-  void holdBack(UnfinishedJoins joins) {
-    keepingRight.forEach(joins::hold);
-  }
-
   /**
    * Prepares a node.
    *
    * @param wanted the columns that are read; null for all
    */
-  private Chain chain(PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted) {
+  Chain chain(PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted) {
     return chain(plan, filters, wanted, List.of());
   }
 
@@ -325,7 +283,7 @@ final class SharedInput implements AutoCloseable {
       case PhysicalPlan.Project project
           when project.expressions().stream().allMatch(Pipelines::isStable) ->
           project(project, filters, kept);
-      case HashJoin join -> run(join, filters, wanted);
+      case HashJoin join -> joins.run(join, filters, wanted);
       case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
           new Chain(() -> new AggregateOperator(groups, factory, filters), null);
       case PhysicalPlan.Append union -> union(union, filters);
@@ -346,7 +304,8 @@ final class SharedInput implements AutoCloseable {
             null);
       }
       case PhysicalPlan.DistinctOn first when !filters.isEmpty() -> distinctOn(first, filters);
-      case PhysicalPlan.NestedLoop join when SharedLoop.suits(join, factory) -> loop(join, filters);
+      case PhysicalPlan.NestedLoop join when SharedLoop.suits(join, factory) ->
+          joins.loop(join, filters);
       case PhysicalPlan.NestedLoop join when !filters.isEmpty() -> {
         List<KeyFilter> ofLeft = KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i));
         yield new Chain(
@@ -371,7 +330,7 @@ final class SharedInput implements AutoCloseable {
   }
 
   /** Whether several readers may compute an expression, be it only after its subqueries ran. */
-  private boolean isSafe(Expr expression) {
+  boolean isSafe(Expr expression) {
     if (Pipelines.isParallelSafe(expression)) {
       return true;
     }
@@ -381,17 +340,6 @@ final class SharedInput implements AutoCloseable {
     awaited = awaited == null ? factory.expressions().settled().await() : awaited;
     awaited.addAllOf(expression);
     return true;
-  }
-
-  private Chain loop(PhysicalPlan.NestedLoop join, List<KeyFilter> filters) {
-    var right = new SharedLoop(join, factory);
-    loops.add(right);
-    rightRows.add(right::rows);
-    hasFreshJoin = true;
-    return chain(join.left(), KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i)), null)
-        .below(
-            join.condition() == null || isSafe(join.condition()),
-            left -> new NestedLoopOperator(join, factory, left, right));
   }
 
   /** In a cluster each input may go to other nodes, which one thread asks. */
@@ -476,211 +424,12 @@ final class SharedInput implements AutoCloseable {
             rows -> new ProjectOperator(rows, outputs, factory.expressions()));
   }
 
-  /** Prepares one run of a join, which may have exchanged its sides after earlier runs. */
-  private Chain run(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
-    PhysicalPlan turned = givenRight(join) == null ? factory.builds().beginRun(join) : null;
-    if (turned == null) {
-      return join(join, filters, wanted);
-    }
-    // The scan at the bottom now reads another table.
-    bound = null;
-    isTurned = true;
-    return chain(turned, filters, null);
-  }
-
-  private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
-    JoinFilters handed = JoinFilters.of(join, filters);
-    JoinBuild kept = givenRight(join) == null ? factory.builds().of(join) : null;
-    hasFreshJoin |= kept == null;
-    FewOuterRows.Paired paired = join.ifFew() instanceof FewOuterRows.Paired each ? each : null;
-    boolean isFresh = kept == null && givenRight(join) == null;
-    LeftRowsFirst ahead = null;
-    if (isFresh
-        && paired != null
-        && paired.isOfLeft()
-        && LookedUpPairs.isWorthForLeft(join, handed.left(), factory)) {
-      ahead = leftFirst(join, handed);
-      RowStore outer = ahead.readAtMost(paired.rowsMax());
-      Chain pairs = outer == null ? null : pairs(join, paired, outer);
-      if (pairs != null) {
-        return pairs;
-      }
-      if (Pipelines.scan(join.left()) != null) {
-        // Threads can share a scan only from its start.
-        closeEarly(ahead);
-        ahead = null;
-      }
-    }
-    boolean narrows = isFresh && LeftRowsFirst.isWorth(join, handed, factory);
-    LeftRowsFirst first = ahead == null && narrows ? leftFirst(join, handed) : ahead;
-    List<KeyFilter> ofRight =
-        first != null && narrows ? first.narrow(handed.right()) : handed.right();
-    FewOuterRows.Tested few = join.ifFew() instanceof FewOuterRows.Tested test ? test : null;
-    if (few != null && join.kind().givesLeft() && first != null && first.hasAtMost(few.rowsMax())) {
-      return tested(join, join.left(), first, few);
-    }
-    JoinBuild build = kept != null ? kept : build(join, ofRight);
-    note(join, build);
-    PartitionedJoin files = build.partitioned();
-    if (join.ifFew() instanceof FewOuterRows.Crowded(PhysicalPlan.NestedLoop loop, long rowsMax)
-        && (files != null || build.rows().rowCount() > rowsMax)) {
-      noteSubstitute(join, loop);
-      Operator left = first == null ? alone(join.left(), factory, handed.left()) : first;
-      return new Chain(() -> new NestedLoopOperator(loop, factory, left), null);
-    }
-    if (files != null) {
-      files.withLeft(first == null ? alone(join.left(), factory, handed.left()) : first);
-      return new Chain(() -> files, null);
-    }
-    if (few != null && !join.kind().givesLeft() && build.rows().rowCount() <= few.rowsMax()) {
-      return tested(join, join.right(), new StoredRowsOperator(build.rows()), few);
-    }
-    // Keys from above may leave fewer left rows than the look-ups would find.
-    if (paired != null
-        && !paired.isOfLeft()
-        && handed.left().isEmpty()
-        && build.rows().rowCount() <= paired.rowsMax()) {
-      Chain pairs = pairs(join, paired, build.rows());
-      if (pairs != null) {
-        return pairs;
-      }
-    }
-    if (first != null && !first.hasLostTo(build.rows())) {
-      return goingOn(join, build, first, wanted);
-    }
-    closeEarly(first);
-    return probed(join, build, handed, kept != null, wanted);
-  }
-
-  /** A join whose first left rows were read. Other threads may help with the rest, but no nodes. */
-  private Chain goingOn(
-      HashJoin join, JoinBuild build, LeftRowsFirst first, @Nullable BitSet wanted) {
-    SharedInput left = Objects.requireNonNull(ofEarly);
-    var isTaken = new AtomicBoolean();
-    boolean isShared =
-        factory.context().isParallelSafe() && (join.residual() == null || isSafe(join.residual()));
-    return new Chain(
-        () ->
-            new HashJoinOperator(
-                build, factory, _ -> isTaken.getAndSet(true) ? left.start() : first, false, wanted),
-        isShared ? left.work() : null);
-  }
-
-  private void closeEarly(@Nullable LeftRowsFirst rows) {
-    if (rows != null) {
-      rows.close();
-      Objects.requireNonNull(ofEarly).close();
-      early = null;
-      ofEarly = null;
-    }
-  }
-
-  private void note(HashJoin join, JoinBuild build) {
-    rightRows.add(build::rows);
-    if (join.kind().keepsRight() && build.partitioned() == null) {
-      keepingRight.add(build);
-      UnfinishedJoins ofFragment = factory.unfinished();
-      if (ofFragment != null) {
-        ofFragment.hold(build);
-      }
-    }
-  }
-
-  private LeftRowsFirst leftFirst(HashJoin join, JoinFilters handed) {
-    ofEarly = new SharedInput(join.left(), factory, handed.left(), null);
-    early = new LeftRowsFirst(join, factory, ofEarly.start());
-    return early;
-  }
-
-  /** The rows of a join, by look-ups for its outer rows; null when the hash join must find them. */
-  private @Nullable Chain pairs(HashJoin join, FewOuterRows.Paired paired, RowStore outer) {
-    noteSubstitute(join, paired.loop());
-    var pairs = new LookedUpPairs(paired, factory);
-    if (!pairs.read(outer)) {
-      return null;
-    }
-    lookedUp = pairs;
-    return new Chain(pairs::start, null);
-  }
-
-  /** The left rows of a join, narrowed by its right rows and passed through its tables. */
-  private Chain probed(
-      HashJoin join, JoinBuild build, JoinFilters handed, boolean isKept, @Nullable BitSet wanted) {
-    List<JoinTable> tables = build.tables();
-    if (JoinFilters.isOneByOne(join, tables)) {
-      return new Chain(
-          () ->
-              new HashJoinOperator(
-                  build,
-                  factory,
-                  table -> alone(join.left(), factory, handed.leftWith(join, tables.get(table))),
-                  true,
-                  wanted),
-          null);
-    }
-    List<KeyFilter> ofLeft = handed.left();
-    if (tables.size() == 1) {
-      // The rows of a kept build are not gone through again for each run.
-      ofLeft = isKept ? handed.leftWith(join, tables.getFirst()) : handed.leftWith(build, factory);
-    }
-    Chain left = chain(join.left(), ofLeft, null);
-    return new Chain(
-        () -> new HashJoinOperator(build, factory, _ -> left.start.get(), false, wanted),
-        join.residual() == null || isSafe(join.residual()) ? left.work : null);
-  }
-
-  private void noteSubstitute(HashJoin join, PhysicalPlan other) {
-    PlanMeasures measures = factory.context().measures();
-    if (measures != null) {
-      measures.substitute(join, other);
-    }
-  }
-
-  private Chain tested(
-      HashJoin join, PhysicalPlan outer, Operator outerRows, FewOuterRows.Tested few) {
-    noteSubstitute(join, new PhysicalPlan.Filter(outer, few.test()));
-    return new Chain(() -> new FilterOperator(outerRows, few.test(), factory.expressions()), null);
-  }
-
-  @SuppressWarnings("ReferenceEquality") // Only the node at the top is meant.
-  private @Nullable Operator givenRight(HashJoin join) {
-    return join == plan ? givenRight : null;
-  }
-
-  /** Reads the right input of a join. */
-  private JoinBuild build(HashJoin join, List<KeyFilter> filters) {
-    Operator given = givenRight(join);
-    JoinBuild build =
-        JoinBuild.of(
-            join,
-            factory,
-            0,
-            reader ->
-                given != null
-                    ? List.of(reader.apply(given))
-                    : ParallelParts.read(join.right(), factory, filters, true, reader));
-    if (given != null || !filters.isEmpty() || !factory.builds().keep(join, build)) {
-      owned.add(build);
-    }
-    return build;
-  }
-
   /** Frees what the joins hold, after all readers have ended. */
   @Override
   public void close() {
-    if (early != null) {
-      early.close();
-    }
-    if (ofEarly != null) {
-      ofEarly.close();
-    }
-    if (lookedUp != null) {
-      lookedUp.close();
-    }
+    joins.close();
     if (awaited != null) {
       awaited.close();
     }
-    loops.forEach(SharedLoop::close);
-    owned.forEach(JoinBuild::close);
   }
 }

@@ -42,6 +42,26 @@ public final class TurnedJoins {
         residual);
   }
 
+  /** Whether a join by keys alone can be turned, and only reads tables, which it may do twice. */
+  public static boolean isPlain(HashJoin join) {
+    return join.alternatives().size() == 1
+        && !join.alternatives().getFirst().left().isEmpty()
+        && join.residual() == null
+        && of(join) != null
+        && readsTables(join)
+        && Plans.isPure(join)
+        && !Plans.hasSubqueries(join);
+  }
+
+  private static boolean readsTables(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> !scan.withRowIds();
+      case PhysicalPlan.Filter _, PhysicalPlan.Project _, HashJoin _ ->
+          Plans.inputs(plan).stream().allMatch(TurnedJoins::readsTables);
+      default -> false;
+    };
+  }
+
   /** The rows of a turned join, with the columns of the first join. */
   public static PhysicalPlan restored(HashJoin join, HashJoin turned) {
     if (!join.kind().givesPairs()) {

@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.write;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ import org.orrery.storage.api.schema.TableSchema;
  * locked. All rows are locked before the first row is given, so that the statement can start again
  * until then; but no more rows than {@code rowsNeeded}.
  */
-final class LockRowsOperator implements Operator {
+public final class LockRowsOperator implements Operator {
 
   private final PhysicalPlan.LockRows plan;
   private final Operator input;
@@ -35,7 +35,7 @@ final class LockRowsOperator implements Operator {
   private RowStore.@Nullable Reader locked;
 
   /** Locks the rows of an input that may ask how many more are needed. */
-  LockRowsOperator(
+  public LockRowsOperator(
       PhysicalPlan.LockRows plan,
       Function<LongSupplier, Operator> input,
       ExecutionContext context,
