@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -22,8 +23,6 @@ import org.orrery.sql.exec.fragment.StateWriter;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.sort.RowOrder;
-import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Counter;
@@ -36,6 +35,7 @@ public final class GroupedCall implements AutoCloseable {
 
   private final AggregateCall call;
   private final ExecutionContext context;
+  private final Supplier<Accumulator> fresh;
   private final Accumulator accumulator;
   private final Vector[] arguments;
   private final RunSlices slices = new RunSlices();
@@ -47,6 +47,9 @@ public final class GroupedCall implements AutoCloseable {
 
   /** Such rows, those kept for ORDER BY. */
   private final @Nullable RowStore buffered;
+
+  /** These rows in their order, once there are no more. */
+  private @Nullable OrderedGroups ordered;
 
   /** Another node's {@link #distinct} rows. */
   private @Nullable RowStore received;
@@ -70,7 +73,8 @@ public final class GroupedCall implements AutoCloseable {
     }
     AggregateFunction unsorted = unsorted(call, inputTypes);
     AggregateFunction form = unsorted == null && isExact ? aggregate.exact() : unsorted;
-    this.accumulator = (form == null ? aggregate : form).accumulator(context, types, call.type());
+    this.fresh = () -> (form == null ? aggregate : form).accumulator(context, types, call.type());
+    this.accumulator = fresh.get();
     this.arguments = new Vector[types.size()];
     this.one = Vector.allocate(types.isEmpty() ? PhysicalKind.LONG : types.getFirst().kind(), 1);
     if (!call.isDistinct() && (call.order().isEmpty() || unsorted != null)) {
@@ -89,7 +93,9 @@ public final class GroupedCall implements AutoCloseable {
   }
 
   void ensureGroups(int count) {
-    accumulator.ensureGroups(count);
+    if (buffered == null) {
+      accumulator.ensureGroups(count);
+    }
   }
 
   void addToGroup(Batch batch, int group) {
@@ -225,7 +231,7 @@ public final class GroupedCall implements AutoCloseable {
     accumulator.add(arguments, rows.selection(), groups.length, groups);
   }
 
-  /** Feeds the kept rows to the accumulator, sorted if the call has ORDER BY. */
+  /** Ends the input. The rows of a call with ORDER BY are sorted. */
   void finish() {
     for (Batch batch = moreDistinct(); batch != null; batch = moreDistinct()) {
       deliver(batch);
@@ -240,10 +246,7 @@ public final class GroupedCall implements AutoCloseable {
           new SortKey(
               1 + arguments.length + i, key.lessThan(), key.isDescending(), key.nullsFirst()));
     }
-    var sorted = SortedRows.sort(buffered, new RowOrder(keys, buffered.types()), context);
-    for (Batch batch = sorted.next(); batch != null; batch = sorted.next()) {
-      accumulate(batch);
-    }
+    ordered = new OrderedGroups(buffered, keys, arguments.length, fresh, context);
   }
 
   private @Nullable Batch moreDistinct() {
@@ -320,8 +323,13 @@ public final class GroupedCall implements AutoCloseable {
     return distinct != null || accumulator instanceof PortableAccumulator;
   }
 
+  /** Writes the results of the next groups. */
   void results(int firstGroup, int count, Vector target) {
-    accumulator.results(firstGroup, count, target);
+    if (ordered == null) {
+      accumulator.results(firstGroup, count, target);
+    } else {
+      ordered.results(firstGroup, count, target);
+    }
   }
 
   private Vector[] arguments(Batch batch) {

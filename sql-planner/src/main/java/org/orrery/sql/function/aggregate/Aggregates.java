@@ -125,8 +125,7 @@ public final class Aggregates {
         "percentile_disc(float8,anyelement)",
         "percentile_disc(_float8,anyelement)");
     to.aggregate(
-        AggregateFunction.ordered(
-            (_, types, _) -> new OrderedSetAccumulator(OrderedSetAccumulator.Result.MODE, types)),
+        AggregateFunction.ordered((_, types, _) -> new ModeAccumulator(types.getFirst())),
         "mode(anyelement)");
   }
 

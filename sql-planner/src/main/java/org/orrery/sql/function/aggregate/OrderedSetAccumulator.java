@@ -3,35 +3,29 @@ package org.orrery.sql.function.aggregate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
-import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.RowAccumulator;
 
 /**
- * Ordered-set aggregates: {@code percentile_cont}, {@code percentile_disc} and {@code mode}. Rows
- * come in the order of WITHIN GROUP; the last argument is the sorted value, one before it is the
- * fraction or array of fractions, or for {@code mode} the key that tells values apart. NULL values
- * do not count.
+ * {@code percentile_cont} and {@code percentile_disc} of rows that come in the order of WITHIN
+ * GROUP. The first argument is the fraction or array of fractions, the last the sorted value. NULL
+ * values do not count.
  */
 final class OrderedSetAccumulator implements RowAccumulator {
 
   /** The aggregate that is computed from the sorted values. */
   enum Result {
     CONTINUOUS,
-    DISCRETE,
-    MODE
+    DISCRETE
   }
 
   private final Result result;
   private final SqlType valueType;
 
-  private final SqlType firstType;
-  private final Vector lastKey;
   private @Nullable List<Object>[] values = lists(0);
   private @Nullable Object[] firstArguments = new Object[0];
   private long valueCount;
@@ -39,9 +33,6 @@ final class OrderedSetAccumulator implements RowAccumulator {
   OrderedSetAccumulator(Result result, List<SqlType> argumentTypes) {
     this.result = result;
     this.valueType = argumentTypes.getLast();
-    this.firstType = argumentTypes.getFirst();
-
-    this.lastKey = Vector.allocate(firstType.kind(), 1);
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"})
@@ -69,15 +60,6 @@ final class OrderedSetAccumulator implements RowAccumulator {
       list = new ArrayList<>();
       values[group] = list;
       firstArguments[group] = arguments.length == 2 ? arguments[0].get(row) : null;
-    } else if (result == Result.MODE && arguments.length == 2) {
-      // The first of the values with equal keys stands for them all.
-      lastKey.clear();
-      lastKey.set(0, firstArguments[group]);
-      if (TypeOrder.compare(firstType, lastKey, 0, arguments[0], row) == 0) {
-        value = list.getLast();
-      } else {
-        firstArguments[group] = arguments[0].get(row);
-      }
     }
     list.add(value);
     valueCount++;
@@ -97,30 +79,7 @@ final class OrderedSetAccumulator implements RowAccumulator {
   }
 
   private @Nullable Object result(List<Object> list, @Nullable Object fraction) {
-    return result == Result.MODE
-        ? mode(list)
-        : new Percentiles(result == Result.CONTINUOUS, valueType).of(list, fraction);
-  }
-
-  /** The most frequent value; of several the first in the order. */
-  private Object mode(List<Object> list) {
-    Vector previous = Vector.allocate(valueType.kind(), 1);
-    Vector current = Vector.allocate(valueType.kind(), 1);
-    Object best = list.getFirst();
-    Object first = best;
-    int bestCount = 0;
-    int run = 0;
-    for (Object value : list) {
-      current.set(0, value);
-      run = run > 0 && TypeOrder.compare(valueType, previous, 0, current, 0) == 0 ? run + 1 : 1;
-      previous.set(0, value);
-      first = run == 1 ? value : first;
-      if (run > bestCount) {
-        bestCount = run;
-        best = first;
-      }
-    }
-    return Objects.requireNonNull(best);
+    return new Percentiles(result == Result.CONTINUOUS, valueType).of(list, fraction);
   }
 
   @Override
