@@ -1,13 +1,13 @@
 package org.orrery.sql.exec.gapfill;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -18,9 +18,11 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.rows.KeyTable;
-import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.VectorCopy;
+import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.function.kernel.Kernels;
 
@@ -30,22 +32,19 @@ import org.orrery.sql.function.kernel.Kernels;
  */
 public final class GapFillOperator implements Operator {
 
-  /** Bound on made-up rows of one group: a wrong bound or width must not run for ever. */
-  static final int BUCKETS_MAX = 100_000_000;
-
   private final GapFill plan;
   private final Operators factory;
   private final Supplier<Operator> source;
   private final QueryMemory.Share memory;
   private final List<Integer> groupColumns = new ArrayList<>();
-  private @Nullable GapFilledRows output;
+  private final List<ColumnFiller> fillers = new ArrayList<>();
+  private @Nullable FilledBuckets buckets;
   private @Nullable RowStore input;
-  private int[] sortedRows = new int[0];
-  private int[] groupStarts = new int[0];
+
+  /** The place behind the last row of each group. */
+  private int[] groupEnds = new int[0];
+
   private int nextGroup;
-  private long start;
-  private long finish;
-  private @Nullable BucketSteps steps;
 
   public GapFillOperator(GapFill plan, Operators factory) {
     this(plan, factory, () -> factory.create(plan.input()));
@@ -66,40 +65,44 @@ public final class GapFillOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    if (input == null) {
-      prepare();
-    }
-    while (true) {
-      factory.context().checkCancelled();
-      if (output == null) {
-        if (nextGroup + 1 >= groupStarts.length) {
-          return null;
-        }
-        output = group(nextGroup++);
+    buckets = buckets == null ? prepare() : buckets;
+    factory.context().checkCancelled();
+    while (!buckets.next()) {
+      if (nextGroup == groupEnds.length) {
+        return null;
       }
-      Batch batch = output.next();
-      if (batch != null) {
-        return batch;
+      int first = buckets.beginGroup(groupEnds[nextGroup++]);
+      fillers.clear();
+      for (int column = 0; column < plan.columns().size(); column++) {
+        fillers.add(filler(column, Objects.requireNonNull(input), first));
       }
-      output = null;
     }
+    Vector[] columns = VectorCopy.allocate(Objects.requireNonNull(input).types(), buckets.count());
+    for (int column = 0; column < columns.length; column++) {
+      fillers.get(column).fill(buckets, columns[column]);
+    }
+    return new Batch(columns, buckets.count());
   }
 
-  private void prepare() {
+  private FilledBuckets prepare() {
     Object width = required(plan.width(), "bucket_width");
-    steps = new BucketSteps(plan.types().get(plan.bucketColumn()), width, zone());
+    var steps = new BucketSteps(plan.types().get(plan.bucketColumn()), width, zone());
     if (!steps.isPositive()) {
       throw invalid("bucket_width must be greater than 0");
     }
-    start = (Long) required(plan.start(), "start");
-    finish = (Long) required(plan.finish(), "finish");
+    long start = (Long) required(plan.start(), "start");
+    long finish = (Long) required(plan.finish(), "finish");
     if (!steps.isBucket(start) && start < finish) {
       throw invalid("start must be finite");
     }
     try (Operator rows = source.get()) {
       input = SpoolOperator.readAll(factory.context(), rows, plan.types(), memory);
     }
-    sortByGroupAndBucket(input);
+    HeapGuard.require((long) SortedRows.SCRATCH_BYTES * input.rowCount());
+    var sortedRows = new int[input.rowCount()];
+    var sortedBuckets = new long[input.rowCount()];
+    sortByGroupAndBucket(input, sortedRows, sortedBuckets);
+    return new FilledBuckets(sortedRows, sortedBuckets, steps, start, finish);
   }
 
   private Object required(Expr argument, String name) {
@@ -127,33 +130,24 @@ public final class GapFillOperator implements Operator {
         SqlState.INVALID_PARAMETER_VALUE, "invalid time_bucket_gapfill argument: %s", message);
   }
 
-  private void sortByGroupAndBucket(RowStore rows) {
+  private void sortByGroupAndBucket(RowStore rows, int[] sortedRows, long[] sortedBuckets) {
     var groups = new int[rows.rowCount()];
-    int groupCount = 1;
-    if (!groupColumns.isEmpty()) {
-      groupCount = number(rows, groups);
-    } else if (rows.rowCount() == 0) {
-      groupCount = 1;
+    groupEnds = new int[groupColumns.isEmpty() ? 1 : number(rows, groups)];
+    for (int group : groups) {
+      groupEnds[group]++;
     }
-    sortedRows = new int[rows.rowCount()];
-    for (int i = 0; i < sortedRows.length; i++) {
-      sortedRows[i] = i;
+    for (int group = 1; group < groupEnds.length; group++) {
+      groupEnds[group] += groupEnds[group - 1];
     }
-    int bucketColumn = plan.bucketColumn();
-    MergeSort.sort(
-        sortedRows,
-        (a, b) -> {
-          int byGroup = Integer.compare(groups[a], groups[b]);
-          return byGroup != 0
-              ? byGroup
-              : Long.compare(bucket(rows, a, bucketColumn), bucket(rows, b, bucketColumn));
-        });
-    groupStarts = new int[groupCount + 1];
-    for (int row : groups) {
-      groupStarts[row + 1]++;
+    int[] starts = groupEnds.clone();
+    for (int row = groups.length - 1; row >= 0; row--) {
+      int place = --starts[groups[row]];
+      sortedRows[place] = row;
+      sortedBuckets[place] = bucket(rows, row, plan.bucketColumn());
     }
-    for (int group = 0; group < groupCount; group++) {
-      groupStarts[group + 1] += groupStarts[group];
+    var radix = new RadixSort(sortedRows, sortedBuckets);
+    for (int group = 0; group < starts.length; group++) {
+      radix.sort(starts[group], groupEnds[group]);
     }
   }
 
@@ -171,54 +165,37 @@ public final class GapFillOperator implements Operator {
   }
 
   /** A row's bucket; NULL buckets, which nothing can be filled between, sort last. */
-  static long bucket(RowStore rows, int row, int column) {
+  private static long bucket(RowStore rows, int row, int column) {
     var buckets = (LongVector) rows.columnOf(row, column);
     int position = RowStore.positionOf(row);
     return buckets.isNull(position) ? Long.MAX_VALUE : buckets.getLong(position);
   }
 
-  private GapFilledRows group(int number) {
-    RowStore rows = Objects.requireNonNull(input);
-    BucketSteps step = Objects.requireNonNull(steps);
-    int[] members = Arrays.copyOfRange(sortedRows, groupStarts[number], groupStarts[number + 1]);
-    var fillers = new ArrayList<ColumnFiller>();
-    for (int column = 0; column < plan.columns().size(); column++) {
-      fillers.add(filler(column, rows, members));
-    }
-    return new GapFilledRows(plan, rows, members, fillers, step, start, finish);
-  }
-
-  private ColumnFiller filler(int column, RowStore rows, int[] members) {
+  private ColumnFiller filler(int column, RowStore rows, int first) {
     return switch (plan.columns().get(column)) {
       case GapFill.Role.Bucket _ -> ColumnFiller.buckets(rows, column);
-      case GapFill.Role.GroupKey _ -> ColumnFiller.constant(rows, column, members);
+      case GapFill.Role.GroupKey _ -> ColumnFiller.constant(rows, column, first);
       case GapFill.Role.Missing _ -> ColumnFiller.missing(rows, column);
       case GapFill.Role.Locf(var previous, boolean treatsNullAsMissing) ->
-          ColumnFiller.locf(
-              rows,
-              column,
-              plan.types().get(column),
-              start,
-              () -> groupValue(previous, rows, members),
-              treatsNullAsMissing);
+          new CarriedValues(
+              rows, column, () -> groupValue(previous, rows, first), treatsNullAsMissing);
       case GapFill.Role.Interpolate(var previous, var next) ->
           new Interpolation(
               plan,
               rows,
               column,
-              start,
-              () -> groupValue(previous, rows, members),
-              () -> groupValue(next, rows, members));
+              () -> groupValue(previous, rows, first),
+              () -> groupValue(next, rows, first));
     };
   }
 
   /** Value of a lookup expression over the group's first row. */
-  private @Nullable Object groupValue(@Nullable Expr expression, RowStore rows, int[] members) {
+  private @Nullable Object groupValue(@Nullable Expr expression, RowStore rows, int first) {
     if (expression == null) {
       return null;
     }
     Evaluator evaluator = factory.expressions().compile(expression);
-    if (members.length == 0) {
+    if (first == RowStore.NO_ROW) {
       var nulls = new Vector[plan.types().size()];
       for (int i = 0; i < nulls.length; i++) {
         nulls[i] = Vector.allocate(plan.types().get(i).kind(), 1);
@@ -226,10 +203,9 @@ public final class GapFillOperator implements Operator {
       }
       return evaluator.evaluate(new Batch(nulls, 1), null, 1).get(0);
     }
-    int row = members[0];
-    int position = RowStore.positionOf(row);
+    int position = RowStore.positionOf(first);
     int[] selection = {position};
-    var batch = new Batch(rows.pageOf(row), position + 1);
+    var batch = new Batch(rows.pageOf(first), position + 1);
     return evaluator.evaluate(batch, selection, 1).get(position);
   }
 
@@ -239,6 +215,8 @@ public final class GapFillOperator implements Operator {
       input.close();
       input = null;
     }
+    buckets = null;
+    fillers.clear();
     memory.close();
   }
 }

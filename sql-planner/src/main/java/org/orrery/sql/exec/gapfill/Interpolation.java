@@ -26,10 +26,10 @@ final class Interpolation implements ColumnFiller {
 
   private final RowStore rows;
   private final int column;
-  private final int bucketColumn;
+
   private final SqlType type;
   private final SqlType timeType;
-  private final long start;
+
   private final Supplier<@Nullable Object> previousRecord;
   private final Supplier<@Nullable Object> nextRecord;
   private @Nullable Point left;
@@ -42,48 +42,59 @@ final class Interpolation implements ColumnFiller {
   /**
    * Interpolates one column. The (time, value) records before and after the range are asked for
    * when a gap needs them.
-   *
-   * @param start the first bucket of the range
    */
   Interpolation(
       GapFill plan,
       RowStore rows,
       int column,
-      long start,
       Supplier<@Nullable Object> previousRecord,
       Supplier<@Nullable Object> nextRecord) {
     this.rows = rows;
     this.column = column;
-    this.bucketColumn = plan.bucketColumn();
+
     this.type = plan.types().get(column);
-    this.timeType = plan.types().get(bucketColumn);
-    this.start = start;
+    this.timeType = plan.types().get(plan.bucketColumn());
+
     this.previousRecord = previousRecord;
     this.nextRecord = nextRecord;
   }
 
   @Override
-  public void fill(long bucket, boolean isGap, int row, Vector target, int targetRow) {
-    if (!isGap) {
-      ColumnFiller.copy(rows, column, row, target, targetRow);
-      left = pointOfRow(row, bucket);
-      isRightKnown = false;
-      return;
+  public void fill(FilledBuckets buckets, Vector target) {
+    int[] present = buckets.rows();
+    rows.gather(column, present, 0, buckets.count(), target);
+    for (int i = 0; i < buckets.count(); i++) {
+      if (present[i] == RowStore.NO_ROW) {
+        fillGap(buckets, i, target);
+      } else if (i + 1 == buckets.count() || present[i + 1] == RowStore.NO_ROW) {
+        left = point(buckets.bucket(i), target, i);
+        isRightKnown = false;
+      }
     }
-    if (bucket == start && (left == null || left.isNull())) {
+  }
+
+  private void fillGap(FilledBuckets buckets, int position, Vector target) {
+    if (buckets.isFirst(position) && (left == null || left.isNull())) {
       left = point(previousRecord.get());
     }
     if (!isRightKnown) {
+      int row = buckets.rowAfter(position);
       right =
-          row == NO_ROW
+          row == RowStore.NO_ROW
               ? point(nextRecord.get())
-              : pointOfRow(row, GapFillOperator.bucket(rows, row, bucketColumn));
+              : pointOfRow(row, buckets.bucketAfter(position));
       isRightKnown = true;
     }
     if (left == null || right == null || left.isNull() || right.isNull()) {
-      target.setNull(targetRow);
+      return;
+    }
+    long before = buckets.bucket(position) - left.time();
+    long behind = right.time() - buckets.bucket(position);
+    target.setNotNull(position);
+    if (target instanceof LongVector longs) {
+      longs.setLong(position, whole(left.whole(), behind, right.whole(), before));
     } else {
-      target.set(targetRow, between(left, right, bucket));
+      ((DoubleVector) target).setDouble(position, between(left, right, before, behind));
     }
   }
 
@@ -143,13 +154,8 @@ final class Interpolation implements ColumnFiller {
   }
 
   /** The mean of two values, each weighed by the time's distance from the other. */
-  private Object between(Point left, Point right, long time) {
-    long before = time - left.time();
-    long behind = right.time() - time;
+  private double between(Point left, Point right, long before, long behind) {
     long length = before + behind;
-    if (type.isInteger()) {
-      return whole(left.whole(), behind, right.whole(), before);
-    }
     if (left.value() == right.value()) {
       return left.value();
     }

@@ -18,6 +18,9 @@ import org.orrery.data.type.SqlType;
  */
 public final class RowStore implements AutoCloseable {
 
+  /** In the place of a row's number, for NULL. */
+  public static final int NO_ROW = -1;
+
   private static final int ROWS = Batch.ROWS_MAX;
 
   private static final int GROWTH = 4;
@@ -277,23 +280,36 @@ public final class RowStore implements AutoCloseable {
 
   /**
    * Copies a column of {@code count} rows, given by number from {@code first} on, to {@code target}
-   * from 0 on, whose rows must be fresh. Rows of one page in a row are copied by one loop.
+   * from 0 on, whose rows must be fresh. Rows of one page in a row are copied by one loop. {@link
+   * #NO_ROW} gives NULL.
    */
   public void gather(int column, int[] rows, int first, int count, Vector target) {
     var positions = new int[count];
     int start = 0;
     while (start < count) {
-      int page = rows[first + start] / ROWS;
-      int end = start;
-      while (end < count && rows[first + end] / ROWS == page) {
-        positions[end] = rows[first + end] % ROWS;
-        end++;
+      int row = rows[first + start];
+      if (row == NO_ROW) {
+        target.setNull(start++);
+        continue;
       }
-      Vector source = page(page)[column];
+      int end = start;
+      int signs = 0;
+      // A position without a row gets the value before it, under its NULL.
+      for (; end < count && (rows[first + end] ^ row) < ROWS; end++) {
+        signs |= rows[first + end];
+        row = rows[first + end] == NO_ROW ? row : rows[first + end];
+        positions[end] = positionOf(row);
+      }
+      Vector source = columnOf(row, column);
       if (end == start + 1) {
         target.copyFrom(source, positions[start], start);
       } else {
         VectorCopy.gather(source, positions, start, end - start, target, start);
+      }
+      for (; signs < 0 && start < end; start++) {
+        if (rows[first + start] == NO_ROW) {
+          target.setNull(start);
+        }
       }
       start = end;
     }

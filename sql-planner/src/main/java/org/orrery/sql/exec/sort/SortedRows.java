@@ -16,7 +16,7 @@ import org.orrery.sql.exec.rows.VectorCopy;
 public final class SortedRows {
 
   /** Memory that sorting takes for each row: twice its number and its rank. */
-  static final int SCRATCH_BYTES = 2 * (Integer.BYTES + Long.BYTES);
+  public static final int SCRATCH_BYTES = 2 * (Integer.BYTES + Long.BYTES);
 
   /** Neighbours of the store are copied as ranges if these are so long, on average. */
   private static final int RANGE_ROWS_MIN = 16;

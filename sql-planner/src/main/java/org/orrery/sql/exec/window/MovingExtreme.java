@@ -25,7 +25,10 @@ final class MovingExtreme implements WindowEvaluator {
 
   private final WindowRows rows;
   private final ExecutionContext context;
-  private final ChosenRows chosen;
+
+  /** By position, the row whose value is the result. */
+  private final int[] sources;
+
   private final PageCursor entering;
   private final PageCursor queued;
   private int[] queue = new int[16];
@@ -50,7 +53,7 @@ final class MovingExtreme implements WindowEvaluator {
     this.onlyGrows = frame.onlyGrows();
     this.rows = rows;
     this.context = context;
-    this.chosen = new ChosenRows(rows);
+    this.sources = new int[rows.pageRowsMax()];
     this.entering = new PageCursor(rows.store());
     this.queued = new PageCursor(rows.store());
   }
@@ -75,9 +78,9 @@ final class MovingExtreme implements WindowEvaluator {
       }
       from = start;
       to = end;
-      chosen.rows()[i] = head == tail ? ChosenRows.NONE : queue[head];
+      sources[i] = head == tail ? RowStore.NO_ROW : queue[head];
     }
-    chosen.copy(argument, target);
+    rows.store().gather(argument, sources, 0, rows.count(), target);
   }
 
   private void add(int row) {

@@ -7,6 +7,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.plan.WindowCall;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.WindowFunction;
 
 /** The window functions that give a value of another row of the partition or frame. */
@@ -15,7 +16,9 @@ final class WindowValues implements WindowEvaluator {
   private final List<Integer> arguments;
   private final @Nullable FrameBounds frame;
   private final WindowRows rows;
-  private final ChosenRows chosen;
+
+  /** By position, the row whose value is the result. */
+  private final int[] sources;
 
   /** {@code frame} is null for LAG and LEAD. */
   WindowValues(
@@ -24,47 +27,47 @@ final class WindowValues implements WindowEvaluator {
     this.arguments = call.arguments();
     this.frame = frame;
     this.rows = rows;
-    this.chosen = new ChosenRows(rows);
+    this.sources = new int[rows.pageRowsMax()];
   }
 
   @Override
   public void evaluate(Vector target) {
     LongVector numbers = arguments.size() > 1 ? (LongVector) rows.page()[arguments.get(1)] : null;
-    int[] sources = chosen.rows();
+
     if (frame == null) {
-      shift(numbers, function == WindowFunction.LAG ? -1 : 1, sources);
+      shift(numbers, function == WindowFunction.LAG ? -1 : 1);
     } else {
       frame.find();
       for (int i = 0; i < rows.count(); i++) {
         sources[i] = inFrame(frame, numbers, i);
       }
     }
-    chosen.copy(arguments.getFirst(), target);
+    rows.store().gather(arguments.getFirst(), sources, 0, rows.count(), target);
     if (numbers != null && arguments.size() > 2) {
       Vector defaults = rows.page()[arguments.get(2)];
       for (int i = 0; i < rows.count(); i++) {
-        if (sources[i] == ChosenRows.NONE && !numbers.isNull(i)) {
+        if (sources[i] == RowStore.NO_ROW && !numbers.isNull(i)) {
           target.copyFrom(defaults, i, i);
         }
       }
     }
   }
 
-  private void shift(@Nullable LongVector distances, long direction, int[] sources) {
+  private void shift(@Nullable LongVector distances, long direction) {
     int[] starts = rows.partitionStarts();
     int[] ends = rows.partitionEnds();
     for (int i = 0; i < rows.count(); i++) {
       long source = rows.first() + i + direction * (distances == null ? 1 : distances.getLong(i));
       boolean exists =
           source >= starts[i] && source < ends[i] && (distances == null || !distances.isNull(i));
-      sources[i] = exists ? (int) source : ChosenRows.NONE;
+      sources[i] = exists ? (int) source : RowStore.NO_ROW;
     }
   }
 
   /** The row of a position's frame whose value is wanted. */
   private int inFrame(FrameBounds bounds, @Nullable LongVector numbers, int position) {
     if (numbers != null && numbers.isNull(position)) {
-      return ChosenRows.NONE;
+      return RowStore.NO_ROW;
     }
     long skipped = numbers == null ? 0 : numbers.getLong(position) - 1;
     if (skipped < 0) {
@@ -74,7 +77,7 @@ final class WindowValues implements WindowEvaluator {
     }
     int count = bounds.cut(position);
     if (function == WindowFunction.LAST_VALUE) {
-      return count == 0 ? ChosenRows.NONE : bounds.partEnd(count - 1) - 1;
+      return count == 0 ? RowStore.NO_ROW : bounds.partEnd(count - 1) - 1;
     }
     for (int part = 0; part < count; part++) {
       int length = bounds.partEnd(part) - bounds.partStart(part);
@@ -83,6 +86,6 @@ final class WindowValues implements WindowEvaluator {
       }
       skipped -= length;
     }
-    return ChosenRows.NONE;
+    return RowStore.NO_ROW;
   }
 }
