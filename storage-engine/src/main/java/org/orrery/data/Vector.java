@@ -121,6 +121,14 @@ public abstract sealed class Vector
     }
   }
 
+  /** Makes the rows NULL whose bits are set in one word of a bitmap. */
+  public final void addNulls(int word, long bits) {
+    if (nulls == null) {
+      nulls = new long[(capacity + 63) >> 6];
+    }
+    nulls[word] |= bits;
+  }
+
   /** Makes the first {@code rowCount} rows NULL. */
   public final void setAllNull(int rowCount) {
     if (nulls == null && rowCount > 0) {

@@ -24,7 +24,7 @@ final class KeyRuns {
   /** When so many first rows have short runs only, the others are not compared. */
   private static final int SAMPLE_ROWS = 64;
 
-  /** For integers and codes, which are looked up in a few nanoseconds. */
+  /** For integers and codes, which are looked up in a few nanoseconds for each column. */
   private static final int CHEAP_RUN_ROWS_MIN = 6;
 
   /** Runs from this length on are cut sooner by searching for their ends. */
@@ -125,7 +125,7 @@ final class KeyRuns {
         return 1;
       }
     }
-    return CHEAP_RUN_ROWS_MIN;
+    return Math.max(2, CHEAP_RUN_ROWS_MIN / Math.max(1, key.length));
   }
 
   private void cutEverywhere(int rowCount) {

@@ -87,9 +87,14 @@ public final class VectorCopy {
       }
       return;
     }
-    for (int i = 0; i < count; i++) {
-      if (NullKernels.bit(nulls, selection[first + i]) != 0) {
-        target.setNull(targetRow + i);
+    for (int i = 0; i < count; ) {
+      int word = (targetRow + i) >> 6;
+      long bits = 0;
+      for (int end = Math.min(count, (word + 1) * Long.SIZE - targetRow); i < end; i++) {
+        bits |= (long) NullKernels.bit(nulls, selection[first + i]) << (targetRow + i);
+      }
+      if (bits != 0) {
+        target.addNulls(word, bits);
       }
     }
   }

@@ -34,7 +34,7 @@ public final class RadixSort {
     while (unsorted < to && ranks[unsorted - 1] <= ranks[unsorted]) {
       unsorted++;
     }
-    if (unsorted == to) {
+    if (unsorted == to || (unsorted == from + 1 && reverses(from, to))) {
       return;
     }
     int[] ends = divide(from, to, false);
@@ -43,6 +43,24 @@ public final class RadixSort {
         sort(from + start, from + ends[bucket]);
       }
     }
+  }
+
+  /** Turns rows around whose ranks all fall, as those of a series do for its newest rows first. */
+  private boolean reverses(int from, int to) {
+    for (int i = from + 1; i < to; i++) {
+      if (ranks[i - 1] <= ranks[i]) {
+        return false;
+      }
+    }
+    for (int low = from, high = to - 1; low < high; low++, high--) {
+      int row = rows[low];
+      rows[low] = rows[high];
+      rows[high] = row;
+      long rank = ranks[low];
+      ranks[low] = ranks[high];
+      ranks[high] = rank;
+    }
+    return true;
   }
 
   /**

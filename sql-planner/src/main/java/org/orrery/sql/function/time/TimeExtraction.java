@@ -96,6 +96,9 @@ public final class TimeExtraction {
     }
   }
 
+  /** The microseconds of so many seconds fit a long. */
+  private static final double SMALL_EPOCH_SECONDS_MAX = 9e12;
+
   private TimeExtraction() {}
 
   public static void bind(Bindings to) {
@@ -293,8 +296,9 @@ public final class TimeExtraction {
               + 365.25 * 86_400 * year
               + 30.0 * 86_400 * month
               + 86_400.0 * interval.days();
-      return interval.months() == 0 && interval.days() == 0
-          ? new Field(interval.micros(), 6, null, rounded)
+      return interval.months() == 0
+              && (interval.days() == 0 || Math.abs(rounded) < SMALL_EPOCH_SECONDS_MAX)
+          ? new Field(interval.micros() + interval.days() * Timestamps.DAY, 6, null, rounded)
           : new Field(0, 0, Numeric.of(epoch(interval)), rounded);
     }
     if (field == null) {
