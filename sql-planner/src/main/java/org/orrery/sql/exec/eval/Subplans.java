@@ -49,6 +49,12 @@ public interface Subplans {
   @Nullable Lists lists(PhysicalPlan plan, int correlation, boolean mayEndEarly);
 
   /**
+   * How many scans of subqueries have read the rows for all outer rows, which {@link #lists} can
+   * use.
+   */
+  int keptScanCount();
+
+  /**
    * Reads the rows of a plan whose first columns have the keys of some outer rows. Other rows may
    * come too.
    *

@@ -12,6 +12,7 @@ public final class SubqueryLists {
   private final boolean mayEndEarly;
   private long askedCount;
   private boolean isMade;
+  private int keptScanCount;
   private Subplans.@Nullable Lists lists;
 
   /** See {@link Subplans#lists}. */
@@ -29,6 +30,10 @@ public final class SubqueryLists {
   public Subplans.@Nullable Lists forBatch(int rowCount) {
     if (rowCount < Subplans.LISTED_MIN) {
       return null;
+    }
+    if (keptScanCount != operators.keptScanCount()) {
+      keptScanCount = operators.keptScanCount();
+      isMade &= (lists != null && lists.looksUp()) || !Plans.scansStorage(plan);
     }
     // Many small batches pay for the making as one large batch does.
     if (!isMade

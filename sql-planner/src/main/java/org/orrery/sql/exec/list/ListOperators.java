@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.list;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
@@ -10,9 +11,11 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
+import org.orrery.sql.exec.top.KeptScan;
 import org.orrery.sql.exec.top.OuterBounds;
 
 /**
@@ -21,10 +24,12 @@ import org.orrery.sql.exec.top.OuterBounds;
  */
 final class ListOperators {
   private final OuterSlice slice;
+  private final IdentityHashMap<PhysicalPlan, KeptScan> kept;
   private final Operators factory;
   private boolean onlySplit = true;
 
-  ListOperators(OuterSlice slice, Operators factory) {
+  ListOperators(OuterSlice slice, IdentityHashMap<PhysicalPlan, KeptScan> kept, Operators factory) {
+    this.kept = kept;
     this.slice = slice;
     this.factory = factory;
   }
@@ -42,7 +47,11 @@ final class ListOperators {
     }
     return switch (plan) {
       case PhysicalPlan.KeyedRows keyed -> of(keyed.each());
-      case PhysicalPlan.TableScan scan -> lookedUp(scan);
+      case PhysicalPlan.TableScan scan ->
+          kept.get(scan) instanceof KeptScan rows ? ofKept(scan, rows) : lookedUp(scan);
+      case PhysicalPlan.Sort sort
+          when kept.get(Pipelines.scan(sort.input())) instanceof KeptScan rows && rows.isFirst() ->
+          of(sort.input());
       case PhysicalPlan.Append union ->
           new UnitedLists(
               ListedTables.inputs(union, factory).stream().map(this::of).toList(),
@@ -64,6 +73,14 @@ final class ListOperators {
             factory);
     List<Expr> conditions = bounds.conditionsOnAround();
     return new Below(rows, scan.types().size(), conditions).filter(new Expr.And(conditions));
+  }
+
+  private Operator ofKept(PhysicalPlan.TableScan scan, KeptScan rows) {
+    List<Expr> asked = rows.groups().asked();
+    var lists = new KeptLists(rows, new Below(slice.rows(), 0, asked).project(asked), slice);
+    List<Expr> conditions = new OuterBounds(scan).conditionsOnAround();
+    return lists.checked(
+        new Below(lists, scan.types().size(), conditions).filter(new Expr.And(conditions)));
   }
 
   /** A node with one input or none. */

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.list;
 
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.join.FewRows;
@@ -12,11 +14,13 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.ColumnSamples;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.RowWidths;
+import org.orrery.sql.exec.top.KeptScan;
 import org.orrery.sql.exec.top.OuterBounds;
 import org.orrery.storage.api.schema.TableSchema;
 
-/** Decides which scans of a subquery become {@link LookedUpLists}. */
+/** Decides which scans of a subquery become {@link LookedUpLists} or {@link KeptLists}. */
 final class ListedTables {
   /** Where a single run may end at its first row, it costs as much as so many listed rows. */
   private static final int EARLY_ROWS_MAX = 16;
@@ -32,10 +36,12 @@ final class ListedTables {
   private ListedTables() {}
 
   /** Whether the rows for other outer rows can be read, and tested, without anybody noticing. */
-  static boolean suits(TableScan scan) {
+  static boolean suits(TableScan scan, @Nullable KeptScan kept) {
     var bounds = new OuterBounds(scan);
     List<Integer> keys = bounds.keyColumns();
-    return !keys.isEmpty()
+    return (kept == null
+            ? !keys.isEmpty()
+            : kept.groups().asked().stream().allMatch(Exprs::hasNoTrace))
         && !bounds.conditionsOnAround().isEmpty()
         && !scan.withRowIds()
         && keys.stream().map(scan.columnTypes()::get).allMatch(ScanOrder::isKept)
@@ -50,7 +56,17 @@ final class ListedTables {
    *
    * @param mayEndEarly whether the reader of a single run may stop at its first row
    */
-  static boolean haveFewRows(PhysicalPlan plan, boolean mayEndEarly, Operators factory) {
+  static boolean haveFewRows(
+      PhysicalPlan plan,
+      boolean mayEndEarly,
+      IdentityHashMap<PhysicalPlan, KeptScan> kept,
+      Operators factory) {
+    TableScan below = Pipelines.scan(plan);
+    if (below != null
+        && kept.get(below) instanceof KeptScan rows
+        && (rows.isFirst() || plan instanceof TableScan)) {
+      return true;
+    }
     if (mayEndEarly && isCostlyForLaterRows(plan)) {
       return false;
     }
@@ -60,7 +76,7 @@ final class ListedTables {
     PhysicalPlan list = PlainSteps.listOf(plan);
     if (list != null) {
       return PlainSteps.isCheap(plan, mayEndEarly, factory)
-          && haveFewRows(list, mayEndEarly, factory);
+          && haveFewRows(list, mayEndEarly, kept, factory);
     }
     boolean isEarly =
         switch (plan) {
@@ -71,7 +87,8 @@ final class ListedTables {
                       .allMatch(call -> OF_EDGES.contains(call.function().name()));
           default -> mayEndEarly;
         };
-    return inputs(plan, factory).stream().allMatch(each -> haveFewRows(each, isEarly, factory));
+    return inputs(plan, factory).stream()
+        .allMatch(each -> haveFewRows(each, isEarly, kept, factory));
   }
 
   /** Whether a node computes with the texts or documents of all rows of a key. */

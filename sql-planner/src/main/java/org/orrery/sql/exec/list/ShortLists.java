@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.list;
 
+import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -19,11 +20,12 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.top.KeptScan;
 
 /**
  * Runs a LATERAL or a subquery for many outer rows at once, if each has a short list of rows: from
- * functions such as {@code unnest}, from VALUES, or from an index. A run for each outer row would
- * cost more than its two or three rows do.
+ * functions such as {@code unnest}, from VALUES, from an index, or from rows in memory. A run for
+ * each outer row would cost more than its two or three rows do.
  *
  * <p>This computes rows that single runs might never reach, so the plan must have no effects. Outer
  * rows are taken in growing slices. Once a slice fails, or its lists prove to be long, it and all
@@ -43,34 +45,46 @@ public final class ShortLists implements Subplans.Lists {
   /** Null unless the plan reads tables. */
   private final @Nullable OuterRepeats repeats;
 
-  private ShortLists(PhysicalPlan plan, int correlation, Operators factory) {
-    var operators = new ListOperators(slice, factory);
+  private ShortLists(
+      PhysicalPlan plan,
+      int correlation,
+      IdentityHashMap<PhysicalPlan, KeptScan> kept,
+      Operators factory) {
+    var operators = new ListOperators(slice, kept, factory);
     this.types = plan.types();
     this.top = operators.of(plan);
     this.isCheap = operators.onlySplit();
     this.repeats = Plans.scansStorage(plan) ? new OuterRepeats(plan, correlation) : null;
   }
 
-  /** See {@link Subplans#lists}; null also when the runs are measured. */
+  /**
+   * See {@link Subplans#lists}; null also when the runs are measured.
+   *
+   * @param kept by the scan itself, the rows that it has in memory
+   */
   public static @Nullable ShortLists of(
-      PhysicalPlan plan, int correlation, boolean mayEndEarly, Operators factory) {
+      PhysicalPlan plan,
+      int correlation,
+      boolean mayEndEarly,
+      IdentityHashMap<PhysicalPlan, KeptScan> kept,
+      Operators factory) {
     return factory.context().measures() == null
-            && isList(plan)
+            && isList(plan, kept)
             && Plans.unbound(plan).stream().allMatch(Plans.Binding.outerRow(correlation)::equals)
             // A serializable transaction would count other rows as read.
             && (factory.context().snapshot().watch() == null || !Plans.scansStorage(plan))
-            && ListedTables.haveFewRows(plan, mayEndEarly, factory)
-        ? new ShortLists(plan, correlation, factory)
+            && ListedTables.haveFewRows(plan, mayEndEarly, kept, factory)
+        ? new ShortLists(plan, correlation, kept, factory)
         : null;
   }
 
-  private static boolean isList(PhysicalPlan plan) {
+  private static boolean isList(PhysicalPlan plan, IdentityHashMap<PhysicalPlan, KeptScan> kept) {
     if (plan instanceof PhysicalPlan.TableScan scan) {
-      return ListedTables.suits(scan) && (scan.isByKey() || !hasOuterWork(scan));
+      return ListedTables.suits(scan, kept.get(scan)) && (scan.isByKey() || !hasOuterWork(scan));
     }
     PhysicalPlan list = PlainSteps.listOf(plan);
     if (list != null) {
-      return !Plans.isClosed(list) && isList(list);
+      return !Plans.isClosed(list) && isList(list, kept);
     }
     boolean hasShape =
         switch (plan) {
@@ -97,7 +111,7 @@ public final class ShortLists implements Subplans.Lists {
         };
     return hasShape
         && !repeatsOuterWork(plan)
-        && Plans.inputs(plan).stream().allMatch(ShortLists::isList)
+        && Plans.inputs(plan).stream().allMatch(each -> isList(each, kept))
         && Plans.expressions(plan).stream().allMatch(Exprs::hasNoTrace);
   }
 

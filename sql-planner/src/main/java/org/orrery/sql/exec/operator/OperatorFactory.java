@@ -55,6 +55,7 @@ import org.orrery.sql.exec.top.NearestRows;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.RepeatedOrder;
 import org.orrery.sql.exec.top.RepeatedRanges;
+import org.orrery.sql.exec.top.RepeatedScans;
 import org.orrery.sql.exec.top.SettledClock;
 import org.orrery.sql.exec.top.SettledOrder;
 import org.orrery.sql.exec.top.TimeOrder;
@@ -71,9 +72,6 @@ public final class OperatorFactory implements Operators {
 
   private final ExecutionContext context;
   private final ExpressionCompiler expressions;
-
-  /** By the node itself: one plan may have two equal ones. */
-  private final IdentityHashMap<PhysicalPlan, RepeatedOrder> orders = new IdentityHashMap<>(1);
 
   /** By the node itself, so that a subquery that is run again finds its parts again. */
   private final IdentityHashMap<PhysicalPlan.Sort, TopOfParts> tops = new IdentityHashMap<>(1);
@@ -98,8 +96,7 @@ public final class OperatorFactory implements Operators {
   /** By the node itself: {@link #findsMany}. */
   private @Nullable IdentityHashMap<PhysicalPlan, Boolean> counted;
 
-  /** By the node itself, with the rows that each has read for all outer rows. */
-  private @Nullable IdentityHashMap<PhysicalPlan, RepeatedRanges> ranges;
+  private @Nullable RepeatedScans repeatedScans;
 
   /** By the node itself, so that each run of a subquery has the same nodes in its place. */
   private @Nullable IdentityHashMap<PhysicalPlan.Sort, FirstRowsJoined> firstJoined;
@@ -334,7 +331,18 @@ public final class OperatorFactory implements Operators {
 
   @Override
   public @Nullable ShortLists lists(PhysicalPlan plan, int correlation, boolean mayEndEarly) {
-    return ShortLists.of(plan, correlation, mayEndEarly, this);
+    var kept = repeatedScans().keptIn(plan, groups -> edges.getOrDefault(groups, List.of()));
+    return ShortLists.of(plan, correlation, mayEndEarly, kept, this);
+  }
+
+  @Override
+  public int keptScanCount() {
+    return repeatedScans == null ? 0 : repeatedScans.keptCount();
+  }
+
+  private RepeatedScans repeatedScans() {
+    repeatedScans = repeatedScans == null ? new RepeatedScans(this) : repeatedScans;
+    return repeatedScans;
   }
 
   @Override
@@ -489,9 +497,7 @@ public final class OperatorFactory implements Operators {
 
   /** What the starts of {@link #firstBeyond} share; null when they share nothing. */
   @Nullable RepeatedOrder orderOfEdge(PhysicalPlan.Sort sort) {
-    return context.isParallelSafe()
-        ? null
-        : orders.computeIfAbsent(sort, _ -> RepeatedOrder.ofEdge(sort, this));
+    return context.isParallelSafe() ? null : repeatedScans().orderOfEdge(sort);
   }
 
   private Operator scan(PhysicalPlan.TableScan scan) {
@@ -507,12 +513,7 @@ public final class OperatorFactory implements Operators {
   }
 
   private @Nullable RepeatedRanges ranges(PhysicalPlan plan) {
-    PhysicalPlan.TableScan scan = context.isParallelSafe() ? null : Pipelines.scan(plan);
-    if (scan == null || scan.bounds().isEmpty()) {
-      return null;
-    }
-    ranges = ranges == null ? new IdentityHashMap<>(1) : ranges;
-    return ranges.computeIfAbsent(scan, _ -> new RepeatedRanges(plan, scan, this));
+    return context.isParallelSafe() ? null : repeatedScans().ranges(plan);
   }
 
   /** The hash tables that serve several runs of their joins. */
@@ -523,7 +524,7 @@ public final class OperatorFactory implements Operators {
 
   /** What the starts of a limit share; null when they share nothing. */
   @Nullable RepeatedOrder order(PhysicalPlan.Limit limit) {
-    return orders.computeIfAbsent(limit, _ -> RepeatedOrder.of(limit, this));
+    return repeatedScans().order(limit);
   }
 
   private Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {

@@ -114,10 +114,6 @@ final class KeyGroups {
 
   /** The groups of so many keys, which differ in their last values if these are listed. */
   private int[] find(int count, List<Object> listed) {
-    var found = new int[count];
-    if (keyColumns.isEmpty()) {
-      return found;
-    }
     Vector[] values = VectorCopy.allocate(keyTypes, count);
     for (int key = 0; key < values.length; key++) {
       boolean isListed = !listed.isEmpty() && key == values.length - 1;
@@ -129,7 +125,15 @@ final class KeyGroups {
         values[key].set(i, isListed ? listed.get(i) : value);
       }
     }
-    keys.find(values, null, count, found);
+    return find(values, count);
+  }
+
+  /** The groups of the first rows of key columns. */
+  int[] find(Vector[] values, int count) {
+    var found = new int[count];
+    if (!keyColumns.isEmpty()) {
+      keys.find(values, null, count, found);
+    }
     return found;
   }
 

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.top;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -10,6 +11,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
@@ -72,6 +74,7 @@ public final class RepeatedOrder {
   private final PhysicalPlan.Sort sort;
   private final PhysicalPlan.TableScan scan;
   private final Operators factory;
+  private final Runnable onKept;
   private final OuterBounds bounds;
   private final List<Integer> keyColumns;
 
@@ -121,11 +124,13 @@ public final class RepeatedOrder {
       PhysicalPlan.Limit limit,
       PhysicalPlan.Sort sort,
       PhysicalPlan.TableScan scan,
-      Operators factory) {
+      Operators factory,
+      Runnable onKept) {
     this.limit = limit;
     this.sort = sort;
     this.scan = scan;
     this.factory = factory;
+    this.onKept = onKept;
     this.scannedBefore = factory.context().scannedRows();
     this.bounds = new OuterBounds(scan);
     this.keyColumns = bounds.keyColumns();
@@ -147,7 +152,7 @@ public final class RepeatedOrder {
   }
 
   /** The order of a limit over a sort over a scan; null when it is over something else. */
-  public static @Nullable RepeatedOrder of(PhysicalPlan.Limit limit, Operators factory) {
+  static @Nullable RepeatedOrder of(PhysicalPlan.Limit limit, Operators factory, Runnable onKept) {
     PhysicalPlan below = limit.input();
     while (below instanceof PhysicalPlan.Project project) {
       below = project.input();
@@ -155,19 +160,21 @@ public final class RepeatedOrder {
     PhysicalPlan.TableScan scan =
         below instanceof PhysicalPlan.Sort sort ? Pipelines.scan(sort.input()) : null;
     return scan != null && below instanceof PhysicalPlan.Sort sort
-        ? new RepeatedOrder(limit, sort, scan, factory)
+        ? new RepeatedOrder(limit, sort, scan, factory, onKept)
         : null;
   }
 
   /** The order of a sort's first row; null unless the row around says where it begins. */
-  public static @Nullable RepeatedOrder ofEdge(PhysicalPlan.Sort sort, Operators factory) {
+  static @Nullable RepeatedOrder ofEdge(
+      PhysicalPlan.Sort sort, Operators factory, Runnable onKept) {
     PhysicalPlan.TableScan scan = Pipelines.scan(sort.input());
     if (scan == null || scan.bounds().isEmpty()) {
       return null;
     }
     var one = new Expr.Constant(1L, BuiltinTypes.INT8);
     var order =
-        new RepeatedOrder(new PhysicalPlan.Limit(sort, null, one, List.of()), sort, scan, factory);
+        new RepeatedOrder(
+            new PhysicalPlan.Limit(sort, null, one, List.of()), sort, scan, factory, onKept);
     return !order.isHopeless && !order.edges.isEmpty() ? order : null;
   }
 
@@ -204,6 +211,20 @@ public final class RepeatedOrder {
     groups.begin();
     current = new Run(groups);
     return current;
+  }
+
+  /** The rows for all rows around, if they were read and the scan alone tests them; else null. */
+  @Nullable KeptScan kept() {
+    SortedGroups sorted = groups == null || isHopeless ? null : groups.sorted;
+    return groups == null
+            || sorted == null
+            || Plans.has(sort.input(), PhysicalPlan.Filter.class::isInstance)
+        ? null
+        : new KeptScan(sorted, true, groups.fetch);
+  }
+
+  PhysicalPlan.TableScan scan() {
+    return scan;
   }
 
   /** Leaves an error of the rows for all rows around to the plain run that reaches it, if any. */
@@ -442,6 +463,10 @@ public final class RepeatedOrder {
     private final ExecutionContext context = factory.context();
     private final RowStore rows;
     private final KeyGroups groups;
+
+    /** Null unless the row around bounds a first key of integers or times. */
+    private final @Nullable SortedGroups sorted;
+
     private final List<Evaluator> edgeValues = KeyGroups.compile(edges, factory);
     private final List<Evaluator> rowEdgeValues = KeyGroups.compile(rowEdge, factory);
 
@@ -460,8 +485,18 @@ public final class RepeatedOrder {
       for (int count = 1; count <= Math.max(1, rowEdge.size()); count++) {
         byFirst.add(new RowOrder(sortKeys.subList(0, count), types));
       }
-      int[] sorted = SortedRows.sort(rows, new RowOrder(sortKeys, types), context).order();
-      this.groups = new KeyGroups(rows, sorted, bounds, factory);
+      SortKey first = sortKeys.getFirst();
+      boolean isOfLongs = !edges.isEmpty() && TypeOrder.isOfLongs(types.get(first.column()));
+      int[] order =
+          isOfLongs && sortKeys.size() == 1
+              ? IntStream.range(0, rows.rowCount()).toArray()
+              : SortedRows.sort(rows, new RowOrder(sortKeys, types), context).order();
+      this.sorted =
+          isOfLongs
+              ? new SortedGroups(rows, order, first.column(), first.isDescending(), bounds, factory)
+              : null;
+      this.groups = sorted == null ? new KeyGroups(rows, order, bounds, factory) : sorted.groups();
+      onKept.run();
       this.offset = LimitOperator.rowsSkipped(limit, factory.expressions());
       this.fetch = LimitOperator.rowsNeeded(limit, factory.expressions());
     }
@@ -469,6 +504,9 @@ public final class RepeatedOrder {
     /** Turns to the rows for the row around that is bound now. */
     void begin() {
       int group = groups.current();
+      if (sorted != null) {
+        sorted.turnTo(group);
+      }
       int from = groups.start(group);
       int to = groups.end(group);
       for (int i = 0; i < edges.size(); i++) {

@@ -1,13 +1,12 @@
 package org.orrery.sql.exec.top;
 
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
-import org.orrery.data.LongVector;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
@@ -18,14 +17,12 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.TableScanOperator;
-import org.orrery.sql.exec.sort.RadixSort;
 
 /**
  * The few rows that a subquery reads for each row around it by keys and a range, such as a device's
@@ -50,6 +47,7 @@ public final class RepeatedRanges {
 
   private final TableScan scan;
   private final Operators factory;
+  private final Runnable onKept;
   private final OuterBounds bounds;
 
   /** The column of integers or times that the row around bounds best, or {@link #NO_COLUMN}. */
@@ -71,10 +69,11 @@ public final class RepeatedRanges {
   private @Nullable Ranges ranges;
 
   /** Serves the scan below a chain of filters and projections. */
-  public RepeatedRanges(PhysicalPlan plan, TableScan scan, Operators factory) {
+  RepeatedRanges(PhysicalPlan plan, TableScan scan, Operators factory, Runnable onKept) {
     this.plan = plan;
     this.scan = scan;
     this.factory = factory;
+    this.onKept = onKept;
     this.bounds = OuterBounds.withList(scan);
     int best = NO_COLUMN;
     for (int column = 0; column < scan.columns().size(); column++) {
@@ -115,6 +114,13 @@ public final class RepeatedRanges {
     return isReady() && ranges != null ? ranges.open() : null;
   }
 
+  /** The rows for all rows around, if they were read and each has one key; else null. */
+  @Nullable KeptScan kept() {
+    return ranges == null || bounds.hasList()
+        ? null
+        : new KeptScan(ranges.sorted, false, ranges.rowsMax);
+  }
+
   /** Counts a start, and tells whether {@link #start} would give rows. */
   public boolean isReady() {
     if (factory.context().isOutdated(scan)) {
@@ -142,6 +148,7 @@ public final class RepeatedRanges {
           bounds.read(TableScanOperator.splits(bounds.alone(), factory), Long.MAX_VALUE, factory);
       isHopeless = rows == null;
       ranges = rows == null ? null : new Ranges(rows);
+      onKept.run();
     }
   }
 
@@ -166,13 +173,7 @@ public final class RepeatedRanges {
   private final class Ranges implements Operator {
     private final KeyGroups groups;
 
-    /** The range column's value for each place in the groups' order. */
-    private final long[] values;
-
-    /** Groups are sorted by these values when they are first asked for. */
-    private final BitSet sortedGroups = new BitSet();
-
-    private final RadixSort sort;
+    private final SortedGroups sorted;
     private final List<Evaluator> edgeValues = KeyGroups.compile(edges, factory);
     private final Operator chain = Pipelines.over(scan, factory, this);
     private final int[] numbers = new int[Batch.ROWS_MAX];
@@ -183,28 +184,18 @@ public final class RepeatedRanges {
     /** So many {@link #numbers} are of present rows that have not been given yet. */
     private int count;
 
-    /** The places of these rows in one group. */
-    private int from;
-
-    private int to;
     private boolean isOpen;
 
     Ranges(RowStore rows) {
-      var bounded = new int[rows.rowCount()];
-      int count = 0;
-      for (int row = 0; row < bounded.length; row++) {
-        if (edges.isEmpty() || !rows.columnOf(row, rangeColumn).isNull(RowStore.positionOf(row))) {
-          bounded[count++] = row;
-        }
-      }
-      this.groups = new KeyGroups(rows, Arrays.copyOf(bounded, count), bounds, factory);
-      int[] order = groups.order();
-      this.values = new long[edges.isEmpty() ? 0 : order.length];
-      for (int i = 0; i < values.length; i++) {
-        var column = (LongVector) rows.columnOf(order[i], rangeColumn);
-        values[i] = column.getLong(RowStore.positionOf(order[i]));
-      }
-      this.sort = new RadixSort(order, values);
+      this.sorted =
+          new SortedGroups(
+              rows,
+              IntStream.range(0, rows.rowCount()).toArray(),
+              rangeColumn,
+              false,
+              bounds,
+              factory);
+      this.groups = sorted.groups();
       long fitting = BYTES_A_RUN_MAX * rows.rowCount() / Math.max(1, rows.retainedBytes());
       this.rowsMax =
           bounds.isNarrowedBeyond(edges) ? FEW_ROWS : Math.clamp(fitting, FEW_ROWS, numbers.length);
@@ -244,49 +235,26 @@ public final class RepeatedRanges {
       int[] found = groups.allCurrent();
       count = 0;
       for (int i = 0; found != null && i < found.length; i++) {
-        narrow(found[i]);
-        if (to - from > rowsMax - count) {
+        int more = narrow(found[i]);
+        if (more > rowsMax - count) {
           return false;
         }
-        System.arraycopy(groups.order(), from, numbers, count, to - from);
-        count += to - from;
+        System.arraycopy(groups.order(), sorted.from(), numbers, count, more);
+        count += more;
       }
       return found != null;
     }
 
-    /** Turns to the present rows of a group. */
-    private void narrow(int group) {
-      from = groups.start(group);
-      to = groups.end(group);
-      if (!edges.isEmpty() && from < to && !sortedGroups.get(group)) {
-        sort.sort(from, to);
-        sortedGroups.set(group);
-      }
-      for (int i = 0; i < edges.size() && from < to; i++) {
-        Comparison comparison = edges.get(i).comparison();
+    /** Turns to the present rows of a group; returns how many they are. */
+    private int narrow(int group) {
+      sorted.turnTo(group);
+      for (int i = 0; i < edges.size() && sorted.from() < sorted.to(); i++) {
         if (!(ExpressionCompiler.evaluateOnce(edgeValues.get(i)) instanceof Long value)) {
-          to = from;
-        } else if (comparison == Comparison.LESS || comparison == Comparison.LESS_OR_EQUAL) {
-          to = place(value, comparison == Comparison.LESS_OR_EQUAL);
-        } else {
-          from = place(value, comparison == Comparison.GREATER);
+          return 0;
         }
+        sorted.narrow(i, value);
       }
-    }
-
-    /** The first of the present places whose value is not less than a value, or is greater. */
-    private int place(long value, boolean isBehind) {
-      int low = from;
-      int high = to;
-      while (low < high) {
-        int middle = (low + high) >>> 1;
-        if (values[middle] < value || (isBehind && values[middle] == value)) {
-          low = middle + 1;
-        } else {
-          high = middle;
-        }
-      }
-      return low;
+      return sorted.to() - sorted.from();
     }
 
     @Override

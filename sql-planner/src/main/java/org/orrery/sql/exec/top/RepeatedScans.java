@@ -1,0 +1,79 @@
+package org.orrery.sql.exec.top;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.Pipelines;
+
+/**
+ * The {@link RepeatedOrder}s and {@link RepeatedRanges} of one execution. They go by the node
+ * itself, since one plan may have two equal ones.
+ */
+public final class RepeatedScans {
+  private final Operators factory;
+  private final IdentityHashMap<PhysicalPlan, RepeatedOrder> orders = new IdentityHashMap<>(1);
+  private final IdentityHashMap<PhysicalPlan, RepeatedRanges> ranges = new IdentityHashMap<>(1);
+  private int keptCount;
+
+  public RepeatedScans(Operators factory) {
+    this.factory = factory;
+  }
+
+  /** What the starts of a limit share; null when they share nothing. */
+  public @Nullable RepeatedOrder order(PhysicalPlan.Limit limit) {
+    return orders.computeIfAbsent(limit, _ -> RepeatedOrder.of(limit, factory, this::noteKept));
+  }
+
+  /** The same for the first row of a sort, if the row around says where it begins. */
+  public @Nullable RepeatedOrder orderOfEdge(PhysicalPlan.Sort sort) {
+    return orders.computeIfAbsent(sort, _ -> RepeatedOrder.ofEdge(sort, factory, this::noteKept));
+  }
+
+  /** The same for the scan below filters and projections, if it has bounds. */
+  public @Nullable RepeatedRanges ranges(PhysicalPlan plan) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
+    return scan == null || scan.bounds().isEmpty()
+        ? null
+        : ranges.computeIfAbsent(
+            scan, _ -> new RepeatedRanges(plan, scan, factory, this::noteKept));
+  }
+
+  private void noteKept() {
+    keptCount++;
+  }
+
+  /** How many scans have read the rows for all outer rows. */
+  public int keptCount() {
+    return keptCount;
+  }
+
+  /**
+   * Those rows for the scans of a plan, by the scan itself.
+   *
+   * @param edges the sorts whose first rows a grouping needs
+   */
+  public IdentityHashMap<PhysicalPlan, KeptScan> keptIn(
+      PhysicalPlan plan, Function<PhysicalPlan.HashAggregate, List<PhysicalPlan.Sort>> edges) {
+    var kept = new IdentityHashMap<PhysicalPlan, KeptScan>(0);
+    if (keptCount == 0) {
+      return kept;
+    }
+    Plans.visit(
+        plan,
+        node -> {
+          List<PhysicalPlan.Sort> sorts =
+              node instanceof PhysicalPlan.HashAggregate groups ? edges.apply(groups) : List.of();
+          RepeatedOrder order = orders.get(sorts.size() == 1 ? sorts.getFirst() : node);
+          if (order != null && order.kept() instanceof KeptScan first) {
+            kept.put(order.scan(), first);
+          } else if (ranges.get(node) instanceof RepeatedRanges all) {
+            kept.computeIfAbsent(node, _ -> all.kept());
+          }
+        });
+    return kept;
+  }
+}
