@@ -13,13 +13,16 @@ import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.algebra.WindowRel;
+import org.orrery.sql.function.kernel.CanonicalValue;
 
 /**
  * What all readers of a shared result ask of its columns. If one wants {@code year = 2024} and the
@@ -41,8 +44,19 @@ final class ReadersConditions {
     }
   }
 
-  /** Whether a condition on a column may reach the tables, where it then cannot fail. */
+  /**
+   * Whether a condition on a column may reach the tables, where it then can neither fail nor keep
+   * half a group.
+   */
   private static boolean isPlain(RelNode node, int column) {
+    boolean isGrouped =
+        node instanceof LogicalAggregate
+            || node instanceof WindowRel
+            || (node instanceof Union union && !union.all);
+    RelDataType type = node.getRowType().getFieldList().get(column).getType();
+    if (isGrouped && CanonicalValue.isLoose(PgRelType.typeOf(type))) {
+      return false;
+    }
     return switch (node) {
       case ScanRel _ -> true;
       case LogicalFilter _, LogicalSort _, Union _ ->

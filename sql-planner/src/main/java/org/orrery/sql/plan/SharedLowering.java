@@ -9,7 +9,9 @@ import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +140,7 @@ final class SharedLowering {
         .filter(
             each ->
                 OuterKeys.isOfRowsAlone(each)
-                    && !Failures.mayFail(each)
+                    && cannotFail(each)
                     && !Failures.needsGuard(each, _ -> true))
         .filter(
             each -> {
@@ -148,6 +150,20 @@ final class SharedLowering {
               return !Exprs.readsSetting(lowered) && !Exprs.has(lowered, Exprs::runsStatements);
             })
         .toList();
+  }
+
+  /** A reader may never run, so nothing but constants may be computed on its behalf. */
+  private static boolean cannotFail(RexNode expression) {
+    return !(expression instanceof RexCall call)
+        || isConstant(call)
+        || (Failures.isLeakproof(call)
+            && call.getOperands().stream().allMatch(SharedLowering::cannotFail));
+  }
+
+  private static boolean isConstant(RexNode expression) {
+    return expression instanceof RexCall call
+        ? call.getOperands().stream().allMatch(SharedLowering::isConstant)
+        : expression instanceof RexLiteral;
   }
 
   /** Whether a column comes unchanged from a table. */

@@ -99,7 +99,7 @@ final class AppendOperator implements Operator {
    */
   List<SharedScans.Part> shared() {
     List<PhysicalPlan> inputs = chosen().stream().map(append.inputs()::get).toList();
-    long rows = 0;
+    double rows = 0;
     for (PhysicalPlan input : inputs) {
       PhysicalPlan.TableScan scan = Pipelines.parallelScan(input);
       if (scan == null) {
