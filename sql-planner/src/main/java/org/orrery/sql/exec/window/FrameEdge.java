@@ -26,6 +26,9 @@ final class FrameEdge {
   /** The edge of the row before. */
   private int last;
 
+  /** For GROUPS: how far beyond it that edge would lie if the partition had no ends. */
+  private long groupsAhead;
+
   FrameEdge(WindowCall call, boolean isStart, long offset, List<SortKey> keys, WindowRows rows) {
     this.unit = call.frame().unit();
     this.kind = (isStart ? call.frame().start() : call.frame().end()).kind();
@@ -80,12 +83,12 @@ final class FrameEdge {
     int[] peerEnds = rows.peerEnds();
     for (int i = 0; i < rows.count(); i++) {
       if (peerStarts[rows.first() + i] == rows.first() + i) {
-        last = rows.first() + i;
-        long steps = distance + (isStart ? 0 : 1);
-        for (; steps < 0 && last > rows.partitionStarts()[i]; steps++) {
-          last = peerStarts[last - 1];
+        groupsAhead++;
+        if (rows.partitionStarts()[i] == rows.first() + i) {
+          last = rows.first() + i;
+          groupsAhead = distance + (isStart ? 0 : 1);
         }
-        for (; steps > 0 && last < rows.partitionEnds()[i]; steps--) {
+        for (; groupsAhead > 0 && last < rows.partitionEnds()[i]; groupsAhead--) {
           last = peerEnds[last];
         }
       }

@@ -43,6 +43,9 @@ final class FrameState {
 
   private int group = -1;
 
+  /** Rows that were added since the last look for a cancel. */
+  private int unchecked;
+
   /** A state that must be {@link #reset} first. */
   FrameState(
       WindowCall call, AggregateFunction function, WindowRows rows, ExecutionContext context) {
@@ -92,7 +95,9 @@ final class FrameState {
   private void addTogether(int start, int end) {
     for (int row = start, count; row < end; row += count) {
       count = Math.min(Batch.ROWS_MAX - RowStore.positionOf(row), end - row);
-      if (running == null || count == Batch.ROWS_MAX) {
+      unchecked += count;
+      if (running == null || unchecked >= Batch.ROWS_MAX) {
+        unchecked = 0;
         context.checkCancelled();
       }
       int kept = select(entering.pageOf(row), RowStore.positionOf(row), count);
