@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     subcommands = {
       TsbsCommand.class,
+      AnalysisCommand.class,
       FlightsCommand.class,
       TpchCommand.class,
       DrawnCommand.class,

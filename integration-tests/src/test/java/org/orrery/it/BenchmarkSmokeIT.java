@@ -79,6 +79,26 @@ class BenchmarkSmokeIT {
   }
 
   @Test
+  void orreryAnalysesSeriesAsPostgresDoes() throws SQLException, IOException {
+    Oracle oracle = Oracle.require();
+    try (OrreryServer server = OrreryServer.start("1g")) {
+      var workload =
+          new CpuWorkload(
+              new CpuData(40, Duration.ofHours(13), 42),
+              new Repetition(1, Duration.ZERO),
+              new PrintWriter(Writer.nullWriter()));
+
+      Report report =
+          workload.analyse(
+              List.of(
+                  new UrlTarget("orrery", server.url()),
+                  new UrlTarget("postgres", oracle.url(oracle.createDatabase()))));
+
+      assertThat(report.table()).contains("moving-average", "as-of");
+    }
+  }
+
+  @Test
   void orreryAnswersDrawnQueriesAsPostgresDoes() throws SQLException, IOException {
     Oracle oracle = Oracle.require();
     try (OrreryServer server = OrreryServer.start("1g");

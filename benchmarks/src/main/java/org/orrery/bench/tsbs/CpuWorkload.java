@@ -52,10 +52,7 @@ public final class CpuWorkload {
    * @throws IllegalStateException when targets answer a query differently
    */
   public Report run(List<Target> targets) throws SQLException, IOException {
-    var report =
-        new Report(
-            "TSBS cpu-only, " + data.hosts() + " hosts, " + data.rowCount() + " rows",
-            targets.stream().map(Target::name).toList());
+    Report report = newReport(targets);
     Path directory = Files.createTempDirectory("orrery-tsbs");
     try {
       Path cpu = directory.resolve("cpu.tsv");
@@ -77,6 +74,31 @@ public final class CpuWorkload {
       askCold(target, report);
     }
     return report;
+  }
+
+  /** Like {@link #run}, but asks only for each {@link AnalysisQuery}. */
+  public Report analyse(List<Target> targets) throws SQLException, IOException {
+    Report report = newReport(targets);
+    Path directory = Files.createTempDirectory("orrery-tsbs");
+    try {
+      load(targets, directory.resolve("tags.tsv"), directory.resolve("cpu.tsv"), report);
+    } finally {
+      Commands.deleteTree(directory);
+    }
+    for (AnalysisQuery query : AnalysisQuery.values()) {
+      say("asking " + query.label());
+      List<Target> able = targets.stream().filter(each -> query.suits(each.dialect())).toList();
+      try (var measurement = new Measurement(report, able, repetition)) {
+        measurement.ask(query.label(), (_, _) -> query.sql());
+      }
+    }
+    return report;
+  }
+
+  private Report newReport(List<Target> targets) {
+    return new Report(
+        "TSBS cpu-only, " + data.hosts() + " hosts, " + data.rowCount() + " rows",
+        targets.stream().map(Target::name).toList());
   }
 
   private void load(List<Target> targets, Path tags, Path cpu, Report report)
