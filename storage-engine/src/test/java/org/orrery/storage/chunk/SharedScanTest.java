@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.chunk.Tables.Row;
@@ -48,31 +49,37 @@ class SharedScanTest {
     }
   }
 
+  /** The times that cursors give which join each other at random. */
+  private List<Long> readTogether(ScanRequest request, SplittableRandom random) {
+    List<Long> times = new ArrayList<>();
+    List<ScanCursor> readers = new ArrayList<>();
+    readers.add(shard.chunk.cursor(request));
+    int joined = 0;
+    while (!readers.isEmpty()) {
+      ScanCursor reader = readers.get(random.nextInt(readers.size()));
+      if (joined == 0 || random.nextInt(50) == 0) {
+        ScanCursor another = reader.join();
+        if (another != null) {
+          readers.add(another);
+          joined++;
+        }
+      }
+      if (reader.next()) {
+        read(reader, times);
+      } else {
+        reader.close();
+        readers.remove(reader);
+      }
+    }
+    assertThat(joined).isPositive();
+    return times;
+  }
+
   @Test
   void cursorsThatReadTogetherGiveEachRowToOneOfThem() {
     var random = new SplittableRandom(1);
     for (int round = 0; round < 5; round++) {
-      List<Long> times = new ArrayList<>();
-      List<ScanCursor> readers = new ArrayList<>();
-      readers.add(shard.chunk.cursor(Tables.request(NOW)));
-      int joined = 0;
-      while (!readers.isEmpty()) {
-        ScanCursor reader = readers.get(random.nextInt(readers.size()));
-        if (random.nextInt(50) == 0) {
-          ScanCursor another = reader.join();
-          if (another != null) {
-            readers.add(another);
-            joined++;
-          }
-        }
-        if (reader.next()) {
-          read(reader, times);
-        } else {
-          reader.close();
-          readers.remove(reader);
-        }
-      }
-      assertThat(joined).isPositive();
+      List<Long> times = readTogether(Tables.request(NOW), random);
       assertThat(times).hasSize(SEALED + HOT);
       assertThat(new HashSet<>(times)).hasSize(SEALED + HOT);
     }
@@ -99,11 +106,12 @@ class SharedScanTest {
   }
 
   @Test
-  void whatAnIndexHasFoundIsReadAlone() {
-    var one = new ColumnRange(2, 12_345.0, 12_345.0);
-    try (ScanCursor found = shard.chunk.cursor(Tables.request(NOW, one))) {
-      assertThat(found.join()).isNull();
-      assertThat(Tables.drain(found)).hasSize(1);
+  void cursorsShareWhatAnIndexHasFound() {
+    var random = new SplittableRandom(1);
+    ScanRequest request = Tables.request(NOW, new ColumnRange(2, SEALED - 4_000.0, SEALED + 999.0));
+    for (int round = 0; round < 5; round++) {
+      List<Long> times = readTogether(request, random);
+      assertThat(times).hasSize(5_000).doesNotHaveDuplicates();
     }
   }
 }

@@ -60,4 +60,26 @@ class PackedKeysTest {
           }
         });
   }
+
+  @Test
+  void onlyTheValuesOnAStepHaveOne() {
+    Draws.repeat(
+        100,
+        draws -> {
+          long least = draws.anyLong() >> 2;
+          long size = (long) draws.between(2, 1_000_000) << draws.between(0, 20);
+          long[] values =
+              LongStream.range(0, Batch.ROWS_MAX).map(i -> least + i * 7 % 100 * size).toArray();
+          try (var rows = new RowStore(List.of(BuiltinTypes.INT8))) {
+            rows.append(new Batch(new Vector[] {new LongVector(values)}, values.length));
+
+            KeySteps steps = KeySteps.of(rows, 0);
+
+            assertThat(steps.stepOf(least + 42 * size)).isEqualTo(42);
+            assertThat(steps.last()).isEqualTo(99);
+            assertThat(LongStream.of(-size, -1, 1, size / 2, size + 1, 100 * size))
+                .noneMatch(offset -> steps.has(steps.stepOf(least + offset)));
+          }
+        });
+  }
 }

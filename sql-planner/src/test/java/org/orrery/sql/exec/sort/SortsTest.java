@@ -14,26 +14,26 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Interval;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.exec.FakeSession;
 import org.orrery.sql.exec.Lab;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.Evaluation;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.StatelessContext;
 
 /** The sorts of row numbers against the JDK's stable sort. */
 class SortsTest {
 
   private static final int[] SIZES = {0, 1, 2, 31, 33, 1000, 5000};
 
+  private final Lab lab = new Lab();
   private final SplittableRandom random = new SplittableRandom(3);
 
   private static int[] sorted(int count, Comparator<Integer> order) {
@@ -115,7 +115,7 @@ class SortsTest {
                 .toList();
         var order = new RowOrder(keys, types);
 
-        assertThat(RankSort.of(store, order, StatelessContext.INSTANCE))
+        assertThat(RankSort.of(store, order, lab.context()))
             .isEqualTo(
                 sorted(
                     store.rowCount(),
@@ -151,24 +151,61 @@ class SortsTest {
         Comparator<Integer> byTime = Comparator.comparingLong(time);
         Comparator<Integer> bySeries = Comparator.comparingInt(row -> row / 2 % 7);
 
-        assertThat(RankSort.of(store, new RowOrder(keys, types), StatelessContext.INSTANCE))
+        assertThat(RankSort.of(store, new RowOrder(keys, types), lab.context()))
             .isEqualTo(
                 sorted(1500, bySeries.thenComparing(isDescending ? byTime.reversed() : byTime)));
       }
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void threadsSortPiecesAndRunsOfManyRowsStably(int runRows) {
+    lab.session.threads = 3;
+    int count = 140_000;
+    long[] series = random.longs(count, 0, 500).map(each -> Math.max(250, each)).toArray();
+    List<String> names =
+        random
+            .ints(count, 0, 60)
+            .mapToObj(each -> "https://example.org/" + "ab".repeat(each / 3) + "c".repeat(each % 3))
+            .toList();
+    try (var store = new RowStore(List.of(Lab.BIGINT, Lab.TEXT))) {
+      for (int row = 0; row < count; row++) {
+        var name = new BytesVector(1);
+        name.setString(0, names.get(row));
+        store.appendRow(new Vector[] {new LongVector(new long[] {series[row / runRows]}), name}, 0);
+      }
+      List<SortKey> keys =
+          List.of(Lab.key(0, Lab.BIGINT, true, false), Lab.key(1, Lab.TEXT, false, false));
+      Comparator<Integer> bySeries = Comparator.comparingLong(row -> -series[row / runRows]);
+
+      assertThat(RankSort.of(store, new RowOrder(keys, store.types()), lab.context()))
+          .isEqualTo(sorted(count, bySeries.thenComparing(names::get)));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 50, 99})
+  void fallingRanksKeepTheOrderOfATie(int tiedRow) {
+    long[] ranks =
+        IntStream.range(0, 100).mapToLong(row -> row == tiedRow ? 1 - row : -row).toArray();
+    int[] rows = IntStream.range(0, ranks.length).toArray();
+
+    new RadixSort(rows, ranks.clone()).sort(0, ranks.length);
+
+    assertThat(rows).isEqualTo(sorted(ranks.length, Comparator.comparingLong(row -> ranks[row])));
+  }
+
   @Test
   void aCancelEndsASortInMemory() {
-    var session = new FakeSession();
-    session.isCancelled.set(true);
+    lab.session.isCancelled.set(true);
     try (var store = new RowStore(List.of(Lab.TEXT))) {
       for (int row = 0; row < 10_000; row++) {
         store.appendRow(new Vector[] {value(Lab.TEXT, false)}, 0);
       }
       var order = new RowOrder(List.of(Lab.key(0, Lab.TEXT, false, false)), store.types());
 
-      assertThatThrownBy(() -> SortedRows.sort(store, order, session))
+      assertThatThrownBy(() -> SortedRows.sort(store, order, lab.context()))
           .hasMessageStartingWith("canceling statement");
     }
   }

@@ -131,12 +131,14 @@ class DoubleSumsTest {
     for (int round = 0; round < 1_000; round++) {
       List<Double> values = values(random);
       DoubleSums sums = inParts(values, random);
-      int[] first = IntStream.range(0, random.nextInt(values.size() + 1)).toArray();
+      int count = random.nextInt(values.size() + 1);
+      boolean areFinite = values.stream().allMatch(Double::isFinite);
 
-      boolean isRemoved = sums.remove(1, array(values), first, first.length);
+      for (double value : values.subList(0, count)) {
+        assertThat(sums.remove(1, value)).isEqualTo(areFinite);
+      }
 
-      List<Double> left = values.subList(isRemoved ? first.length : 0, values.size());
-      assertThat(isRemoved).isEqualTo(values.stream().allMatch(Double::isFinite));
+      List<Double> left = values.subList(areFinite ? count : 0, values.size());
       assertThat((Object) sums.get(1)).as("seed %d: %s", seed, values).isEqualTo(exactSum(left));
       assertThat(sums.negativeZeros(1)).isEqualTo(Collections.frequency(left, -0.0));
     }

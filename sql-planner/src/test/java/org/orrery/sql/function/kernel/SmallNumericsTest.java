@@ -3,15 +3,21 @@ package org.orrery.sql.function.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.SplittableRandom;
 import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.orrery.data.ByteSink;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.form.FormatSettings;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.ScalarKernel;
 
 class SmallNumericsTest {
@@ -35,8 +41,42 @@ class SmallNumericsTest {
       var value = BigDecimal.valueOf(mantissa, random.nextInt(random.nextBoolean() ? 3 : 25));
       numbers.setNumeric(
           row, row % 97 == 0 ? Numeric.NAN : Numeric.of(row % 13 == 0 ? value.pow(2) : value));
+      if (row % 7 == 1) {
+        numbers.setWide(
+            row,
+            random.nextBoolean(),
+            random.nextLong() >>> random.nextInt(1, Long.SIZE),
+            mantissa,
+            random.nextInt(45));
+      } else if (row % 7 == 2) {
+        setBesideHalf(numbers, row);
+      }
     }
     return numbers;
+  }
+
+  /** A multiple of a half with the digits of a quotient, or its neighbour. */
+  private void setBesideHalf(NumericVector numbers, int row) {
+    BigInteger digits =
+        BigInteger.TEN
+            .pow(19)
+            .multiply(BigInteger.valueOf(5L * random.nextInt(1, 5)))
+            .add(BigInteger.valueOf(random.nextInt(-1, 2)));
+    numbers.setWide(
+        row,
+        random.nextBoolean(),
+        digits.shiftRight(Long.SIZE).longValue(),
+        digits.longValue(),
+        20);
+  }
+
+  @Test
+  void textsAreThoseOfBigDecimals() {
+    for (int row = 0; row < ROWS; row++) {
+      var text = new ByteSink(1);
+      BuiltinTypes.NUMERIC.codec().formatText(a, row, FormatSettings.DEFAULT, text);
+      assertThat(text).hasToString(a.getNumeric(row).toString());
+    }
   }
 
   @Test
@@ -44,6 +84,8 @@ class SmallNumericsTest {
     check(SmallNumerics.sum(false), Numerics::add);
     check(SmallNumerics.sum(true), Numerics::subtract);
     check(SmallNumerics.product(), Numerics::multiply);
+    check(SmallNumerics.negation(false), (x, _) -> Numerics.negate(x));
+    check(SmallNumerics.negation(true), (x, _) -> x.isFinite() ? Numeric.of(x.value().abs()) : x);
   }
 
   @Test
@@ -59,6 +101,9 @@ class SmallNumericsTest {
 
       Numeric x = ((NumericVector) operands[0]).getNumeric(1);
       Numeric y = ((NumericVector) operands[1]).getNumeric(1);
+      var isLess = new LongVector(2);
+      Comparison.LT.numerics().evaluate(null, operands, null, 2, isLess);
+      assertThat(isLess.getLong(1)).isEqualTo(x.compareTo(y) < 0 ? 1 : 0);
       assertThat(sum.getNumeric(1).value()).isEqualTo(x.value().subtract(y.value()));
       assertThat(product.getNumeric(1).value()).isEqualTo(x.value().multiply(y.value()));
     }
@@ -150,19 +195,21 @@ class SmallNumericsTest {
     return value + random.nextInt(-1, 2) * Math.ulp(value);
   }
 
-  @Test
+  @ParameterizedTest
+  @EnumSource(names = {"HALF_UP", "DOWN", "FLOOR", "CEILING"})
   @SuppressWarnings("NullAway") // arithmetic asks nothing of a statement
-  void roundingAndConvertingGiveWhatBigDecimalsGive() {
+  void roundingAndConvertingGiveWhatBigDecimalsGive(RoundingMode mode) {
     var scales = new LongVector(random.longs(ROWS, -2, 22).toArray());
     var rounded = new NumericVector(ROWS);
     var doubles = new DoubleVector(ROWS);
 
-    SmallNumerics.round().evaluate(null, new Vector[] {a, scales}, null, ROWS, rounded);
+    SmallRoundings.by(mode).evaluate(null, new Vector[] {a, scales}, null, ROWS, rounded);
     SmallNumerics.toDouble().evaluate(null, new Vector[] {a}, null, ROWS, doubles);
 
     for (int row = 0; row < ROWS; row++) {
       assertThat(rounded.getNumeric(row))
-          .hasToString(Numerics.round(a.getNumeric(row), (int) scales.getLong(row)).toString());
+          .hasToString(
+              Numerics.scaled(a.getNumeric(row), (int) scales.getLong(row), mode).toString());
       assertThat(doubles.get(row)).isEqualTo(Numerics.toDouble(a.getNumeric(row)));
     }
   }
