@@ -1,6 +1,6 @@
 /**
  * Window functions. {@link org.orrery.sql.exec.window.WindowOperator} sorts its input and computes
- * one partition at a time.
+ * a few partitions at a time.
  */
 @NullMarked
 package org.orrery.sql.exec.window;
