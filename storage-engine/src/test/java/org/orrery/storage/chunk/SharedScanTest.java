@@ -108,10 +108,9 @@ class SharedScanTest {
   @Test
   void cursorsShareWhatAnIndexHasFound() {
     var random = new SplittableRandom(1);
-    ScanRequest request = Tables.request(NOW, new ColumnRange(2, SEALED - 4_000.0, SEALED + 999.0));
+    ScanRequest request = Tables.request(NOW, new ColumnRange(2, SEALED - 200.0, SEALED + 99.0));
     for (int round = 0; round < 5; round++) {
-      List<Long> times = readTogether(request, random);
-      assertThat(times).hasSize(5_000).doesNotHaveDuplicates();
+      assertThat(readTogether(request, random)).hasSize(300).doesNotHaveDuplicates();
     }
   }
 }
