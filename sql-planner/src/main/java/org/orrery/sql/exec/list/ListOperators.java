@@ -47,11 +47,11 @@ final class ListOperators {
     }
     return switch (plan) {
       case PhysicalPlan.KeyedRows keyed -> of(keyed.each());
-      case PhysicalPlan.TableScan scan ->
-          kept.get(scan) instanceof KeptScan rows ? ofKept(scan, rows) : lookedUp(scan);
-      case PhysicalPlan.Sort sort
-          when kept.get(Pipelines.scan(sort.input())) instanceof KeptScan rows && rows.isFirst() ->
-          of(sort.input());
+      case PhysicalPlan.TableScan scan -> {
+        KeptScan rows = kept.get(scan);
+        yield rows == null ? lookedUp(scan) : ofKept(scan, rows);
+      }
+      case PhysicalPlan.Sort sort when isKeptInOrder(sort) -> of(sort.input());
       case PhysicalPlan.Append union ->
           new UnitedLists(
               ListedTables.inputs(union, factory).stream().map(this::of).toList(),
@@ -59,6 +59,11 @@ final class ListOperators {
               slice);
       default -> step(plan);
     };
+  }
+
+  private boolean isKeptInOrder(PhysicalPlan.Sort sort) {
+    KeptScan rows = kept.get(Pipelines.scan(sort.input()));
+    return rows != null && rows.isFirst();
   }
 
   private Operator lookedUp(PhysicalPlan.TableScan scan) {

@@ -61,10 +61,8 @@ final class ListedTables {
       boolean mayEndEarly,
       IdentityHashMap<PhysicalPlan, KeptScan> kept,
       Operators factory) {
-    TableScan below = Pipelines.scan(plan);
-    if (below != null
-        && kept.get(below) instanceof KeptScan rows
-        && (rows.isFirst() || plan instanceof TableScan)) {
+    KeptScan below = kept.get(Pipelines.scan(plan));
+    if (below != null && (below.isFirst() || plan instanceof TableScan)) {
       return true;
     }
     if (mayEndEarly && isCostlyForLaterRows(plan)) {

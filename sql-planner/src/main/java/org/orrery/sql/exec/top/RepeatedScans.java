@@ -68,9 +68,11 @@ public final class RepeatedScans {
           List<PhysicalPlan.Sort> sorts =
               node instanceof PhysicalPlan.HashAggregate groups ? edges.apply(groups) : List.of();
           RepeatedOrder order = orders.get(sorts.size() == 1 ? sorts.getFirst() : node);
-          if (order != null && order.kept() instanceof KeptScan first) {
+          KeptScan first = order == null ? null : order.kept();
+          RepeatedRanges all = ranges.get(node);
+          if (order != null && first != null) {
             kept.put(order.scan(), first);
-          } else if (ranges.get(node) instanceof RepeatedRanges all) {
+          } else if (all != null) {
             kept.computeIfAbsent(node, _ -> all.kept());
           }
         });

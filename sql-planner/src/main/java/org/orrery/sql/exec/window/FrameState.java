@@ -116,9 +116,11 @@ final class FrameState {
         if (select(page, position, 1) > 0 && !accumulator.remove(arguments, position, group)) {
           return false;
         }
-      } else if (counted(page, position) instanceof Vector values
-          && !running.removeValue(values, position, group)) {
-        return false;
+      } else {
+        Vector values = counted(page, position);
+        if (values != null && !running.removeValue(values, position, group)) {
+          return false;
+        }
       }
     }
     return true;

@@ -318,10 +318,10 @@ public final class Numerics {
       case NAN -> Double.NaN;
       case INFINITY -> Double.POSITIVE_INFINITY;
       case NEGATIVE_INFINITY -> Double.NEGATIVE_INFINITY;
-      case FINITE ->
-          value.wide() instanceof WideDecimal wide
-              ? NearestDouble.of(wide)
-              : NearestDouble.of(value.value());
+      case FINITE -> {
+        WideDecimal wide = value.wide();
+        yield wide == null ? NearestDouble.of(value.value()) : NearestDouble.of(wide);
+      }
     };
   }
 

@@ -401,7 +401,8 @@ public final class SmallNumerics {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         long mantissa = values.mantissas()[row];
-        if (values.wide(row) instanceof WideDecimal wide) {
+        WideDecimal wide = values.wide(row);
+        if (wide != null) {
           target.setWide(
               row, !isAbsolute && !wide.isNegative(), wide.high(), wide.low(), wide.scale());
         } else if (values.isBig(row) || mantissa == Long.MIN_VALUE) {
