@@ -116,14 +116,14 @@ public final class WindowOperator implements Operator {
     return switch (call.function().implementation()) {
       case Implementation.Aggregate(var function) ->
           WindowAggregate.of(call, function, frame.get(), all, context);
-      case Implementation.Window(var function) ->
-          switch (function) {
+      case Implementation.Window window ->
+          switch (window.function()) {
             case ROW_NUMBER, RANK, DENSE_RANK, PERCENT_RANK, CUME_DIST ->
-                new WindowRanks(function, all);
+                new WindowRanks(window.function(), all);
             case NTILE -> new WindowTiles(call.arguments().getFirst(), all);
-            case LAG, LEAD -> new WindowValues(function, call, null, all);
+            case LAG, LEAD -> new WindowValues(window.function(), call, null, all);
             case FIRST_VALUE, LAST_VALUE, NTH_VALUE ->
-                new WindowValues(function, call, frame.get(), all);
+                new WindowValues(window.function(), call, frame.get(), all);
           };
       case Implementation.Scalar _,
           Implementation.Procedure _,
