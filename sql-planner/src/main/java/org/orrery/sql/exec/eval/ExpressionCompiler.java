@@ -160,16 +160,7 @@ public final class ExpressionCompiler {
       case Expr.Call call -> isSameInAllRuns(call) ? kept().of(call, () -> call(call)) : call(call);
       case Expr.ArrayCast cast ->
           new ArrayCastEvaluator(compile(cast.operand()), compile(cast.element()), cast);
-      case Expr.TextCast cast ->
-          once(
-              cast,
-              new CallEvaluator(
-                  this,
-                  new TextCastKernel(cast),
-                  true,
-                  TextCastKernel.volatility(cast),
-                  List.of(compile(cast.operand())),
-                  cast.type()));
+      case Expr.TextCast cast -> once(cast, textCast(cast));
       case Expr.Relabel(Expr operand, SqlType _) -> compile(operand);
       case Expr.And(var operands) ->
           once(expression, new LogicEvaluator(compileAll(operands), true));
@@ -216,6 +207,16 @@ public final class ExpressionCompiler {
       case Expr.RowOf row -> new ArrayEvaluators.Row(compileAll(row.fields()), row);
       case Expr.Subquery subquery -> subquery(subquery);
     };
+  }
+
+  private Evaluator textCast(Expr.TextCast cast) {
+    return new CallEvaluator(
+        this,
+        new TextCastKernel(cast),
+        true,
+        TextCastKernel.volatility(cast),
+        List.of(compile(cast.operand())),
+        cast.type());
   }
 
   /** A long list of parameters is put together once. */
