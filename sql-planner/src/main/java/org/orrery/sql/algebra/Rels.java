@@ -5,6 +5,8 @@ import java.util.List;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelTraitSet;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.type.RelDataType;
 
 /**
@@ -34,5 +36,21 @@ public final class Rels {
   public static RelDataType rowType(
       PgTypeFactory factory, List<String> names, List<? extends RelDataType> types) {
     return factory.createStructType(new ArrayList<>(types), new ArrayList<>(names));
+  }
+
+  /** Whether a plan has a node of a class. The plans of subqueries are not searched. */
+  public static boolean has(RelNode plan, Class<? extends RelNode> kind) {
+    if (kind.isInstance(plan)) {
+      return true;
+    }
+    if (plan instanceof SingleRel single) {
+      return has(single.getInput(), kind);
+    }
+    for (RelNode input : plan.getInputs()) {
+      if (has(input, kind)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

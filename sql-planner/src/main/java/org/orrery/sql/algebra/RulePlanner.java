@@ -1,6 +1,5 @@
 package org.orrery.sql.algebra;
 
-import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelNode;
@@ -39,16 +38,6 @@ public final class RulePlanner extends HepPlanner {
   public RulePlanner(Runnable cancellation) {
     super(HepProgram.builder().build());
     this.cancellation = cancellation;
-  }
-
-  private RulePlanner(HepProgram program, RulePlanner statement) {
-    super(program, null, true, null, statement.getCostFactory());
-    this.cancellation = statement::checkCancel;
-  }
-
-  /** A planner that applies rules to a part of a statement. */
-  public static HepPlanner of(HepProgram program, RelOptPlanner statement) {
-    return new RulePlanner(program, (RulePlanner) statement);
   }
 
   /** Does nothing while the planning of a node's statement may go on; see {@link #checkCancel}. */

@@ -72,7 +72,9 @@ final class Barriers extends PlanShuttle {
     RelNode input = filter.getInput();
     RexNode condition = below(input, RexUtil.composeConjunction(rex, admitted));
     List<RelNode> filtered =
-        input.getInputs().stream().map(each -> WideUnions.with(each, condition)).toList();
+        input.getInputs().stream()
+            .<RelNode>map(each -> LogicalFilter.create(each, condition))
+            .toList();
     RelNode below = input.copy(input.getTraitSet(), filtered);
     return others.isEmpty()
         ? below

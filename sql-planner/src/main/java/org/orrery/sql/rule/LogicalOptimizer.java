@@ -1,30 +1,11 @@
 package org.orrery.sql.rule;
 
 import java.util.IdentityHashMap;
-import java.util.List;
-import org.apache.calcite.plan.Contexts;
-import org.apache.calcite.plan.RelOptRule;
-import org.apache.calcite.plan.hep.HepMatchOrder;
-import org.apache.calcite.plan.hep.HepPlanner;
-import org.apache.calcite.plan.hep.HepProgram;
-import org.apache.calcite.plan.hep.HepProgramBuilder;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Aggregate;
-import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
-import org.apache.calcite.rel.rules.FilterMergeRule;
-import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
-import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
-import org.apache.calcite.rel.rules.ProjectMergeRule;
-import org.apache.calcite.rel.rules.ProjectRemoveRule;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
-import org.apache.calcite.tools.RelBuilder;
-import org.apache.calcite.tools.RelBuilderFactory;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
@@ -32,108 +13,12 @@ import org.orrery.sql.algebra.RowFields;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.exec.plan.Expr;
 
-/**
- * Runs all rewrites in their order. In the program of Calcite's rules, filters go down through
- * projections, joins, unions and aggregates to the scans, and projections merge. Expressions are
- * never simplified by Calcite, whose arithmetic, NULLs and errors are not PostgreSQL's.
- */
+/** Runs all rewrites in their order. */
 public final class LogicalOptimizer {
-
-  private static final RelBuilderFactory BUILDER =
-      RelBuilder.proto(
-          Contexts.of(
-              RelBuilder.Config.DEFAULT
-                  .withSimplify(false)
-                  .withSimplifyLimit(false)
-                  .withSimplifyValues(false)
-                  .withPruneInputOfAggregate(false)
-                  .withPushJoinCondition(false)
-                  .withBloat(-1)));
-
-  private static final HepProgram PROGRAM = program();
-
   /** So many joins deep a value is handed on; each time conditions go down to the scans anew. */
   private static final int SPREADS_MAX = 4;
 
   private LogicalOptimizer() {}
-
-  private static HepProgram program() {
-    List<RelOptRule> rules =
-        List.of(
-            FilterMergeRule.Config.DEFAULT.withRelBuilderFactory(BUILDER).toRule(),
-            FilterProjectTransposeRule.Config.DEFAULT
-                .withOperandSupplier(
-                    filter ->
-                        filter
-                            .operand(Filter.class)
-                            .oneInput(
-                                project ->
-                                    project
-                                        .operand(Project.class)
-                                        .predicate(Reevaluation::isRepeatable)
-                                        .anyInputs()))
-                .withRelBuilderFactory(BUILDER)
-                .as(FilterProjectTransposeRule.Config.class)
-                .withCopyFilter(true)
-                .withCopyProject(true)
-                .toRule(),
-            new JoinRules.IntoJoin(BUILDER),
-            new JoinRules.IntoInputs(BUILDER),
-            new JoinRules.IntoLateral(BUILDER),
-            FilterAggregateTransposeRule.Config.DEFAULT
-                .withOperandSupplier(
-                    filter ->
-                        filter
-                            .operand(Filter.class)
-                            .predicate(each -> Reevaluation.isRepeatable(each.getCondition()))
-                            .oneInput(
-                                aggregate ->
-                                    aggregate
-                                        .operand(Aggregate.class)
-                                        .predicate(LogicalOptimizer::needsRows)
-                                        .anyInputs()))
-                .withRelBuilderFactory(BUILDER)
-                .toRule(),
-            FilterSetOpTransposeRule.Config.DEFAULT
-                .withOperandSupplier(
-                    filter ->
-                        filter
-                            .operand(Filter.class)
-                            .predicate(each -> Reevaluation.isRepeatable(each.getCondition()))
-                            .oneInput(union -> union.operand(Union.class).anyInputs()))
-                .withRelBuilderFactory(BUILDER)
-                .toRule(),
-            ProjectMergeRule.Config.DEFAULT
-                .withOperandSupplier(
-                    top ->
-                        top.operand(Project.class)
-                            .oneInput(
-                                bottom ->
-                                    bottom
-                                        .operand(Project.class)
-                                        .predicate(Reevaluation::isRepeatable)
-                                        .anyInputs()))
-                .withRelBuilderFactory(BUILDER)
-                .as(ProjectMergeRule.Config.class)
-                .withForce(false)
-                .toRule(),
-            ProjectRemoveRule.Config.DEFAULT.withRelBuilderFactory(BUILDER).toRule());
-    return new HepProgramBuilder()
-        .addMatchOrder(HepMatchOrder.DEPTH_FIRST)
-
-        // ON reaches the scans before WHERE does, so that it is tested first.
-        .addRuleInstance(new JoinRules.IntoInputs(BUILDER))
-        .addRuleCollection(rules)
-        .build();
-  }
-
-  /**
-   * Whether every group needs a row of the input. The total of a ROLLUP is there without any, so a
-   * condition on no column, such as one on a parameter, would not remove it from below.
-   */
-  private static boolean needsRows(Aggregate aggregate) {
-    return aggregate.getGroupSets().stream().noneMatch(set -> set.isEmpty());
-  }
 
   /** Bound algebra with plans for its subqueries, rewritten by all rules. */
   public static RelNode optimized(RelNode bound, PlanContext context) {
@@ -209,7 +94,7 @@ public final class LogicalOptimizer {
     RelNode admitted = plan;
     RelNode pushed;
     do {
-      pushed = rewritten(admitted);
+      pushed = Pushdown.of(admitted);
       admitted = FullJoinKeys.narrowed(Barriers.admit(pushed), context);
     } while (!admitted.equals(pushed));
     return pushed;
@@ -217,16 +102,6 @@ public final class LogicalOptimizer {
 
   private static RelNode opened(RelNode plan, PlanContext context) {
     return pushed(StrictJoins.of(CommonConditions.taken(plan, context)), context);
-  }
-
-  private static RelNode rewritten(RelNode plan) {
-    return WideUnions.rewritten(plan, LogicalOptimizer::ruled);
-  }
-
-  private static RelNode ruled(RelNode plan) {
-    HepPlanner planner = RulePlanner.of(PROGRAM, plan.getCluster().getPlanner());
-    planner.setRoot(plan);
-    return planner.findBestExp();
   }
 
   private static final class SubqueryOptimizer extends RexShuttle {
