@@ -1,7 +1,6 @@
 package org.orrery.sql.algebra;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -16,6 +15,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
+import org.orrery.base.list.Each;
 import org.orrery.sql.function.FunctionDef;
 
 /** Tells expressions that raise an error for some values from expressions that never do. */
@@ -61,9 +61,9 @@ public final class Failures {
       return true;
     }
     return expression instanceof RexCall call
-        && RexUtil.containsInputRef(call)
         && (!(isLeakproof(call) || isMatch(call))
-            || call.getOperands().stream().anyMatch(Failures::mayFail));
+            || Each.any(call.getOperands(), Failures::mayFail))
+        && RexUtil.containsInputRef(call);
   }
 
   /**
@@ -121,7 +121,13 @@ public final class Failures {
    */
   public static List<RexNode> safeFirst(RexNode condition) {
     var conjuncts = new ArrayList<>(RelOptUtil.conjunctions(condition));
-    conjuncts.sort(Comparator.comparing(each -> mayFail(each) || !RexUtil.isDeterministic(each)));
+    if (conjuncts.size() < 2) {
+      return conjuncts;
+    }
+    var risky = new ArrayList<RexNode>();
+    conjuncts.removeIf(
+        each -> (mayFail(each) || !RexUtil.isDeterministic(each)) && risky.add(each));
+    conjuncts.addAll(risky);
     var ordered = new ArrayList<RexNode>();
     var waiting = new ArrayList<RexNode>();
     for (RexNode conjunct : conjuncts) {

@@ -1,7 +1,6 @@
 package org.orrery.sql.algebra;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -31,13 +30,33 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
   /** Those that are marked "not null", and equal their twins among the others. */
   private final Map<RelDataType, RelDataType> knownNotNull = new HashMap<>();
 
-  /** What a row type is made of, which costs far less to compare than the type costs to make. */
+  /**
+   * What a row type is made of. Types compare as objects, which tells those marked "not null"
+   * apart.
+   */
   private record Row(
-      StructKind kind,
-      List<String> names,
-      List<RelDataType> types,
-      BitSet notNull,
-      boolean isNullable) {
+      StructKind kind, List<String> names, List<RelDataType> types, boolean isNullable) {
+    @Override
+    public int hashCode() {
+      return 31 * names.hashCode() + types.hashCode();
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // A factory has one object for each type.
+    public boolean equals(@Nullable Object other) {
+      if (!(other instanceof Row that)
+          || kind != that.kind
+          || isNullable != that.isNullable
+          || !names.equals(that.names)) {
+        return false;
+      }
+      for (int i = 0; i < types.size(); i++) {
+        if (types.get(i) != that.types.get(i)) {
+          return false;
+        }
+      }
+      return true;
+    }
 
     RelDataType type() {
       var fields = new ArrayList<RelDataTypeField>();
@@ -68,13 +87,8 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
   @Override
   protected RelDataType canonize(
       StructKind kind, List<String> names, List<RelDataType> types, boolean isNullable) {
-    var notNull = new BitSet();
-    List<RelDataType> copied = List.copyOf(types);
-    for (int i = 0; i < copied.size(); i++) {
-      notNull.set(i, !copied.get(i).isNullable());
-    }
     return rows.computeIfAbsent(
-        new Row(kind, List.copyOf(names), copied, notNull, isNullable), Row::type);
+        new Row(kind, List.copyOf(names), List.copyOf(types), isNullable), Row::type);
   }
 
   /** A nullable type without modifier. */

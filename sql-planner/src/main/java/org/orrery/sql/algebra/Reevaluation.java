@@ -7,6 +7,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
@@ -23,7 +24,8 @@ public final class Reevaluation {
 
   /** Whether an expression has nothing volatile, and no subquery, which would run again. */
   public static boolean isRepeatable(RexNode expression) {
-    return RexUtil.isDeterministic(expression) && !SubqueryFinder.hasSubquery(expression);
+    return expression instanceof RexInputRef
+        || (RexUtil.isDeterministic(expression) && !SubqueryFinder.hasSubquery(expression));
   }
 
   /**
@@ -65,7 +67,7 @@ public final class Reevaluation {
 
   /** Whether a plan locks rows. */
   public static boolean locks(RelNode plan) {
-    return plan instanceof LockRowsRel || plan.getInputs().stream().anyMatch(Reevaluation::locks);
+    return Rels.has(plan, node -> node instanceof LockRowsRel);
   }
 
   /** Whether all expressions of a projection are repeatable. */
@@ -93,7 +95,7 @@ public final class Reevaluation {
   }
 
   private static boolean isVolatile(RelNode plan) {
-    return hasVolatileCall(plan) || plan.getInputs().stream().anyMatch(Reevaluation::isVolatile);
+    return Rels.has(plan, Reevaluation::hasVolatileCall);
   }
 
   /**

@@ -1,7 +1,7 @@
 package org.orrery.sql.algebra;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelTraitSet;
@@ -35,19 +35,19 @@ public final class Rels {
   /** Names and types as a row type. */
   public static RelDataType rowType(
       PgTypeFactory factory, List<String> names, List<? extends RelDataType> types) {
-    return factory.createStructType(new ArrayList<>(types), new ArrayList<>(names));
+    return factory.createStructType(List.copyOf(types), names);
   }
 
-  /** Whether a plan has a node of a class. The plans of subqueries are not searched. */
-  public static boolean has(RelNode plan, Class<? extends RelNode> kind) {
-    if (kind.isInstance(plan)) {
+  /** Whether a plan has a node that passes a test. The plans of subqueries are not searched. */
+  public static boolean has(RelNode plan, Predicate<RelNode> test) {
+    if (test.test(plan)) {
       return true;
     }
     if (plan instanceof SingleRel single) {
-      return has(single.getInput(), kind);
+      return has(single.getInput(), test);
     }
     for (RelNode input : plan.getInputs()) {
-      if (has(input, kind)) {
+      if (has(input, test)) {
         return true;
       }
     }

@@ -111,8 +111,7 @@ final class JoinLowering {
 
   /** The right input's columns among a join's columns. */
   static ImmutableBitSet ofRight(ImmutableBitSet columns, int leftWidth) {
-    return ImmutableBitSet.of(
-        columns.asList().stream().filter(i -> i >= leftWidth).map(i -> i - leftWidth).toList());
+    return columns.except(ImmutableBitSet.range(leftWidth)).shift(-leftWidth);
   }
 
   /** Takes conditions over the columns of two inputs apart. */
@@ -434,10 +433,15 @@ final class JoinLowering {
 
   /** Places of the columns of two inputs whose columns begin at these places in a pair. */
   static int[] columns(int[] left, int leftFirst, int[] right, int rightFirst) {
-    return IntStream.concat(
-            Arrays.stream(left).map(i -> i == Lowered.ABSENT ? i : leftFirst + i),
-            Arrays.stream(right).map(i -> i == Lowered.ABSENT ? i : rightFirst + i))
-        .toArray();
+    var columns = new int[left.length + right.length];
+    for (int i = 0; i < left.length; i++) {
+      columns[i] = left[i] == Lowered.ABSENT ? Lowered.ABSENT : leftFirst + left[i];
+    }
+    for (int i = 0; i < right.length; i++) {
+      columns[left.length + i] =
+          right[i] == Lowered.ABSENT ? Lowered.ABSENT : rightFirst + right[i];
+    }
+    return columns;
   }
 
   private @Nullable Expr residual(List<RexNode> conjuncts, Lowered pair, List<PhysicalPlan> sides) {

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -320,8 +321,8 @@ final class ScanLowering {
    */
   private @Nullable PhysicalPlan byBranches(PhysicalPlan.TableScan scan, Expr condition) {
     List<Expr> conjuncts = Exprs.conjuncts(condition);
-    for (Expr conjunct :
-        conjuncts.stream().filter(Expr.Or.class::isInstance).limit(TRIED_ORS_MAX).toList()) {
+    List<Expr> ors = Each.kept(conjuncts, each -> each instanceof Expr.Or);
+    for (Expr conjunct : ors.subList(0, Math.min(ors.size(), TRIED_ORS_MAX))) {
       List<Expr> branches = Exprs.children(conjunct);
       if (context.rowsOf(scan.table().tableOid())
               < Math.max(BRANCHED_ROWS_MIN, ROWS_A_PAIR_OF_BRANCHES * Math.pow(branches.size(), 2))

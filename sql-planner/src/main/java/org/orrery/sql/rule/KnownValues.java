@@ -141,7 +141,9 @@ public final class KnownValues {
       }
       case LogicalProject project -> {
         var facts = new ArrayList<Fact>();
-        for (int i = 0; i < project.getProjects().size(); i++) {
+        for (int i = 0;
+            i < project.getProjects().size() && !inputs.getFirst().facts.isEmpty();
+            i++) {
           if (project.getProjects().get(i) instanceof RexInputRef reference) {
             for (Fact fact : inputs.getFirst().of(reference.getIndex())) {
               facts.add(fact.at(i));

@@ -24,12 +24,17 @@ final class LateOuterJoins extends PlanShuttle {
   /** Joins in another order, with the place that each former column has in them. */
   private record Moved(RelNode node, int[] places) {
     static Moved not(RelNode node) {
-      return new Moved(node, IntStream.range(0, width(node)).toArray());
+      var places = new int[width(node)];
+      Arrays.setAll(places, i -> i);
+      return new Moved(node, places);
     }
   }
 
   @Override
   public RelNode visit(RelNode node) {
+    if (!(node instanceof LogicalJoin)) {
+      return visitChildren(node);
+    }
     Moved moved = moved(node);
     if (Arrays.equals(moved.places, Moved.not(node).places)) {
       return moved.node;

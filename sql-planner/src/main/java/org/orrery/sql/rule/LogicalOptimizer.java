@@ -1,7 +1,9 @@
 package org.orrery.sql.rule;
 
 import java.util.IdentityHashMap;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
@@ -9,6 +11,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
+import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.RowFields;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.exec.plan.Expr;
@@ -43,9 +46,22 @@ public final class LogicalOptimizer {
                     .accept(new SubqueryOptimizer(context));
               }
             });
+    if (!Rels.has(withSubqueries, node -> node instanceof Filter) && !joins(withSubqueries)) {
+      // The other rewrites are about conditions and joins.
+      return lifted(Pushdown.of(RowFields.taken(Pushdown.of(withSubqueries))), context);
+    }
     RelNode switched = Switches.decided(OneRowJoins.removed(withSubqueries), context);
     RelNode plain = ConstantConditions.decided(switched, context);
     RelNode optimized = rewrite(GuardedValues.of(plain), context);
+    return joins(optimized) ? rejoined(optimized, context) : optimized;
+  }
+
+  private static boolean joins(RelNode plan) {
+    return Rels.has(plan, node -> node instanceof BiRel);
+  }
+
+  /** A plan after the rewrites that move, add and remove joins. */
+  private static RelNode rejoined(RelNode optimized, PlanContext context) {
     RelNode moved =
         optimized
             .accept(new LinkedJoins(context))
@@ -69,15 +85,20 @@ public final class LogicalOptimizer {
     if (!narrowed.equals(optimized)) {
       optimized = pushed(narrowed, context);
     }
-    for (int round = 0; round < SPREADS_MAX; round++) {
+    for (int round = 0; round < SPREADS_MAX && joins(optimized); round++) {
       RelNode known = KnownValues.spread(optimized, context);
       if (known.equals(optimized)) {
         break;
       }
       optimized = pushed(known, context);
     }
-    RelNode lifted = LateSubqueries.lifted(LateProjections.lifted(NestedSorts.merged(optimized)));
-    return lifted.equals(optimized) ? optimized : pushed(lifted, context);
+    return lifted(optimized, context);
+  }
+
+  /** A plan that sorts once, and computes its costly columns late. */
+  private static RelNode lifted(RelNode plan, PlanContext context) {
+    RelNode lifted = LateSubqueries.lifted(LateProjections.lifted(NestedSorts.merged(plan)));
+    return lifted.equals(plan) ? plan : pushed(lifted, context);
   }
 
   /**

@@ -81,7 +81,10 @@ final class Pushdown extends PlanShuttle {
   /** A plan to which no rule applies any more; the same object if none did. */
   static RelNode of(RelNode plan) {
     // ON reaches the scans before WHERE does, so that it is tested first.
-    RelNode joined = Rels.has(plan, Join.class) ? new Pushdown(Pushdown::ofJoin).visit(plan) : plan;
+    RelNode joined =
+        Rels.has(plan, node -> node instanceof Join)
+            ? new Pushdown(Pushdown::ofJoin).visit(plan)
+            : plan;
     return new Pushdown(Pushdown::ofAny).visit(joined);
   }
 

@@ -18,6 +18,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.Reevaluation;
+import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.exec.plan.Expr;
 
 /**
@@ -30,7 +31,9 @@ final class StrictJoins {
 
   /** The plan with such joins changed; the same object when there are none. */
   static RelNode of(RelNode plan) {
-    return of(plan, ImmutableBitSet.of());
+    return Rels.has(plan, node -> isOuter(node) || node instanceof LogicalCorrelate)
+        ? of(plan, ImmutableBitSet.of())
+        : plan;
   }
 
   /** Rewrites a plan whose rows are dropped when one of some columns is NULL. */
@@ -44,7 +47,7 @@ final class StrictJoins {
     ImmutableBitSet below = ImmutableBitSet.of();
     if (node instanceof LogicalFilter filter) {
       below = compared.union(compared(filter.getCondition()));
-      if (pads(filter)) {
+      if (Rels.has(filter, StrictJoins::isOuter)) {
         for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
           below = below.union(sought(conjunct));
         }
@@ -105,9 +108,8 @@ final class StrictJoins {
             type);
   }
 
-  private static boolean pads(RelNode rows) {
-    return (rows instanceof LogicalJoin join && join.getJoinType().isOuterJoin())
-        || rows.getInputs().stream().anyMatch(StrictJoins::pads);
+  private static boolean isOuter(RelNode node) {
+    return node instanceof LogicalJoin join && join.getJoinType().isOuterJoin();
   }
 
   /** The columns that must not be NULL for IN or EXISTS to find a row; none for other conjuncts. */

@@ -18,6 +18,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
@@ -93,7 +94,7 @@ final class Switches {
     return new RexShuttle() {
       @Override
       public RexNode visitCall(RexCall condition) {
-        return within(withoutNullBranches(condition, node), false);
+        return chooses(condition) ? within(withoutNullBranches(condition, node), false) : condition;
       }
     };
   }
@@ -215,6 +216,13 @@ final class Switches {
     RexNode known =
         decide.apply(rex.makeCall(condition.getType(), SqlStdOperatorTable.CASE, branches));
     return known instanceof RexLiteral ? known : condition;
+  }
+
+  private static boolean chooses(RexNode node) {
+    return node instanceof RexCall call
+        && (call.isA(SqlKind.OR)
+            || call.isA(SqlKind.CASE)
+            || Each.any(call.getOperands(), Switches::chooses));
   }
 
   private static boolean callsFunction(RexNode node) {

@@ -427,7 +427,11 @@ public final class Chunk implements AutoCloseable {
 
   /** Rows of open transactions, in memory or in files. */
   public long allStagedRows() {
-    return Arrays.stream(version.staged()).mapToLong(StagedRows::rowCount).sum();
+    long rows = 0;
+    for (StagedRows each : version.staged()) {
+      rows += each.rowCount();
+    }
+    return rows;
   }
 
   /** Rows of open transactions that are in memory. */

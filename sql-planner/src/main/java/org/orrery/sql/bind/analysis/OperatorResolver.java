@@ -155,11 +155,11 @@ public final class OperatorResolver {
       }
     }
     List<SqlType> arguments = left == null ? List.of(right) : List.of(left, right);
+    List<SqlType> given = bases(arguments);
     var possible = new ArrayList<OperatorDef>();
     for (OperatorDef operator : named) {
       if ((operator.left() == null) == (left == null)
-          && analysis.coercion.isPossible(
-              bases(arguments), bases(types(operator)), Context.IMPLICIT)) {
+          && analysis.coercion.isPossible(given, bases(types(operator)), Context.IMPLICIT)) {
         possible.add(operator);
       }
     }

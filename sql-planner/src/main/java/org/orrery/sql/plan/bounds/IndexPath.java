@@ -37,7 +37,7 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
   /** The path of a scan; null when it goes by none. */
   public static @Nullable IndexPath of(TableScan scan, Catalog catalog) {
     IndexPath best = null;
-    if (scan.table().partitioning() == null) {
+    if (scan.table().partitioning() == null && !scan.bounds().isEmpty()) {
       for (IndexEntry index : catalog.indexes(scan.table().tableOid())) {
         List<Bound> bounds = index.predicateSql() == null ? boundsOf(scan, index) : List.of();
         if (!bounds.isEmpty() && (best == null || bounds.size() > best.bounds.size())) {

@@ -1,11 +1,11 @@
 package org.orrery.sql.plan.bounds;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -60,11 +60,13 @@ public final class PartialIndexes {
 
   /** The expressions whose values storage has for the wanted rows of every execution. */
   public List<KeptExpression> kept() {
-    Stream<KeptExpression> keys =
-        usable.stream()
-            .filter(each -> each.test.equals(TRUE) && !isMark(each.kept))
-            .map(Usable::kept);
-    return Stream.concat(scan.indexes().kept().stream(), keys).distinct().toList();
+    var all = new LinkedHashSet<>(scan.indexes().kept());
+    for (Usable each : usable) {
+      if (each.test.equals(TRUE) && !isMark(each.kept)) {
+        all.add(each.kept);
+      }
+    }
+    return List.copyOf(all);
   }
 
   private static boolean isMark(KeptExpression kept) {

@@ -72,7 +72,9 @@ public record TermPaths(TableScan scan, List<KeptExpression> kept, FunctionRegis
     String symbol = functions.symbol(function);
     for (OperatorDef operator :
         symbol == null ? List.<OperatorDef>of() : functions.operators(symbol)) {
-      if (operator.function().equals(function) && !operator.isUsers()) {
+      if (operator.function().oid() == function.oid()
+          && operator.function().equals(function)
+          && !operator.isUsers()) {
         return operator;
       }
     }
