@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
@@ -122,9 +123,9 @@ public final class ShardSealer {
     ordered.forEach(this::publishFinished);
     boolean isAny = !ordered.isEmpty();
     List<ShardChunk> own =
-        isAny ? entries.stream().filter(entry -> !ordered.containsKey(entry)).toList() : entries;
+        isAny ? Each.kept(entries, entry -> !ordered.containsKey(entry)) : entries;
     isAny |= sealStaged(own, this::isFull);
-    List<ShardChunk> full = own.stream().filter(this::isFull).toList();
+    List<ShardChunk> full = Each.kept(own, this::isFull);
     isAny |= !full.isEmpty();
     seal(full);
     if (!isAny && memory.isFull()) {

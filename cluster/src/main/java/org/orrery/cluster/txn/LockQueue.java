@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.cluster.txn.LockTable.Waiter;
 import org.orrery.storage.api.lock.LockGroup;
 import org.orrery.storage.api.lock.LockInfo;
@@ -109,8 +110,8 @@ final class LockQueue {
   boolean hasStrong() {
     return Arrays.stream(MODES)
             .anyMatch(mode -> LockGroup.isStrong(mode) && holders[mode.ordinal()] > 0)
-        || waiters.stream().anyMatch(waiter -> LockGroup.isStrong(waiter.mode))
-        || bystanders.stream().anyMatch(waiter -> LockGroup.isStrong(waiter.mode));
+        || Each.any(waiters, waiter -> LockGroup.isStrong(waiter.mode))
+        || Each.any(bystanders, waiter -> LockGroup.isStrong(waiter.mode));
   }
 
   /** Another session, which holds nothing here, takes all over that one holds. */

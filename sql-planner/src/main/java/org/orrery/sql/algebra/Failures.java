@@ -148,7 +148,7 @@ public final class Failures {
         && ((call.getOperator() instanceof PgOperator operator
                 && operator.function().runsStatements()
                 && RexUtil.containsInputRef(call))
-            || call.getOperands().stream().anyMatch(Failures::callsRoutine));
+            || Each.any(call.getOperands(), Failures::callsRoutine));
   }
 
   /**
@@ -176,7 +176,7 @@ public final class Failures {
                   || (isDivision(call) && varies.test(call.getOperands().getLast()));
           default -> false;
         };
-    return isRisky || call.getOperands().stream().anyMatch(each -> needsGuard(each, varies));
+    return isRisky || Each.any(call.getOperands(), each -> needsGuard(each, varies));
   }
 
   /** Whether a call divides by its last operand. */

@@ -15,6 +15,7 @@ import org.apache.calcite.sql.SqlCollation;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 
@@ -136,7 +137,7 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
   /** The common type of equal types, with the modifier only if all have the same. */
   @Override
   public @Nullable RelDataType leastRestrictive(List<RelDataType> types) {
-    if (types.stream().noneMatch(PgRelType.class::isInstance)) {
+    if (Each.none(types, PgRelType.class::isInstance)) {
       return super.leastRestrictive(types);
     }
     PgRelType first = PgRelType.of(types.getFirst());

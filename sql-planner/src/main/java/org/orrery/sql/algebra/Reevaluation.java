@@ -12,6 +12,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.Oids;
 
 /**
@@ -72,7 +73,7 @@ public final class Reevaluation {
 
   /** Whether all expressions of a projection are repeatable. */
   public static boolean isRepeatable(Project project) {
-    return project.getProjects().stream().allMatch(Reevaluation::isRepeatable);
+    return Each.all(project.getProjects(), Reevaluation::isRepeatable);
   }
 
   /** Whether a node's own expressions call a volatile function, also inside their subqueries. */

@@ -9,6 +9,7 @@ import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.WindowFrame;
 import org.orrery.sql.function.FunctionDef;
 
@@ -76,7 +77,7 @@ public final class WindowRel extends SingleRel {
         getInput(),
         partition,
         order,
-        calls.stream().map(call -> call.accept(shuttle)).toList(),
+        Each.mapped(calls, call -> call.accept(shuttle)),
         getRowType());
   }
 

@@ -6,6 +6,7 @@ import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.BoundQuery;
@@ -139,7 +140,7 @@ public final class Binder {
     return new BoundStatement(
         kind,
         Spools.inlineSingle(analysis, withWrites(analysis, rel)),
-        columns.stream().map(Target::described).toList(),
+        Each.mapped(columns, Target::described),
         analysis.parameters.finish(),
         analysis.dependencies,
         analysis.accesses.finish(),

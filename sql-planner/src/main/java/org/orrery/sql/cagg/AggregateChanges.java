@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
@@ -93,7 +94,7 @@ public final class AggregateChanges {
     QualifiedName name =
         switch (statement) {
           case AlterStatement.AlterTable alter
-              when !alter.commands().stream().allMatch(AggregateChanges::isOfStorage) ->
+              when !Each.all(alter.commands(), AggregateChanges::isOfStorage) ->
               alter.name();
           case AlterStatement.RenameMember rename when isOfRelations(rename.kind()) ->
               rename.name();

@@ -13,6 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.sql.catalog.Dependency.Kind;
 
 /**
@@ -199,14 +200,12 @@ public final class Cascade {
 
   /** All objects that go, each after the objects that need it. */
   public List<ObjectAddress> objects() {
-    return targets.stream().map(Target::object).toList();
+    return Each.mapped(targets, Target::object);
   }
 
   /** The objects that only CASCADE drops, in the order of messages. */
   public List<Target> needing() {
-    return targets.reversed().stream()
-        .filter(each -> each.ways.equals(Set.of(Way.NEEDING)))
-        .toList();
+    return Each.kept(targets.reversed(), each -> each.ways.equals(Set.of(Way.NEEDING)));
   }
 
   /** Whether an object goes because it needs another, whatever else makes it go. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.DefinedTypes;
 import org.orrery.data.type.EnumLabels;
@@ -54,8 +55,8 @@ final class CatalogTypes {
 
   /** The types after a change of the catalog; this, when it changes none. */
   CatalogTypes after(List<CatalogEntry> written, List<CatalogObject.Key> removals) {
-    if (written.stream().noneMatch(TypeEntry.class::isInstance)
-        && removals.stream().noneMatch(key -> key.kind() == CatalogKeys.TYPE)) {
+    if (Each.none(written, TypeEntry.class::isInstance)
+        && Each.none(removals, key -> key.kind() == CatalogKeys.TYPE)) {
       return this;
     }
     Map<Integer, TypeEntry> defined = new HashMap<>(entries);
@@ -293,10 +294,9 @@ final class CatalogTypes {
     return switch (entry) {
       case TableEntry table when isStale(table) -> table.withColumns(columns(table));
       case ViewEntry view when isStale(view) -> view.with(columns(view), view.sql());
-      case IndexEntry index when index.keys().stream().anyMatch(key -> isStale(key.type())) ->
-          index.withKeys(index.keys().stream().map(this::key).toList(), index.predicateSql());
-      case RoutineEntry routine
-          when routine.types().stream().anyMatch(type -> known(type) != type) ->
+      case IndexEntry index when Each.any(index.keys(), key -> isStale(key.type())) ->
+          index.withKeys(Each.mapped(index.keys(), this::key), index.predicateSql());
+      case RoutineEntry routine when Each.any(routine.types(), type -> known(type) != type) ->
           routine.withTypes(this::known);
       default -> null;
     };

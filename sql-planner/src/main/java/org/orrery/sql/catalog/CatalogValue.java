@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -130,7 +131,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     boolean isSame =
         types == before.types
             && entries.byOid(RoutineEntry.class) == before.entries.byOid(RoutineEntry.class)
-            && changed.stream().noneMatch(each -> concernsFunctions(each, before))
+            && Each.none(changed, each -> concernsFunctions(each, before))
             && all(CastEntry.class).stream().noneMatch(c -> isOfRows(c.source(), c.target()))
             && all(OperatorEntry.class).stream().noneMatch(o -> isOfRows(o.left(), o.right()));
     this.functions = isSame ? before.functions : registry(before.functions);

@@ -3,6 +3,7 @@ package org.orrery.sql.catalog;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 
 /**
  * The checks, keys and foreign keys of all tables, by OID and by name. Immutable; the next index
@@ -22,9 +23,7 @@ record ConstraintIndex(
   private static List<Named> constraints(CatalogEntry entry) {
     return switch (entry) {
       case TableEntry table when !table.checks().isEmpty() ->
-          table.checks().stream()
-              .map(each -> new Named(each.oid(), each.name(), table.oid()))
-              .toList();
+          Each.mapped(table.checks(), each -> new Named(each.oid(), each.name(), table.oid()));
       case IndexEntry index when index.constraintOid() != 0 ->
           List.of(new Named(index.constraintOid(), index.name(), index.tableOid()));
       case ForeignKeyEntry key -> List.of(new Named(key.oid(), key.name(), key.tableOid()));

@@ -3,6 +3,7 @@ package org.orrery.sql.catalog;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.orrery.base.list.Each;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 
@@ -70,17 +71,16 @@ final class DatabaseKeys {
     return database == 0
         ? edit
         : new CatalogEdit(
-            edit.upserts().stream()
-                .map(
-                    each ->
-                        new CatalogObject(
-                            stored(database, each.key()),
-                            each.namespace(),
-                            each.name(),
-                            each.body(),
-                            each.version()))
-                .toList(),
-            edit.removals().stream().map(key -> stored(database, key)).toList(),
+            Each.mapped(
+                edit.upserts(),
+                each ->
+                    new CatalogObject(
+                        stored(database, each.key()),
+                        each.namespace(),
+                        each.name(),
+                        each.body(),
+                        each.version())),
+            Each.mapped(edit.removals(), key -> stored(database, key)),
             edit.readVersions().entrySet().stream()
                 .collect(
                     Collectors.toMap(each -> stored(database, each.getKey()), Map.Entry::getValue)),

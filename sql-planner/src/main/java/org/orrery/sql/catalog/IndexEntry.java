@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 
 /**
@@ -124,12 +125,12 @@ public record IndexEntry(
 
   /** Attribute numbers of the keys, 0 for expressions. */
   public List<Integer> columns() {
-    return keys.stream().map(Key::column).toList();
+    return Each.mapped(keys, Key::column);
   }
 
   /** What storage calls the columns of the keys, 0 for an expression that it does not keep. */
   public List<Integer> storedColumns() {
-    return keys.stream().map(key -> key.storedAs() == 0 ? key.column() : key.storedAs()).toList();
+    return Each.mapped(keys, key -> key.storedAs() == 0 ? key.column() : key.storedAs());
   }
 
   /**
@@ -157,7 +158,7 @@ public record IndexEntry(
 
   /** Whether storage keeps values of keys beside the rows. */
   public boolean hasStoredKeys() {
-    return keys.stream().anyMatch(key -> key.storedAs() != 0);
+    return Each.any(keys, key -> key.storedAs() != 0);
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.Oids;
 import org.orrery.storage.api.CatalogObject;
 
@@ -33,7 +34,7 @@ public final class Removal {
     this.catalog = catalog;
     this.graph = catalog.dependencies();
     this.dropped = objects;
-    this.objects = objects.stream().filter(each -> !isBuiltIn(each)).toList();
+    this.objects = Each.kept(objects, each -> !isBuiltIn(each));
     for (ObjectAddress object : this.objects.reversed()) {
       CatalogEntry holder = graph.holder(object);
       if (holder != null) {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 
 /**
@@ -47,8 +48,7 @@ final class RoutinesOfRows {
   /** Whether a change of these entries may change the types of a routine. */
   boolean mayName(List<CatalogEntry> changed) {
     return namesUnlisted
-        || changed.stream()
-            .anyMatch(each -> each instanceof Relation && named.containsKey(each.oid()));
+        || Each.any(changed, each -> each instanceof Relation && named.containsKey(each.oid()));
   }
 
   /** See {@link #link}. */

@@ -3,6 +3,7 @@ package org.orrery.sql.catalog;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.orrery.base.list.Each;
 
 /**
  * A table's storage parameters and statistics. Orrery's storage needs none of them; tools that
@@ -120,8 +121,7 @@ public record StorageSettingsEntry(
   StorageSettingsEntry of(TableEntry table) {
     Set<Integer> numbers =
         table.columns().stream().map(ColumnEntry::number).collect(Collectors.toSet());
-    return withStatistics(
-        statistics.stream().filter(each -> numbers.containsAll(each.read())).toList());
+    return withStatistics(Each.kept(statistics, each -> numbers.containsAll(each.read())));
   }
 
   /** The table has the name. */

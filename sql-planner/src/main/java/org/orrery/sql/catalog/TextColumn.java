@@ -3,6 +3,7 @@ package org.orrery.sql.catalog;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 
 /**
@@ -57,12 +58,11 @@ record TextColumn(
   }
 
   static List<TextColumn> of(Relation relation) {
-    return relation.columns().stream()
-        .map(
-            each ->
-                new TextColumn(
-                    each.name(), ObjectAddress.column(relation.oid(), each.number()), each.type()))
-        .toList();
+    return Each.mapped(
+        relation.columns(),
+        each ->
+            new TextColumn(
+                each.name(), ObjectAddress.column(relation.oid(), each.number()), each.type()));
   }
 
   /** The fields of a type; none unless it is a type of rows. */
@@ -86,7 +86,7 @@ record TextColumn(
   }
 
   static List<TextColumn> named(List<TextColumn> columns, String name) {
-    return columns.stream().filter(each -> each.name().equals(name)).toList();
+    return Each.kept(columns, each -> each.name().equals(name));
   }
 
   static @Nullable SqlType typeOf(List<TextColumn> meant) {

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.storage.api.ChunkInfo;
@@ -85,7 +86,7 @@ public final class WatchedCatalog implements Catalog {
     }
     List<Answer> given = List.copyOf(answers);
     // In their order: a later question may make sense only after an earlier answer.
-    Predicate<Catalog> test = other -> given.stream().allMatch(each -> each.holdsIn(other));
+    Predicate<Catalog> test = other -> Each.all(given, each -> each.holdsIn(other));
     if (likeness != null) {
       likeness.answers = test;
     }

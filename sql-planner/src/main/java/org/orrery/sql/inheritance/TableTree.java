@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkEntry;
@@ -107,7 +108,7 @@ public final class TableTree {
 
   /** The tables of {@link #all} that have rows. */
   public static List<TableEntry> withRows(Catalog catalog, TableEntry root) {
-    return all(catalog, root).stream().filter(each -> !isPartitioned(catalog, each)).toList();
+    return Each.kept(all(catalog, root), each -> !isPartitioned(catalog, each));
   }
 
   /**

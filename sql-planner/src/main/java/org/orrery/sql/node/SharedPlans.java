@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionRegistry;
@@ -92,7 +93,7 @@ final class SharedPlans {
 
   private boolean suits(SharedStatement shared, PlannedStatement plan) {
     Uses known = uses(plan);
-    return shared.callsOfOneString().stream().noneMatch(this::namesType)
+    return Each.none(shared.callsOfOneString(), this::namesType)
         && (!shared.isOfSource() || plan.dependencies().isEmpty())
         && (!shared.isOfCall() || ConstantCalls.areCasts(known.calls, builtins))
         && !(shared.hasOptional() && known.mayMissIndex)

@@ -2,6 +2,7 @@ package org.orrery.sql.parser;
 
 import java.util.List;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -27,7 +28,7 @@ public final class ExpressionSql {
   public static List<Expression> parseList(String sql) {
     if (PgParser.parseStored(PREFIX + sql).getFirst().statement() instanceof SelectStatement select
         && select.body() instanceof QueryBody.Select body) {
-      return body.targets().stream().map(each -> each.expression()).toList();
+      return Each.mapped(body.targets(), each -> each.expression());
     }
     throw notStored();
   }

@@ -10,6 +10,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -94,9 +95,9 @@ final class AggregateLowering {
 
   private PhysicalPlan plan(LogicalAggregate aggregate) {
     List<AggregateCall> calls =
-        aggregate.getAggCallList().stream()
-            .filter(call -> call.getAggregation().getKind() != SqlKind.GROUPING)
-            .toList();
+        Each.kept(
+            aggregate.getAggCallList(),
+            call -> call.getAggregation().getKind() != SqlKind.GROUPING);
     Lowered input = plans.lower(aggregate.getInput(), used(aggregate, calls)).bare();
     PhysicalPlan.HashAggregate lowered = grouped(aggregate, calls, input, List.of());
     if (aggregate.getGroupSets().size() > 1 || calls.size() < aggregate.getAggCallList().size()) {
@@ -265,10 +266,7 @@ final class AggregateLowering {
     }
     return FirstOfKeys.of(
         new PhysicalPlan.HashAggregate(
-            input.plan(),
-            keys,
-            sets,
-            calls.stream().map(call -> call(call, input, inputTypes)).toList()));
+            input.plan(), keys, sets, Each.mapped(calls, call -> call(call, input, inputTypes))));
   }
 
   private org.orrery.sql.exec.plan.AggregateCall call(
@@ -278,7 +276,7 @@ final class AggregateLowering {
     }
     return new org.orrery.sql.exec.plan.AggregateCall(
         aggregate.function(),
-        call.getArgList().stream().map(input::column).toList(),
+        Each.mapped(call.getArgList(), input::column),
         call.filterArg < 0 ? -1 : input.column(call.filterArg),
         call.isDistinct() && !isOfEdge(aggregate.function()),
         plans.sortKeys(call.getCollation(), inputTypes, input::column),

@@ -4,6 +4,7 @@ import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.orrery.base.list.Each;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.SubqueryFinder;
 
@@ -25,7 +26,7 @@ final class Effects {
    */
   static List<RexNode> locksBesideSubqueries(RexNode condition) {
     return SubqueryFinder.hasSubquery(condition)
-        ? RelOptUtil.conjunctions(condition).stream().filter(Effects::isLock).toList()
+        ? Each.kept(RelOptUtil.conjunctions(condition), Effects::isLock)
         : List.of();
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -191,9 +192,8 @@ final class LimitedWindows {
         yield input == null ? null : new PhysicalPlan.Sort(input, sort.keys());
       }
       case PhysicalPlan.Project(PhysicalPlan below, List<Expr> outputs)
-          when outputs.stream().noneMatch(Exprs::hasEffects) -> {
-        PhysicalPlan input =
-            limited(below, order.stream().map(key -> moved(key, outputs, below)).toList());
+          when Each.none(outputs, Exprs::hasEffects) -> {
+        PhysicalPlan input = limited(below, Each.mapped(order, key -> moved(key, outputs, below)));
         yield input == null ? null : new PhysicalPlan.Project(input, outputs);
       }
       case PhysicalPlan.Window window when suits(window, order) -> first(window, order);
@@ -230,7 +230,7 @@ final class LimitedWindows {
   /** The last rows of a window; null when others are wanted, or they depend on all rows. */
   private @Nullable PhysicalPlan last(PhysicalPlan.Window window, List<SortKey> order) {
     List<SortKey> keys = order.subList(0, Math.min(order.size(), window.order().size()));
-    List<SortKey> opposite = window.order().stream().map(LimitedWindows::opposite).toList();
+    List<SortKey> opposite = Each.mapped(window.order(), LimitedWindows::opposite);
     long behind =
         window.calls().stream().mapToLong(call -> rowsBehind(call, window.input())).max().orElse(0);
     if (keys.isEmpty()

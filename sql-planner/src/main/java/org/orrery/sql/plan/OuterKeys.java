@@ -13,6 +13,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.HashKeys;
@@ -102,8 +103,7 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
 
   private static boolean hasLateral(RelNode node) {
     return OuterValues.isReadBy(node, OuterValues.OF_ANY)
-        && (node instanceof LogicalCorrelate
-            || node.getInputs().stream().anyMatch(OuterKeys::hasLateral));
+        && (node instanceof LogicalCorrelate || Each.any(node.getInputs(), OuterKeys::hasLateral));
   }
 
   /** Whether an expression can be computed without rows around, as often as one likes. */

@@ -31,6 +31,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
@@ -399,11 +400,11 @@ final class PlanLowering {
     ImmutableBitSet used = RelOptUtil.InputFinder.bits(kept, null);
     Lowered input = lower(project.getInput(), used);
     List<Expr> lowered =
-        expressions.lowerAll(kept, input::column).stream().map(RexLowering::asColumn).toList();
+        Each.mapped(expressions.lowerAll(kept, input::column), RexLowering::asColumn);
     PhysicalPlan projected = FirstOfKeys.of(new PhysicalPlan.Project(input.plan(), lowered));
     return new Lowered(
         input.plan() instanceof PhysicalPlan.KeyedRows keyed
-                && kept.stream().allMatch(OuterKeys::isOfRowsAlone)
+                && Each.all(kept, OuterKeys::isOfRowsAlone)
             ? projected(keyed, kept, input)
             : projected,
         columns);
@@ -468,9 +469,7 @@ final class PlanLowering {
     List<SqlType> types = new ArrayList<>(types(sort.getRowType()));
     List<Integer> columns = sort.getCollation().getKeys();
     List<Expr> values =
-        columns.stream()
-            .map(i -> context.compared(new Expr.Input(input.column(i), types.get(i))))
-            .toList();
+        Each.mapped(columns, i -> context.compared(new Expr.Input(input.column(i), types.get(i))));
     KeyColumns keyed = KeyColumns.of(input.plan(), values);
     columns.forEach(i -> types.set(i, values.get(columns.indexOf(i)).type()));
     List<SortKey> keys =
@@ -597,7 +596,7 @@ final class PlanLowering {
           input);
     }
     List<SqlType> types = types(union.getRowType());
-    PhysicalPlan all = pruning.union(needed.asList().stream().map(types::get).toList());
+    PhysicalPlan all = pruning.union(Each.mapped(needed.asList(), types::get));
     return new Lowered(union.all ? all : distinct(all), Lowered.places(needed, types.size()));
   }
 

@@ -292,8 +292,7 @@ final class ScanLowering {
       Expr tids =
           switch (conjunct) {
             case Expr.Call(FunctionDef function, List<Expr> sides, var _)
-                when sides.stream().anyMatch(isCtid)
-                    && context.ordering(function) == Comparison.EQUAL ->
+                when Each.any(sides, isCtid) && context.ordering(function) == Comparison.EQUAL ->
                 isCtid.test(sides.getFirst()) ? sides.getLast() : sides.getFirst();
             case Expr.In in when isCtid.test(in.operand()) -> ConditionBounds.listed(in);
             case Expr.Quantified(

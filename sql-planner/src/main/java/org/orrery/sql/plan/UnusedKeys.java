@@ -10,6 +10,7 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.base.list.Each;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.catalog.Catalog;
@@ -71,6 +72,6 @@ final class UnusedKeys {
   }
 
   private static ImmutableBitSet where(ImmutableBitSet keys, Predicate<Integer> test) {
-    return ImmutableBitSet.of(keys.asList().stream().filter(test).toList());
+    return ImmutableBitSet.of(Each.kept(keys.asList(), test));
   }
 }

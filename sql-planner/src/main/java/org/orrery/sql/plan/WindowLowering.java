@@ -7,6 +7,7 @@ import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.WindowRel;
@@ -46,7 +47,7 @@ final class WindowLowering {
     List<SqlType> types = PlanLowering.types(window.getInput().getRowType());
     int[] columns = Arrays.copyOf(input.columns(), width + window.calls().size());
     int inputWidth = input.plan().types().size();
-    List<WindowCall> calls = kept.stream().map(call -> call(call, input)).toList();
+    List<WindowCall> calls = Each.mapped(kept, call -> call(call, input));
     List<WindowCall> distinct = calls.stream().distinct().toList();
     for (int i = 0, next = 0; i < window.calls().size(); i++) {
       columns[width + i] =
@@ -62,7 +63,7 @@ final class WindowLowering {
   }
 
   private static RelCollation ascending(List<Integer> columns) {
-    return RelCollations.of(columns.stream().map(RelFieldCollation::new).toList());
+    return RelCollations.of(Each.mapped(columns, RelFieldCollation::new));
   }
 
   private WindowCall call(WindowRel.Call call, Lowered input) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.bind.Binder;
@@ -221,9 +222,7 @@ public final class SqlPlanner implements StatementPlanner {
       checks.add(new TableTarget.Check(table.checks().get(i).name(), conditions.get(i)));
     }
     List<TableTarget.Computed> computed =
-        bound.computed().stream()
-            .map(each -> each.lowered(bound.rex(), context.catalog()))
-            .toList();
+        Each.mapped(bound.computed(), each -> each.lowered(bound.rex(), context.catalog()));
     return new TableExpressions(defaults, computed, checks);
   }
 

@@ -12,6 +12,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ForeignKeyEntry;
@@ -204,7 +205,7 @@ public final class ReferentialIntegrity implements KeyListener {
       queued = kept;
       boolean mayBeGone = isLate;
       for (List<KeyChanges> next = changes; next != null; next = queue.poll()) {
-        boolean hasAction = next.stream().anyMatch(this::isAction);
+        boolean hasAction = Each.any(next, this::isAction);
         for (KeyChanges each : hasAction ? withCascadesJoined(next) : next) {
           ForeignKeyEntry entry = withOtherTableLocked(each);
           if (entry != null && hasAction && each.before() == null) {
@@ -326,7 +327,7 @@ public final class ReferentialIntegrity implements KeyListener {
     if (before == null) {
       if (after != null) {
         List<TriggerEntry> triggers = session.catalog().triggers(key.entry().tableOid());
-        requirePresent(key, after, mayBeGone || triggers.stream().anyMatch(this::mayChangeEarly));
+        requirePresent(key, after, mayBeGone || Each.any(triggers, this::mayChangeEarly));
       }
       return;
     }

@@ -3,6 +3,7 @@ package org.orrery.sql.reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkIndexes;
@@ -78,7 +79,7 @@ public final class WatchedKeys {
   }
 
   private static List<Integer> positions(TableEntry table, List<Integer> numbers) {
-    List<Integer> all = table.columns().stream().map(ColumnEntry::number).toList();
-    return numbers.stream().map(all::indexOf).toList();
+    List<Integer> all = Each.mapped(table.columns(), ColumnEntry::number);
+    return Each.mapped(numbers, all::indexOf);
   }
 }

@@ -19,6 +19,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.base.list.Each;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
@@ -143,7 +144,7 @@ final class Barriers extends PlanShuttle {
   private static boolean readsOuter(RexNode node) {
     return node instanceof RexCall call
         && ((call.getOperator() instanceof PgForm form && form.form() instanceof PgForm.Outer)
-            || call.getOperands().stream().anyMatch(Barriers::readsOuter));
+            || Each.any(call.getOperands(), Barriers::readsOuter));
   }
 
   private static boolean isLeakproof(RexNode condition) {

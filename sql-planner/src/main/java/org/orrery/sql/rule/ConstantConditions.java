@@ -10,6 +10,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlKind;
+import org.orrery.base.list.Each;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
@@ -62,7 +63,7 @@ final class ConstantConditions extends RexShuttle {
     if (call.getKind() == SqlKind.COALESCE) {
       return firstGiven(call);
     }
-    if (operands.isEmpty() || !operands.stream().allMatch(Folding::isConstant)) {
+    if (operands.isEmpty() || !Each.all(operands, Folding::isConstant)) {
       return call;
     }
     if (call.getOperator() instanceof PgOperator operator) {

@@ -27,6 +27,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.calcite.util.ImmutableIntList;
 import org.apache.calcite.util.Util;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
@@ -146,8 +147,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     CorrelatedRows input = of(project.getInput(), outer);
     if (input == null
         || input.guards(needsGuard(project), outer)
-        || project.getProjects().stream()
-            .anyMatch(e -> OuterValues.isReadBy(e, outer.correlation))) {
+        || Each.any(project.getProjects(), e -> OuterValues.isReadBy(e, outer.correlation))) {
       return null;
     }
     return input.projected(project.getProjects(), project.getRowType().getFieldNames());
@@ -367,7 +367,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     }
     return new CorrelatedRows(
         LogicalProject.create(rows, List.of(), columns, names, Set.of()),
-        conditions.stream().map(condition -> moved(condition, i -> places[i])).toList());
+        Each.mapped(conditions, condition -> moved(condition, i -> places[i])));
   }
 
   /** The columns that conditions read. */

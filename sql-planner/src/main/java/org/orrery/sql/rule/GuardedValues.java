@@ -19,6 +19,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.FunctionScanRel;
@@ -68,9 +69,9 @@ final class GuardedValues {
           default -> null;
         };
     List<RexNode> guards =
-        RelOptUtil.conjunctions(condition).stream()
-            .filter(each -> isFixed(each) && !variables(each).isEmpty())
-            .toList();
+        Each.kept(
+            RelOptUtil.conjunctions(condition),
+            each -> isFixed(each) && !variables(each).isEmpty());
     if (guards.isEmpty()) {
       return node;
     }
@@ -240,7 +241,7 @@ final class GuardedValues {
           call.getOperator().isDeterministic()
               && !(call.getOperator() instanceof PgForm form
                   && (form.form() instanceof PgForm.Subquery || form.form() instanceof PgForm.Held))
-              && call.getOperands().stream().allMatch(GuardedValues::isFixed);
+              && Each.all(call.getOperands(), GuardedValues::isFixed);
       default -> true;
     };
   }

@@ -19,6 +19,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -83,7 +84,7 @@ public final class KnownValues {
   /** What holds for all rows of a plan. */
   private record Known(RelNode rel, List<Fact> facts) {
     List<Fact> of(int column) {
-      return facts.stream().filter(fact -> fact.column() == column).toList();
+      return Each.kept(facts, fact -> fact.column() == column);
     }
   }
 
@@ -127,7 +128,7 @@ public final class KnownValues {
   }
 
   private Known visit(RelNode node) {
-    List<Known> inputs = node.getInputs().stream().map(this::visit).toList();
+    List<Known> inputs = Each.mapped(node.getInputs(), this::visit);
     return switch (node) {
       case LogicalFilter filter -> {
         var facts = new ArrayList<>(inputs.getFirst().facts());
@@ -171,16 +172,13 @@ public final class KnownValues {
 
   /** What holds in all branches of a union, such as the partitions of a table. */
   private static List<Fact> common(List<Known> branches) {
-    return branches.getFirst().facts().stream()
-        .filter(
-            fact ->
-                branches.stream()
-                    .allMatch(each -> each.of(fact.column()).stream().anyMatch(fact::saysSame)))
-        .toList();
+    return Each.kept(
+        branches.getFirst().facts(),
+        fact -> Each.all(branches, each -> Each.any(each.of(fact.column()), fact::saysSame)));
   }
 
   private static List<RelNode> rels(List<Known> inputs) {
-    return inputs.stream().map(Known::rel).toList();
+    return Each.mapped(inputs, Known::rel);
   }
 
   private static RelNode with(RelNode node, List<RelNode> inputs) {
@@ -212,7 +210,7 @@ public final class KnownValues {
   private static boolean isOfIntegers(RexCall comparison) {
     return comparison.getOperator() instanceof PgOperator operator
         && Oids.isBuiltIn(operator.function().oid())
-        && comparison.getOperands().stream().allMatch(each -> typeOf(each).isInteger());
+        && Each.all(comparison.getOperands(), each -> typeOf(each).isInteger());
   }
 
   private Known join(LogicalJoin join, Known left, Known right) {
@@ -227,7 +225,7 @@ public final class KnownValues {
       if (isLeftKept) {
         List<Fact> facts = left.of(indexOf(each.left()));
         if (type == JoinRelType.LEFT) {
-          facts = facts.stream().filter(fact -> !fact.isKeyOfOuterRow()).toList();
+          facts = Each.kept(facts, fact -> !fact.isKeyOfOuterRow());
         }
         follow(facts, each, right, each.right(), ofRight);
       }
@@ -248,7 +246,7 @@ public final class KnownValues {
       List<Fact> facts, Equality by, Known input, RexNode operand, List<RexNode> conditions) {
     int column = indexOf(operand);
     List<Fact> own = input.of(column);
-    if (facts.isEmpty() || own.stream().anyMatch(Fact::isValue) || !isOfScan(input.rel(), column)) {
+    if (facts.isEmpty() || Each.any(own, Fact::isValue) || !isOfScan(input.rel(), column)) {
       return;
     }
     RexNode reference = context.rexBuilder().makeInputRef(input.rel(), column);
@@ -259,7 +257,7 @@ public final class KnownValues {
     for (Fact fact : facts) {
       RexNode condition = fact.isValue() ? sameValue(fact, by, compared) : fact.of(compared);
       if (condition != null
-          && own.stream().noneMatch(each -> each.of(compared).equals(condition))
+          && Each.none(own, each -> each.of(compared).equals(condition))
           && !conditions.contains(condition)) {
         conditions.add(condition);
       }
@@ -330,7 +328,7 @@ public final class KnownValues {
     for (RexNode conjunct : conjuncts) {
       if (conjunct instanceof RexCall call
           && call.getKind() == SqlKind.EQUALS
-          && call.getOperands().stream().allMatch(each -> PgForm.column(each) != null)) {
+          && Each.all(call.getOperands(), each -> PgForm.column(each) != null)) {
         RexNode a = call.getOperands().get(0);
         RexNode b = call.getOperands().get(1);
         boolean isLeftFirst = indexOf(a) < width;

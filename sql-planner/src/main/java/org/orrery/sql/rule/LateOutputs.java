@@ -13,6 +13,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.orrery.base.list.Each;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.LockRowsRel;
@@ -42,7 +43,7 @@ final class LateOutputs {
     RelNode below = sort == null ? ordered : sort.getInput();
     if (limit.fetch() == null
         || !(below instanceof LogicalProject project)
-        || !project.getProjects().stream().allMatch(RexUtil::isDeterministic)
+        || !Each.all(project.getProjects(), RexUtil::isDeterministic)
         || (sort == null && limit.withTies())) {
       return limit;
     }

@@ -18,6 +18,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.PlanShuttle;
@@ -93,8 +94,8 @@ final class LateProjections extends PlanShuttle {
     List<Integer> keys = sort.getCollation().getKeys();
     if (!(sort.getInput() instanceof LogicalProject project)) {
       noteJoins(sort.getInput(), ImmutableBitSet.of(keys));
-    } else if (project.getProjects().stream().allMatch(RexUtil::isDeterministic)) {
-      List<RexNode> values = keys.stream().map(project.getProjects()::get).toList();
+    } else if (Each.all(project.getProjects(), RexUtil::isDeterministic)) {
+      List<RexNode> values = Each.mapped(keys, project.getProjects()::get);
       noteJoins(project.getInput(), RelOptUtil.InputFinder.bits(values, null));
     }
   }

@@ -256,7 +256,7 @@ final class Switches {
           && !PgRelType.typeOf(parameter.getType()).isDefined()
           && !PgRelType.typeOf(cast.getType()).isDefined();
     }
-    return isImmutable(call) && call.getOperands().stream().allMatch(Switches::isGiven);
+    return isImmutable(call) && Each.all(call.getOperands(), Switches::isGiven);
   }
 
   private static boolean isImmutable(RexCall call) {

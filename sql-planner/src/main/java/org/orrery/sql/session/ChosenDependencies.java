@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
@@ -51,7 +52,7 @@ public record ChosenDependencies(
             otherScans.merge(scan.table().tableOid(), 1, Integer::sum);
           } else if (node instanceof PhysicalPlan.Append(var inputs, var _, PartitionChoice choice)
               && choice != null
-              && choice.wanted().stream().anyMatch(each -> isGiven(each.value()))) {
+              && Each.any(choice.wanted(), each -> isGiven(each.value()))) {
             Map<Integer, Dependency> partitions = partitions(inputs, dependencies);
             partitions
                 .values()

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -84,7 +85,7 @@ public final class TableRows {
   public static TableTarget target(
       SessionAccess session, TableEntry table, Predicate<ColumnEntry> isComputed) {
     TableSchema schema = session.catalog().storageSchema(table);
-    List<String> names = table.columns().stream().map(ColumnEntry::name).toList();
+    List<String> names = Each.mapped(table.columns(), ColumnEntry::name);
     List<TableTarget.Computed> computed =
         session.planner().tableExpressions(table, session.planning()).computed().stream()
             .filter(
@@ -93,12 +94,12 @@ public final class TableRows {
                         || isComputed.test(table.columns().get(each.column())))
             .map(each -> each.column() < names.size() ? each : asOwner(session, table, each))
             .toList();
-    session.authorizeCalls(computed.stream().map(TableTarget.Computed::value).toList());
+    session.authorizeCalls(Each.mapped(computed, TableTarget.Computed::value));
     return new TableTarget(
         schema,
         table.name(),
         names,
-        table.columns().stream().map(ColumnEntry::type).toList(),
+        Each.mapped(table.columns(), ColumnEntry::type),
         computed,
         List.of(),
         List.of(),

@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -24,9 +25,9 @@ final class CompositeCodec implements TypeCodec {
 
   CompositeCodec(List<SqlType.Attribute> attributes) {
     this.attributes = List.copyOf(attributes);
-    this.hasDefinedFields = attributes.stream().anyMatch(each -> each.type().isDefined());
-    this.types = attributes.stream().map(SqlType.Attribute::type).toList();
-    this.names = attributes.stream().map(SqlType.Attribute::name).toList();
+    this.hasDefinedFields = Each.any(attributes, each -> each.type().isDefined());
+    this.types = Each.mapped(attributes, SqlType.Attribute::type);
+    this.names = Each.mapped(attributes, SqlType.Attribute::name);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -51,8 +52,7 @@ final class RangeCodec implements TypeCodec {
   }
 
   private void store(List<RangeValue> given, Vector target, int row) {
-    List<RangeValue> ranges =
-        given.stream().map(each -> each.canonical(subtype, isBuiltIn)).toList();
+    List<RangeValue> ranges = Each.mapped(given, each -> each.canonical(subtype, isBuiltIn));
     if (isMulti) {
       RangeValue.storeAll(subtype, ranges, target, row);
     } else {

@@ -9,6 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
@@ -213,7 +214,7 @@ final class StateCodec {
       sink.writeByte(column.isNotNull() ? 1 : 0);
       encodeValue(column.missingValue(), sink);
     }
-    List<UniqueKey> keys = schema.uniqueKeys().stream().filter(key -> !key.isTentative()).toList();
+    List<UniqueKey> keys = Each.kept(schema.uniqueKeys(), key -> !key.isTentative());
     sink.writeInt(keys.size());
     for (UniqueKey key : keys) {
       sink.writeInt(key.indexOid());

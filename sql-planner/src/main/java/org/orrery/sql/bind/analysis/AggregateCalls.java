@@ -7,6 +7,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.Failures;
@@ -40,7 +41,7 @@ public final class AggregateCalls {
 
     private boolean isRepeatable() {
       return function.volatility() != FunctionDef.Volatility.VOLATILE
-          && arguments.stream().noneMatch(Volatility::isVolatile);
+          && Each.none(arguments, Volatility::isVolatile);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
@@ -246,7 +247,7 @@ public final class FunctionResolver {
    * user's function that takes the arguments. Nor does a signature that PostgreSQL lacks hide one.
    */
   private List<Match> ofUsersFirst(List<Match> matches, Call call) {
-    return matches.stream().anyMatch(match -> !isBuiltIn(match.function()) && takes(match, call))
+    return Each.any(matches, match -> !isBuiltIn(match.function()) && takes(match, call))
         ? matches.stream()
             .filter(match -> AvailableExtension.isCreated(analysis.catalog, match.function()))
             .filter(match -> !StandardRoutines.hasOwnSignature(match.function().oid()))
@@ -268,15 +269,14 @@ public final class FunctionResolver {
         List.<Predicate<FunctionDef>>of(
             function -> function.schema().equals("pg_catalog") && isBuiltIn(function),
             FunctionResolver::isBuiltIn)) {
-      List<Match> meant = matches.stream().filter(match -> isMeant.test(match.function())).toList();
-      if (meant.stream().anyMatch(match -> takes(match, call))) {
+      List<Match> meant = Each.kept(matches, match -> isMeant.test(match.function()));
+      if (Each.any(meant, match -> takes(match, call))) {
         return meant;
       }
     }
-    return matches.stream()
-        .filter(
-            match -> placeInPath(match.function()) == placeInPath(matches.getFirst().function()))
-        .toList();
+    return Each.kept(
+        matches,
+        match -> placeInPath(match.function()) == placeInPath(matches.getFirst().function()));
   }
 
   /**
@@ -337,7 +337,7 @@ public final class FunctionResolver {
   private static @Nullable Match match(FunctionDef function, Call call) {
     int given = call.types().size();
     int declared = function.argumentTypes().size();
-    boolean isNamed = call.names().stream().anyMatch(name -> !name.isEmpty());
+    boolean isNamed = Each.any(call.names(), name -> !name.isEmpty());
     if (isNamed) {
       return named(function, call);
     }

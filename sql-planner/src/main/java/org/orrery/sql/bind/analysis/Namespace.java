@@ -8,6 +8,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.analysis.Namespace.Column;
 import org.orrery.sql.bind.analysis.Namespace.Item;
@@ -298,7 +299,7 @@ public final class Namespace {
     }
 
     private static List<Column> shift(List<Column> columns, int offset) {
-      return columns.stream().map(each -> each.withRex(RexUtil.shift(each.rex(), offset))).toList();
+      return Each.mapped(columns, each -> each.withRex(RexUtil.shift(each.rex(), offset)));
     }
 
     private static @Nullable RexNode shift(@Nullable RexNode value, int offset) {

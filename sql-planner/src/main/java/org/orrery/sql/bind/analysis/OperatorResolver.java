@@ -8,6 +8,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -103,9 +104,7 @@ public final class OperatorResolver {
 
   /** Users' operators without the shells. */
   private List<OperatorDef> defined(String symbol) {
-    return analysis.functions.usersOperators(symbol).stream()
-        .filter(each -> !each.isShell())
-        .toList();
+    return Each.kept(analysis.functions.usersOperators(symbol), each -> !each.isShell());
   }
 
   private List<OperatorDef> builtIn(String symbol) {
@@ -197,7 +196,7 @@ public final class OperatorResolver {
   }
 
   private static List<SqlType> bases(List<SqlType> types) {
-    return types.stream().map(SqlType::base).toList();
+    return Each.mapped(types, SqlType::base);
   }
 
   private boolean isCreated(OperatorDef operator) {
@@ -291,7 +290,7 @@ public final class OperatorResolver {
     List<RexNode> operands = operands(match, left, right);
     List<Bound> given = left == null ? List.of(right) : List.of(left, right);
     List<SqlType> inputs = types(match.operator());
-    List<SqlType> actual = given.stream().map(Bound::type).toList();
+    List<SqlType> actual = Each.mapped(given, Bound::type);
     FunctionDef function =
         Polymorphism.withOutputs(
             analysis.coercion, match.operator().function(), actual, inputs, position);
@@ -373,7 +372,7 @@ public final class OperatorResolver {
   @Nullable OperatorDef onType(String symbol, SqlType type) {
     SqlType element = type.isArray() ? type.element() : null;
     if ((element != null && !comparesInside(symbol, element))
-        || !type.attributes().stream().allMatch(field -> comparesInside(symbol, field.type()))) {
+        || !Each.all(type.attributes(), field -> comparesInside(symbol, field.type()))) {
       return null;
     }
     if (HashKeys.isGeometric(type)) {

@@ -11,6 +11,7 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Rels;
@@ -43,7 +44,7 @@ public final class Relations {
   /** The variables that are worth setting: none where nothing is a subquery. */
   private static ImmutableSet<CorrelationId> used(
       List<RexNode> expressions, Set<CorrelationId> correlations) {
-    return expressions.stream().anyMatch(SubqueryFinder::hasSubquery)
+    return Each.any(expressions, SubqueryFinder::hasSubquery)
         ? ImmutableSet.copyOf(correlations)
         : ImmutableSet.of();
   }

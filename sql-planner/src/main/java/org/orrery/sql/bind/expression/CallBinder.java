@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -184,12 +185,11 @@ public final class CallBinder {
   /** A call without the parameters that only say where a driver puts results. */
   private FunctionCall withoutResults(FunctionCall call) {
     List<Expression.Argument> arguments =
-        call.arguments().stream()
-            .filter(
-                each ->
-                    !(each.value() instanceof Expression.Parameter parameter)
-                        || !analysis.parameters.isVoid(parameter.number()))
-            .toList();
+        Each.kept(
+            call.arguments(),
+            each ->
+                !(each.value() instanceof Expression.Parameter parameter)
+                    || !analysis.parameters.isVoid(parameter.number()));
     return arguments.size() == call.arguments().size() ? call : call.withArguments(arguments);
   }
 
@@ -363,11 +363,7 @@ public final class CallBinder {
     FunctionResolver.Match match =
         analysis.resolver.resolve(
             new FunctionResolver.Call(
-                call.name(),
-                types,
-                names,
-                isVariadic,
-                given.stream().map(Bound::declared).toList()),
+                call.name(), types, names, isVariadic, Each.mapped(given, Bound::declared)),
             !isAggregate && !prefersFunction(call, given),
             call.position());
     if (match == null) {

@@ -13,6 +13,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -324,7 +325,7 @@ final class ComparisonBinder {
     if (type == null || type == BuiltinTypes.RECORD || HashKeys.isGeometric(type)) {
       return null;
     }
-    if (type == BuiltinTypes.CIDR && !written.stream().allMatch(ComparisonBinder::readsNoRow)) {
+    if (type == BuiltinTypes.CIDR && !Each.all(written, ComparisonBinder::readsNoRow)) {
       // A single literal beside columns is an inet.
       return null;
     }
@@ -339,16 +340,15 @@ final class ComparisonBinder {
     // A literal is read as the common type, as a regclass for example, not as the operator's
     // argument type.
     List<Bound> values =
-        written.stream()
-            .map(
-                each ->
-                    each instanceof Bound.Literal
-                            && type != match.right()
-                            && (type.kind() == PhysicalKind.LONG || type == BuiltinTypes.CIDR)
-                        ? analysis.coercion.convertOrFail(
-                            each, type, -1, CastDef.Context.IMPLICIT, each.position())
-                        : each)
-            .toList();
+        Each.mapped(
+            written,
+            each ->
+                each instanceof Bound.Literal
+                        && type != match.right()
+                        && (type.kind() == PhysicalKind.LONG || type == BuiltinTypes.CIDR)
+                    ? analysis.coercion.convertOrFail(
+                        each, type, -1, CastDef.Context.IMPLICIT, each.position())
+                    : each);
     boolean takesComputed =
         !readsNoRow(operand)
             && !type.isArray()
@@ -414,13 +414,13 @@ final class ComparisonBinder {
   private @Nullable RexNode inWider(
       Bound operand, SqlType wider, List<RexNode> values, int position) {
     SqlType own = operand.type();
-    if (!values.stream().allMatch(each -> Folding.isIntegerOf(own, each))) {
+    if (!Each.all(values, each -> Folding.isIntegerOf(own, each))) {
       return inValues(operand, binder.operators.resolve(EQUAL, own, wider, position), values);
     }
     return inValues(
         operand,
         binder.operators.resolve(EQUAL, own, own, position),
-        values.stream().map(each -> analysis.constant(own, Folding.value(each))).toList());
+        Each.mapped(values, each -> analysis.constant(own, Folding.value(each))));
   }
 
   /** The test against constants and parameters; null when that takes an array and there is none. */

@@ -19,6 +19,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Rels;
@@ -259,9 +260,9 @@ public final class WindowCalls {
           new WindowRel.Call(
               call.function(),
               analysis.relType(call.type()),
-              call.arguments().stream().map(argument -> places[argument]).toList(),
+              Each.mapped(call.arguments(), argument -> places[argument]),
               call.filter() < 0 ? -1 : places[call.filter()],
-              call.limits().stream().map(limit -> places[limit]).toList(),
+              Each.mapped(call.limits(), limit -> places[limit]),
               call.frame()));
     }
     return new WindowRel(

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.PgAggregate;
 import org.orrery.sql.algebra.PgForm;
@@ -353,7 +354,7 @@ final class GroupBinder {
             && call.getOperator() instanceof PgForm form
             && form.form() instanceof PgForm.RowOf;
     List<RexNode> parts = isRow ? ((RexCall) key).getOperands() : List.of(key);
-    if (parts.stream().allMatch(part -> Collations.volatileUnder(part) == null)) {
+    if (Each.all(parts, part -> Collations.volatileUnder(part) == null)) {
       return;
     }
     var read = new ArrayList<RexNode>();

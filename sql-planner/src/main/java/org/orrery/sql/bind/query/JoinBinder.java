@@ -25,6 +25,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.SubqueryFinder;
@@ -85,12 +86,10 @@ final class JoinBinder {
 
   /** The conjuncts of a condition, except those whose subqueries read its {@code rows}. */
   static List<RexNode> conjuncts(RexNode condition, Set<CorrelationId> rows) {
-    return RelOptUtil.conjunctions(condition).stream()
-        .filter(
-            each ->
-                rows.isEmpty()
-                    || Collections.disjoint(OuterReferences.of(List.of(each)).rows(), rows))
-        .toList();
+    return Each.kept(
+        RelOptUtil.conjunctions(condition),
+        each ->
+            rows.isEmpty() || Collections.disjoint(OuterReferences.of(List.of(each)).rows(), rows));
   }
 
   /** The right side of a join with the left row's variables it uses. */

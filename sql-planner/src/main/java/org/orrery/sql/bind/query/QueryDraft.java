@@ -17,6 +17,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
@@ -184,7 +185,7 @@ public final class QueryDraft {
     return hasOrderOrLimit
         && !isDistinct
         && distinctOn.isEmpty()
-        && sort.stream().noneMatch(each -> each.getFieldIndex() == column)
+        && Each.none(sort, each -> each.getFieldIndex() == column)
         && (SubqueryFinder.hasSubquery(value)
             // A subquery that reads these rows must stay with their projection.
             ? correlations.isEmpty() && Volatility.isVolatile(value)
@@ -270,7 +271,7 @@ public final class QueryDraft {
     if (sort.isEmpty()) {
       return rows;
     }
-    List<Integer> columns = sort.stream().map(RelFieldCollation::getFieldIndex).toList();
+    List<Integer> columns = Each.mapped(sort, RelFieldCollation::getFieldIndex);
     Collations.Keyed keyed =
         analysis.collations.keyed(rows, targets, columns, SqlKind.LESS_THAN, usings);
     var order = new ArrayList<RelFieldCollation>();
@@ -281,7 +282,6 @@ public final class QueryDraft {
     return distinctOn.isEmpty()
         ? rel
         : new DistinctOnRel(
-            rel,
-            distinctOn.stream().map(key -> keyed.columns().get(columns.indexOf(key))).toList());
+            rel, Each.mapped(distinctOn, key -> keyed.columns().get(columns.indexOf(key))));
   }
 }

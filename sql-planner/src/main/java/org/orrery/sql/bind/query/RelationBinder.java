@@ -10,6 +10,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.Rels;
@@ -399,8 +400,9 @@ public final class RelationBinder {
   /** Whether the rows of a table, and of the tables that it stands for, keep their {@code xmin}. */
   private boolean hasWriters(Relation relation, boolean isOfTree) {
     return relation instanceof TableEntry table
-        && (isOfTree ? TableTree.withRows(analysis.catalog, table) : List.of(table))
-            .stream().allMatch(TableEntry::hasWriters);
+        && Each.all(
+            (isOfTree ? TableTree.withRows(analysis.catalog, table) : List.of(table)),
+            TableEntry::hasWriters);
   }
 
   private Source commonTable(
@@ -494,7 +496,7 @@ public final class RelationBinder {
             item.name(),
             schema == null ? null : schema.name(),
             relation,
-            item.columns().stream().map(Namespace.Column::withoutOrigin).toList(),
+            Each.mapped(item.columns(), Namespace.Column::withoutOrigin),
             true,
             true));
     scope.setItems(List.copyOf(items), rowType);

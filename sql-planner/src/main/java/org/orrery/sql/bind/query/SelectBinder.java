@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.PgRelType;
@@ -283,7 +284,7 @@ final class SelectBinder {
       int column = binder.find(item);
       SqlType type = targets.get(column).value().type();
       SortDirections.Direction direction = SortDirections.of(analysis, item, type);
-      if (sorted.stream().noneMatch(known -> known.column() == column)) {
+      if (Each.none(sorted, known -> known.column() == column)) {
         sorted.add(new Sorted(column, direction));
       }
     }

@@ -12,6 +12,7 @@ import org.apache.calcite.rex.RexVisitorImpl;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -280,7 +281,7 @@ public final class TableExpressionBinder {
    * needs no such help.
    */
   private static boolean isForLookups(List<IndexEntry> indexes, int storedAs) {
-    return indexes.stream().anyMatch(index -> index.conditionStoredAs() == storedAs)
+    return Each.any(indexes, index -> index.conditionStoredAs() == storedAs)
         || indexes.stream()
             .flatMap(
                 index ->

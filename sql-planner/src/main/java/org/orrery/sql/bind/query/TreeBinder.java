@@ -7,6 +7,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.bind.analysis.Analysis;
@@ -98,8 +99,8 @@ public final class TreeBinder {
 
   /** Where the columns of {@code wanted} are in {@code table}, by name; -1 for none. */
   public static List<Integer> columns(TableEntry table, TableEntry wanted) {
-    List<String> names = table.columns().stream().map(ColumnEntry::name).toList();
-    return wanted.columns().stream().map(column -> names.indexOf(column.name())).toList();
+    List<String> names = Each.mapped(table.columns(), ColumnEntry::name);
+    return Each.mapped(wanted.columns(), column -> names.indexOf(column.name()));
   }
 
   /** A stored condition over a row of a table. */

@@ -11,6 +11,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.analysis.Analysis;
@@ -212,7 +213,7 @@ final class InsertBinder {
     if (width > columns.size() || (!insert.columns().isEmpty() && width < columns.size())) {
       checkWidth(insert.columns(), columns, width, places(firstRow));
     }
-    boolean hasParts = insert.columns().stream().anyMatch(each -> !each.indirection().isEmpty());
+    boolean hasParts = Each.any(insert.columns(), each -> !each.indirection().isEmpty());
     List<Integer> given = columns.subList(0, width);
     var others = new ArrayList<>(IntStream.range(0, target.columns().size()).boxed().toList());
     others.removeAll(given);
@@ -491,7 +492,7 @@ final class InsertBinder {
 
   private ValuesBinder.Rows rows(WriteTarget target, int rowCount) {
     return new ValuesBinder.Rows(
-        analysis, target.columns().stream().map(ColumnEntry::type).toList(), rowCount);
+        analysis, Each.mapped(target.columns(), ColumnEntry::type), rowCount);
   }
 
   private static void add(ValuesBinder.Rows rows, int row, List<RexNode> values) {

@@ -20,6 +20,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.ConflictRule;
@@ -116,7 +117,7 @@ final class OnConflictBinder {
     List<Integer> exclusions = exclusions(written);
     List<UniqueKey> arbiters =
         written == null ? keys : exclusions.isEmpty() ? arbiters(written) : List.of();
-    List<Integer> deciding = arbiters.stream().map(UniqueKey::indexOid).toList();
+    List<Integer> deciding = Each.mapped(arbiters, UniqueKey::indexOid);
     target.onConflict(written == null ? null : deciding);
     if (!conflict.update()) {
       return new ConflictRule(arbiters, List.of(), null, exclusions);
@@ -280,7 +281,7 @@ final class OnConflictBinder {
     Scope names = Scope.inside(analysis, null);
     names.setItems(List.of(target.item(all, name, null)), all.getRowType());
     List<Element> elements =
-        written.elements().stream().map(each -> element(each, names, written.position())).toList();
+        Each.mapped(written.elements(), each -> element(each, names, written.position()));
     Expression where = written.where();
     RexNode given = where == null ? null : premise(names, where);
     Scope rows = RelationBinder.scopeOf(analysis, target.table());
@@ -364,13 +365,10 @@ final class OnConflictBinder {
 
   /** Whether each key of an index is among the elements, and each element among its keys. */
   private boolean hasElements(IndexEntry index, List<Element> elements, Scope rows) {
-    return index.keys().stream()
-            .allMatch(key -> elements.stream().anyMatch(each -> isOf(key, each, rows)))
-        && elements.stream()
-            .allMatch(
-                each ->
-                    index.keys().stream()
-                        .anyMatch(key -> isOf(key, each, rows) && isAlike(key, each)));
+    return Each.all(index.keys(), key -> Each.any(elements, each -> isOf(key, each, rows)))
+        && Each.all(
+            elements,
+            each -> Each.any(index.keys(), key -> isOf(key, each, rows) && isAlike(key, each)));
   }
 
   private boolean isOf(IndexEntry.Key key, Element element, Scope rows) {

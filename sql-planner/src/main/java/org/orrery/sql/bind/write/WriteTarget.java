@@ -23,6 +23,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -439,7 +440,7 @@ public final class WriteTarget {
     Stream<Integer> declared =
         analysis.catalog.indexes(table.oid()).stream()
             .filter(index -> index.isUnique() && index.predicateSql() == null)
-            .map(index -> index.keys().stream().map(IndexEntry.Key::column).toList())
+            .map(index -> Each.mapped(index.keys(), IndexEntry.Key::column))
             .filter(numbers -> !numbers.contains(0))
             .flatMap(List::stream);
     return Stream.concat(stored, declared).distinct().map(schema::indexOf).toList();
@@ -498,7 +499,7 @@ public final class WriteTarget {
         computed(written),
         checks,
         keyColumns,
-        !deletes && keyColumns.stream().noneMatch(replaced::contains),
+        !deletes && Each.none(keyColumns, replaced::contains),
         WatchedKeys.of(analysis.catalog, table, kind, written),
         Tracking.of(analysis.catalog, table, written),
         triggered(replaced),

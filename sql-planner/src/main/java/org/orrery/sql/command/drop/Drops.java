@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CatalogChange;
@@ -107,8 +108,7 @@ public final class Drops {
     }
     // Chunks are not entries, so the graph does not know which of them a schema holds.
     List<ChunkRelation> housed = ChunkSchemas.housed(session, cascade.objects());
-    List<ObjectAddress> chunks =
-        housed.stream().map(each -> ObjectAddress.relation(each.oid())).toList();
+    List<ObjectAddress> chunks = Each.mapped(housed, each -> ObjectAddress.relation(each.oid()));
     if (!isCascade && !(cascade.needing().isEmpty() && housed.isEmpty())) {
       throw stillNeeded(named, cascade.needing(), housed, names);
     }
@@ -277,7 +277,7 @@ public final class Drops {
     chunks.forEach(chunk -> ChunkRemoval.drop(session, chunk, change));
     if (!chunks.isEmpty()
         || !removal.removed().isEmpty()
-        || objects.stream().anyMatch(removal::leavesHolder)) {
+        || Each.any(objects, removal::leavesHolder)) {
       fields.apply(change);
     }
     ChunkRemoval.dropped(session, chunks);

@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.LongVector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -154,7 +155,7 @@ final class AnalyzeCommand {
   private List<TableAnalysis.Joint> joints(
       TableEntry table, StorageSettingsEntry settings, List<ColumnEntry> wanted) {
     var joints = new ArrayList<TableAnalysis.Joint>();
-    List<Integer> numbers = wanted.stream().map(ColumnEntry::number).toList();
+    List<Integer> numbers = Each.mapped(wanted, ColumnEntry::number);
     for (ExtendedStatistics object : settings.statistics()) {
       boolean isCovered = numbers.containsAll(object.columns());
       if (isCovered && object.target() != 0) {

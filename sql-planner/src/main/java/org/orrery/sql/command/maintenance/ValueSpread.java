@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.orrery.base.list.Each;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
@@ -73,8 +74,8 @@ final class ValueSpread {
     var others = new ArrayList<>(runs);
     others.removeAll(Set.copyOf(common));
     return new TableAnalysis.Spread(
-        common.stream().map(this::text).toList(),
-        common.stream().map(run -> (float) ((double) run.length / (double) seen)).toList(),
+        Each.mapped(common, this::text),
+        Each.mapped(common, run -> (float) ((double) run.length / (double) seen)),
         bounds(others),
         correlation());
   }

@@ -3,6 +3,7 @@ package org.orrery.sql.command.table;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import org.orrery.base.list.Each;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.command.object.StorageParameters;
 import org.orrery.sql.command.table.Alteration.Pass;
@@ -74,7 +75,7 @@ final class AlterActions {
           AlterTableCommand.AttachPartition _ ->
           LockMode.SHARE_UPDATE_EXCLUSIVE;
       case AlterTableCommand.RelationOptions change
-          when change.options().stream().allMatch(StorageParameters::isOfMaintenance) ->
+          when Each.all(change.options(), StorageParameters::isOfMaintenance) ->
           LockMode.SHARE_UPDATE_EXCLUSIVE;
       case AlterTableCommand.TriggerState state when !state.rule() -> LockMode.SHARE_ROW_EXCLUSIVE;
       case AlterTableCommand.AddConstraint add

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Objects;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ForeignTableEntry;
@@ -51,7 +52,7 @@ public final class AlterTableCommands {
         && session.permissions().mayLock(parent)) {
       session.awaitHolders(parent, LockMode.ACCESS_EXCLUSIVE);
     }
-    if (alter.commands().stream().allMatch(AlterTableCommands::switchesAllTriggers)
+    if (Each.all(alter.commands(), AlterTableCommands::switchesAllTriggers)
         && Names.find(session, alter.name()) instanceof SystemRelation system
         && DumpedCatalog.isDumped(system)) {
       // pg_dump --disable-triggers does this to the extension's catalog, which has no triggers.
@@ -138,7 +139,7 @@ public final class AlterTableCommands {
     if (isOnly) {
       refuseOnly(table);
     }
-    if (alter.commands().stream().allMatch(AlterTableCommands::isAboutPartition)) {
+    if (Each.all(alter.commands(), AlterTableCommands::isAboutPartition)) {
       PendingWork.requireOnlyReads(session, table, "ALTER TABLE");
     } else {
       PendingWork.requireNone(session, table, "ALTER TABLE");

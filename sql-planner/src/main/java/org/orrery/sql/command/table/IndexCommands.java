@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.AccessMethodEntry;
@@ -369,7 +370,7 @@ public final class IndexCommands {
     var keys = new ArrayList<IndexEntry.Key>();
     for (String name : key.columns()) {
       ColumnEntry column = keyColumn(table, key, name);
-      if (keys.stream().anyMatch(k -> k.column() == column.number())) {
+      if (Each.any(keys, k -> k.column() == column.number())) {
         throw OrreryException.of(
                 SqlState.DUPLICATE_COLUMN,
                 "column \"%s\" appears twice in %s constraint",
@@ -380,7 +381,7 @@ public final class IndexCommands {
       keys.add(IndexDefinition.ofConstraint(session.catalog(), column));
     }
     List<Integer> included =
-        key.included().stream().map(each -> keyColumn(table, key, each).number()).toList();
+        Each.mapped(key.included(), each -> keyColumn(table, key, each).number());
     HypertableKeys.check(table, keys);
     String name = key.name();
     if (name == null) {

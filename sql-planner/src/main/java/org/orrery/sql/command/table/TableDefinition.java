@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -205,7 +206,7 @@ final class TableDefinition {
    * Adds a key; PostgreSQL makes one index for keys that say the same, and the primary key's first.
    */
   private void add(Key key) {
-    if (key.isPrimary() && keys.stream().anyMatch(Key::isPrimary)) {
+    if (key.isPrimary() && Each.any(keys, Key::isPrimary)) {
       throw KeyConstraints.secondPrimaryKey(tableName).at(key.position());
     }
     for (int i = 0; i < keys.size(); i++) {

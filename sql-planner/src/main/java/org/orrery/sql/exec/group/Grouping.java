@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -79,11 +80,10 @@ public final class Grouping {
         keyIndexes.isEmpty()
             ? null
             : new KeyTable(
-                keyIndexes.stream().map(i -> inputTypes.get(plan.keys().get(i))).toList(),
+                Each.mapped(keyIndexes, i -> inputTypes.get(plan.keys().get(i))),
                 keyIndexes.size() < 2 || context.snapshot().maySeeKeyTwice()
                     ? null
-                    : DecidingKeys.of(
-                        plan.input(), keyIndexes.stream().map(plan.keys()::get).toList()));
+                    : DecidingKeys.of(plan.input(), Each.mapped(keyIndexes, plan.keys()::get)));
     this.keyColumns = new Vector[keyIndexes.size()];
     plan.calls().forEach(call -> calls.add(new GroupedCall(call, inputTypes, isExact, context)));
     if (table == null) {

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.term.TermKind;
 import org.orrery.sql.exec.eval.Operators;
@@ -61,24 +62,23 @@ public record FewRows(
   public boolean of(PhysicalPlan plan, List<KeyFilter> filters) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan ->
-          filters.stream().anyMatch(each -> each.listed() != null && finds(scan, each.column()))
+          Each.any(filters, each -> each.listed() != null && finds(scan, each.column()))
               || isLookup(scan)
               || isShort.test(scan);
       case PhysicalPlan.SystemScan scan ->
-          filters.stream()
-                  .anyMatch(
-                      each -> each.listed() != null && SystemSizes.selectsFew(scan, each.column()))
-              || scan.bounds().stream()
-                  .anyMatch(
-                      bound ->
-                          isEquality(bound)
-                              && SystemSizes.selectsFew(
-                                  scan, scan.columns().indexOf(bound.column())));
+          Each.any(
+                  filters,
+                  each -> each.listed() != null && SystemSizes.selectsFew(scan, each.column()))
+              || Each.any(
+                  scan.bounds(),
+                  bound ->
+                      isEquality(bound)
+                          && SystemSizes.selectsFew(scan, scan.columns().indexOf(bound.column())));
       case PhysicalPlan.Values _, PhysicalPlan.Limit _ -> true;
       case PhysicalPlan.Filter filter -> of(filter.input(), filters);
       case PhysicalPlan.Sort sort -> of(sort.input(), filters);
       case PhysicalPlan.Project project ->
-          filters.stream().anyMatch(each -> each.listed() != null && isKept(project, each.column()))
+          Each.any(filters, each -> each.listed() != null && isKept(project, each.column()))
               || of(
                   project.input(),
                   KeyFilter.moved(filters, i -> Pipelines.input(project.expressions().get(i))));
@@ -92,8 +92,7 @@ public record FewRows(
           of(first.input(), KeyFilter.moved(filters, i -> KeySources.key(first, i)));
       case PhysicalPlan.Append append -> {
         FewRows within = within(append);
-        yield append.inputs().stream().allMatch(input -> within.of(input, filters))
-            || isShort.test(append);
+        yield Each.all(append.inputs(), input -> within.of(input, filters)) || isShort.test(append);
       }
       case PhysicalPlan.NestedLoop join ->
           join.correlation() >= 0
@@ -129,16 +128,16 @@ public record FewRows(
 
   private boolean isLookup(PhysicalPlan.TableScan scan) {
     return scan.table().partitioning() == null
-        && scan.bounds().stream()
-            .anyMatch(bound -> isEquality(bound) && isIndexed(scan.table(), bound.column()))
+        && Each.any(
+            scan.bounds(), bound -> isEquality(bound) && isIndexed(scan.table(), bound.column()))
         && isRare.test(scan);
   }
 
   /** Whether a scan asks an index or the order of its rows for single values. */
   public static boolean asksForValues(PhysicalPlan.TableScan scan) {
-    return scan.bounds().stream()
-        .anyMatch(
-            bound -> isEquality(bound) && SearchCosts.leadsOrder(scan.table(), bound.column()));
+    return Each.any(
+        scan.bounds(),
+        bound -> isEquality(bound) && SearchCosts.leadsOrder(scan.table(), bound.column()));
   }
 
   /** Whether a bound gives its column one value or a list. */
@@ -150,7 +149,7 @@ public record FewRows(
   public boolean finds(PhysicalPlan plan, List<Integer> columns) {
     for (int column : columns) {
       List<KeySources.Source> sources = KeySources.ofWholeTables(plan, column);
-      if (isKept(plan, column) || (!sources.isEmpty() && sources.stream().allMatch(this::finds))) {
+      if (isKept(plan, column) || (!sources.isEmpty() && Each.all(sources, this::finds))) {
         return true;
       }
     }
@@ -161,7 +160,7 @@ public record FewRows(
     return switch (source.scan()) {
       case PhysicalPlan.TableScan scan -> finds(scan, source.column());
       case PhysicalPlan.Append partitions ->
-          partitions.inputs().stream().allMatch(each -> finds(each, List.of(source.column())));
+          Each.all(partitions.inputs(), each -> finds(each, List.of(source.column())));
       default -> true;
     };
   }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -127,9 +128,9 @@ public final class RowsByKey implements Subplans.Keyed {
         node ->
             switch (node) {
               case PhysicalPlan.HashAggregate groups ->
-                  !groups.calls().stream().allMatch(GroupedCall::isFolding);
+                  !Each.all(groups.calls(), GroupedCall::isFolding);
               case PhysicalPlan.Project project ->
-                  project.expressions().stream().anyMatch(RowsByKey::buildsJson);
+                  Each.any(project.expressions(), RowsByKey::buildsJson);
               default -> false;
             });
   }

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
@@ -103,15 +104,15 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     this.filters =
         wanted.isEmpty()
             ? wanted
-            : wanted.stream().filter(each -> KeySources.key(plan, each.column()) >= 0).toList();
+            : Each.kept(wanted, each -> KeySources.key(plan, each.column()) >= 0);
     this.plan = plan;
     this.factory = factory;
-    this.hasDistinct = plan.calls().stream().anyMatch(AggregateCall::isDistinct);
+    this.hasDistinct = Each.any(plan.calls(), AggregateCall::isDistinct);
     this.hasLargeSets =
         plan.groupingSets().size() > 1 && factory.readsTableOf(EXACT_TABLE_ROWS_MIN, plan.input());
     this.summaries = BlockSummaries.of(plan);
     this.isBySteps =
-        plan.calls().stream().anyMatch(GroupedCall::hasExactForm)
+        Each.any(plan.calls(), GroupedCall::hasExactForm)
             && !factory.readsTableOf(EXACT_TABLE_ROWS_MIN, plan.input());
   }
 
@@ -230,8 +231,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
 
   private GroupingSets readAll(@Nullable TopBound bound) {
     List<SqlType> types = plan.input().types();
-    boolean isMergeable =
-        plan.calls().stream().allMatch(call -> GroupedCall.isMergeable(call, types));
+    boolean isMergeable = Each.all(plan.calls(), call -> GroupedCall.isMergeable(call, types));
     if (!isMergeable && filters.isEmpty() && bound == null) {
       return read(factory.create(plan.input()));
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.ChosenPartitions;
@@ -98,7 +99,7 @@ final class AppendOperator implements Operator {
    * none.
    */
   List<SharedScans.Part> shared() {
-    List<PhysicalPlan> inputs = chosen().stream().map(append.inputs()::get).toList();
+    List<PhysicalPlan> inputs = Each.mapped(chosen(), append.inputs()::get);
     double rows = 0;
     for (PhysicalPlan input : inputs) {
       PhysicalPlan.TableScan scan = Pipelines.parallelScan(input);

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
@@ -280,8 +281,7 @@ final class SharedInput implements AutoCloseable {
               .below(
                   isSafe(condition),
                   rows -> new FilterOperator(rows, condition, factory.expressions()));
-      case PhysicalPlan.Project project
-          when project.expressions().stream().allMatch(Pipelines::isStable) ->
+      case PhysicalPlan.Project project when Each.all(project.expressions(), Pipelines::isStable) ->
           project(project, filters, kept);
       case HashJoin join -> joins.run(join, filters, wanted);
       case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
@@ -297,7 +297,7 @@ final class SharedInput implements AutoCloseable {
       case PhysicalPlan.ProjectSet sets when isLargeExpansion(sets) -> expanded(sets, filters);
       case PhysicalPlan.NestedLoop join when isLargeExpansion(join) -> expanded(join, filters);
       case PhysicalPlan.ProjectSet sets
-          when !filters.isEmpty() && sets.calls().stream().allMatch(Pipelines::isStable) -> {
+          when !filters.isEmpty() && Each.all(sets.calls(), Pipelines::isStable) -> {
         List<KeyFilter> ofInput = KeyFilter.moved(filters, i -> KeySources.inputColumn(sets, i));
         yield new Chain(
             () -> new ProjectSetOperator(sets, factory, alone(sets.input(), factory, ofInput)),
@@ -406,7 +406,7 @@ final class SharedInput implements AutoCloseable {
       }
     }
     List<Expr> outputs = project.expressions();
-    boolean isParallelSafe = outputs.stream().allMatch(Pipelines::isParallelSafe);
+    boolean isParallelSafe = Each.all(outputs, Pipelines::isParallelSafe);
     BitSet wanted = null;
     if (isParallelSafe && project.input() instanceof HashJoin) {
       wanted = new BitSet();
@@ -420,7 +420,7 @@ final class SharedInput implements AutoCloseable {
     below.addAll(TimesOfKeys.below(filters, project, factory));
     return chain(project.input(), below, wanted, kept)
         .below(
-            isParallelSafe || outputs.stream().allMatch(this::isSafe),
+            isParallelSafe || Each.all(outputs, this::isSafe),
             rows -> new ProjectOperator(rows, outputs, factory.expressions()));
   }
 

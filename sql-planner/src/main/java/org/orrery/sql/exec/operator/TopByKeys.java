@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.type.BuiltinTypes;
@@ -142,9 +143,7 @@ final class TopByKeys implements Operator {
             ? computed.sources()
             : sources(input, column, factory.context().isParallelSafe());
     List<PhysicalPlan> ordered =
-        computed != null
-            ? computed.scans()
-            : sources.stream().map(KeySources.Source::scan).toList();
+        computed != null ? computed.scans() : Each.mapped(sources, KeySources.Source::scan);
     FewRows few = FewRows.counted(factory).ignoring(ordered);
     // Each run of a subquery would read the keys anew.
     JoinedKeys joined =
@@ -155,7 +154,7 @@ final class TopByKeys implements Operator {
             ? JoinedKeys.of(input, scan)
             : null;
     if (sources.isEmpty()
-        || !sources.stream().allMatch(each -> isOrdered(each, sort, few))
+        || !Each.all(sources, each -> isOrdered(each, sort, few))
         || (joined == null ? few : few.ignoring(List.of(joined.join()))).of(input, List.of())
         || !Plans.isRepeatable(input)) {
       return null;

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
@@ -145,7 +146,7 @@ public final class Exprs {
       case Expr.Case branches -> hasInBranches(branches, test);
       case Expr.Constrained constrained ->
           has(constrained.operand(), test)
-              || constrained.rules().stream().anyMatch(rule -> hasInPart(rule.condition(), test));
+              || Each.any(constrained.rules(), rule -> hasInPart(rule.condition(), test));
       case Expr.ArrayCast cast -> has(cast.operand(), test) || hasInPart(cast.element(), test);
       default -> have(children(expression), test);
     };

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.TypeOrder;
@@ -75,7 +76,7 @@ public final class FirstOfKeys {
     boolean isSummary =
         plan.keys().isEmpty()
             && plan.input() instanceof TableScan
-            && plan.calls().stream().allMatch(call -> call.arguments().size() == 1);
+            && Each.all(plan.calls(), call -> call.arguments().size() == 1);
     // Statistics of blocks know the least and greatest values of all rows.
     if (plan.groupingSets().size() != 1 || isSummary) {
       return plan;
@@ -93,7 +94,7 @@ public final class FirstOfKeys {
   /** Columns of groups, where these read arrays only as {@code (array_agg(v ORDER BY time))[1]}. */
   public static PhysicalPlan.Project of(PhysicalPlan.Project plan) {
     if (!(plan.input() instanceof PhysicalPlan.HashAggregate groups)
-        || groups.calls().stream().allMatch(call -> call.order().isEmpty())) {
+        || Each.all(groups.calls(), call -> call.order().isEmpty())) {
       return plan;
     }
     var read = new TreeSet<Integer>();
@@ -428,7 +429,7 @@ public final class FirstOfKeys {
 
   private @Nullable PhysicalPlan told(PhysicalPlan.Project project, Set<Integer> keys, int column) {
     if (!(project.expressions().get(column) instanceof Expr.Input(int below, var _))
-        || !project.expressions().stream().allMatch(Exprs::isRepeatable)) {
+        || !Each.all(project.expressions(), Exprs::isRepeatable)) {
       return null;
     }
     var inputs = new TreeSet<Integer>();

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.schema.TableSchema;
@@ -86,11 +87,11 @@ public final class SearchCosts {
 
   /** Whether a scan bounds a leading column by a value of an outer row, or by another value. */
   private static boolean hasLeadingBound(TableScan scan, boolean isOfOuterRow) {
-    return scan.bounds().stream()
-        .anyMatch(
-            bound ->
-                Exprs.has(bound.value(), Expr.Outer.class::isInstance) == isOfOuterRow
-                    && leads(scan.table(), bound.column()));
+    return Each.any(
+        scan.bounds(),
+        bound ->
+            Exprs.has(bound.value(), Expr.Outer.class::isInstance) == isOfOuterRow
+                && leads(scan.table(), bound.column()));
   }
 
   private static boolean leads(TableSchema table, int column) {
@@ -107,6 +108,6 @@ public final class SearchCosts {
   private static boolean leadsOrder(TableSchema table, int column, int columnsMin) {
     int id = table.columns().get(column).columnId();
     Predicate<List<Integer>> isLed = order -> order.size() >= columnsMin && order.getFirst() == id;
-    return isLed.test(table.sortColumnIds()) || table.indexes().stream().anyMatch(isLed);
+    return isLed.test(table.sortColumnIds()) || Each.any(table.indexes(), isLed);
   }
 }

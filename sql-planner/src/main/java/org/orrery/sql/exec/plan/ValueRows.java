@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -164,7 +165,7 @@ public final class ValueRows<E> {
   /** The same rows with other expressions. */
   public <F> ValueRows<F> map(Function<E, F> change) {
     return new ValueRows<>(
-        rowCount, types, constants, places, expressions.stream().map(change).toList(), blocks);
+        rowCount, types, constants, places, Each.mapped(expressions, change), blocks);
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.function.FunctionDef;
 
 /**
@@ -86,15 +87,15 @@ public record WriteTraits(
     PhysicalPlan later = afterInput(write);
     Plans.visitExpressions(input, noteCalls);
     Plans.visitExpressions(later, noteCalls);
-    boolean callsOnlySets = called.stream().noneMatch(FunctionDef::isVolatile);
+    boolean callsOnlySets = Each.none(called, FunctionDef::isVolatile);
     addSetsOfRows(input, called);
     SequenceDraws ofInput = SequenceDraws.of(input);
     SequenceDraws ofLater = SequenceDraws.of(later);
     return new WriteTraits(
         readsTarget,
         Plans.givesRowsOnce(input),
-        called.stream().anyMatch(each -> each.volatility() != FunctionDef.Volatility.IMMUTABLE)
-            || Plans.expressions(write).stream().anyMatch(Exprs::hasSubquery)
+        Each.any(called, each -> each.volatility() != FunctionDef.Volatility.IMMUTABLE)
+            || Each.any(Plans.expressions(write), Exprs::hasSubquery)
             || Plans.callsWriter(input)
             || Plans.hasExpression(input, WriteTraits::isSet)
             || (kind == Modify.Kind.INSERT && Plans.rowLock(input) != null),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -96,10 +97,7 @@ public record KeyFilter(
     }
     ColumnRange sorted =
         ScanBounds.anyOf(
-            column,
-            type == BuiltinTypes.BPCHAR
-                ? values.stream().map(KeyFilter::trimmed).toList()
-                : values);
+            column, type == BuiltinTypes.BPCHAR ? Each.mapped(values, KeyFilter::trimmed) : values);
     return new KeyFilter(column, type, null, sorted == null ? List.of() : sorted.anyOf());
   }
 

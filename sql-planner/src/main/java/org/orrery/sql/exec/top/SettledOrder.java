@@ -2,6 +2,7 @@ package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.base.list.Each;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -21,7 +22,7 @@ public final class SettledOrder {
   /** Whether a key of a sort may be constant, or chosen without a row. */
   public static boolean suits(PhysicalPlan.Sort sort) {
     return sort.input() instanceof PhysicalPlan.Project(var _, List<Expr> columns)
-        && sort.keys().stream().anyMatch(key -> mayChange(columns.get(key.column())));
+        && Each.any(sort.keys(), key -> mayChange(columns.get(key.column())));
   }
 
   /** A sort that {@link #suits}, with the keys of this execution. */

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.window;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -49,7 +50,7 @@ final class FrameState {
   /** A state that must be {@link #reset} first. */
   FrameState(
       WindowCall call, AggregateFunction function, WindowRows rows, ExecutionContext context) {
-    List<SqlType> types = call.arguments().stream().map(rows.store().types()::get).toList();
+    List<SqlType> types = Each.mapped(call.arguments(), rows.store().types()::get);
     this.fresh = () -> function.accumulator(context, types, call.type());
     this.columns = call.arguments().stream().mapToInt(Integer::intValue).toArray();
     this.filter = call.filter();

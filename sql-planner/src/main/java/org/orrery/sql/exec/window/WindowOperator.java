@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
@@ -59,7 +60,7 @@ public final class WindowOperator implements Operator {
     this.partition = new RowOrder(plan.partition(), plan.input().types());
     this.order = new RowOrder(plan.order(), plan.input().types());
 
-    this.results = VectorCopy.allocate(plan.calls().stream().map(WindowCall::type).toList(), 0);
+    this.results = VectorCopy.allocate(Each.mapped(plan.calls(), WindowCall::type), 0);
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -454,7 +455,7 @@ public final class Write implements AutoCloseable {
         router == null ? new PartitionRouter(levels, context, compiler) : router;
     router = known;
     Violation stray = known.route(rows);
-    if (target.checks().stream().anyMatch(TableTarget.Check::isOfPartition)) {
+    if (Each.any(target.checks(), TableTarget.Check::isOfPartition)) {
       Violation outside = constraintsOfNamed(Rows.ROUTED).firstViolation(rows, true);
       stray =
           outside != null && (stray == null || outside.index() <= stray.index()) ? outside : stray;

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.orrery.base.list.Each;
 
 /**
  * Remembers which literals of a node's statements have had different values. A literal that has
@@ -33,7 +34,7 @@ public final class ChangingLiterals {
    * @param text the statement's text without these literals
    */
   synchronized BitSet note(String text, List<Literal> literals) {
-    List<Integer> hashes = literals.stream().map(each -> each.text().hashCode()).toList();
+    List<Integer> hashes = Each.mapped(literals, each -> each.text().hashCode());
     Seen first = seen.get(text);
     if (first == null || first.hashes.size() != hashes.size()) {
       seen.put(text, new Seen(hashes, new BitSet()));

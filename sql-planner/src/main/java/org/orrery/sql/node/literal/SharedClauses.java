@@ -3,6 +3,7 @@ package org.orrery.sql.node.literal;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.parser.ast.Assignment;
 import org.orrery.sql.parser.ast.DeleteStatement;
@@ -67,7 +68,7 @@ final class SharedClauses {
           new UpdateStatement(
               with(update.with()),
               update.table(),
-              update.assignments().stream().map(this::assignment).toList(),
+              Each.mapped(update.assignments(), this::assignment),
               tables(update.from()),
               where(update.where(), mayJoinWith(update.with(), update.from())),
               update.returning(),
@@ -134,7 +135,7 @@ final class SharedClauses {
     List<SortItem> order =
         hasGroupingSets(body)
             ? select.orderBy()
-            : taken.ifChanging(() -> select.orderBy().stream().map(this::key).toList());
+            : taken.ifChanging(() -> Each.mapped(select.orderBy(), this::key));
     Expression offset =
         select.offset() instanceof Expression.IntegerLiteral rows
             ? taken.ifChanging(() -> taken.parameter(rows))
@@ -170,9 +171,7 @@ final class SharedClauses {
       QueryBody.Select body, boolean isOnlyTargets, boolean hasWith) {
     boolean hasSets = hasGroupingSets(body);
     List<TargetItem> targets =
-        hasSets
-            ? body.targets()
-            : body.targets().stream().map(each -> target(each, isOnlyTargets)).toList();
+        hasSets ? body.targets() : Each.mapped(body.targets(), each -> target(each, isOnlyTargets));
     List<TableRef> from =
         !hasWith && body.from().size() == 1 && body.from().getFirst() instanceof TableRef.Subquery
             ? List.of(table(body.from().getFirst(), 0))
@@ -189,8 +188,9 @@ final class SharedClauses {
   private static boolean hasGroupingSets(QueryBody body) {
     return body instanceof QueryBody.Select select
         && select.groupBy() != null
-        && !select.groupBy().elements().stream()
-            .allMatch(QueryBody.GroupingElement.GroupingExpression.class::isInstance);
+        && !Each.all(
+            select.groupBy().elements(),
+            QueryBody.GroupingElement.GroupingExpression.class::isInstance);
   }
 
   private static QueryBody.Select withClauses(
@@ -219,7 +219,7 @@ final class SharedClauses {
   }
 
   private List<TableRef> tables(List<TableRef> tables) {
-    return taken.ifChanging(() -> tables.stream().map(each -> table(each, 0)).toList());
+    return taken.ifChanging(() -> Each.mapped(tables, each -> table(each, 0)));
   }
 
   private TableRef table(TableRef table, int depth) {
@@ -288,8 +288,7 @@ final class SharedClauses {
   }
 
   private static boolean isOfOneTable(QueryBody.Select body) {
-    return body.from().size() <= 1
-        && body.from().stream().noneMatch(TableRef.Join.class::isInstance);
+    return body.from().size() <= 1 && Each.none(body.from(), TableRef.Join.class::isInstance);
   }
 
   /** A query inside of another. */
@@ -335,7 +334,7 @@ final class SharedClauses {
       return source;
     }
     List<List<Expression>> rows =
-        written.stream().map(row -> row.stream().map(this::insertedValue).toList()).toList();
+        Each.mapped(written, row -> Each.mapped(row, this::insertedValue));
     return withBody(source, null, new QueryBody.Values(rows, position), List.of(), null);
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.SelectStatement;
 
@@ -61,8 +62,7 @@ final class SharedConditions {
       case Expression.Between between -> between(between);
       case Expression.InList(Expression.ColumnRef column, var list, boolean negated, int position)
           when isShortList(list) ->
-          new Expression.InList(
-              column, list.stream().map(values::value).toList(), negated, position);
+          new Expression.InList(column, Each.mapped(list, values::value), negated, position);
       case Expression.InList list -> taken.ifChanging(() -> listed(list));
       case Expression.InSubquery(Expression operand, var query, boolean negated, int position) ->
           new Expression.InSubquery(changing(operand), subqueries.apply(query), negated, position);
@@ -73,7 +73,7 @@ final class SharedConditions {
   }
 
   private List<Expression> replaced(List<Expression> operands, boolean areConjuncts) {
-    return operands.stream().map(each -> replaced(each, areConjuncts)).toList();
+    return Each.mapped(operands, each -> replaced(each, areConjuncts));
   }
 
   private Expression operator(Expression.OperatorCall call, boolean isConjunct) {
@@ -170,7 +170,7 @@ final class SharedConditions {
   }
 
   private static boolean isShortList(List<Expression> list) {
-    return list.size() <= GivenValues.LISTED_MAX && list.stream().allMatch(SharedValues::isLiteral);
+    return list.size() <= GivenValues.LISTED_MAX && Each.all(list, SharedValues::isLiteral);
   }
 
   private Expression quantified(Expression.QuantifiedArray any) {

@@ -2,6 +2,7 @@ package org.orrery.sql.node.literal;
 
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.orrery.base.list.Each;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.parser.ast.Assignment;
 import org.orrery.sql.parser.ast.Expression;
@@ -206,11 +207,10 @@ final class SharedValues {
   static Expression.FunctionCall withValues(
       Expression.FunctionCall call, UnaryOperator<Expression> shared) {
     return call.withArguments(
-        call.arguments().stream()
-            .map(
-                each ->
-                    new Expression.Argument(
-                        each.name(), shared.apply(each.value()), each.variadic(), each.position()))
-            .toList());
+        Each.mapped(
+            call.arguments(),
+            each ->
+                new Expression.Argument(
+                    each.name(), shared.apply(each.value()), each.variadic(), each.position())));
   }
 }

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.sql.cagg.ChangedRanges;
 import org.orrery.sql.catalog.CatalogChange;
@@ -281,8 +282,8 @@ public final class SessionTransaction {
     CatalogEdit edit = change.edit();
     if (edit.removals().isEmpty()
         && !edit.upserts().isEmpty()
-        && edit.upserts().stream()
-            .allMatch(each -> TemporaryObjects.isTemporary(after, each.namespace()))) {
+        && Each.all(
+            edit.upserts(), each -> TemporaryObjects.isTemporary(after, each.namespace()))) {
       storage().changeTemporary(edit);
     } else {
       storage().change(edit);

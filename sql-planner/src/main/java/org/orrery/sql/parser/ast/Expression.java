@@ -2,6 +2,7 @@ package org.orrery.sql.parser.ast;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 
 /**
  * An expression as written. Chains of AND and OR are flat lists; chains of other operators are
@@ -60,8 +61,7 @@ public sealed interface Expression extends AstNode {
 
     /** A plain call with positional arguments. */
     public static FunctionCall of(List<String> name, List<Expression> arguments, int position) {
-      List<Argument> list =
-          arguments.stream().map(e -> new Argument(null, e, false, e.position())).toList();
+      List<Argument> list = Each.mapped(arguments, e -> new Argument(null, e, false, e.position()));
       return new FunctionCall(name, list, false, false, List.of(), false, null, null, position);
     }
 

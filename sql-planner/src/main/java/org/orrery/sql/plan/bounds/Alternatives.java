@@ -2,6 +2,7 @@ package org.orrery.sql.plan.bounds;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
@@ -37,10 +38,10 @@ public final class Alternatives {
       List<List<Bound>> listed = derived.ofJsonbList(conjunct);
       if (!listed.isEmpty()
           && listed.size() <= BRANCHES_MAX
-          && listed.stream()
-              .allMatch(
-                  each -> !each.isEmpty() && isIndexed(scan.table(), each.getFirst().column()))) {
-        return listed.stream().map(each -> new Branch(List.of(), each, List.of())).toList();
+          && Each.all(
+              listed,
+              each -> !each.isEmpty() && isIndexed(scan.table(), each.getFirst().column()))) {
+        return Each.mapped(listed, each -> new Branch(List.of(), each, List.of()));
       }
       if (ConditionBounds.opened(conjunct) instanceof Expr.Or or
           && !Exprs.has(or, Alternatives::waitsForOuterRow)
@@ -96,7 +97,7 @@ public final class Alternatives {
     var branches = new ArrayList<Branch>();
     for (Expr disjunct : disjuncts) {
       List<Expr> conjuncts = Exprs.conjuncts(disjunct);
-      List<Expr> switches = conjuncts.stream().filter(Exprs::isKnownAtStart).toList();
+      List<Expr> switches = Each.kept(conjuncts, Exprs::isKnownAtStart);
       if (Exprs.any(switches, each -> Exprs.has(each, Alternatives::waitsForRow))) {
         return List.of();
       }
@@ -105,8 +106,8 @@ public final class Alternatives {
       conjuncts.forEach(each -> bounds.addAll(derived.ofJsonbEquality(each)));
       List<Integer> nulls = derived.nullColumns(conjuncts);
       if (switches.size() < conjuncts.size()
-          && bounds.stream().noneMatch(bound -> isIndexed(table, bound.column()))
-          && nulls.stream().noneMatch(column -> isIndexed(table, column))) {
+          && Each.none(bounds, bound -> isIndexed(table, bound.column()))
+          && Each.none(nulls, column -> isIndexed(table, column))) {
         return List.of();
       }
       branches.add(new Branch(switches, bounds, nulls));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -172,7 +173,7 @@ public final class ConditionBounds {
   /** Adds the bounds of each branch of an OR, for the executions that switch all others off. */
   private void addSwitched(
       List<Expr> branches, boolean isOr, List<ScanIndexes.OptionalBounds> optional) {
-    List<List<Expr>> switches = branches.stream().map(each -> switches(each, isOr)).toList();
+    List<List<Expr>> switches = Each.mapped(branches, each -> switches(each, isOr));
     long fixed = switches.stream().filter(List::isEmpty).count();
     if (fixed > 1 || branches.size() < 2 || (fixed == 0 && branches.size() > SWITCHED_MAX)) {
       return;
@@ -450,9 +451,9 @@ public final class ConditionBounds {
   }
 
   private List<KeptExpression> keptAs(Expr value) {
-    return expressions.stream()
-        .filter(each -> each.is(value, index -> index < columns.size() ? columns.get(index) : -1))
-        .toList();
+    return Each.kept(
+        expressions,
+        each -> each.is(value, index -> index < columns.size() ? columns.get(index) : -1));
   }
 
   /** What a comparison with an instant says of a date or a time without zone. */

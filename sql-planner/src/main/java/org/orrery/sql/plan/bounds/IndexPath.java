@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.term.TermKind;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
@@ -157,8 +158,8 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
     List<Bound> bounds = new ArrayList<>();
     for (int columnId : columnIds) {
       int column = scan.table().indexOf(columnId);
-      List<Bound> ofColumn = scan.bounds().stream().filter(b -> b.column() == column).toList();
-      boolean isOne = ofColumn.stream().anyMatch(b -> b.comparison() == Comparison.EQUAL);
+      List<Bound> ofColumn = Each.kept(scan.bounds(), b -> b.column() == column);
+      boolean isOne = Each.any(ofColumn, b -> b.comparison() == Comparison.EQUAL);
       boolean isUsable = isOne || isList(ofColumn) || isClosed(ofColumn) || !bounds.isEmpty();
       if (ofColumn.isEmpty() || !isUsable) {
         break;
@@ -172,7 +173,7 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
   }
 
   private static boolean isList(List<Bound> bounds) {
-    return bounds.stream().anyMatch(bound -> bound.comparison() == Comparison.ANY);
+    return Each.any(bounds, bound -> bound.comparison() == Comparison.ANY);
   }
 
   /** Whether there are bounds from below and from above. */

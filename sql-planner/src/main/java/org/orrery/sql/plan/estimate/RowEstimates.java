@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
@@ -105,7 +106,7 @@ public final class RowEstimates {
   }
 
   private static List<ColumnSource> sources(PhysicalPlan plan, List<Integer> columns) {
-    return columns.stream().map(column -> ColumnSource.of(plan, column)).toList();
+    return Each.mapped(columns, column -> ColumnSource.of(plan, column));
   }
 
   /** How many combinations of values some columns have before any filter; at least 1. */
@@ -164,15 +165,13 @@ public final class RowEstimates {
   @SuppressWarnings("ReferenceEquality") // two equal scans are different sources
   private static boolean isKey(List<ColumnSource> columns) {
     if (columns.getFirst().plan() instanceof PhysicalPlan.SystemScan system) {
-      return columns.stream().allMatch(each -> each.plan() == system)
-          && columns.stream().anyMatch(each -> SystemSizes.isKey(system, each.column()));
+      return Each.all(columns, each -> each.plan() == system)
+          && Each.any(columns, each -> SystemSizes.isKey(system, each.column()));
     }
     return columns.getFirst().plan() instanceof PhysicalPlan.TableScan scan
-        && columns.stream()
-            .allMatch(each -> each.plan() == scan && each.column() < scan.columns().size())
+        && Each.all(columns, each -> each.plan() == scan && each.column() < scan.columns().size())
         && scan.table()
-            .hasKeyAmong(
-                columns.stream().map(each -> scan.columns().get(each.column())).toList()::contains);
+            .hasKeyAmong(Each.mapped(columns, each -> scan.columns().get(each.column()))::contains);
   }
 
   /**

@@ -2,6 +2,7 @@ package org.orrery.storage.chunk.scan;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -44,7 +45,7 @@ final class TimeLookup {
     ColumnRange range = request.timeRange();
     if (range == null
         || (range.anyOf() != null && range.anyOf().size() > LISTED_MAX)
-        || sources.stream().allMatch(each -> timesOf(each) == null)) {
+        || Each.all(sources, each -> timesOf(each) == null)) {
       return null;
     }
     var lookup = new TimeLookup(range, request.columns().length);
