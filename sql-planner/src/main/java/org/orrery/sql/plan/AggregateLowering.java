@@ -260,9 +260,13 @@ final class AggregateLowering {
     logicalKeys.forEach(key -> keys.add(input.column(key)));
     List<List<Integer>> sets = new ArrayList<>();
     for (ImmutableBitSet set : aggregate.getGroupSets()) {
-      IntStream own =
-          set.asList().stream().mapToInt(key -> first.size() + logicalKeys.indexOf(key));
-      sets.add(IntStream.concat(IntStream.range(0, first.size()), own).boxed().toList());
+      var places = new ArrayList<Integer>();
+      for (int i = 0; i < keys.size(); i++) {
+        if (i < first.size() || set.get(logicalKeys.get(i - first.size()))) {
+          places.add(i);
+        }
+      }
+      sets.add(List.copyOf(places));
     }
     return FirstOfKeys.of(
         new PhysicalPlan.HashAggregate(

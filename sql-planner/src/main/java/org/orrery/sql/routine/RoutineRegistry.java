@@ -187,7 +187,9 @@ public final class RoutineRegistry implements FunctionRegistry {
 
   @Override
   public List<OperatorDef> usersOperators(String name) {
-    return operators.values().stream().filter(each -> each.name().equals(name)).toList();
+    return operators.isEmpty()
+        ? List.of()
+        : operators.values().stream().filter(each -> each.name().equals(name)).toList();
   }
 
   @Override

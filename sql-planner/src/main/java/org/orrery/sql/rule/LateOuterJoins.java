@@ -32,7 +32,7 @@ final class LateOuterJoins extends PlanShuttle {
 
   @Override
   public RelNode visit(RelNode node) {
-    if (!(node instanceof LogicalJoin)) {
+    if (!(node instanceof LogicalJoin join && join.getLeft() instanceof LogicalJoin)) {
       return visitChildren(node);
     }
     Moved moved = moved(node);

@@ -15,6 +15,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -474,10 +475,9 @@ public final class Collations {
       SqlKind comparison,
       Map<Integer, UsersOrder> usings) {
     if (usings.isEmpty()
-        && columns.stream()
-            .map(targets::get)
-            .allMatch(
-                target -> target.collation() == null && !mayHaveKeys(target.value().type()))) {
+        && Each.all(
+            Each.mapped(columns, targets::get),
+            target -> target.collation() == null && !mayHaveKeys(target.value().type()))) {
       return new Keyed(rel, columns);
     }
     var values = new ArrayList<RexNode>(analysis.rex.identityProjects(rel.getRowType()));

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
@@ -588,9 +589,10 @@ public final class Scope {
     Found found = itemOrNull(names);
     if (found != null
         && names.size() == 1
-        && found.owner().items.stream()
-                .filter(item -> item.isNameVisible() && names.getLast().equals(item.name()))
-                .count()
+        && Each.kept(
+                    found.owner().items,
+                    item -> item.isNameVisible() && names.getLast().equals(item.name()))
+                .size()
             > 1
         && !analysis.isOfStoredText()) {
       throw OrreryException.of(

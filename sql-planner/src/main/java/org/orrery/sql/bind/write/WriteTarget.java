@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -433,17 +434,14 @@ public final class WriteTarget {
    * The columns of unique keys, also where storage compares a sort key or a hash in their stead.
    */
   private List<Integer> keyColumns(TableSchema schema) {
-    Stream<Integer> stored =
-        schema.uniqueKeys().stream()
-            .filter(schema::isOfColumns)
-            .flatMap(key -> key.columnIds().stream());
-    Stream<Integer> declared =
-        analysis.catalog.indexes(table.oid()).stream()
-            .filter(index -> index.isUnique() && index.predicateSql() == null)
-            .map(index -> Each.mapped(index.keys(), IndexEntry.Key::column))
-            .filter(numbers -> !numbers.contains(0))
-            .flatMap(List::stream);
-    return Stream.concat(stored, declared).distinct().map(schema::indexOf).toList();
+    var ids = new LinkedHashSet<Integer>();
+    Each.kept(schema.uniqueKeys(), schema::isOfColumns).forEach(key -> ids.addAll(key.columnIds()));
+    for (IndexEntry index : analysis.catalog.indexes(table.oid())) {
+      if (index.isUnique() && index.predicateSql() == null && !index.columns().contains(0)) {
+        ids.addAll(index.columns());
+      }
+    }
+    return Each.mapped(List.copyOf(ids), schema::indexOf);
   }
 
   TableTarget tableTarget(Modify.Kind kind) {

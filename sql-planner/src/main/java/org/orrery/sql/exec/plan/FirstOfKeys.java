@@ -71,8 +71,8 @@ public final class FirstOfKeys {
       PhysicalPlan input = anyRow(plan.input(), plan.keys());
       return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
     }
-    List<Edge> edges = plan.calls().stream().map(FirstOfKeys::edge).distinct().toList();
-    Edge edge = edges.size() == 1 ? edges.getFirst() : null;
+    List<Edge> edges = Each.mapped(plan.calls(), FirstOfKeys::edge);
+    Edge edge = Each.all(edges, edges.getFirst()::equals) ? edges.getFirst() : null;
     boolean isSummary =
         plan.keys().isEmpty()
             && plan.input() instanceof TableScan

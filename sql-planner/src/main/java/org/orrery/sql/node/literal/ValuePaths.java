@@ -47,6 +47,7 @@ public final class ValuePaths {
     }
     Expr filter = scan.filter();
     return filter != null
+        && !conditioned.isEmpty()
         && Exprs.conjuncts(filter).stream()
             .filter(each -> Exprs.has(each, Expr.Parameter.class::isInstance))
             .flatMap(each -> Exprs.inputs(each).stream())
