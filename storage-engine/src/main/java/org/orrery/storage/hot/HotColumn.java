@@ -99,4 +99,22 @@ public abstract sealed class HotColumn
 
   /** Heap taken. */
   abstract long bytes();
+
+  /** As {@link #compare}, where either may be NULL, which comes last. */
+  public final int order(int row, Vector values, int valueRow, Vector room) {
+    boolean isRowNull = isNull(row);
+    boolean isValueNull = values.isNull(valueRow);
+    return isRowNull || isValueNull
+        ? Boolean.compare(isRowNull, isValueNull)
+        : compare(row, values, valueRow, room);
+  }
+
+  /** Compares a row with a key for its first columns, each value being a vector of one row. */
+  public static int order(HotColumn[] columns, int row, Vector[] key, Vector[] room) {
+    int order = 0;
+    for (int i = 0; i < key.length && order == 0; i++) {
+      order = columns[i].order(row, key[i], 0, room[i]);
+    }
+    return order;
+  }
 }

@@ -77,4 +77,9 @@ public final class LongColumn extends HotColumn {
   long bytes() {
     return 8 * values.capacity() + nulls.bytes();
   }
+
+  @Override
+  public int compare(int row, Vector values, int valueRow, Vector room) {
+    return Long.compare(getLong(row), ((LongVector) values).getLong(valueRow));
+  }
 }

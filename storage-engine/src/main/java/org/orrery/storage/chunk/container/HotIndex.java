@@ -25,8 +25,6 @@ import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.hot.LongColumn;
 import org.orrery.storage.mvcc.DeletedRows;
-import org.orrery.storage.segment.SortColumn;
-import org.orrery.storage.segment.StoredOrder;
 
 /**
  * Hot rows in the order of columns: sorted runs of row numbers, each at least twice as long as the
@@ -35,8 +33,6 @@ import org.orrery.storage.segment.StoredOrder;
  * than sorting them will, or a reader wants their order. Four bytes a row. Any thread.
  */
 public final class HotIndex {
-
-  private static final SortColumn ASCENDING = new SortColumn(0, false, false);
 
   /** How many rows outside of the runs are looked through before they are sorted. */
   private static final int LOOKED_THROUGH_MAX = Batch.ROWS_MAX;
@@ -285,43 +281,58 @@ public final class HotIndex {
   /** Compares rows with each other. */
   private final class Rows {
     private final HotColumn[] columns = new HotColumn[columnIds.size()];
-    private final Vector[] a = new Vector[columns.length];
-    private final Vector[] b = new Vector[columns.length];
+    private final Vector[] key = new Vector[columns.length];
+    private final Vector[] room = new Vector[columns.length];
 
     Rows() {
       for (int i = 0; i < columns.length; i++) {
         columns[i] = column(columnIds.get(i));
-        a[i] = Vector.allocate(columns[i].kind(), 1);
-        b[i] = Vector.allocate(columns[i].kind(), 1);
+        key[i] = Vector.allocate(columns[i].kind(), 1);
+        room[i] = Vector.allocate(columns[i].kind(), 1);
       }
     }
 
     int[] merge(int[] older, int[] newer) {
       var merged = new int[older.length + newer.length];
+      int fromOlder = 0;
       int fromNewer = 0;
-      int at = 0;
-      for (int row : older) {
-        while (fromNewer < newer.length && compare(newer[fromNewer], row) < 0) {
-          merged[at++] = newer[fromNewer++];
+      while (fromOlder < older.length && fromNewer < newer.length) {
+        int end = passed(older, fromOlder, newer[fromNewer], true);
+        System.arraycopy(older, fromOlder, merged, fromOlder + fromNewer, end - fromOlder);
+        fromOlder = end;
+        if (fromOlder < older.length) {
+          end = passed(newer, fromNewer + 1, older[fromOlder], false);
+          System.arraycopy(newer, fromNewer, merged, fromOlder + fromNewer, end - fromNewer);
+          fromNewer = end;
         }
-        merged[at++] = row;
       }
-      System.arraycopy(newer, fromNewer, merged, at, newer.length - fromNewer);
+      System.arraycopy(older, fromOlder, merged, fromOlder + fromNewer, older.length - fromOlder);
+      System.arraycopy(
+          newer, fromNewer, merged, older.length + fromNewer, newer.length - fromNewer);
       return merged;
     }
 
-    private int compare(int rowA, int rowB) {
+    /**
+     * The end of a run's entries that come before a row. The rows of a series are passed in growing
+     * steps.
+     */
+    private int passed(int[] run, int from, int row, boolean passesEqual) {
       for (int i = 0; i < columns.length; i++) {
-        a[i].clear();
-        b[i].clear();
-        columns[i].readRow(rowA, a[i], 0);
-        columns[i].readRow(rowB, b[i], 0);
-        int order = StoredOrder.compare(ASCENDING, a[i], 0, b[i], 0);
-        if (order != 0) {
-          return order;
+        key[i].clear();
+        columns[i].readRow(row, key[i], 0);
+      }
+      int low = from;
+      int high = run.length;
+      while (low < high) {
+        int at = low + Math.min(low - from, high - low) / 2;
+        int order = HotColumn.order(columns, run[at], key, room);
+        if (order < 0 || (order == 0 && passesEqual)) {
+          low = at + 1;
+        } else {
+          high = at;
         }
       }
-      return 0;
+      return low;
     }
   }
 
@@ -419,23 +430,12 @@ public final class HotIndex {
           // An open range ends before the NULLs.
           return bound == 1 && columns[i].isNull(row) ? 1 : 0;
         }
-        int order = compare(i, row, bound);
+        int order = columns[i].order(row, bounds[i], bound, value[i]);
         if (order != 0) {
           return order;
         }
       }
       return 0;
-    }
-
-    private int compare(int column, int row, int bound) {
-      boolean isRowNull = columns[column].isNull(row);
-      boolean isBoundNull = bounds[column].isNull(bound);
-      if (isRowNull || isBoundNull) {
-        return Boolean.compare(isRowNull, isBoundNull);
-      }
-      return columns[column] instanceof LongColumn longs
-          ? Long.compare(longs.getLong(row), ((LongVector) bounds[column]).getLong(bound))
-          : columns[column].compare(row, bounds[column], bound, value[column]);
     }
 
     /** What was found below {@code rowCount}, and the rows from {@code end} on that are wanted. */

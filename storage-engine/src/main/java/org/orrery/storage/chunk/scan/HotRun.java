@@ -50,6 +50,12 @@ final class HotRun extends SortedRun {
   }
 
   @Override
+  boolean isBefore(int entry, IndexPlace place) {
+    int order = HotColumn.order(columns, sorted[entry], place.values(), keys);
+    return order == 0 ? place.isBehind() : order < 0;
+  }
+
+  @Override
   int rowAt(int entry) {
     return sorted[entry];
   }

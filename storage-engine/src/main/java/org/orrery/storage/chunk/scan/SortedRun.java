@@ -212,7 +212,7 @@ abstract class SortedRun {
   }
 
   /** Whether an entry lies before a place. */
-  final boolean isBefore(int entry, IndexPlace place) {
+  boolean isBefore(int entry, IndexPlace place) {
     read(entry);
     return place.isAfter(keys, keyRow);
   }
