@@ -16,6 +16,7 @@ import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.HashedKeys;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -36,6 +37,9 @@ public final class AskedFirstRows {
 
   /** Without an index each scan for few keys reads the table, which one scan does for all. */
   private static final int NARROW_SCANS_MAX = 4;
+
+  /** A first batch of so many keys gets a scan of its own, since the table may have far more. */
+  private static final int LISTED_KEYS_MAX = 256;
 
   /** So many rows are looked up and compared in less time than a key's own run takes. */
   private static final int LOOKED_UP_ROWS_A_KEY = 32;
@@ -168,6 +172,11 @@ public final class AskedFirstRows {
     if (splits == null) {
       return hasAll || missing.isEmpty() || lookUp(target, missing);
     }
+    if (narrowScansLeft == NARROW_SCANS_MAX
+        && target.keyCount() == 0
+        && missing.count <= LISTED_KEYS_MAX) {
+      return readFew(target, missing);
+    }
     splits.pauseWhen(() -> isByTime && (missing.isEmpty() || missing.areFew()));
     return read(target, splits, null) && (!splits.isPaused() || readFew(target, missing));
   }
@@ -188,7 +197,7 @@ public final class AskedFirstRows {
     return isRead;
   }
 
-  /** Reads the rows of the missing keys alone, from the best chunk on. */
+  /** Reads the rows of the missing keys alone, from the best chunk on; anew once most are found. */
   private boolean readFew(FirstRowByKey target, Missing missing) {
     if (missing.isEmpty()) {
       return true;
@@ -198,10 +207,12 @@ public final class AskedFirstRows {
     ScanSplits few =
         TableScanOperator.splits(scan, factory, KeyFilter.ranges(List.of(filter), scan));
     ScanRequest request = few.request();
-    if (request != null && request.firstOf() != null) {
-      few.pauseWhen(missing::isEmpty);
+    if (request == null || request.firstOf() == null) {
+      return read(target, few, filter);
     }
-    return read(target, few, filter);
+    int fewer = narrowScansLeft > 0 ? missing.count / KNOWN_A_MISSING_KEY : 0;
+    few.pauseWhen(() -> missing.isEmpty() || missing.count <= fewer);
+    return read(target, few, filter) && (!few.isPaused() || readFew(target, missing));
   }
 
   /**
@@ -211,9 +222,13 @@ public final class AskedFirstRows {
    */
   private boolean read(FirstRowByKey target, ScanSplits from, @Nullable KeyFilter only) {
     var selection = new int[only == null ? 0 : Batch.ROWS_MAX];
+    HashedKeys hashed =
+        only != null && HashedKeys.suit(only, only.type()) ? new HashedKeys(only) : null;
     try (var input = new TableScanOperator(scan, factory, from)) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
-        if (only != null) {
+        if (hashed != null) {
+          batch.select(selection, hashed.select(batch, batch.selection(), batch.size(), selection));
+        } else if (only != null) {
           batch.select(selection, only.select(batch, batch.selection(), batch.size(), selection));
         }
         Vector[] columns = nulls.clone();

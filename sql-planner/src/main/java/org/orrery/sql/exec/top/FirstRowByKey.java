@@ -149,15 +149,24 @@ public final class FirstRowByKey {
   /** Drops the rows that were replaced. */
   private void compact() {
     int count = table.count();
-    int[] wanted = Arrays.copyOf(first, count);
-    Arrays.sort(wanted);
+    var keyOfRow = new int[rows.rowCount()];
+    Arrays.fill(keyOfRow, ABSENT);
+    for (int key = 0; key < count; key++) {
+      keyOfRow[first[key]] = key;
+    }
+    var wanted = new int[count];
+    for (int row = 0, place = 0; place < count; row++) {
+      if (keyOfRow[row] != ABSENT) {
+        wanted[place++] = row;
+      }
+    }
     var kept = new RowStore(rows.types());
     var inOrder = new SortedRows(rows, wanted);
     for (Batch batch = inOrder.next(); batch != null; batch = inOrder.next()) {
       kept.append(batch);
     }
-    for (int key = 0; key < count; key++) {
-      first[key] = Arrays.binarySearch(wanted, first[key]);
+    for (int place = 0; place < count; place++) {
+      first[keyOfRow[wanted[place]]] = place;
     }
     rows = kept;
   }

@@ -113,8 +113,8 @@ public final class BetterRows {
     }
     var left =
         new Compared(
-            compared.keys().stream().map(key -> picked(key, indexes)).toList(),
-            (LongVector) picked(compared.times(), indexes));
+            compared.keys().stream().map(key -> FirstRows.picked(key, indexes)).toList(),
+            (LongVector) FirstRows.picked(compared.times(), indexes));
     return new Rest(met, new Object(), first.only(indexes), left);
   }
 
@@ -142,13 +142,5 @@ public final class BetterRows {
       }
     }
     return Arrays.copyOf(indexes, found);
-  }
-
-  private static Vector picked(Vector all, int[] indexes) {
-    Vector values = Vector.allocate(all.kind(), indexes.length);
-    for (int i = 0; i < indexes.length; i++) {
-      values.copyFrom(all, indexes[i], i);
-    }
-    return values;
   }
 }

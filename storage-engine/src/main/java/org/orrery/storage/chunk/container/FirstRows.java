@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk.container;
 
+import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -18,6 +20,7 @@ import org.orrery.storage.api.ScanRequest.FirstOf.End;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.mvcc.StagedDeletes;
+import org.orrery.storage.segment.BlockPruner;
 
 /**
  * The first rows of each key in a segment, such as the newest of each device, with the values that
@@ -112,6 +115,36 @@ public final class FirstRows {
   /** Some of the rows, by their ascending indexes. */
   FirstRows only(int[] indexes) {
     return new FirstRows(readTimestamp, Arrays.stream(indexes).map(this::row).toArray());
+  }
+
+  /**
+   * The rows whose value of a column that the segment has is in a range. Values that were read
+   * stay.
+   */
+  public FirstRows inRange(
+      ColumnSchema column, ScanRequest.ColumnRange range, SealedRows.Reader reader) {
+    Vector values = column(column, reader);
+    BlockPruner wanted = BlockPruner.of(range, column.kind());
+    int[] indexes = IntStream.range(0, rows.length).filter(i -> wanted.wants(values, i)).toArray();
+    if (indexes.length == rows.length) {
+      return this;
+    }
+    FirstRows some = only(indexes);
+    columns.forEach((id, all) -> some.columns.put(id, picked(all, indexes)));
+    return some;
+  }
+
+  static Vector picked(Vector all, int[] indexes) {
+    Vector values = Vector.allocate(all.kind(), indexes.length);
+    for (int i = 0; i < indexes.length; i++) {
+      values.copyFrom(all, indexes[i], i);
+    }
+    return values;
+  }
+
+  /** The rows' places in the segment, which compare by their content. */
+  IntBuffer ordinals() {
+    return IntBuffer.wrap(rows);
   }
 
   /** What {@link BetterRows} has left of the rows behind some segments; null when not known. */

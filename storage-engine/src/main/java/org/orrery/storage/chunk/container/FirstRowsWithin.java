@@ -1,11 +1,13 @@
 package org.orrery.storage.chunk.container;
 
+import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -14,7 +16,6 @@ import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.schema.ColumnSchema;
-import org.orrery.storage.mvcc.StagedDeletes;
 
 /**
  * The first rows of each key in a segment among those up to an edge, such as the newest of each
@@ -28,6 +29,10 @@ public final class FirstRowsWithin {
 
   private final FirstOf wanted;
   private final long edge;
+
+  /** Turns a time into its rank. */
+  private final long flip;
+
   private final SealedRows rows;
   private final SealedRows.Reader reader;
   private final List<ColumnSchema> keys;
@@ -48,25 +53,28 @@ public final class FirstRowsWithin {
   /** The latest searches in a segment, kept because queries repeat them. Any thread. */
   public static final class Kept {
 
-    private record Key(FirstOf wanted, long edge) {}
+    /** A search for the keys that have these first rows. */
+    private record Key(FirstOf wanted, long edge, IntBuffer firstRows) {}
 
     private final Map<Key, FirstRows> all = new ConcurrentHashMap<>();
 
-    public @Nullable FirstRows get(FirstOf wanted, long edge) {
-      return all.get(new Key(wanted, edge));
+    public @Nullable FirstRows get(FirstOf wanted, long edge, FirstRows first) {
+      return all.get(new Key(wanted, edge, first.ordinals()));
     }
 
-    public void put(FirstOf wanted, long edge, FirstRows rows) {
+    public void put(FirstOf wanted, long edge, FirstRows first, FirstRows rows) {
       if (all.size() >= KEPT_MAX) {
         all.clear();
       }
-      all.put(new Key(wanted, edge), rows);
+      all.put(new Key(wanted, edge, first.ordinals()), rows);
     }
   }
 
-  private FirstRowsWithin(
+  /** A search in a segment that has the columns. */
+  public FirstRowsWithin(
       long edge, SealedRows rows, SealedRows.Reader reader, ScanRequest request, FirstOf wanted) {
     this.edge = edge;
+    this.flip = wanted.isDescending() ? 0 : -1;
     this.rows = rows;
     this.reader = reader;
     this.wanted = wanted;
@@ -79,30 +87,22 @@ public final class FirstRowsWithin {
   /**
    * The rows.
    *
-   * @param first the first of all rows
+   * @param first the first of all rows of the keys that are wanted
    * @param last the last of all, which tell keys without any row up to the edge; null when unknown
+   * @param blocks whether a block may have these keys; asked in ascending order
    */
-  public static FirstRows of(
-      FirstRows first,
-      @Nullable FirstRows last,
-      long edge,
-      SegmentView segment,
-      SealedRows.Reader reader,
-      ScanRequest request,
-      FirstOf wanted,
-      StagedDeletes ownDeletes) {
-    long timestamp = request.snapshot().readTimestamp();
-    var search = new FirstRowsWithin(edge, segment.rows(), reader, request, wanted);
-    int[] kept = search.keep(first);
+  public FirstRows find(
+      FirstRows first, @Nullable FirstRows last, SeenRows seen, IntPredicate blocks) {
+    int[] kept = keep(first);
     if (last != null) {
-      search.close(last);
+      close(last);
     }
-    search.find(SeenRows.of(segment, timestamp, ownDeletes));
-    int[] found = search.best.rows();
+    search(candidates(blocks), seen);
+    int[] found = best.rows();
     int[] all = Arrays.copyOf(kept, kept.length + found.length);
     System.arraycopy(found, 0, all, kept.length, found.length);
     Arrays.sort(all);
-    return new FirstRows(timestamp, all);
+    return new FirstRows(seen.readTimestamp(), all);
   }
 
   /** The first rows that are within the edge; opens the keys of the others. */
@@ -170,10 +170,10 @@ public final class FirstRowsWithin {
   /** A block and how good its best row within the edge may be; greater is better. */
   private record Candidate(int block, long rank) {}
 
-  private void find(SeenRows seen) {
+  private void search(List<Candidate> candidates, SeenRows seen) {
     List<Vector> values = allocate();
     var blockTimes = new LongVector(Batch.ROWS_MAX);
-    for (Candidate each : candidates()) {
+    for (Candidate each : candidates) {
       if (metCount == openCount && each.rank() < worstMet()) {
         break;
       }
@@ -183,22 +183,31 @@ public final class FirstRowsWithin {
       reader.read(order.columnId(), each.block(), blockTimes);
       int first = each.block() * Batch.ROWS_MAX;
       int size = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
-      int[] numbered = numbers.of(values, 0, size);
-      for (int row = 0; row < size; row++) {
-        int key = numbered[row];
-        if (key < isOpen.length && isOpen[key] && !blockTimes.isNull(row)) {
-          offer(key, first + row, blockTimes.getLong(row), seen);
-        }
+      offer(numbers.of(values, 0, size), blockTimes, first, size, seen);
+    }
+  }
+
+  /** Offers the rows of a block. It begins at the end whose rows are likely to beat the others. */
+  private void offer(int[] ofRows, LongVector blockTimes, int first, int size, SeenRows seen) {
+    long[] all = blockTimes.values();
+    boolean isBackward = size > 1 && rank(all[1]) > rank(all[0]);
+    long rankMax = rank(edge);
+    for (int i = 0; i < size; i++) {
+      int row = isBackward ? size - 1 - i : i;
+      int key = ofRows[row];
+      long rank = rank(all[row]);
+      if (rank <= rankMax
+          && key < isOpen.length
+          && isOpen[key]
+          && (!isMet[key] || rank >= rank(times[key]))
+          && !blockTimes.isNull(row)
+          && seen.sees(first + row)) {
+        take(key, first + row, all[row]);
       }
     }
   }
 
-  private void offer(int key, int row, long time, SeenRows seen) {
-    if (FirstRows.isBeyond(time, edge, wanted)
-        || (isMet[key] && rank(time) < rank(times[key]))
-        || !seen.sees(row)) {
-      return;
-    }
+  private void take(int key, int row, long time) {
     if (!isMet[key]) {
       isMet[key] = true;
       metCount++;
@@ -209,7 +218,7 @@ public final class FirstRowsWithin {
 
   /** Greater for better times. */
   private long rank(long time) {
-    return wanted.isDescending() ? time : ~time;
+    return time ^ flip;
   }
 
   private long worstMet() {
@@ -221,10 +230,13 @@ public final class FirstRowsWithin {
   }
 
   /** The blocks with rows within the edge, best first. */
-  private List<Candidate> candidates() {
+  private List<Candidate> candidates(IntPredicate hasKeys) {
     List<Candidate> candidates = new ArrayList<>();
     int blocks = (rows.rowCount() + Batch.ROWS_MAX - 1) / Batch.ROWS_MAX;
     for (int block = 0; openCount > 0 && block < blocks; block++) {
+      if (!hasKeys.test(block)) {
+        continue;
+      }
       BlockStatistics known = rows.statistics(order.columnId(), block);
       Object low = known == null ? null : known.min();
       Object high = known == null ? null : known.max();

@@ -73,20 +73,27 @@ public final class KeyNumbers {
     private int count;
 
     void number(Vector vector, boolean isByValue, int from, int rowCount, int[] numbers) {
-      int number = -1;
-      int lastPrefix = 0;
-      long lastValue = 0;
-      for (int row = 0; row < rowCount; row++) {
+      for (int row = 0; row < rowCount; ) {
         boolean isNull = vector.isNull(from + row);
-        int prefix = 2 * numbers[row] + (isNull ? 1 : 0);
-        long value = isNull || !isByValue ? 0 : value(vector, from + row);
-        if (number < 0 || value != lastValue || prefix != lastPrefix) {
-          number = number(prefix, value);
-          lastValue = value;
-          lastPrefix = prefix;
-        }
-        numbers[row] = number;
+        int before = numbers[row];
+        int number =
+            number(
+                2 * before + (isNull ? 1 : 0),
+                isNull || !isByValue ? 0 : value(vector, from + row));
+        do {
+          numbers[row++] = number;
+        } while (row < rowCount
+            && numbers[row] == before
+            && vector.isNull(from + row) == isNull
+            && (isNull || !isByValue || repeats(vector, from + row)));
       }
+    }
+
+    /** True only if a row has the value of the row before it. Neither is NULL. */
+    private static boolean repeats(Vector vector, int row) {
+      return vector instanceof LongVector longs
+          ? longs.getLong(row) == longs.getLong(row - 1)
+          : vector instanceof BytesVector bytes && bytes.repeats(row);
     }
 
     private long value(Vector vector, int row) {

@@ -375,7 +375,7 @@ public final class ChunkScan {
         null);
   }
 
-  private static @Nullable DeletedRows hidden(
+  static @Nullable DeletedRows hidden(
       DeleteSet committed, long readTimestamp, StagedDeletes own, long firstRowId, int rows) {
     DeletedRows visible = committed.visible(readTimestamp);
     if (own.isEmpty()) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
@@ -20,8 +21,10 @@ import org.orrery.storage.chunk.container.FirstRowsSearch;
 import org.orrery.storage.chunk.container.FirstRowsWithin;
 import org.orrery.storage.chunk.container.KeyNumbers;
 import org.orrery.storage.chunk.container.SealedRows;
+import org.orrery.storage.chunk.container.SeenRows;
 import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.row.RowIds;
+import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.mvcc.StagedDeletes;
 
 /** The first rows of each key in a segment, put together to blocks. */
@@ -87,18 +90,35 @@ final class FirstRowsSource extends BlockSource {
     long timestamp = request.snapshot().readTimestamp();
     FirstRowsWithin.Kept kept = segment.rows().indexes().firstRowsWithin();
     ScanRequest.FirstOf byId = FirstRows.byId(request.schema(), wanted);
-    FirstRows known = kept.get(byId, edge);
+    List<Integer> keys = wanted.keys().subList(0, wanted.valueCount());
+    List<ScanRequest.ColumnRange> ranges =
+        Each.kept(request.ranges(), each -> keys.contains(each.column()));
+    var ofKeys =
+        new ScanRequest(request.schema(), request.columns(), request.snapshot(), ranges, null);
+    FirstRows asked = inRanges(first, ofKeys, reader);
+    FirstRows known = kept.get(byId, edge, asked);
     if (known != null && known.isFor(segment, timestamp, ownDeletes)) {
       return known;
     }
     var opposite = wanted.with(End.of(!wanted.isDescending()));
     FirstRows last = known(segment, reader, request.with(opposite), opposite, ownDeletes);
+    // Only its statistics are asked. Closing it would close the reader.
+    var blocks = new SegmentSource(segment, reader, timestamp, ofKeys, null, null);
     FirstRows found =
-        FirstRowsWithin.of(first, last, edge, segment, reader, request, wanted, ownDeletes);
+        new FirstRowsWithin(edge, segment.rows(), reader, request, wanted)
+            .find(asked, last, SeenRows.of(segment, timestamp, ownDeletes), blocks::isUnpruned);
     if (ownDeletes.isEmpty()) {
-      kept.put(byId, edge, found);
+      kept.put(byId, edge, asked, found);
     }
     return found;
+  }
+
+  private static FirstRows inRanges(FirstRows rows, ScanRequest request, SealedRows.Reader reader) {
+    FirstRows left = rows;
+    for (ScanRequest.ColumnRange range : request.ranges()) {
+      left = left.inRange(request.schema().columns().get(range.column()), range, reader);
+    }
+    return left;
   }
 
   /** The first of all rows of each key; null when the segment has none that are of use. */
@@ -119,6 +139,19 @@ final class FirstRowsSource extends BlockSource {
               .find(timestamp, segment.deletes().visible(timestamp));
       kept.put(byId, known);
       isValid = known.isFor(segment, timestamp, ownDeletes);
+    }
+    if (!isValid && request.ranges().isEmpty()) {
+      // Nobody else sees the same rows, so these are not kept. Ranges may leave fewer blocks to
+      // read.
+      DeletedRows hidden =
+          ChunkScan.hidden(
+              segment.deletes(),
+              timestamp,
+              ownDeletes,
+              RowIds.sealed(segment.file().container(), 0),
+              segment.rows().rowCount());
+      known = new FirstRowsSearch(segment.rows(), reader, request).find(timestamp, hidden);
+      isValid = true;
     }
     return isValid && known != FirstRows.NONE ? known : null;
   }
