@@ -48,6 +48,9 @@ public interface Subplans {
    */
   @Nullable Lists lists(PhysicalPlan plan, int correlation, boolean mayEndEarly);
 
+  /** The rows of a plan that is the first row with the outer row's keys; else it finds none. */
+  Firsts firsts(PhysicalPlan plan, int correlation);
+
   /**
    * How many scans of subqueries have read the rows for all outer rows, which {@link #lists} can
    * use.
@@ -99,6 +102,20 @@ public interface Subplans {
     /** The row after another of the same key, or {@link #NONE}. */
     int next(int row);
   }
+
+  /** Finds the one row that a plan has for each outer row, without running the plan. */
+  interface Firsts {
+    /** The rows for a batch's selected rows; null when single runs are better. */
+    @Nullable Found find(Batch outer);
+  }
+
+  /**
+   * Rows that were found.
+   *
+   * @param rows begin with the plan's columns; valid until the next search
+   * @param numbers for each selected outer row its row, or a negative number for none
+   */
+  record Found(RowStore rows, int[] numbers) {}
 
   /** Runs a plan for many outer rows at once. */
   interface Lists {

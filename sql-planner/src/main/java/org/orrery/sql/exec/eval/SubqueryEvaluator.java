@@ -99,6 +99,7 @@ final class SubqueryEvaluator implements Evaluator {
 
   private long runCount;
   private final @Nullable SubqueryLists lists;
+  private Subplans.@Nullable Firsts firsts;
 
   SubqueryEvaluator(
       ExecutionContext context,
@@ -204,6 +205,9 @@ final class SubqueryEvaluator implements Evaluator {
         subquery.kind() == Expr.Subquery.Kind.ANY || subquery.kind() == Expr.Subquery.Kind.ALL;
     Batch outer = selection == null ? captured : captured.at(selection, count);
     boolean looksUp = looksUp(count);
+    if (!looksUp && setFirsts(outer, result)) {
+      return true;
+    }
     for (int i = 0; i < count; ) {
       RowLists found = listsOf(outer, i, looksUp);
       if (found != null) {
@@ -224,6 +228,22 @@ final class SubqueryEvaluator implements Evaluator {
       }
     }
     return true;
+  }
+
+  /** Sets the values of a subquery for the first row of each key; false when it cannot. */
+  private boolean setFirsts(Batch outer, Vector result) {
+    if (subquery.kind() != Expr.Subquery.Kind.SCALAR
+        || isOutdated
+        || outer.size() < Subplans.LISTED_MIN) {
+      return false;
+    }
+    firsts = firsts == null ? operators.firsts(subquery.plan(), subquery.correlation()) : firsts;
+    Subplans.Found found = firsts.find(outer);
+    for (int i = 0; found != null && i < outer.size(); i++) {
+      int row = found.numbers()[i];
+      scalar(found.rows(), row, row < 0 ? 0 : 1, outer.position(i), result);
+    }
+    return found != null;
   }
 
   /** The rows for several outer rows from an index on; null when the next needs its own run. */

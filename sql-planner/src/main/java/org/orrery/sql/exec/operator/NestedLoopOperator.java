@@ -22,7 +22,6 @@ import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.SpoolOperator;
-import org.orrery.sql.exec.top.AskedFirstRows;
 
 /**
  * Joins each left row with all right rows. An independent right input is kept; a dependent one runs
@@ -51,7 +50,7 @@ final class NestedLoopOperator implements Operator {
   private final @Nullable RowsByKey byKey;
 
   /** The same where each left row has at most one, the first of its keys. */
-  private final @Nullable LateralFirstRows firstRows;
+  private final Subplans.@Nullable Firsts firstRows;
 
   /** What narrows independent right rows, once that pays and if the condition has a clue. */
   private JoinCandidates.@Nullable Cursor candidates;
@@ -122,7 +121,7 @@ final class NestedLoopOperator implements Operator {
         isCorrelated() && join.right() instanceof PhysicalPlan.KeyedRows keyed
             ? factory.keyed(keyed)
             : null;
-    this.firstRows = isCorrelated() ? LateralFirstRows.of(join, factory) : null;
+    this.firstRows = isCorrelated() ? factory.firsts(join.right(), join.correlation()) : null;
     this.lists =
         new SubqueryLists(factory, join.right(), join.correlation(), !join.kind().givesPairs());
     Expr condition = join.condition();
@@ -288,7 +287,7 @@ final class NestedLoopOperator implements Operator {
 
   /** Pairs a whole batch that was just begun with first rows; false when that is not possible. */
   private boolean collectFirst(Batch batch) {
-    AskedFirstRows.Found found =
+    Subplans.Found found =
         firstRows == null || leftIndex > 0 || runBatch != null ? null : firstRows.find(batch);
     if (found == null) {
       return false;

@@ -527,6 +527,11 @@ public final class OperatorFactory implements Operators {
     return repeatedScans().order(limit);
   }
 
+  @Override
+  public Firsts firsts(PhysicalPlan plan, int correlation) {
+    return OuterFirstRows.of(plan, correlation, this);
+  }
+
   private Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {
     if (rowsNeeded < Long.MAX_VALUE
         && isCounted(lock.input())

@@ -10,12 +10,12 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.eval.Subplans.Found;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
-import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.HashedKeys;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -39,7 +39,7 @@ public final class AskedFirstRows {
   private static final int NARROW_SCANS_MAX = 4;
 
   /** A first batch of so many keys gets a scan of its own, since the table may have far more. */
-  private static final int LISTED_KEYS_MAX = 256;
+  static final int LISTED_KEYS_MAX = 256;
 
   /** So many rows are looked up and compared in less time than a key's own run takes. */
   private static final int LOOKED_UP_ROWS_A_KEY = 32;
@@ -133,14 +133,6 @@ public final class AskedFirstRows {
     }
     return sources.indexOf(column);
   }
-
-  /**
-   * Rows that were found.
-   *
-   * @param rows begin with the wanted columns; valid until the next {@link #find}
-   * @param numbers for each selected row of the batch its row, or a negative number for none
-   */
-  public record Found(RowStore rows, int[] numbers) {}
 
   boolean hasGivenUp() {
     return first == null;

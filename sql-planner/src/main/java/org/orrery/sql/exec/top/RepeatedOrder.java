@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -292,11 +293,18 @@ public final class RepeatedOrder {
     return bounds.isLookup(edges);
   }
 
-  /** Whether each chunk finds a key's rows, and storage may not know which ones pass the filter. */
-  private boolean isFilteredLookup() {
-    return bounds.alone().filter() != null
-        && keyBounds().stream()
-            .anyMatch(each -> SearchCosts.leadsOrder(scan.table(), each.column()));
+  /** Whether the table, or each of its chunks, finds a key's rows without a search. */
+  private boolean findsKeys() {
+    return isLookup()
+        || Each.any(keyBounds(), each -> SearchCosts.leadsOrder(scan.table(), each.column()));
+  }
+
+  /**
+   * How many first rows are read in the time of some starts. A start in a hypertable may ask
+   * several chunks.
+   */
+  private long firstRowsWorth(long startCount) {
+    return startCount * (isLookup() ? KEYS_PER_LOOKUP : OuterBounds.ROWS_PER_LOOKUP);
   }
 
   /**
@@ -307,12 +315,11 @@ public final class RepeatedOrder {
   private void readKnown() {
     if (groups == null && starts >= startOfAsking) {
       ScanSplits known = isFirstEnough() ? firstOfKeys(told()) : null;
-      boolean isBounded = known != null && (isLookup() || bounds.alone().filter() != null);
+      boolean isBounded = known != null && (findsKeys() || bounds.alone().filter() != null);
       startOfAsking = isBounded ? 4 * starts : Long.MAX_VALUE;
       long searched =
           (factory.context().scannedRows() - scannedBefore) / SearchCosts.REJECTED_A_KEPT_ROW;
-      long rowsMax =
-          Math.max(starts * KEYS_PER_LOOKUP, isLookup() || isFilteredLookup() ? 0 : searched);
+      long rowsMax = Math.max(firstRowsWorth(starts), findsKeys() ? 0 : searched);
       groups = known == null ? null : read(known, isBounded ? rowsMax : Long.MAX_VALUE);
     }
   }
@@ -378,11 +385,13 @@ public final class RepeatedOrder {
     long asked = starts + startCount;
     if ((firsts == null || firsts.hasGivenUp()) && !isHopeless && asked >= startOfFirsts) {
       ScanSplits known = firstOfKeys(told());
-      boolean isBounded = known != null && (isLookup() || isFilteredLookup());
+      boolean isBounded =
+          known != null && (isLookup() || (findsKeys() && bounds.alone().filter() != null));
       startOfFirsts = isBounded ? 4 * asked : Long.MAX_VALUE;
-      // A start in a hypertable may ask several chunks.
-      int keysAStart = isLookup() ? KEYS_PER_LOOKUP : OuterBounds.ROWS_PER_LOOKUP;
-      long rowsMax = isBounded ? asked * keysAStart : Long.MAX_VALUE;
+      // Storage gives listed keys few rows, unless it cannot tell their first ones.
+      long worth =
+          asked <= AskedFirstRows.LISTED_KEYS_MAX ? asked * KEYS_PER_LOOKUP : firstRowsWorth(asked);
+      long rowsMax = isBounded ? worth : Long.MAX_VALUE;
       firsts =
           known == null
               ? null

@@ -30,6 +30,9 @@ import org.orrery.storage.mvcc.StagedDeletes;
 /** The first rows of each key in a segment, put together to blocks. */
 final class FirstRowsSource extends BlockSource {
 
+  /** A time with no more rows for each key is not searched for its first ones. */
+  private static final long ROWS_A_KEY_MIN = 4;
+
   private final SegmentView segment;
   private final SealedRows.Reader reader;
   private final TableSchema schema;
@@ -67,7 +70,9 @@ final class FirstRowsSource extends BlockSource {
     FirstRows enough = known;
     if (known.hasRowBeyond(request, wanted, reader)) {
       Long edge = FirstRows.edge(request, wanted.column(), wanted.isDescending());
-      if (edge == null || wanted.end() == End.BOTH) {
+      if (edge == null
+          || wanted.end() == End.BOTH
+          || TimeLookup.isShort(request, reader, ROWS_A_KEY_MIN * known.count())) {
         return null;
       }
       enough = within(known, edge, segment, reader, request, wanted, ownDeletes);

@@ -36,6 +36,7 @@ import org.roaringbitmap.RoaringBitmap;
  * wanted is decided where it is read. One use, one thread.
  */
 public final class RowLookup {
+  private static final int LISTED_SERIES_MIN = 16;
 
   private static final int BLOCKS_MIN = 2;
 
@@ -237,10 +238,11 @@ public final class RowLookup {
       return wanted.pruners().getFirst().wants(missing, 0) ? null : new WantedRows(new int[0], 0);
     }
     if (isSorted(rows, wanted)) {
-      // A hypertable has many rows for each listed series.
-      List<Object> listed = isPlain ? wanted.ranges().getLast().anyOf() : null;
+      List<Object> listed = wanted.ranges().getLast().anyOf();
       boolean isWithinKey = wanted.columns().size() > 1;
-      return (isPlain ? areScattered || isWithinKey : wanted.isOneKey())
+      // A hypertable mostly has many rows for each series. For a long list it is worth finding out.
+      boolean isLong = listed != null && listed.size() >= LISTED_SERIES_MIN;
+      return (isPlain ? areScattered || isWithinKey : wanted.isOneKey() || isLong)
           ? SortedLookup.find(rows, reader, wanted, listed == null ? 1 : listed.size())
           : null;
     }

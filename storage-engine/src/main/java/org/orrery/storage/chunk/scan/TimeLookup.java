@@ -7,6 +7,7 @@ import org.orrery.data.Batch;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.TimeSpan;
+import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.TimeIndex;
 import org.orrery.storage.chunk.index.WantedRows;
 
@@ -50,6 +51,20 @@ final class TimeLookup {
     }
     var lookup = new TimeLookup(range, request.columns().length);
     return lookup.rowsIn(sources) <= CHUNK_ROWS_MAX ? lookup : null;
+  }
+
+  /**
+   * Whether a scan's time likely has at most some of a segment's rows, and few enough to look up.
+   */
+  static boolean isShort(ScanRequest request, SealedRows.Reader reader, long rowsMax) {
+    ColumnRange range = request.timeRange();
+    TimeIndex times = range == null ? null : reader.times();
+    if (range == null || times == null) {
+      return false;
+    }
+    long blocks = times.span().rowCount() / Batch.ROWS_MAX;
+    return new TimeLookup(range, 0).rowsIn(times.span())
+        <= Math.min(rowsMax, ROWS_A_BLOCK_MAX * blocks);
   }
 
   private static @Nullable TimeIndex timesOf(BlockSource source) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.type.Oids;
+import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -17,12 +18,13 @@ import org.orrery.sql.exec.top.AskedFirstRows;
 import org.orrery.sql.exec.top.RepeatedOrder;
 
 /**
- * The right side of a lateral join that is the first row with the left row's keys, such as the
- * newest row of each device. Where storage knows these rows, or an index has few rows for each key,
- * a whole batch of left rows finds them in a hash table, and no plan is started for any. Used by
- * one thread.
+ * A LATERAL or a subquery that is the first row with the outer row's keys, such as the newest row
+ * of each device. Where storage knows these rows, or an index has few rows for each key, a whole
+ * batch of outer rows finds them in a hash table, and no plan is started for any. Used by one
+ * thread.
  */
-final class LateralFirstRows {
+final class OuterFirstRows implements Subplans.Firsts {
+  private static final Subplans.Firsts NOTHING = _ -> null;
 
   /** Stands for no column. */
   private static final int NONE = -1;
@@ -33,48 +35,46 @@ final class LateralFirstRows {
   private final RepeatedOrder order;
   private final AskedFirstRows.Wanted wanted;
 
-  /** For each key the left side's column. */
-  private final List<Integer> leftKeys;
+  /** For each key the outer row's column. */
+  private final List<Integer> outerKeys;
 
-  private LateralFirstRows(
-      RepeatedOrder order, AskedFirstRows.Wanted wanted, List<Integer> leftKeys) {
+  private OuterFirstRows(
+      RepeatedOrder order, AskedFirstRows.Wanted wanted, List<Integer> outerKeys) {
     this.order = order;
     this.wanted = wanted;
-    this.leftKeys = leftKeys;
+    this.outerKeys = outerKeys;
   }
 
-  /** The right side of a correlated join; null when it is something else, or computes columns. */
-  static @Nullable LateralFirstRows of(PhysicalPlan.NestedLoop join, OperatorFactory factory) {
-    int[] columns = IntStream.range(0, join.right().types().size()).toArray();
-    if (!(below(join.right(), columns) instanceof PhysicalPlan.Limit limit
+  /** Finds nothing for a plan that is something else, or computes columns. */
+  static Subplans.Firsts of(PhysicalPlan plan, int correlation, OperatorFactory factory) {
+    int[] columns = IntStream.range(0, plan.types().size()).toArray();
+    if (!(below(plan, columns) instanceof PhysicalPlan.Limit limit
         && limit.tieKeys().isEmpty()
         && limit.offset() == null
         && below(limit.input(), columns) instanceof PhysicalPlan.Sort sort
         && below(sort.input(), columns) instanceof PhysicalPlan.TableScan scan)) {
-      return null;
+      return NOTHING;
     }
     RepeatedOrder order = factory.context().measures() == null ? factory.order(limit) : null;
     if (order == null
         || !order.isFirstEnough()
         || !order.conditionsOnAround().stream().allMatch(each -> isExact(each, scan))) {
-      return null;
+      return NOTHING;
     }
-    var leftKeys = new ArrayList<Integer>();
+    var outerKeys = new ArrayList<Integer>();
     for (Bound bound : order.keyBounds()) {
-      if (!(bound.value() instanceof Expr.Outer outer)
-          || outer.correlation() != join.correlation()) {
-        return null;
+      if (!(bound.value() instanceof Expr.Outer outer) || outer.correlation() != correlation) {
+        return NOTHING;
       }
-      leftKeys.add(outer.index());
+      outerKeys.add(outer.index());
     }
-    return new LateralFirstRows(
-        order, new AskedFirstRows.Wanted(columns, join.right().types()), leftKeys);
+    return new OuterFirstRows(order, new AskedFirstRows.Wanted(columns, plan.types()), outerKeys);
   }
 
   /** The plan below projections that only pick columns; {@code columns} become that plan's. */
   private static PhysicalPlan below(PhysicalPlan plan, int[] columns) {
     if (!(plan instanceof PhysicalPlan.Project project
-        && project.expressions().stream().allMatch(LateralFirstRows::isPicked))) {
+        && project.expressions().stream().allMatch(OuterFirstRows::isPicked))) {
       return plan;
     }
     for (int i = 0; i < columns.length; i++) {
@@ -104,11 +104,11 @@ final class LateralFirstRows {
         && call.arguments().stream().anyMatch(Expr.Outer.class::isInstance);
   }
 
-  /** The partners of a batch's selected rows; null when plain runs are better. */
-  AskedFirstRows.@Nullable Found find(Batch left) {
+  @Override
+  public Subplans.@Nullable Found find(Batch outer) {
     try {
-      AskedFirstRows firsts = order.firsts(left.size(), wanted);
-      return firsts == null ? null : firsts.find(left, leftKeys);
+      AskedFirstRows firsts = order.firsts(outer.size(), wanted);
+      return firsts == null ? null : firsts.find(outer, outerKeys);
     } catch (OrreryException e) {
       order.giveUp(e);
       return null;
