@@ -413,10 +413,10 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
-  public @Nullable TimeSpan sealedTimes(Split split) {
+  public @Nullable TimeSpan timeSpan(Split split) {
     ChunkPlace place = context.meta().place(split.chunk().chunkId());
     Chunk chunk = place == null ? null : chunk(place);
-    return chunk == null ? null : chunk.sealedTimes();
+    return chunk == null ? null : chunk.timeSpan();
   }
 
   @Override

@@ -92,7 +92,7 @@ public abstract class TablesDouble implements TableAccess {
   public void renewIndexes(TableSchema schema, Runnable checkCancelled) {}
 
   @Override
-  public @Nullable TimeSpan sealedTimes(Split split) {
+  public @Nullable TimeSpan timeSpan(Split split) {
     return null;
   }
 

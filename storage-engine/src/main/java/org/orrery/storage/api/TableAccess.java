@@ -100,8 +100,8 @@ public interface TableAccess extends ChunkLookup {
    */
   @Nullable OrderedScan openInOrder(ScanRequest request, List<Split> splits, IndexOrder order);
 
-  /** The times of the sealed rows in a hypertable's chunk; null when they are not known. */
-  @Nullable TimeSpan sealedTimes(Split split);
+  /** The times of the rows in a hypertable's chunk; null when they are not known. */
+  @Nullable TimeSpan timeSpan(Split split);
 
   /**
    * Removes the index by some columns of a table; it is built anew if it turns out to be needed.

@@ -342,8 +342,8 @@ public final class Chunk implements AutoCloseable {
     return isOpen ? cursor : null;
   }
 
-  /** See {@link org.orrery.storage.api.TableAccess#sealedTimes}. */
-  public @Nullable TimeSpan sealedTimes() {
+  /** See {@link org.orrery.storage.api.TableAccess#timeSpan}. */
+  public @Nullable TimeSpan timeSpan() {
     TimeSpan all = null;
     for (SegmentView segment : version.segments()) {
       try (SealedRows.Reader reader = segment.rows().open()) {
@@ -352,6 +352,12 @@ public final class Chunk implements AutoCloseable {
           return null;
         }
         all = all == null ? times.span() : all.with(times.span());
+      }
+    }
+    for (HotView table : version.hot()) {
+      TimeSpan span = table.rows().timeSpan(table.rowCount());
+      if (span != null) {
+        all = all == null ? span : all.with(span);
       }
     }
     return all;

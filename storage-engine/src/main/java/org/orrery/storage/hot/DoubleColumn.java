@@ -39,7 +39,7 @@ final class DoubleColumn extends HotColumn {
   }
 
   /** The value of a row that is not NULL. */
-  private double getDouble(int row) {
+  double getDouble(int row) {
     return values.get(row);
   }
 

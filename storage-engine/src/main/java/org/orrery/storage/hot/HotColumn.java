@@ -1,10 +1,13 @@
 package org.orrery.storage.hot;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
  * One column of {@link HotRows}. One thread appends; any thread reads rows that were published to
@@ -15,6 +18,7 @@ public abstract sealed class HotColumn
 
   private final int columnId;
   final NullSlabs nulls = new NullSlabs();
+  private volatile @Nullable HotStatistics statistics;
 
   HotColumn(int columnId) {
     this.columnId = columnId;
@@ -95,6 +99,36 @@ public abstract sealed class HotColumn
     room.clear();
     readRow(row, room, 0);
     return PlainOrder.compare(room, 0, values, valueRow);
+  }
+
+  /**
+   * The statistics of a block, deleted rows included; null for a kind of column that has none.
+   *
+   * @param publishedRows how many rows the reader knows of the whole column
+   */
+  public final @Nullable BlockStatistics statistics(int block, int publishedRows) {
+    if (!(this instanceof LongColumn || this instanceof DoubleColumn)) {
+      return null;
+    }
+    HotStatistics known = statistics;
+    if (known == null) {
+      known = new HotStatistics();
+      statistics = known;
+    }
+    return known.of(this, block, Math.min(Batch.ROWS_MAX, publishedRows - block * Batch.ROWS_MAX));
+  }
+
+  /**
+   * Whether a block may have a value from the low to the high end of a range. See {@link
+   * #statistics}.
+   */
+  public final boolean mayHold(ColumnRange range, int block, int publishedRows) {
+    BlockStatistics known = statistics(block, publishedRows);
+    return known == null
+        || (known.min() != null
+            && known.max() != null
+            && (range.low() == null || PlainOrder.compare(known.max(), range.low()) >= 0)
+            && (range.high() == null || PlainOrder.compare(known.min(), range.high()) <= 0));
   }
 
   /** Heap taken. */

@@ -11,6 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
+import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.TimeSpan;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -249,5 +251,26 @@ public final class HotRows {
       total += column.bytes();
     }
     return total + (rowCount == 0 ? 0 : COLUMN_BYTES * all.length);
+  }
+
+  /** The times of so many published rows of a hypertable; null for no rows, or an endless span. */
+  public @Nullable TimeSpan timeSpan(int publishedRows) {
+    TableSchema.Partitioning partitioning = partitioning();
+    HotColumn times =
+        partitioning == null || publishedRows == 0 ? null : column(partitioning.timeColumnId());
+    long first = Long.MAX_VALUE;
+    long last = Long.MIN_VALUE;
+    for (int block = 0; times != null && block * Batch.ROWS_MAX < publishedRows; block++) {
+      if (times.statistics(block, publishedRows)
+          instanceof BlockStatistics(var _, Long min, Long max)) {
+        first = Math.min(first, min);
+        last = Math.max(last, max);
+      }
+    }
+    return first <= last && last - first >= 0 ? new TimeSpan(first, last, publishedRows) : null;
+  }
+
+  private synchronized TableSchema.@Nullable Partitioning partitioning() {
+    return schema.partitioning();
   }
 }

@@ -66,7 +66,7 @@ class TimeLookupTest {
 
     assertThat(scan(NOW, moment)).hasSize(ROWS);
     assertThat(scan(NOW, moment)).hasSizeLessThan(16).anyMatch(each -> each.row().time() == 7000);
-    assertThat(shard.chunk.sealedTimes()).isEqualTo(new TimeSpan(0, 7L * (ROWS - 1), ROWS));
+    assertThat(shard.chunk.timeSpan()).isEqualTo(new TimeSpan(0, 7L * (ROWS - 1), ROWS));
   }
 
   @ParameterizedTest

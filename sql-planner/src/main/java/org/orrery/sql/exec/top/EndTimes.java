@@ -9,9 +9,8 @@ import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.TimeSpan;
 
 /**
- * Guesses the worst time that a top-N by a hypertable's time will keep. It takes the sealed rows of
- * the best chunks to be spread evenly. Storage looks up so short a time, however it has sorted
- * them.
+ * Guesses the worst time that a top-N by a hypertable's time will keep. It takes the rows of the
+ * best chunks to be spread evenly. Storage looks up so short a time, however it has sorted them.
  */
 public final class EndTimes implements Guesses {
 
@@ -56,7 +55,7 @@ public final class EndTimes implements Guesses {
       TableAccess tables) {
     ColumnRange range = request.timeRange();
     TimeSpan span =
-        range != null && range.anyOf() != null ? null : tables.sealedTimes(best.getFirst());
+        range != null && range.anyOf() != null ? null : tables.timeSpan(best.getFirst());
     return span == null
         ? NONE
         : new EndTimes(

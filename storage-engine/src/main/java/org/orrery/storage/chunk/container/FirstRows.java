@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.RowSelection;
@@ -117,14 +118,25 @@ public final class FirstRows {
     return new FirstRows(readTimestamp, Arrays.stream(indexes).map(this::row).toArray());
   }
 
-  /**
-   * The rows whose value of a column that the segment has is in a range. Values that were read
-   * stay.
-   */
-  public FirstRows inRange(
-      ColumnSchema column, ScanRequest.ColumnRange range, SealedRows.Reader reader) {
-    Vector values = column(column, reader);
-    BlockPruner wanted = BlockPruner.of(range, column.kind());
+  /** A request's ranges of the keys that are told apart by value. */
+  public static List<ScanRequest.ColumnRange> keyRanges(
+      ScanRequest request, ScanRequest.FirstOf wanted) {
+    List<Integer> keys = wanted.keys().subList(0, wanted.valueCount());
+    return Each.kept(request.ranges(), each -> keys.contains(each.column()));
+  }
+
+  /** The rows whose keys are in a request's ranges. Values that were read stay. */
+  public FirstRows ofKeys(
+      ScanRequest request, ScanRequest.FirstOf wanted, FirstRowsWithin.Blocks blocks) {
+    FirstRows left = this;
+    for (ScanRequest.ColumnRange range : keyRanges(request, wanted)) {
+      ColumnSchema column = request.schema().columns().get(range.column());
+      left = left.where(blocks.values(left, column), BlockPruner.of(range, column.kind()));
+    }
+    return left;
+  }
+
+  private FirstRows where(Vector values, BlockPruner wanted) {
     int[] indexes = IntStream.range(0, rows.length).filter(i -> wanted.wants(values, i)).toArray();
     if (indexes.length == rows.length) {
       return this;

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -18,7 +17,7 @@ import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.schema.ColumnSchema;
 
 /**
- * The first rows of each key in a segment among those up to an edge, such as the newest of each
+ * The first rows of each key in a container among those up to an edge, such as the newest of each
  * device before a time. Where the first of all rows of a key lies behind the edge, blocks are
  * looked through from the edge on until each such key was met. One use, one thread.
  */
@@ -33,8 +32,7 @@ public final class FirstRowsWithin {
   /** Turns a time into its rank. */
   private final long flip;
 
-  private final SealedRows rows;
-  private final SealedRows.Reader reader;
+  private final Blocks blocks;
   private final List<ColumnSchema> keys;
   private final ColumnSchema order;
   private final KeyNumbers numbers;
@@ -70,13 +68,25 @@ public final class FirstRowsWithin {
     }
   }
 
-  /** A search in a segment that has the columns. */
-  public FirstRowsWithin(
-      long edge, SealedRows rows, SealedRows.Reader reader, ScanRequest request, FirstOf wanted) {
+  /** The rows of a segment or a hot table, which has the columns that are asked for. */
+  public interface Blocks {
+    int rowCount();
+
+    /** Whether a block may have wanted rows; asked in ascending order. */
+    boolean isUnpruned(int block);
+
+    @Nullable BlockStatistics statistics(int columnId, int block);
+
+    void read(int columnId, int block, Vector target);
+
+    /** A column's values in some rows; not to be changed. */
+    Vector values(FirstRows some, ColumnSchema column);
+  }
+
+  public FirstRowsWithin(long edge, Blocks blocks, ScanRequest request, FirstOf wanted) {
     this.edge = edge;
     this.flip = wanted.isDescending() ? 0 : -1;
-    this.rows = rows;
-    this.reader = reader;
+    this.blocks = blocks;
     this.wanted = wanted;
     this.keys = wanted.keys().stream().map(request.schema().columns()::get).toList();
     this.order = request.schema().columns().get(wanted.column());
@@ -89,15 +99,13 @@ public final class FirstRowsWithin {
    *
    * @param first the first of all rows of the keys that are wanted
    * @param last the last of all, which tell keys without any row up to the edge; null when unknown
-   * @param blocks whether a block may have these keys; asked in ascending order
    */
-  public FirstRows find(
-      FirstRows first, @Nullable FirstRows last, SeenRows seen, IntPredicate blocks) {
+  public FirstRows find(FirstRows first, @Nullable FirstRows last, SeenRows seen) {
     int[] kept = keep(first);
     if (last != null) {
       close(last);
     }
-    search(candidates(blocks), seen);
+    search(seen);
     int[] found = best.rows();
     int[] all = Arrays.copyOf(kept, kept.length + found.length);
     System.arraycopy(found, 0, all, kept.length, found.length);
@@ -140,8 +148,8 @@ public final class FirstRowsWithin {
   }
 
   private void forEach(FirstRows some, RowTaker taker) {
-    List<Vector> all = keys.stream().map(key -> some.column(key, reader)).toList();
-    Vector times = some.column(order, reader);
+    List<Vector> all = keys.stream().map(key -> blocks.values(some, key)).toList();
+    Vector times = blocks.values(some, order);
     for (int from = 0; from < some.count(); from += Batch.ROWS_MAX) {
       int size = Math.min(Batch.ROWS_MAX, some.count() - from);
       int[] numbered = numbers.of(all, from, size);
@@ -170,19 +178,19 @@ public final class FirstRowsWithin {
   /** A block and how good its best row within the edge may be; greater is better. */
   private record Candidate(int block, long rank) {}
 
-  private void search(List<Candidate> candidates, SeenRows seen) {
+  private void search(SeenRows seen) {
     List<Vector> values = allocate();
     var blockTimes = new LongVector(Batch.ROWS_MAX);
-    for (Candidate each : candidates) {
+    for (Candidate each : candidates()) {
       if (metCount == openCount && each.rank() < worstMet()) {
         break;
       }
       for (int column = 0; column < values.size(); column++) {
-        reader.read(keys.get(column).columnId(), each.block(), values.get(column));
+        blocks.read(keys.get(column).columnId(), each.block(), values.get(column));
       }
-      reader.read(order.columnId(), each.block(), blockTimes);
+      blocks.read(order.columnId(), each.block(), blockTimes);
       int first = each.block() * Batch.ROWS_MAX;
-      int size = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
+      int size = Math.min(Batch.ROWS_MAX, blocks.rowCount() - first);
       offer(numbers.of(values, 0, size), blockTimes, first, size, seen);
     }
   }
@@ -230,14 +238,14 @@ public final class FirstRowsWithin {
   }
 
   /** The blocks with rows within the edge, best first. */
-  private List<Candidate> candidates(IntPredicate hasKeys) {
+  private List<Candidate> candidates() {
     List<Candidate> candidates = new ArrayList<>();
-    int blocks = (rows.rowCount() + Batch.ROWS_MAX - 1) / Batch.ROWS_MAX;
-    for (int block = 0; openCount > 0 && block < blocks; block++) {
-      if (!hasKeys.test(block)) {
+    int blockCount = (blocks.rowCount() + Batch.ROWS_MAX - 1) / Batch.ROWS_MAX;
+    for (int block = 0; openCount > 0 && block < blockCount; block++) {
+      if (!blocks.isUnpruned(block)) {
         continue;
       }
-      BlockStatistics known = rows.statistics(order.columnId(), block);
+      BlockStatistics known = blocks.statistics(order.columnId(), block);
       Object low = known == null ? null : known.min();
       Object high = known == null ? null : known.max();
       if (low == null || high == null) {

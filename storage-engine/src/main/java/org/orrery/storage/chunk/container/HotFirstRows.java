@@ -11,6 +11,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf;
+import org.orrery.storage.api.ScanRequest.FirstOf.End;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
@@ -31,6 +32,11 @@ public final class HotFirstRows {
   private static final int SHARE_MIN = 8;
 
   private static final int ROWS_MAX = 1 << 16;
+
+  /** For fewer keys than these and a share of all, an index finds the rows before a time sooner. */
+  private static final int ASKED_MIN = 4;
+
+  private static final int ASKED_SHARE = 256;
 
   /** Fewer rows that have come since are handed on as they are. */
   private static final int LATER_ROWS_MIN = 64;
@@ -86,12 +92,44 @@ public final class HotFirstRows {
     HotFirstRows first = view.indexes().firstRows(byId);
     Known known = first.follow(view, timestamp);
     if (known == null
-        || !(ownDeletes.isEmpty() || areSeen(known, SeenRows.of(view, timestamp, ownDeletes)))
-        || FirstRows.isBeyond(request, asked, () -> first.span(known))) {
+        || !(ownDeletes.isEmpty() || areSeen(known, SeenRows.of(view, timestamp, ownDeletes)))) {
       return null;
     }
-    int[] rows = withLater(known, view.rowCount());
-    return new WantedRows(rows, rows.length);
+    Known enough =
+        FirstRows.isBeyond(request, asked, () -> first.span(known))
+            ? first.within(known, view, request, asked, ownDeletes)
+            : known;
+    int[] rows = enough == null ? null : withLater(enough, view.rowCount());
+    return rows == null ? null : new WantedRows(rows, rows.length);
+  }
+
+  /** The first rows up to the edge of a request's range; null when all are to be read. */
+  private @Nullable Known within(
+      Known first, HotView view, ScanRequest request, FirstOf asked, StagedDeletes ownDeletes) {
+    Long edge = FirstRows.edge(request, asked.column(), asked.isDescending());
+    if (edge == null || asked.end() == End.BOTH) {
+      return null;
+    }
+    long timestamp = request.snapshot().readTimestamp();
+    var blocks = new HotBlocks(table, first.end, request);
+    FirstRows ofKeys = new FirstRows(timestamp, first.rows).ofKeys(request, asked, blocks);
+    if (ofKeys.count() < Math.min(first.rows.length, ASKED_MIN + first.rows.length / ASKED_SHARE)) {
+      return null;
+    }
+    Known last =
+        view.indexes()
+            .firstRows(wanted.with(End.of(!asked.isDescending())))
+            .follow(view, timestamp);
+    // A key that is closed by these may have a row among the later ones, which are all handed on.
+    int end = last == null ? first.end : Math.min(first.end, last.end);
+    FirstRows found =
+        new FirstRowsWithin(edge, blocks, request, asked)
+            .find(
+                ofKeys,
+                last == null ? null : new FirstRows(timestamp, last.rows),
+                SeenRows.of(view, timestamp, ownDeletes));
+    return new Known(
+        timestamp, end, Arrays.stream(found.ordinals().array()).filter(row -> row < end).toArray());
   }
 
   /** Bytes of heap held. */

@@ -308,7 +308,7 @@ public final class ChunkScan {
         }
         sources.add(
             found == null
-                ? new HotSource.Committed(table, readTimestamp, hidden)
+                ? new HotSource.Committed(table, request, hidden)
                 : GatheredSource.of(table, readTimestamp, hidden, found));
       }
     }
@@ -338,19 +338,19 @@ public final class ChunkScan {
         throw e;
       }
     }
-    addParts(own, lookup, sources);
+    addParts(own, request, lookup, sources);
     return true;
   }
 
   private static void addParts(
-      StagedRows own, @Nullable RowLookup lookup, List<BlockSource> sources) {
+      StagedRows own, ScanRequest request, @Nullable RowLookup lookup, List<BlockSource> sources) {
     for (StagedRows.Part part : own.parts()) {
       WantedRows found = lookup == null ? null : lookup.in(own, part);
       if (found != null && found.areFew()) {
         sources.add(GatheredSource.of(own, part, found));
       } else {
         DeletedRows hidden = hidden(own.deletes(), part.first(), part.count());
-        sources.add(new HotSource.Staged(own, part, hidden, found));
+        sources.add(new HotSource.Staged(own, part, request, hidden, found));
       }
     }
   }
@@ -365,9 +365,10 @@ public final class ChunkScan {
     Arrays.setAll(columns, column -> column);
     var snapshot = new Snapshot(Long.MIN_VALUE, staged.transactionId());
     var sources = new ArrayList<BlockSource>();
-    addParts(staged, null, sources);
+    var request = new ScanRequest(schema, columns, snapshot, List.of(), null);
+    addParts(staged, request, null, sources);
     return new ChunkCursor(
-        new ScanRequest(schema, columns, snapshot, List.of(), null),
+        request,
         sources,
         Math.min(Batch.ROWS_MAX, staged.rowCount() - staged.sealedRows()),
         staged,

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
-import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf.End;
 import org.orrery.storage.api.schema.ColumnSchema;
@@ -95,35 +95,56 @@ final class FirstRowsSource extends BlockSource {
     long timestamp = request.snapshot().readTimestamp();
     FirstRowsWithin.Kept kept = segment.rows().indexes().firstRowsWithin();
     ScanRequest.FirstOf byId = FirstRows.byId(request.schema(), wanted);
-    List<Integer> keys = wanted.keys().subList(0, wanted.valueCount());
-    List<ScanRequest.ColumnRange> ranges =
-        Each.kept(request.ranges(), each -> keys.contains(each.column()));
+    // What is kept must not depend on other ranges.
     var ofKeys =
-        new ScanRequest(request.schema(), request.columns(), request.snapshot(), ranges, null);
-    FirstRows asked = inRanges(first, ofKeys, reader);
+        new ScanRequest(
+            request.schema(),
+            request.columns(),
+            request.snapshot(),
+            FirstRows.keyRanges(request, wanted),
+            null);
+    var blocks =
+        new SealedBlocks(
+            segment.rows().rowCount(),
+            new SegmentSource(segment, reader, timestamp, ofKeys, null, null));
+    FirstRows asked = first.ofKeys(request, wanted, blocks);
     FirstRows known = kept.get(byId, edge, asked);
     if (known != null && known.isFor(segment, timestamp, ownDeletes)) {
       return known;
     }
     var opposite = wanted.with(End.of(!wanted.isDescending()));
     FirstRows last = known(segment, reader, request.with(opposite), opposite, ownDeletes);
-    // Only its statistics are asked. Closing it would close the reader.
-    var blocks = new SegmentSource(segment, reader, timestamp, ofKeys, null, null);
     FirstRows found =
-        new FirstRowsWithin(edge, segment.rows(), reader, request, wanted)
-            .find(asked, last, SeenRows.of(segment, timestamp, ownDeletes), blocks::isUnpruned);
+        new FirstRowsWithin(edge, blocks, request, wanted)
+            .find(asked, last, SeenRows.of(segment, timestamp, ownDeletes));
     if (ownDeletes.isEmpty()) {
       kept.put(byId, edge, asked, found);
     }
     return found;
   }
 
-  private static FirstRows inRanges(FirstRows rows, ScanRequest request, SealedRows.Reader reader) {
-    FirstRows left = rows;
-    for (ScanRequest.ColumnRange range : request.ranges()) {
-      left = left.inRange(request.schema().columns().get(range.column()), range, reader);
+  /** The source is not closed, since it shares its reader. */
+  private record SealedBlocks(int rowCount, SegmentSource source)
+      implements FirstRowsWithin.Blocks {
+    @Override
+    public boolean isUnpruned(int block) {
+      return source.isUnpruned(block);
     }
-    return left;
+
+    @Override
+    public @Nullable BlockStatistics statistics(int columnId, int block) {
+      return source.statistics(columnId, block);
+    }
+
+    @Override
+    public void read(int columnId, int block, Vector target) {
+      source.reader().read(columnId, block, target);
+    }
+
+    @Override
+    public Vector values(FirstRows some, ColumnSchema column) {
+      return some.column(column, source.reader());
+    }
   }
 
   /** The first of all rows of each key; null when the segment has none that are of use. */

@@ -1,27 +1,40 @@
 package org.orrery.storage.chunk.scan;
 
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.chunk.container.HotBlocks;
 import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
-import org.orrery.storage.hot.HotColumn;
-import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.mvcc.StagedRows;
 
 /** Rows of a hot table, or a transaction's own staged rows. */
 abstract class HotSource extends BlockSource {
 
-  private final HotRows rows;
+  private final HotBlocks blocks;
 
-  private HotSource(
-      HotRows rows, int rowCount, @Nullable DeletedRows hidden, @Nullable WantedRows wanted) {
-    super(rowCount, hidden, wanted);
-    this.rows = rows;
+  private HotSource(HotBlocks blocks, @Nullable DeletedRows hidden, @Nullable WantedRows wanted) {
+    super(blocks.rowCount(), hidden, wanted);
+    this.blocks = blocks;
+  }
+
+  @Override
+  int nextUnpruned(int block) {
+    int next = block;
+    while (next < blockCount() && !blocks.isUnpruned(next)) {
+      next++;
+    }
+    return next;
+  }
+
+  @Override
+  @Nullable BlockStatistics statistics(int columnId, int block) {
+    return blocks.statistics(columnId, block);
   }
 
   @Override
@@ -31,16 +44,12 @@ abstract class HotSource extends BlockSource {
 
   @Override
   boolean hasColumn(int columnId) {
-    return rows.column(columnId) != null;
+    return blocks.hasColumn(columnId);
   }
 
   @Override
   void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
-    HotColumn column = rows.column(columnId);
-    if (column == null) {
-      throw Invariant.broken("column of a hot table is gone while it is read");
-    }
-    column.read(block * Batch.ROWS_MAX, rows(block), wanted, target);
+    blocks.column(columnId).read(block * Batch.ROWS_MAX, rows(block), wanted, target);
   }
 
   /** Committed rows. */
@@ -48,10 +57,10 @@ abstract class HotSource extends BlockSource {
     private final HotView table;
     private final long readTimestamp;
 
-    Committed(HotView table, long readTimestamp, @Nullable DeletedRows hidden) {
-      super(table.rows(), table.rowCount(), hidden, null);
+    Committed(HotView table, ScanRequest request, @Nullable DeletedRows hidden) {
+      super(new HotBlocks(table.rows(), table.rowCount(), request), hidden, null);
       this.table = table;
-      this.readTimestamp = readTimestamp;
+      this.readTimestamp = request.snapshot().readTimestamp();
     }
 
     @Override
@@ -78,9 +87,10 @@ abstract class HotSource extends BlockSource {
     Staged(
         StagedRows staged,
         StagedRows.Part part,
+        ScanRequest request,
         @Nullable DeletedRows hidden,
         @Nullable WantedRows wanted) {
-      super(part.rows(), part.count(), hidden, wanted);
+      super(new HotBlocks(part.rows(), part.count(), request), hidden, wanted);
       this.staged = staged;
       this.first = part.first();
     }
