@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
@@ -13,24 +14,34 @@ import org.orrery.sql.exec.sort.RowOrder;
 
 /**
  * The rows of a block that may be among the first of an order. A scan below a top-N picks them by
- * the sort keys before it unpacks long strings. A row is left out only if as many rows of its own
- * block come strictly before it as are wanted, so ties are decided as without this.
+ * the sort keys before it unpacks long strings, or fetches rows that lie in many blocks. Of equal
+ * rows the earliest stay, as in the top-N itself.
  */
 final class Contenders {
 
   /** Shorter strings are unpacked sooner than their rows are compared. */
   private static final double STRING_BYTES_MIN = 192;
 
+  /** Fewer scattered rows are fetched as fast as they are compared. */
+  private static final int GATHERED_MIN = 64;
+
   private final TableScan scan;
   private final List<SortKey> keys;
   private final int rowsWanted;
   private final ExecutionContext context;
-  private boolean isDecided;
 
-  /** Null where picking does not pay. */
+  /** Null until it is needed. */
+  private @Nullable Boolean hasLongStrings;
+
   private @Nullable RowOrder order;
 
-  Contenders(TableScan scan, List<SortKey> keys, int rowsWanted, ExecutionContext context) {
+  Contenders(
+      TableScan scan,
+      boolean hasText,
+      List<SortKey> keys,
+      int rowsWanted,
+      ExecutionContext context) {
+    this.hasLongStrings = hasText ? null : false;
     this.scan = scan;
     this.keys = keys;
     this.rowsWanted = rowsWanted;
@@ -38,14 +49,17 @@ final class Contenders {
   }
 
   /** Narrows the selection of a batch whose selected rows have passed the scan's filter. */
-  void select(Batch batch, ScanFilter.Columns columns) {
-    RowOrder by = batch.size() < 2L * rowsWanted ? null : order();
-    if (by == null) {
+  void select(Batch batch, boolean isGathered, ScanFilter.Columns columns) {
+    if (batch.size() < 2L * rowsWanted
+        || !((isGathered && batch.size() >= GATHERED_MIN) || hasLongStrings())) {
       return;
     }
+    RowOrder by = order == null ? new RowOrder(keys, scan.types()) : order;
+    order = by;
     keys.forEach(key -> columns.load(key.column()));
     Vector[] values = batch.columns();
-    var best = new PriorityQueue<Integer>(rowsWanted, (a, b) -> by.compare(values, b, values, a));
+    Comparator<Integer> worstFirst = (a, b) -> by.compare(values, b, values, a);
+    var best = new PriorityQueue<>(rowsWanted, worstFirst.thenComparing(Comparator.reverseOrder()));
     for (int i = 0; i < batch.size(); i++) {
       int row = batch.position(i);
       if (i < rowsWanted) {
@@ -55,35 +69,18 @@ final class Contenders {
         best.add(row);
       }
     }
-    int last = best.element();
-    var kept = new int[batch.size()];
-    int count = 0;
-    for (int i = 0; i < batch.size(); i++) {
-      int row = batch.position(i);
-      if (by.compare(values, row, values, last) <= 0) {
-        kept[count++] = row;
-      }
-    }
-    batch.select(kept, count);
+    batch.select(best.stream().mapToInt(Integer::intValue).sorted().toArray(), rowsWanted);
   }
 
-  private @Nullable RowOrder order() {
-    if (!isDecided) {
-      isDecided = true;
-      order = pays() ? new RowOrder(keys, scan.types()) : null;
+  private boolean hasLongStrings() {
+    if (hasLongStrings == null) {
+      var others = new ArrayList<>(scan.columns());
+      keys.forEach(key -> others.remove(/* element */ scan.columns().get(key.column())));
+      hasLongStrings =
+          context.hasTables()
+              && context.session(ColumnSamples.class).width(scan.table(), others)
+                  >= STRING_BYTES_MIN;
     }
-    return order;
-  }
-
-  private boolean pays() {
-    var others = new ArrayList<>(scan.columns());
-    for (SortKey key : keys) {
-      if (key.column() >= scan.columns().size()) {
-        return false;
-      }
-      others.remove(/* element */ scan.columns().get(key.column()));
-    }
-    return context.hasTables()
-        && context.session(ColumnSamples.class).width(scan.table(), others) >= STRING_BYTES_MIN;
+    return hasLongStrings;
   }
 }

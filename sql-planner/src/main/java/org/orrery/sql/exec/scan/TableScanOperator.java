@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -266,7 +267,9 @@ public final class TableScanOperator implements Operator {
 
   @Override
   public void readFirst(List<SortKey> order, int rows) {
-    contenders = hasText && rows > 0 ? new Contenders(scan, order, rows, context) : null;
+    int width = scan.columns().size();
+    boolean hasOthers = order.size() < width && Each.all(order, key -> key.column() < width);
+    contenders = hasOthers && rows > 0 ? new Contenders(scan, hasText, order, rows, context) : null;
   }
 
   @Override
@@ -360,7 +363,8 @@ public final class TableScanOperator implements Operator {
     }
     int passed = batch.size();
     if (contenders != null) {
-      contenders.select(batch, column -> load(block, columns, column, wanted(batch)));
+      contenders.select(
+          batch, block.isGathered(), column -> load(block, columns, column, wanted(batch)));
     }
     RowSelection wanted = hasText || !isMoved ? wanted(batch) : null;
     loadAll(block, columns, columnCount, wanted);
