@@ -195,23 +195,48 @@ public final class FirstRowsWithin {
     }
   }
 
-  /** Offers the rows of a block. It begins at the end whose rows are likely to beat the others. */
+  /** Offers the rows of a block, series by series. */
   private void offer(int[] ofRows, LongVector blockTimes, int first, int size, SeenRows seen) {
-    long[] all = blockTimes.values();
-    boolean isBackward = size > 1 && rank(all[1]) > rank(all[0]);
-    long rankMax = rank(edge);
-    for (int i = 0; i < size; i++) {
-      int row = isBackward ? size - 1 - i : i;
-      int key = ofRows[row];
-      long rank = rank(all[row]);
-      if (rank <= rankMax
-          && key < isOpen.length
-          && isOpen[key]
-          && (!isMet[key] || rank >= rank(times[key]))
-          && !blockTimes.isNull(row)
-          && seen.sees(first + row)) {
-        take(key, first + row, all[row]);
+    for (int from = 0, to; from < size; from = to) {
+      to = KeyNumbers.runEnd(ofRows, from, size);
+      int key = ofRows[from];
+      if (key >= isOpen.length || !isOpen[key]) {
+        continue;
       }
+      long[] all = blockTimes.values();
+      long nearest = nearest(all, from, to);
+      for (int row = from; row < to; row++) {
+        if (all[row] == nearest) {
+          offer(key, blockTimes, row, first, seen);
+        }
+      }
+      // The nearest rows may be deleted.
+      if (rank(nearest) <= rank(edge) && (!isMet[key] || rank(times[key]) < rank(nearest))) {
+        for (int row = to - 1; row >= from; row--) {
+          offer(key, blockTimes, row, first, seen);
+        }
+      }
+    }
+  }
+
+  /** The best of some times up to the edge; one beyond the edge if all are. */
+  private long nearest(long[] all, int from, int to) {
+    // As unsigned numbers, the distances of times beyond the edge are the greatest.
+    long origin = rank(edge) + Long.MIN_VALUE;
+    long distance = Long.MAX_VALUE;
+    for (int row = from; row < to; row++) {
+      distance = Math.min(distance, origin - rank(all[row]));
+    }
+    return (origin - distance) ^ flip;
+  }
+
+  private void offer(int key, LongVector blockTimes, int row, int first, SeenRows seen) {
+    long time = blockTimes.getLong(row);
+    if (rank(time) <= rank(edge)
+        && (!isMet[key] || rank(time) >= rank(times[key]))
+        && !blockTimes.isNull(row)
+        && seen.sees(first + row)) {
+      take(key, first + row, time);
     }
   }
 

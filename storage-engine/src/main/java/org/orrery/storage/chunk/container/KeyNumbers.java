@@ -1,6 +1,7 @@
 package org.orrery.storage.chunk.container;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -50,13 +51,20 @@ public final class KeyNumbers {
    * call.
    */
   int[] of(List<Vector> keys, int from, int rowCount) {
-    for (int row = 0; row < rowCount; row++) {
-      numbers[row] = 0;
-    }
+    Arrays.fill(numbers, 0, rowCount, 0);
     for (int i = 0; i < columns.length; i++) {
       columns[i].number(keys.get(i), i < valueCount, from, rowCount, numbers);
     }
     return numbers;
+  }
+
+  /** The end of the equal numbers that begin at {@code from}; at most {@code to}. */
+  static int runEnd(int[] numbers, int from, int to) {
+    if (from + 1 == to || numbers[from] != numbers[from + 1]) {
+      return from + 1;
+    }
+    int equal = Arrays.mismatch(numbers, from, to - 1, numbers, from + 1, to);
+    return equal < 0 ? to : from + 1 + equal;
   }
 
   /** Numbers each pair of what the columns before have given and a value. */
@@ -73,6 +81,7 @@ public final class KeyNumbers {
     private int count;
 
     void number(Vector vector, boolean isByValue, int from, int rowCount, int[] numbers) {
+      int valueEnd = 0;
       for (int row = 0; row < rowCount; ) {
         boolean isNull = vector.isNull(from + row);
         int before = numbers[row];
@@ -80,20 +89,33 @@ public final class KeyNumbers {
             number(
                 2 * before + (isNull ? 1 : 0),
                 isNull || !isByValue ? 0 : value(vector, from + row));
-        do {
-          numbers[row++] = number;
-        } while (row < rowCount
-            && numbers[row] == before
-            && vector.isNull(from + row) == isNull
-            && (isNull || !isByValue || repeats(vector, from + row)));
+        if (valueEnd <= row) {
+          valueEnd = sameEnd(vector, isByValue, from + row, from + rowCount) - from;
+        }
+        int end = runEnd(numbers, row, valueEnd);
+        if (end == row + 1) {
+          numbers[row] = number;
+        } else {
+          Arrays.fill(numbers, row, end, number);
+        }
+        row = end;
       }
     }
 
-    /** True only if a row has the value of the row before it. Neither is NULL. */
-    private static boolean repeats(Vector vector, int row) {
-      return vector instanceof LongVector longs
-          ? longs.getLong(row) == longs.getLong(row - 1)
-          : vector instanceof BytesVector bytes && bytes.repeats(row);
+    /** The end of rows that count as the value at {@code from}. More such rows may follow. */
+    private static int sameEnd(Vector vector, boolean isByValue, int from, int to) {
+      if (vector.mayHaveNulls() || from + 1 == to) {
+        return from + 1;
+      }
+      if (!isByValue) {
+        return to;
+      }
+      if (vector instanceof LongVector longs && longs.getLong(from) == longs.getLong(from + 1)) {
+        int equal = Arrays.mismatch(longs.values(), from, to - 1, longs.values(), from + 1, to);
+        return equal < 0 ? to : from + 1 + equal;
+      }
+      int[] codes = vector instanceof BytesVector bytes ? bytes.codes() : null;
+      return codes == null ? from + 1 : runEnd(codes, from, to);
     }
 
     private long value(Vector vector, int row) {
