@@ -134,6 +134,11 @@ public final class AskedFirstRows {
     return sources.indexOf(column);
   }
 
+  /** Lets it read so many more rows before it gives up. */
+  void allow(long rows) {
+    rowsLeft = Math.min(rowsLeft, Long.MAX_VALUE - rows) + rows;
+  }
+
   boolean hasGivenUp() {
     return first == null;
   }

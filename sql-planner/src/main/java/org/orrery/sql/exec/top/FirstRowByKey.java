@@ -4,8 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.KeyTable;
@@ -39,6 +41,12 @@ public final class FirstRowByKey {
   /** For each key the row of the batch being added that is better; absent between batches. */
   private int[] better = new int[0];
 
+  /** The first key of the order if it is an integer or a time; else null. */
+  private final @Nullable SortKey ranked;
+
+  /** For each key the {@link #rank} of its best row, which spares most comparisons of rows. */
+  private long[] ranks = new long[0];
+
   /**
    * No rows yet.
    *
@@ -50,6 +58,10 @@ public final class FirstRowByKey {
     this.table = new KeyTable(keys.stream().map(types::get).toList());
     List<SortKey> others = sortKeys.stream().filter(key -> !keys.contains(key.column())).toList();
     this.order = new RowOrder(others, types);
+    this.ranked =
+        !others.isEmpty() && TypeOrder.isOfLongs(types.get(others.getFirst().column()))
+            ? others.getFirst()
+            : null;
     this.rows = new RowStore(types);
   }
 
@@ -102,7 +114,9 @@ public final class FirstRowByKey {
     for (int i = 0; i < count; i++) {
       int key = numbers[i];
       int row = batch.position(i);
-      if (isBetter(batch, row, key)) {
+      long rank = ranked == null ? Long.MAX_VALUE : rank(batch, row, ranked);
+      if (rank < ranks[key] || (rank == ranks[key] && isBetter(batch, row, key))) {
+        ranks[key] = rank;
         better[key] = row;
       }
     }
@@ -124,6 +138,15 @@ public final class FirstRowByKey {
     }
   }
 
+  /** A row with a lower rank comes first. */
+  private static long rank(Batch batch, int row, SortKey key) {
+    var values = (LongVector) batch.column(key.column());
+    if (values.isNull(row)) {
+      return key.nullsFirst() ? Long.MIN_VALUE : Long.MAX_VALUE;
+    }
+    return key.isDescending() ? ~values.getLong(row) : values.getLong(row);
+  }
+
   private boolean isBetter(Batch batch, int row, int key) {
     int rival = better[key];
     if (rival != ABSENT) {
@@ -141,7 +164,9 @@ public final class FirstRowByKey {
       int capacity = Math.max(count, 2 * first.length);
       first = Arrays.copyOf(first, capacity);
       better = Arrays.copyOf(better, capacity);
+      ranks = Arrays.copyOf(ranks, capacity);
     }
+    Arrays.fill(ranks, known, count, Long.MAX_VALUE);
     Arrays.fill(first, known, count, ABSENT);
     Arrays.fill(better, known, count, ABSENT);
   }
@@ -209,6 +234,6 @@ public final class FirstRowByKey {
   /** Bytes of heap held, roughly. */
   public long retainedBytes() {
     long rowBytes = rows.retainedBytes() + (waiting == null ? 0 : waiting.retainedBytes());
-    return table.retainedBytes() + rowBytes + 2L * Integer.BYTES * first.length;
+    return table.retainedBytes() + rowBytes + (2L * Integer.BYTES + Long.BYTES) * first.length;
   }
 }

@@ -385,8 +385,7 @@ public final class RepeatedOrder {
     long asked = starts + startCount;
     if ((firsts == null || firsts.hasGivenUp()) && !isHopeless && asked >= startOfFirsts) {
       ScanSplits known = firstOfKeys(told());
-      boolean isBounded =
-          known != null && (isLookup() || (findsKeys() && bounds.alone().filter() != null));
+      boolean isBounded = known != null && findsKeys();
       startOfFirsts = isBounded ? 4 * asked : Long.MAX_VALUE;
       // Storage gives listed keys few rows, unless it cannot tell their first ones.
       long worth =
@@ -397,6 +396,8 @@ public final class RepeatedOrder {
               ? null
               : new AskedFirstRows(
                   told(), known, keyColumns, scanOrder(), wanted, rowsMax, factory);
+    } else if (firsts != null) {
+      firsts.allow(firstRowsWorth(startCount));
     }
     return firsts == null ? listedFirsts(startCount, wanted) : firsts;
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
@@ -26,7 +27,11 @@ public final class FirstRowsSearch {
   /** A segment has at least so many rows for each that is kept. */
   private static final int SHARE_MIN = 8;
 
-  private static final int ROWS_MAX = 1 << 16;
+  /**
+   * With a hundred bytes each, the first rows of a segment take up to an eightieth of a large heap.
+   */
+  private static final int ROWS_MAX =
+      Math.clamp(HeapGuard.divisibleBytes() >> 13, 1 << 16, 1 << 18);
 
   private static final int[] ALL_CODES = IntStream.range(0, Batch.ROWS_MAX).toArray();
 

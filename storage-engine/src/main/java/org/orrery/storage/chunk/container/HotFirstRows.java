@@ -12,6 +12,7 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.ScanRequest.FirstOf.End;
+import org.orrery.storage.api.TimeSpan;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
@@ -31,7 +32,7 @@ public final class HotFirstRows {
   /** A table has at least so many rows for each that is kept. */
   private static final int SHARE_MIN = 8;
 
-  private static final int ROWS_MAX = 1 << 16;
+  private static final int ROWS_MAX = 1 << 17;
 
   /** For fewer keys than these and a share of all, an index finds the rows before a time sooner. */
   private static final int ASKED_MIN = 4;
@@ -107,7 +108,7 @@ public final class HotFirstRows {
   private @Nullable Known within(
       Known first, HotView view, ScanRequest request, FirstOf asked, StagedDeletes ownDeletes) {
     Long edge = FirstRows.edge(request, asked.column(), asked.isDescending());
-    if (edge == null || asked.end() == End.BOTH) {
+    if (edge == null || asked.end() == End.BOTH || !isLongTime(request, asked, first.end)) {
       return null;
     }
     long timestamp = request.snapshot().readTimestamp();
@@ -130,6 +131,23 @@ public final class HotFirstRows {
                 SeenRows.of(view, timestamp, ownDeletes));
     return new Known(
         timestamp, end, Arrays.stream(found.ordinals().array()).filter(row -> row < end).toArray());
+  }
+
+  /**
+   * Rows arrive about in the order of a hypertable's time. An index finds those of a short time.
+   */
+  private boolean isLongTime(ScanRequest request, FirstOf asked, int rowCount) {
+    ScanRequest.ColumnRange range = request.timeRange();
+    TimeSpan span = table.timeSpan(rowCount);
+    return range != null
+        && span != null
+        && range.column() == asked.column()
+        && range.anyOf() == null
+        && span.rowsWithin(
+                    range.low() instanceof Long low ? low : Long.MIN_VALUE,
+                    range.high() instanceof Long high ? high : Long.MAX_VALUE)
+                * SHARE_MIN
+            >= rowCount;
   }
 
   /** Bytes of heap held. */

@@ -33,6 +33,9 @@ final class FirstRowsSource extends BlockSource {
   /** A time with no more rows for each key is not searched for its first ones. */
   private static final long ROWS_A_KEY_MIN = 4;
 
+  /** More series are so short that a scan finds their rows before a time as fast. */
+  private static final int SEARCHED_KEYS_MAX = 1 << 16;
+
   private final SegmentView segment;
   private final SealedRows.Reader reader;
   private final TableSchema schema;
@@ -72,6 +75,7 @@ final class FirstRowsSource extends BlockSource {
       Long edge = FirstRows.edge(request, wanted.column(), wanted.isDescending());
       if (edge == null
           || wanted.end() == End.BOTH
+          || known.count() > SEARCHED_KEYS_MAX
           || TimeLookup.isShort(request, reader, ROWS_A_KEY_MIN * known.count())) {
         return null;
       }
