@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.orrery.bench.process.Commands;
 import org.orrery.bench.report.Answer;
@@ -56,7 +57,7 @@ public final class CpuWorkload {
     Path directory = Files.createTempDirectory("orrery-tsbs");
     try {
       Path cpu = directory.resolve("cpu.tsv");
-      load(targets, directory.resolve("tags.tsv"), cpu, report);
+      load(targets, directory.resolve("tags.tsv"), cpu, report, _ -> true);
       ask(targets, report);
       askLastpoints(targets, report);
       askSideBySide(targets, report);
@@ -79,12 +80,7 @@ public final class CpuWorkload {
   /** Like {@link #run}, but asks only for each {@link AnalysisQuery}. */
   public Report analyse(List<Target> targets) throws SQLException, IOException {
     Report report = newReport(targets);
-    Path directory = Files.createTempDirectory("orrery-tsbs");
-    try {
-      load(targets, directory.resolve("tags.tsv"), directory.resolve("cpu.tsv"), report);
-    } finally {
-      Commands.deleteTree(directory);
-    }
+    load(targets, report, _ -> true);
     for (AnalysisQuery query : AnalysisQuery.values()) {
       say("asking " + query.label());
       List<Target> able = targets.stream().filter(each -> query.suits(each.dialect())).toList();
@@ -95,13 +91,45 @@ public final class CpuWorkload {
     return report;
   }
 
+  /** Asks for each {@link LiveQuery} right after the load, and again once its rows are sealed. */
+  public Report watch(List<Target> targets) throws SQLException, IOException {
+    Report report = newReport(targets);
+    load(targets, report, each -> each.dialect() != TargetDialect.TIMESCALE);
+    askLive(targets, "hot", report);
+    for (Target target : targets) {
+      target.settle(CpuSchema.CPU);
+    }
+    askLive(targets, "sealed", report);
+    return report;
+  }
+
+  private void askLive(List<Target> targets, String state, Report report) throws SQLException {
+    try (var measurement = new Measurement(report, targets, repetition)) {
+      for (LiveQuery query : LiveQuery.values()) {
+        say("asking " + query.label());
+        measurement.ask(query.label() + ", " + state, (_, run) -> query.sql(data, run));
+      }
+    }
+  }
+
   private Report newReport(List<Target> targets) {
     return new Report(
         "TSBS cpu-only, " + data.hosts() + " hosts, " + data.rowCount() + " rows",
         targets.stream().map(Target::name).toList());
   }
 
-  private void load(List<Target> targets, Path tags, Path cpu, Report report)
+  private void load(List<Target> targets, Report report, Predicate<Target> settles)
+      throws SQLException, IOException {
+    Path directory = Files.createTempDirectory("orrery-tsbs");
+    try {
+      load(targets, directory.resolve("tags.tsv"), directory.resolve("cpu.tsv"), report, settles);
+    } finally {
+      Commands.deleteTree(directory);
+    }
+  }
+
+  private void load(
+      List<Target> targets, Path tags, Path cpu, Report report, Predicate<Target> settles)
       throws SQLException, IOException {
     say("generating " + data.rowCount() + " rows");
     data.writeTags(tags);
@@ -112,13 +140,15 @@ public final class CpuWorkload {
       say("loading " + target.name());
       target.load(CpuSchema.TAGS, tags);
       Duration taken = target.load(CpuSchema.CPU, cpu);
-      target.settle(CpuSchema.CPU);
       report.fact("start, ms", target.name(), target.start().toNanos() / 1e6);
       report.fact("load, rows/s", target.name(), data.rowCount() / (taken.toNanos() / 1e9));
-      report.fact(
-          "disk, bytes/row",
-          target.name(),
-          (double) target.bytesOnDisk(CpuSchema.CPU) / data.rowCount());
+      if (settles.test(target)) {
+        target.settle(CpuSchema.CPU);
+        report.fact(
+            "disk, bytes/row",
+            target.name(),
+            (double) target.bytesOnDisk(CpuSchema.CPU) / data.rowCount());
+      }
     }
   }
 

@@ -1,0 +1,46 @@
+package org.orrery.bench.tsbs;
+
+import java.util.Locale;
+import java.util.SplittableRandom;
+
+/**
+ * What dashboards ask of the newest rows. {@code :time} is another moment in each run, so nothing
+ * that a server has kept of an earlier answer helps. {@code :name} is another name, so no kept plan
+ * does.
+ */
+enum LiveQuery {
+  NEWEST_ROWS("SELECT * FROM cpu ORDER BY time DESC, tags_id LIMIT 20"),
+  ROWS_BEFORE("SELECT * FROM cpu WHERE time < :time ORDER BY time DESC, tags_id LIMIT 20"),
+  EXTREMES("SELECT min(time), max(time), max(usage_user) FROM cpu"),
+  ALL_HOSTS_THEN(
+      """
+      SELECT sum(usage_user) FROM tags t, LATERAL (SELECT usage_user FROM cpu
+        WHERE tags_id = t.id AND time <= :time ORDER BY time DESC LIMIT 1) c
+      """),
+  SOME_HOSTS_THEN(
+      """
+      SELECT id, (SELECT usage_user FROM cpu WHERE tags_id = t.id AND time <= :time
+        ORDER BY time DESC LIMIT 1) FROM tags t WHERE id % 10 = 0 ORDER BY id
+      """),
+  NEW_STATEMENT(
+      """
+      SELECT t.hostname, max(usage_user) AS :name FROM tags t JOIN cpu ON tags_id = t.id
+        WHERE t.id = 3 AND time BETWEEN :time AND :time + INTERVAL '1 min' GROUP BY 1 ORDER BY 1
+      """);
+
+  private final String sql;
+
+  LiveQuery(String sql) {
+    this.sql = sql;
+  }
+
+  String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  String sql(CpuData data, int run) {
+    long millis = new SplittableRandom(data.seed() + run).nextLong(data.duration().toMillis());
+    return sql.replace(":time", "TIMESTAMPTZ '" + data.start().plusMillis(millis) + "'")
+        .replace(":name", "run_" + run);
+  }
+}
