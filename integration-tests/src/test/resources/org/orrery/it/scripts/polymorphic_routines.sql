@@ -209,3 +209,6 @@ SELECT (1.5 ### '2').a;
 CREATE FUNCTION misfit(anyarray DEFAULT 1) RETURNS int LANGUAGE sql AS 'SELECT 1';
 --> ERROR | 42804 | argument of DEFAULT must be type anyarray, not type integer
 --> position: 41
+
+-- A value of a polymorphic type fits no parameter.
+do $$ begin perform array_positions(null::anycompatiblearray, 1::float8); raise 'accepted'; exception when syntax_error_or_access_rule_violation then end $$;

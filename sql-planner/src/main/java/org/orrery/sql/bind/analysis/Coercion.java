@@ -431,7 +431,7 @@ public final class Coercion {
               function.argumentTypes().size() > 1 ? typmod : -1,
               value.position());
       case null ->
-          throw Polymorphism.isPolymorphic(target)
+          throw Polymorphism.isPolymorphic(target) || Polymorphism.isPolymorphic(value.type())
               ? impossible(value, target)
               : Invariant.broken("no conversion from " + value.type() + " to " + target);
     };
