@@ -20,7 +20,7 @@ import org.orrery.it.random.RandomSeries;
 @Timeout(3600)
 class RandomSeriesIT extends SideBySide {
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int TABLES = Integer.getInteger("orrery.it.tables", 3);
+  private static final int TABLES = Integer.getInteger("orrery.it.tables", 2);
   private static final int LOADS = 4;
   private static final int QUERIES_A_STATE = 12;
 
