@@ -6,9 +6,10 @@ import org.apache.calcite.rel.RelNode;
 import org.orrery.base.limit.HeapGuard;
 
 /**
- * Calcite's planner by rules, which ends the planning of a cancelled statement, and of one whose
- * plan the heap has no room for. Each node of a statement knows its cluster's planner, so that
- * every step can ask {@link #checkCancel}: binding, rewriting, rules and lowering. One thread.
+ * The planner that Calcite's nodes must have. It applies no rule itself, but ends the planning of a
+ * cancelled statement, and of one whose plan the heap has no room for. Each node of a statement
+ * knows its cluster's planner, so that every step can ask {@link #checkCancel}: binding, rewriting,
+ * rules and lowering. One thread.
  */
 public final class RulePlanner extends HepPlanner {
 
