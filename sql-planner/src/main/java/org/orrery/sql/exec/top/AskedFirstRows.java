@@ -38,7 +38,9 @@ public final class AskedFirstRows {
   /** Without an index each scan for few keys reads the table, which one scan does for all. */
   private static final int NARROW_SCANS_MAX = 4;
 
-  /** A first batch of so many keys gets a scan of its own, since the table may have far more. */
+  private static final int INDEXED_SCANS_MAX = 16;
+
+  /** So many first keys get scans of their own, since the table may have far more. */
   static final int LISTED_KEYS_MAX = 256;
 
   /** So many rows are looked up and compared in less time than a key's own run takes. */
@@ -65,6 +67,7 @@ public final class AskedFirstRows {
   private @Nullable FirstRowByKey first;
   private boolean hasNewRows;
   private int narrowScansLeft;
+  private long keysAsked;
   private long rowsLeft;
 
   /** The rows that look-ups have looked at. For many scattered keys, storage gives all blocks. */
@@ -103,8 +106,12 @@ public final class AskedFirstRows {
     TopBound bound = Pipelines.topBound(scan, order.getFirst());
     this.isByTime = bound != null && bound.isTimeColumn();
     this.keyColumn = keys.getFirst();
+    int scansMax =
+        SearchCosts.leadsOrder(scan.table(), scan.columns().get(keyColumn))
+            ? INDEXED_SCANS_MAX
+            : NARROW_SCANS_MAX;
     this.narrowScansLeft =
-        isByTime && KeyFilter.canList(scan.columnTypes().get(keyColumn)) ? NARROW_SCANS_MAX : 0;
+        isByTime && KeyFilter.canList(scan.columnTypes().get(keyColumn)) ? scansMax : 0;
     List<SqlType> types = new ArrayList<>(wanted.types());
     for (int column : wanted.columns()) {
       sources.add(column);
@@ -169,9 +176,8 @@ public final class AskedFirstRows {
     if (splits == null) {
       return hasAll || missing.isEmpty() || lookUp(target, missing);
     }
-    if (narrowScansLeft == NARROW_SCANS_MAX
-        && target.keyCount() == 0
-        && missing.count <= LISTED_KEYS_MAX) {
+    keysAsked += missing.count;
+    if (narrowScansLeft > 0 && keysAsked <= LISTED_KEYS_MAX) {
       return readFew(target, missing);
     }
     splits.pauseWhen(() -> isByTime && (missing.isEmpty() || missing.areFew()));

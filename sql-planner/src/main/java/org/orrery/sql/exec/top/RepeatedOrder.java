@@ -387,6 +387,7 @@ public final class RepeatedOrder {
       ScanSplits known = firstOfKeys(told());
       boolean isBounded = known != null && findsKeys();
       startOfFirsts = isBounded ? 4 * asked : Long.MAX_VALUE;
+      startOfAsking = isBounded ? Math.max(startOfAsking, startOfFirsts) : startOfAsking;
       // Storage gives listed keys few rows, unless it cannot tell their first ones.
       long worth =
           asked <= AskedFirstRows.LISTED_KEYS_MAX ? asked * KEYS_PER_LOOKUP : firstRowsWorth(asked);

@@ -33,6 +33,7 @@ public final class FirstRowsWithin {
   private final long flip;
 
   private final Blocks blocks;
+  private final ScanRequest request;
   private final List<ColumnSchema> keys;
   private final ColumnSchema order;
   private final KeyNumbers numbers;
@@ -58,6 +59,18 @@ public final class FirstRowsWithin {
 
     public @Nullable FirstRows get(FirstOf wanted, long edge, FirstRows first) {
       return all.get(new Key(wanted, edge, first.ordinals()));
+    }
+
+    /** Whether many of the kept searches, which are for different keys, went up to an edge. */
+    public boolean isAskedOften(FirstOf wanted, long edge) {
+      return all.keySet().stream()
+              .filter(key -> key.edge == edge && key.wanted.equals(wanted))
+              .count()
+          >= KEPT_MAX / 2;
+    }
+
+    long retainedBytes() {
+      return all.values().stream().mapToLong(FirstRows::retainedBytes).sum();
     }
 
     public void put(FirstOf wanted, long edge, FirstRows first, FirstRows rows) {
@@ -87,6 +100,7 @@ public final class FirstRowsWithin {
     this.edge = edge;
     this.flip = wanted.isDescending() ? 0 : -1;
     this.blocks = blocks;
+    this.request = request;
     this.wanted = wanted;
     this.keys = wanted.keys().stream().map(request.schema().columns()::get).toList();
     this.order = request.schema().columns().get(wanted.column());
@@ -99,13 +113,17 @@ public final class FirstRowsWithin {
    *
    * @param first the first of all rows of the keys that are wanted
    * @param last the last of all, which tell keys without any row up to the edge; null when unknown
+   * @return null if more than about {@code rowsMax} rows would have to be searched
    */
-  public FirstRows find(FirstRows first, @Nullable FirstRows last, SeenRows seen) {
+  public @Nullable FirstRows find(
+      FirstRows first, @Nullable FirstRows last, SeenRows seen, long rowsMax) {
     int[] kept = keep(first);
     if (last != null) {
-      close(last);
+      close(last.ofKeys(request, wanted, blocks));
     }
-    search(seen);
+    if (!search(seen, rowsMax)) {
+      return null;
+    }
     int[] found = best.rows();
     int[] all = Arrays.copyOf(kept, kept.length + found.length);
     System.arraycopy(found, 0, all, kept.length, found.length);
@@ -178,12 +196,16 @@ public final class FirstRowsWithin {
   /** A block and how good its best row within the edge may be; greater is better. */
   private record Candidate(int block, long rank) {}
 
-  private void search(SeenRows seen) {
+  private boolean search(SeenRows seen, long rowsMax) {
+    long searched = 0;
     List<Vector> values = allocate();
     var blockTimes = new LongVector(Batch.ROWS_MAX);
     for (Candidate each : candidates()) {
       if (metCount == openCount && each.rank() < worstMet()) {
         break;
+      }
+      if (searched > rowsMax) {
+        return false;
       }
       for (int column = 0; column < values.size(); column++) {
         blocks.read(keys.get(column).columnId(), each.block(), values.get(column));
@@ -192,7 +214,9 @@ public final class FirstRowsWithin {
       int first = each.block() * Batch.ROWS_MAX;
       int size = Math.min(Batch.ROWS_MAX, blocks.rowCount() - first);
       offer(numbers.of(values, 0, size), blockTimes, first, size, seen);
+      searched += size;
     }
+    return true;
   }
 
   /** Offers the rows of a block, series by series. */

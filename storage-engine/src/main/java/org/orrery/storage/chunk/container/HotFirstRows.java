@@ -34,10 +34,8 @@ public final class HotFirstRows {
 
   private static final int ROWS_MAX = 1 << 17;
 
-  /** For fewer keys than these and a share of all, an index finds the rows before a time sooner. */
-  private static final int ASKED_MIN = 4;
-
-  private static final int ASKED_SHARE = 256;
+  /** So many rows are searched in the time in which an index gives one. */
+  private static final long ROWS_A_FOUND_ROW = 2;
 
   /** Fewer rows that have come since are handed on as they are. */
   private static final int LATER_ROWS_MIN = 64;
@@ -114,7 +112,9 @@ public final class HotFirstRows {
     long timestamp = request.snapshot().readTimestamp();
     var blocks = new HotBlocks(table, first.end, request);
     FirstRows ofKeys = new FirstRows(timestamp, first.rows).ofKeys(request, asked, blocks);
-    if (ofKeys.count() < Math.min(first.rows.length, ASKED_MIN + first.rows.length / ASKED_SHARE)) {
+    // Even without gaps in the series, it passes a row or two of every key.
+    long rowsMax = ROWS_A_FOUND_ROW * first.end * ofKeys.count() / Math.max(1, first.rows.length);
+    if (rowsMax < 2L * first.rows.length) {
       return null;
     }
     Known last =
@@ -128,9 +128,14 @@ public final class HotFirstRows {
             .find(
                 ofKeys,
                 last == null ? null : new FirstRows(timestamp, last.rows),
-                SeenRows.of(view, timestamp, ownDeletes));
-    return new Known(
-        timestamp, end, Arrays.stream(found.ordinals().array()).filter(row -> row < end).toArray());
+                SeenRows.of(view, timestamp, ownDeletes),
+                rowsMax);
+    return found == null
+        ? null
+        : new Known(
+            timestamp,
+            end,
+            Arrays.stream(found.ordinals().array()).filter(row -> row < end).toArray());
   }
 
   /**

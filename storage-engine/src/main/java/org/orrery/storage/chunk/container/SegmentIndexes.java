@@ -134,7 +134,8 @@ public final class SegmentIndexes {
 
   /** Bytes of heap that the first rows of keys hold, roughly. */
   long retainedBytes() {
-    return firstRows.values().stream().mapToLong(FirstRows::retainedBytes).sum();
+    return firstRows.values().stream().mapToLong(FirstRows::retainedBytes).sum()
+        + firstRowsWithin.retainedBytes();
   }
 
   /** The deleted stretches of the segment's own order. */

@@ -85,10 +85,11 @@ final class FirstRowsSource extends BlockSource {
         enough = better.meet(known, reader);
       }
     }
-    return new FirstRowsSource(segment, reader, request.schema(), enough);
+    return enough == null ? null : new FirstRowsSource(segment, reader, request.schema(), enough);
   }
 
-  private static FirstRows within(
+  /** Null where the blocks of the asked keys are read sooner than all first rows are. */
+  private static @Nullable FirstRows within(
       FirstRows first,
       long edge,
       SegmentView segment,
@@ -99,19 +100,20 @@ final class FirstRowsSource extends BlockSource {
     long timestamp = request.snapshot().readTimestamp();
     FirstRowsWithin.Kept kept = segment.rows().indexes().firstRowsWithin();
     ScanRequest.FirstOf byId = FirstRows.byId(request.schema(), wanted);
-    // What is kept must not depend on other ranges.
+    // What is kept must not depend on other ranges. A time that many scans ask for is searched once
+    // for all keys.
+    List<ScanRequest.ColumnRange> ranges =
+        kept.isAskedOften(byId, edge) ? List.of() : FirstRows.keyRanges(request, wanted);
     var ofKeys =
-        new ScanRequest(
-            request.schema(),
-            request.columns(),
-            request.snapshot(),
-            FirstRows.keyRanges(request, wanted),
-            null);
+        new ScanRequest(request.schema(), request.columns(), request.snapshot(), ranges, null);
     var blocks =
         new SealedBlocks(
             segment.rows().rowCount(),
             new SegmentSource(segment, reader, timestamp, ofKeys, null, null));
-    FirstRows asked = first.ofKeys(request, wanted, blocks);
+    if (!ranges.isEmpty() && blocks.source.unprunedCount() <= 1 + first.count() / Batch.ROWS_MAX) {
+      return null;
+    }
+    FirstRows asked = first.ofKeys(ofKeys, wanted, blocks);
     FirstRows known = kept.get(byId, edge, asked);
     if (known != null && known.isFor(segment, timestamp, ownDeletes)) {
       return known;
@@ -119,9 +121,9 @@ final class FirstRowsSource extends BlockSource {
     var opposite = wanted.with(End.of(!wanted.isDescending()));
     FirstRows last = known(segment, reader, request.with(opposite), opposite, ownDeletes);
     FirstRows found =
-        new FirstRowsWithin(edge, blocks, request, wanted)
-            .find(asked, last, SeenRows.of(segment, timestamp, ownDeletes));
-    if (ownDeletes.isEmpty()) {
+        new FirstRowsWithin(edge, blocks, ofKeys, wanted)
+            .find(asked, last, SeenRows.of(segment, timestamp, ownDeletes), Long.MAX_VALUE);
+    if (found != null && ownDeletes.isEmpty()) {
       kept.put(byId, edge, asked, found);
     }
     return found;
