@@ -24,16 +24,18 @@ public final class PostgresServer implements AutoCloseable {
 
   private static final String USER = "postgres";
 
+  /** A connection of another process may take a free port before the server does. */
+  private static final int PORTS_TRIED = 3;
+
   private final Path programs;
   private final Path home;
-  private final int port;
+  private int port;
   private final Thread stopAtExit = new Thread(this::stop, "stop-postgres");
   private boolean running;
 
-  private PostgresServer(Path programs, Path home, int port) {
+  private PostgresServer(Path programs, Path home) {
     this.programs = programs;
     this.home = home;
-    this.port = port;
   }
 
   /**
@@ -95,7 +97,7 @@ public final class PostgresServer implements AutoCloseable {
       Files.setOwner(
           home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
     }
-    var server = new PostgresServer(programs, home, Commands.freePort());
+    var server = new PostgresServer(programs, home);
     Runtime.getRuntime().addShutdownHook(server.stopAtExit);
     return server;
   }
@@ -120,21 +122,33 @@ public final class PostgresServer implements AutoCloseable {
   private void startWith(List<String> settings) throws IOException {
     Path data = home.resolve("data");
     List<String> lines = new ArrayList<>(settings);
-    lines.add("port = " + port);
+
     lines.add("listen_addresses = '127.0.0.1'");
     lines.add("unix_socket_directories = ''");
     lines.add("timezone = 'UTC'");
     Files.write(data.resolve("postgresql.conf"), lines, StandardOpenOption.APPEND);
-    run(
-        List.of(
-            program("pg_ctl"),
-            "-D",
-            data.toString(),
-            "-l",
-            home.resolve("log").toString(),
-            "-w",
-            "start"));
-    running = true;
+    String log = home.resolve("log").toString();
+    for (int tried = 1; !running; tried++) {
+      port = Commands.freePort();
+      try {
+        run(
+            List.of(
+                program("pg_ctl"),
+                "-D",
+                data.toString(),
+                "-l",
+                log,
+                "-o",
+                "-p " + port,
+                "-w",
+                "start"));
+        running = true;
+      } catch (CommandFailed e) {
+        if (tried == PORTS_TRIED) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** Where it listens. */
