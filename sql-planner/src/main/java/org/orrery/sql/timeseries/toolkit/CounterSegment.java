@@ -2,6 +2,7 @@ package org.orrery.sql.timeseries.toolkit;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -65,7 +66,7 @@ record CounterSegment(
       return new Point(at, from + (later.value - from) * part);
     }
 
-    private double seconds() {
+    private static double seconds(long time) {
       return (double) (time - Dates.POSTGRES_EPOCH_MICROS) / Dates.MICROS_PER_SECOND;
     }
   }
@@ -78,19 +79,9 @@ record CounterSegment(
 
     /** Both, the second one's values moved up. */
     Fit with(Fit other, double up) {
-      double a = count;
-      double b = other.count;
-      double moved = other.y + b * up;
-      double distanceX = other.x / b - x / a;
-      double distanceY = moved / b - y / a;
-      double weight = a * b / (a + b);
-      return new Fit(
-          count + other.count,
-          x + other.x,
-          xx + other.xx + distanceX * distanceX * weight,
-          y + moved,
-          yy + other.yy + distanceY * distanceY * weight,
-          xy + other.xy + distanceX * distanceY * weight);
+      var sums = new Sums(this);
+      sums.add(other.count, other.x, other.xx, other.y + other.count * up, other.yy, other.xy);
+      return sums.fit();
     }
 
     @Nullable Double slope() {
@@ -118,6 +109,80 @@ record CounterSegment(
     }
   }
 
+  /** A {@link Fit} that grows. */
+  private static final class Sums {
+    private long count;
+    private double x;
+    private double xx;
+    private double y;
+    private double yy;
+    private double xy;
+
+    Sums(Fit first) {
+      count = first.count();
+      x = first.x();
+      xx = first.xx();
+      y = first.y();
+      yy = first.yy();
+      xy = first.xy();
+    }
+
+    void add(long more, double moreX, double moreXx, double moreY, double moreYy, double moreXy) {
+      double a = (double) count;
+      double b = (double) more;
+      double distanceX = moreX / b - x / a;
+      double distanceY = moreY / b - y / a;
+      double weight = a * b / (a + b);
+      count += more;
+      x += moreX;
+      xx = xx + moreXx + distanceX * distanceX * weight;
+      y += moreY;
+      yy = yy + moreYy + distanceY * distanceY * weight;
+      xy = xy + moreXy + distanceX * distanceY * weight;
+    }
+
+    Fit fit() {
+      return new Fit(count, x, xx, y, yy, xy);
+    }
+  }
+
+  /** The segment of sorted points, at least one. Among points at one time the first counts. */
+  static CounterSegment of(Points points, boolean isGauge) {
+    IntFunction<Point> at = index -> new Point(points.time(index), points.value(index));
+    var sums = new Sums(of(at.apply(0), isGauge).fit());
+    int second = 0;
+    int penultimate = 0;
+    int last = 0;
+    double resetSum = 0;
+    long resets = 0;
+    long changes = 0;
+    for (int i = 1; i < points.count(); i++) {
+      if (points.time(i) == points.time(last)) {
+        continue;
+      }
+      if (!isGauge && points.value(i) < points.value(last)) {
+        resetSum += points.value(last);
+        resets++;
+      }
+      changes += points.value(i) == points.value(last) ? 0 : 1;
+      sums.add(1, Point.seconds(points.time(i)), 0, points.value(i) + resetSum, 0, 0);
+      second = second == 0 ? i : second;
+      penultimate = last;
+      last = i;
+    }
+    return new CounterSegment(
+        isGauge,
+        at.apply(0),
+        at.apply(second),
+        at.apply(penultimate),
+        at.apply(last),
+        resetSum,
+        resets,
+        changes,
+        Bounds.NONE,
+        sums.fit());
+  }
+
   static CounterSegment of(Point point, boolean isGauge) {
     return new CounterSegment(
         isGauge,
@@ -129,7 +194,7 @@ record CounterSegment(
         0,
         0,
         Bounds.NONE,
-        new Fit(1, point.seconds(), 0, point.value(), 0, 0));
+        new Fit(1, Point.seconds(point.time()), 0, point.value(), 0, 0));
   }
 
   /** This one and a later one. */

@@ -207,17 +207,8 @@ final class CounterSummary implements Summary<CounterSummary> {
   /** All as one; there is at least one point. */
   private CounterSegment whole() {
     var all = new ArrayList<>(segments);
-    CounterSegment ofPoints = null;
-    points.sorted();
-    for (int i = 0; i < points.count(); i++) {
-      boolean isNew = i == 0 || points.time(i) > points.time(i - 1);
-      if (isNew) {
-        var point = CounterSegment.of(new Point(points.time(i), points.value(i)), isGauge);
-        ofPoints = ofPoints == null ? point : ofPoints.then(point);
-      }
-    }
-    if (ofPoints != null) {
-      all.add(ofPoints);
+    if (points.count() > 0) {
+      all.add(CounterSegment.of(points.sorted(), isGauge));
     }
     all.sort(Comparator.comparingLong(each -> each.first().time()));
     CounterSegment whole = all.getFirst();

@@ -80,7 +80,7 @@ final class StateFunctions {
         aggregate,
         List.of(TIMESTAMPTZ, type),
         (_, _) -> new States(),
-        (states, a, row) -> states.add(((LongVector) a[0]).getLong(row), name(a[1].get(row))));
+        (states, a, row) -> states.add(((LongVector) a[0]).getLong(row), a[1], row));
     durations(type);
     list.table(
         "into_" + infix(type) + "values",
@@ -91,12 +91,6 @@ final class StateFunctions {
 
   private static String infix(SqlType type) {
     return type == TEXT ? "" : "int_";
-  }
-
-  private static String name(@Nullable Object state) {
-    return state instanceof byte[] text
-        ? new String(text, StandardCharsets.UTF_8)
-        : String.valueOf(state);
   }
 
   /** A state as SQL has it; {@code 22023} when it is no number where one is asked for. */
@@ -142,7 +136,7 @@ final class StateFunctions {
           }
           long from = a[2] instanceof Long start ? start : Long.MIN_VALUE;
           long to = a[2] == null ? Long.MAX_VALUE : end(context, from, a[3]);
-          return duration(functions.of(a[0]).timeline(), name(a[1]), from, to);
+          return duration(functions.of(a[0]).timeline(), States.name(a[1]), from, to);
         });
     list.scalar(
         "interpolated_duration_in",
@@ -155,7 +149,7 @@ final class StateFunctions {
           }
           List<Period> periods = interpolated(context, a[0], start, a[3], a[4]);
           long to = end(context, start, a[3]);
-          return periods.isEmpty() ? null : duration(periods, name(a[1]), start, to);
+          return periods.isEmpty() ? null : duration(periods, States.name(a[1]), start, to);
         });
   }
 
@@ -212,12 +206,13 @@ final class StateFunctions {
         List.of(SUMMARY, required("state", type)),
         times.subList(1, times.size()),
         (_, a, _) ->
-            rows(a[0] == null ? List.of() : functions.of(a[0]).timeline(), name(a[1]), type));
+            rows(
+                a[0] == null ? List.of() : functions.of(a[0]).timeline(), States.name(a[1]), type));
     list.table(
         "interpolated_state_periods",
         List.of(SUMMARY, required("state", type), START, LENGTH, PREVIOUS),
         times.subList(1, times.size()),
-        (context, a, _) -> rows(given(context, a, 2), name(a[1]), type));
+        (context, a, _) -> rows(given(context, a, 2), States.name(a[1]), type));
   }
 
   /**

@@ -8,11 +8,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
 import org.orrery.sql.function.kernel.Errors;
 
 /**
@@ -21,8 +22,6 @@ import org.orrery.sql.function.kernel.Errors;
  */
 final class States implements Summary<States> {
 
-  private static final int LENGTH_FIRST = 8;
-  private static final int ROW_BYTES = Long.BYTES + Integer.BYTES;
   private static final int NAME_BYTES = 100;
   private static final int PERIOD_BYTES = 40;
 
@@ -42,9 +41,14 @@ final class States implements Summary<States> {
 
   private final List<String> names = new ArrayList<>();
   private final Map<String, Integer> numbers = new HashMap<>();
-  private long[] times = new long[LENGTH_FIRST];
-  private int[] states = new int[LENGTH_FIRST];
-  private int count;
+
+  /** The value of each is the number of its state. */
+  private final Points points = new Points();
+
+  /** The last row's state, as {@link Vector#get} gives it, and its number. */
+  private @Nullable Object lastState;
+
+  private int lastNumber;
 
   /**
    * In a rollup, the periods of the summaries that it is made of; null while it has rows alone. A
@@ -53,40 +57,62 @@ final class States implements Summary<States> {
    */
   private @Nullable List<Period> summarized;
 
-  void add(long time, String state) {
+  /** The name of a state that is a text or an integer. */
+  static String name(@Nullable Object state) {
+    return state instanceof byte[] text
+        ? new String(text, StandardCharsets.UTF_8)
+        : String.valueOf(state);
+  }
+
+  void add(long time, Vector states, int row) {
+    if (!isLast(states, row)) {
+      lastState = states.get(row);
+      lastNumber = number(name(lastState));
+    }
+    points.add(time, lastNumber);
+  }
+
+  private boolean isLast(Vector states, int row) {
+    if (lastState instanceof byte[] last && states instanceof BytesVector texts) {
+      int from = texts.offsets()[row];
+      return Arrays.equals(last, 0, last.length, texts.data(), from, from + texts.lengths()[row]);
+    }
+    return lastState instanceof Long last && last == ((LongVector) states).getLong(row);
+  }
+
+  private int number(String state) {
     Integer known = numbers.get(state);
-    int number = known == null ? names.size() : known;
-    if (known == null) {
-      names.add(state);
-      numbers.put(state, number);
+    if (known != null) {
+      return known;
     }
-    if (count == times.length) {
-      times = Arrays.copyOf(times, 2 * count);
-      states = Arrays.copyOf(states, 2 * count);
-    }
-    times[count] = time;
-    states[count++] = number;
+    numbers.put(state, names.size());
+    names.add(state);
+    return names.size() - 1;
+  }
+
+  private String stateAt(int index) {
+    return names.get((int) points.value(index));
   }
 
   /** The states one after the other; there is at least one. */
   List<Period> timeline() {
-    sort();
+    int count = points.sorted().count();
     var periods = new ArrayList<Period>();
     int first = 0;
     for (int i = 1; i < count; i++) {
-      if (states[i] != states[first]) {
-        if (times[i] == times[i - 1]) {
+      if (points.value(i) != points.value(first)) {
+        if (points.time(i) == points.time(i - 1)) {
           throw OrreryException.of(
               SqlState.INVALID_PARAMETER_VALUE,
               "state cannot be both \"%s\" and \"%s\" at the same time",
-              names.get(states[i - 1]),
-              names.get(states[i]));
+              stateAt(i - 1),
+              stateAt(i));
         }
-        periods.add(new Period(names.get(states[first]), times[first], times[i]));
+        periods.add(new Period(stateAt(first), points.time(first), points.time(i)));
         first = i;
       }
     }
-    periods.add(new Period(names.get(states[first]), times[first], times[count - 1]));
+    periods.add(new Period(stateAt(first), points.time(first), points.time(count - 1)));
     return periods;
   }
 
@@ -112,22 +138,14 @@ final class States implements Summary<States> {
     return periods;
   }
 
-  private void sort() {
-    int[] order = IntStream.range(0, count).toArray();
-    new RadixSort(order, times).sort(0, count);
-    int[] unsorted = states.clone();
-    for (int i = 0; i < count; i++) {
-      states[i] = unsorted[order[i]];
-    }
-  }
-
   @Override
   public void merge(States other) {
     if (summarized != null && other.summarized != null) {
       summarized.addAll(other.summarized);
     }
-    for (int i = 0; i < other.count; i++) {
-      add(other.times[i], other.names.get(other.states[i]));
+    int[] renumbered = other.names.stream().mapToInt(this::number).toArray();
+    for (int i = 0; i < other.points.count(); i++) {
+      points.add(other.points.time(i), renumbered[(int) other.points.value(i)]);
     }
   }
 
@@ -139,13 +157,13 @@ final class States implements Summary<States> {
       var text = new byte[(int) bytes.getLong()];
       bytes.get(text);
       name = new String(text, StandardCharsets.UTF_8);
-      states.add(bytes.getLong(), name);
+      states.points.add(bytes.getLong(), states.number(name));
     }
-    states.add(last, name);
+    states.points.add(last, states.number(name));
     states.summarized = new ArrayList<>();
-    for (int i = 1; i < states.count; i++) {
-      String state = states.names.get(states.states[i - 1]);
-      states.summarized.add(new Period(state, states.times[i - 1], states.times[i]));
+    for (int i = 1; i < states.points.count(); i++) {
+      String state = states.stateAt(i - 1);
+      states.summarized.add(new Period(state, states.points.time(i - 1), states.points.time(i)));
     }
     return states;
   }
@@ -183,7 +201,7 @@ final class States implements Summary<States> {
 
   @Override
   public long retainedBytes() {
-    return (long) ROW_BYTES * times.length
+    return points.retainedBytes()
         + (long) NAME_BYTES * names.size()
         + (summarized == null ? 0 : (long) PERIOD_BYTES * summarized.size());
   }

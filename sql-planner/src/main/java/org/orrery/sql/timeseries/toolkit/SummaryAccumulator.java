@@ -10,6 +10,7 @@ import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.RowAccumulator;
 import org.orrery.sql.function.StateTransfer;
+import org.orrery.storage.kernel.NullKernels;
 
 /**
  * Aggregates rows, or summaries of the same kind, to one summary for each group. Rows with a NULL
@@ -33,6 +34,7 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
   private final Step<S> step;
   private final List<@Nullable S> groups = new ArrayList<>();
   private long bytes;
+  private int[] counting = new int[0];
 
   SummaryAccumulator(Step<S> step) {
     this.step = step;
@@ -59,6 +61,27 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
     if (before == null) {
       groups.set(group, after);
     }
+  }
+
+  @Override
+  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
+    int[] rows = selection;
+    int left = count;
+    for (int i = 0; i < arguments.length; i++) {
+      long[] nulls = arguments[i].nulls();
+      if (nulls != null && !step.takesNull(i)) {
+        counting = counting.length < count ? new int[count] : counting;
+        left = NullKernels.select(nulls, false, rows, left, counting);
+        rows = counting;
+      }
+    }
+    S summary = groups.get(group);
+    bytes -= summary == null ? 0 : summary.retainedBytes();
+    for (int i = 0; i < left; i++) {
+      summary = step.add(summary, arguments, rows == null ? i : rows[i]);
+    }
+    bytes += summary == null ? 0 : summary.retainedBytes();
+    groups.set(group, summary);
   }
 
   @Override
