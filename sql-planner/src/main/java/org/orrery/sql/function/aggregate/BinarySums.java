@@ -15,6 +15,12 @@ import org.orrery.sql.function.StateTransfer;
  *     reproducibility for the parallel reduction on multi- and many-core architectures</a>
  */
 final class BinarySums {
+  /**
+   * What 2^11 additions lose is below 2^22 last digits of the greatest value, and is a multiple of
+   * the least value's last digit. So one double holds it if their exponents are no further apart.
+   */
+  private static final int EXPONENTS_APART_MAX = 30;
+
   /** Infinite or NaN if and only if such a value was added; nothing else counts then. */
   private double[] leading = new double[0];
 
@@ -55,6 +61,29 @@ final class BinarySums {
       addToRest(group, value);
     } else {
       leading[group] = sum;
+    }
+  }
+
+  /** Adds the first values of an array, 2,048 at most, none of which is zero. */
+  void addAll(int group, double[] values, int count) {
+    double sum = 0;
+    double lost = 0;
+    int least = Double.MAX_EXPONENT;
+    int greatest = Double.MIN_EXPONENT;
+    for (int i = 0; i < count; i++) {
+      double next = sum + values[i];
+      lost += lostIn(sum, values[i], next);
+      sum = next;
+      least = Math.min(least, Math.getExponent(values[i]));
+      greatest = Math.max(greatest, Math.getExponent(values[i]));
+    }
+    if (count > 0 && greatest - least <= EXPONENTS_APART_MAX && Double.isFinite(lost)) {
+      add(group, sum);
+      add(group, lost);
+      return;
+    }
+    for (int i = 0; i < count; i++) {
+      add(group, values[i]);
     }
   }
 

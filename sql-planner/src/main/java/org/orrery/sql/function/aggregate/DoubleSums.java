@@ -38,6 +38,9 @@ final class DoubleSums {
   /** Sums of mantissas of fewer rows than this, each below 2^51, fit a long. */
   private static final int RUN_MAX = 2048;
 
+  /** Fewer values are added one by one, not sorted into decimals and others first. */
+  private static final int SORTED_MIN = 16;
+
   /** The bits of a long that a double may have no room for. */
   private static final long LOW_BITS = (1 << 11) - 1;
 
@@ -56,6 +59,9 @@ final class DoubleSums {
   /** For each binary exponent from 0 on, the widest scale whose limit is above such values. */
   private static final int[] WIDEST = new int[Math.getExponent(MANTISSA_MAX)];
 
+  /** The power of that scale by the stored bits of any exponent; NaN where there is none. */
+  private static final double[] WIDEST_POWERS = new double[2 * Double.MAX_EXPONENT + 2];
+
   static {
     double power = 1;
     for (int scale = 0; scale <= SCALE_MAX; scale++) {
@@ -64,6 +70,10 @@ final class DoubleSums {
       LIMITS[scale] = Math.scalb(1.0, exponent);
       Arrays.fill(WIDEST, 0, exponent, scale);
       power *= 10;
+    }
+    for (int stored = 0; stored < WIDEST_POWERS.length; stored++) {
+      int exponent = Math.max(0, stored - Double.MAX_EXPONENT);
+      WIDEST_POWERS[stored] = exponent < WIDEST.length ? POWERS[WIDEST[exponent]] : Double.NaN;
     }
   }
 
@@ -78,6 +88,14 @@ final class DoubleSums {
 
   /** How many values of each group are -0; empty until there is one. */
   private long[] negativeZeros = new long[0];
+
+  /** What {@link #sort} has found. */
+  private double[] decimalValues = {};
+
+  private double[] otherValues = decimalValues;
+
+  /** For each scale a sum of mantissas; zeros between runs. */
+  private long[] ofScales = {};
 
   /** Sums of float8, or of float4. */
   DoubleSums(boolean isOfSingles) {
@@ -117,8 +135,13 @@ final class DoubleSums {
       boolean isAdded =
           isOfSingles
               ? addSingles(group, values, selection, start, end)
-              : addRun(group, values, selection, start, end);
-      if (!isAdded) {
+              : !wasOther && addRun(group, values, selection, start, end);
+      if (!isAdded && !isOfSingles && end - start >= SORTED_MIN) {
+        int decimalCount = sort(values, selection, start, end);
+        addDecimals(group, decimalCount);
+        others.addAll(group, otherValues, end - start - decimalCount);
+        wasOther = decimalCount < end - start;
+      } else if (!isAdded) {
         for (int i = start; i < end; i++) {
           add(group, values[selection == null ? i : selection[i]]);
         }
@@ -197,6 +220,66 @@ final class DoubleSums {
       mantissas.add(group, sum);
     }
     return isExact;
+  }
+
+  /**
+   * Sorts values into decimals, whose number it returns, and others. A tenth of random doubles are
+   * decimals, and half of all computed ones, so a branch would often be mispredicted.
+   */
+  private int sort(double[] values, int @Nullable [] selection, int start, int end) {
+    if (decimalValues.length < end - start) {
+      decimalValues = new double[Math.max(end - start, 2 * decimalValues.length)];
+      otherValues = new double[decimalValues.length];
+      ofScales = new long[POWERS.length];
+    }
+    double[] decimals = decimalValues;
+    double[] rest = otherValues;
+    int count = end - start;
+    for (int i = 0; i < count; i++) {
+      rest[i] = values[selection == null ? start + i : selection[start + i]];
+      decimals[i] = WIDEST_POWERS[Math.getExponent(rest[i]) + Double.MAX_EXPONENT];
+    }
+    missesOf(rest, count, decimals);
+    int found = 0;
+    for (int i = 0; i < count; i++) {
+      double value = rest[i];
+      long miss = Double.doubleToRawLongBits(decimals[i]) & Long.MAX_VALUE;
+      decimals[found] = value;
+      rest[i - found] = value;
+      found += (int) ((miss - 1) >>> (Long.SIZE - 1));
+    }
+    return found;
+  }
+
+  /** Replaces each power of ten by how far the value is from a decimal. Compiles to vector code. */
+  private static void missesOf(double[] values, int count, double[] powers) {
+    for (int i = 0; i < count; i++) {
+      powers[i] = Math.rint(values[i] * powers[i]) / powers[i] - values[i];
+    }
+  }
+
+  /** Adds the first {@link #decimalValues}, each by its mantissa of the widest scale. */
+  private void addDecimals(int group, int count) {
+    int scales = 0;
+    for (int i = 0; i < count; i++) {
+      double value = decimalValues[i];
+      int widest = WIDEST[Math.max(0, Math.getExponent(value))];
+      ofScales[widest] += (long) Math.rint(value * POWERS[widest]);
+      scales |= 1 << widest;
+      if (Double.doubleToRawLongBits(value) == NEGATIVE_ZERO) {
+        addNegativeZeros(group, 1);
+      }
+    }
+    for (; scales != 0; scales &= scales - 1) {
+      int exponent = Integer.numberOfTrailingZeros(scales);
+      long sum = ofScales[exponent];
+      ofScales[exponent] = 0;
+      for (; exponent > scale && sum % 10 == 0; exponent--) {
+        sum /= 10;
+      }
+      addScaled(group, sum, factor(exponent));
+      keepRoom(group);
+    }
   }
 
   /** Adds a run of float4 if none is -0 and a double holds their sum exactly; else adds nothing. */

@@ -27,7 +27,7 @@ class DoubleSumsTest {
 
   private static final int COUNT = 700;
 
-  private static final int KINDS = 10;
+  private static final int KINDS = 11;
   private static final FunctionRegistry BUILTINS = BuiltinFunctions.with(List.of());
 
   private final Random random = new Random(7);
@@ -178,7 +178,7 @@ class DoubleSumsTest {
     int[] kinds = random.ints(3, 0, KINDS).limit(1 + random.nextInt(3)).toArray();
     var values = new ArrayList<Double>();
     boolean cancels = random.nextBoolean();
-    for (int left = random.nextInt(40); left > 0; left--) {
+    for (int left = random.nextInt(random.nextInt(50) == 0 ? 2_500 : 40); left > 0; left--) {
       double value = value(kinds[random.nextInt(kinds.length)], random);
       values.add(value);
       if (cancels && random.nextInt(8) > 0) {
@@ -198,6 +198,7 @@ class DoubleSumsTest {
           BigDecimal.valueOf(random.nextLong() >> random.nextInt(10, 64), random.nextInt(18))
               .doubleValue();
       case 5 -> Double.MAX_VALUE * random.nextDouble(-1, 1);
+      case 9 -> Math.scalb(1 + random.nextDouble(), random.nextInt(2) * 30);
       case 6 -> Math.scalb(1.0, random.nextInt(-3, 3) * 53);
       case 7 -> Double.MIN_VALUE * random.nextInt(-9, 9);
       case 8 -> random.nextBoolean() ? -0.0 : random.nextInt(2);
