@@ -2,14 +2,12 @@ package org.orrery.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.RowSet;
 import org.orrery.it.random.RandomSeries;
 
@@ -59,16 +57,5 @@ class RandomSeriesIT extends SideBySide {
             .isEqualTo(expected);
       }
     }
-  }
-
-  private void runOnBoth(List<String> statements) throws SQLException {
-    for (String sql : statements) {
-      run(theirs(), sql);
-      run(ours(), sql);
-    }
-  }
-
-  private static void run(Connection connection, String sql) throws SQLException {
-    assertThat(Outcome.of(connection, sql).error()).as(sql).isNull();
   }
 }

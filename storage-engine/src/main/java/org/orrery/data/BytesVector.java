@@ -27,6 +27,9 @@ public final class BytesVector extends Vector {
 
   private static final int WHOLE_ROWS_MIN = 64;
 
+  /** Shorter runs of one code are set sooner row by row. */
+  private static final int RUN_ROWS_MIN = 64;
+
   private byte[] data;
   private int dataUsed;
   private final int[] offsets;
@@ -267,6 +270,15 @@ public final class BytesVector extends Vector {
     }
   }
 
+  /** Does {@link #repeat} for all rows between a row and {@code end}. */
+  void repeatUpTo(int row, int end) {
+    Runs.fill(offsets, row, end, offsets[row]);
+    Runs.fill(lengths, row, end, lengths[row]);
+    Runs.spread(packed, row, end);
+    dictionary = null;
+    codes = null;
+  }
+
   /** Copies rows, none of which is NULL; a value that {@link #repeats} is copied once. */
   public void copyRows(BytesVector source, int from, int at, int count) {
     for (int i = 0; i < count; i++) {
@@ -413,7 +425,15 @@ public final class BytesVector extends Vector {
   public void setCodes(Dictionary newDictionary, int[] newCodes, int rowCount) {
     shareData(newDictionary.data());
     int[] starts = newDictionary.offsets();
-    for (int row = 0; row < rowCount; row++) {
+    int done = 0;
+    for (int runs = 0; rowCount - done >= RUN_ROWS_MIN && runs <= 1 + done / RUN_ROWS_MIN; runs++) {
+      int code = newCodes[done];
+      int end = Runs.end(newCodes, done, rowCount);
+      Runs.fill(offsets, done, end, starts[code]);
+      Runs.fill(lengths, done, end, starts[code + 1] - starts[code]);
+      done = end;
+    }
+    for (int row = done; row < rowCount; row++) {
       int code = newCodes[row];
       offsets[row] = starts[code];
       lengths[row] = starts[code + 1] - starts[code];
@@ -425,8 +445,8 @@ public final class BytesVector extends Vector {
   /** Makes the first {@code rowCount} rows, at most a batch, the only value of a dictionary. */
   public void setConstant(Dictionary newDictionary, int rowCount) {
     shareData(newDictionary.data());
-    Arrays.fill(offsets, 0, rowCount, 0);
-    Arrays.fill(lengths, 0, rowCount, newDictionary.offsets()[1]);
+    Runs.fill(offsets, 0, rowCount, 0);
+    Runs.fill(lengths, 0, rowCount, newDictionary.offsets()[1]);
     dictionary = newDictionary;
     codes = FIRST_CODES;
   }

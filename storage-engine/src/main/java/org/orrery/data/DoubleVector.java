@@ -27,6 +27,12 @@ public final class DoubleVector extends Vector {
   private boolean areDecimals;
   private int exponent;
 
+  /** Whether the decimals are in {@link #values} too. */
+  private boolean isConverted;
+
+  /** How many rows have decimals. */
+  private int decimalCount;
+
   /** Where the values come from; null when nobody keeps their sums. */
   private @Nullable Late late;
 
@@ -178,24 +184,33 @@ public final class DoubleVector extends Vector {
 
   /** The backing array, for hot loops. */
   public double[] values() {
+    double[] converted = valuesToRead();
+    if (areDecimals) {
+      areDecimals = false;
+    }
+    return converted;
+  }
+
+  /** The same, not to be changed. So decimals stay known, for the sums and extremes that follow. */
+  public double[] valuesToRead() {
     if (isAwaited) {
       read();
     }
-    if (areDecimals) {
-      areDecimals = false;
-      convert(mantissas, POWERS[exponent], values);
+    if (areDecimals && !isConverted) {
+      convert(mantissas, decimalCount, POWERS[exponent], values);
+      isConverted = true;
     }
     return values;
   }
 
-  private static void convert(int[] mantissas, double power, double[] values) {
+  private static void convert(int[] mantissas, int count, double power, double[] values) {
     if (power == 1) {
-      for (int i = 0; i < values.length; i++) {
+      for (int i = 0; i < count; i++) {
         values[i] = mantissas[i];
       }
       return;
     }
-    for (int i = 0; i < values.length; i++) {
+    for (int i = 0; i < count; i++) {
       values[i] = mantissas[i] / power;
     }
   }
@@ -214,6 +229,8 @@ public final class DoubleVector extends Vector {
     isAwaited = false;
     late = null;
     areDecimals = true;
+    isConverted = false;
+    decimalCount = values.length;
     exponent = newExponent;
     return mantissas;
   }
@@ -236,12 +253,22 @@ public final class DoubleVector extends Vector {
     if (isAwaited) {
       read();
     }
-    return areDecimals ? toDouble(mantissas[row]) : values[row];
+    return areDecimals && !isConverted ? toDouble(mantissas[row]) : values[row];
   }
 
   /** The value that a mantissa stands for. */
   public double toDouble(int mantissa) {
     return exponent == 0 ? mantissa : mantissa / POWERS[exponent];
+  }
+
+  /** The least mantissa that stands for a number or a greater one. It may be no int. */
+  public long leastMantissa(double number) {
+    double power = POWERS[exponent];
+    long least = (long) Math.clamp(number * power, -0x1p32, 0x1p32) - 1;
+    for (int step = 0; step < 3 && least / power < number; step++) {
+      least++;
+    }
+    return least;
   }
 
   /** Sets a value; the row must not be NULL already. */
@@ -254,6 +281,7 @@ public final class DoubleVector extends Vector {
     int[] decimals = source.mantissas();
     if (decimals != null) {
       System.arraycopy(decimals, first, startDecimals(source.exponent), 0, count);
+      decimalCount = count;
     } else {
       areDecimals = false;
       System.arraycopy(source.values, first, values, 0, count);
@@ -277,6 +305,7 @@ public final class DoubleVector extends Vector {
   void moveValues(int from, int to, int count) {
     if (mantissas() != null) {
       System.arraycopy(mantissas, from, mantissas, to, count);
+      isConverted = false;
     } else {
       System.arraycopy(values, from, values, to, count);
     }

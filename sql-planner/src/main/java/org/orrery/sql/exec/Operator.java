@@ -14,8 +14,10 @@ public interface Operator extends AutoCloseable {
   /**
    * Promises that the reader is done with each batch when it asks for the next one or closes.
    * Columns may then be decoded only when they are needed.
+   *
+   * @param needsOrder false if the rows may come in any order
    */
-  default void readLate() {}
+  default void readLate(boolean needsOrder) {}
 
   /**
    * Promises that the reader keeps only so many rows, the first ones of an order. Rows that as many

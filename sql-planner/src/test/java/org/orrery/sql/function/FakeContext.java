@@ -8,13 +8,13 @@ import org.orrery.base.zone.TimeZones;
 import org.orrery.data.form.FormatSettings;
 
 /** A statement at 2024-02-29 12:34:56.789012 UTC in a session with a time zone. */
-final class FakeContext implements EvaluationContext {
+public final class FakeContext implements EvaluationContext {
 
   static final long NOW = 1_709_210_096_789_012L;
 
   private final FormatSettings format;
 
-  FakeContext(String zone) {
+  public FakeContext(String zone) {
     FormatSettings defaults = FormatSettings.DEFAULT;
     format =
         new FormatSettings(

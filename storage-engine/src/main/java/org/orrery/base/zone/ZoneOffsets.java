@@ -25,6 +25,9 @@ public final class ZoneOffsets {
   /** More than clocks have ever been moved by, which is a day. */
   private static final long NEAR_SECONDS = 2 * 86_400;
 
+  /** 4,000 years around 1970, which is far from the limits of timestamps. */
+  private static final long STEADY_SECONDS_MAX = 10 * CYCLE_SECONDS;
+
   /** UTC. */
   public static final ZoneOffsets UTC = fixed("UTC", new Period(0, false, "UTC"));
 
@@ -164,6 +167,30 @@ public final class ZoneOffsets {
       }
     }
     return after;
+  }
+
+  /**
+   * Instants, both included, in which one offset holds and no change of the clocks is near. So
+   * their local times occur once. There are none if {@code first} is behind {@code last}.
+   */
+  public record Steady(long firstMicros, long lastMicros, long offsetMicros) {}
+
+  /** The steady part of the time between the two changes of the clocks around an instant. */
+  public Steady steadyAround(long utcMicros) {
+    int period = find(utcStarts, Math.floorDiv(utcMicros, MICROS_PER_SECOND));
+    long first = Math.max(cycleStart, -STEADY_SECONDS_MAX);
+    long last = Math.min(cycleEnd, STEADY_SECONDS_MAX);
+    if (period > 0) {
+      first =
+          Math.max(first, utcStarts[period - 1] + Math.abs(offsets[period] - offsets[period - 1]));
+    }
+    if (period < utcStarts.length) {
+      last = Math.min(last, utcStarts[period] - Math.abs(offsets[period] - offsets[period + 1]));
+    }
+    return new Steady(
+        (first + NEAR_SECONDS) * MICROS_PER_SECOND,
+        (Math.max(first, last) - NEAR_SECONDS) * MICROS_PER_SECOND,
+        offsets[period] * MICROS_PER_SECOND);
   }
 
   private int periodAt(long utcMicros) {

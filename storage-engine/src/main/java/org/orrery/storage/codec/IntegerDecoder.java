@@ -2,6 +2,7 @@ package org.orrery.storage.codec;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Runs;
 
 /**
  * Reads streams of {@link IntegerEncoder}. {@link #open} parses the header and copies the packed
@@ -243,7 +244,7 @@ final class IntegerDecoder {
 
   private static void progress(long first, long step, long[] target, int from, int to) {
     if (step == 0) {
-      Arrays.fill(target, from, to, first);
+      Runs.fill(target, from, to, first);
       return;
     }
     int head = Math.min(to, from + STRIDE);

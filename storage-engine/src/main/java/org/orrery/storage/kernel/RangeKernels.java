@@ -1,5 +1,10 @@
 package org.orrery.storage.kernel;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+
 /**
  * Finds where runs of values inside or outside a range end. Stored times come in long runs, where
  * these loops take less than a cycle a value. Ranges include both ends, and are not empty.
@@ -12,7 +17,29 @@ public final class RangeKernels {
   /** How far beside a range values are taken to lie; the kernel needs a width below 2^63. */
   private static final long BESIDE_MAX = 1L << 62;
 
+  private static final int[] ALL_ROWS = IntStream.range(0, Batch.ROWS_MAX).toArray();
+
   private RangeKernels() {}
+
+  /**
+   * The index of the first selected row from {@code row} on; the one at {@code index} is before it.
+   */
+  public static int indexFrom(int @Nullable [] selection, int index, int rowCount, int row) {
+    if (selection == null) {
+      return row;
+    }
+    int most = Math.min(rowCount, index + row - selection[index]);
+    if (selection[most - 1] < row) {
+      return most;
+    }
+    int found = Arrays.binarySearch(selection, index, most, row);
+    return found < 0 ? -found - 1 : found;
+  }
+
+  /** Copies the indexes {@code [from, to)} of a batch's selection, which is null for all rows. */
+  public static void select(int @Nullable [] selection, int from, int to, int[] target, int at) {
+    System.arraycopy(selection == null ? ALL_ROWS : selection, from, target, at, to - from);
+  }
 
   /** How many selected rows from an index on follow each other without a gap; at least one. */
   public static int adjoining(int[] selection, int index, int rowCount) {
@@ -54,6 +81,19 @@ public final class RangeKernels {
     long room = (step < 0 ? low : high) - values[from];
     int end = step == 0 ? to : from + Math.clamp(room / step, 0, to - from);
     return end - from >= GUESSED_MIN && areInside(values, from, end, low, high - low) ? end : from;
+  }
+
+  /** Whether all selected values, at least one, are inside a range that is less than 2^63 wide. */
+  public static boolean areInside(
+      long[] values, int @Nullable [] selection, int count, long low, long high) {
+    if (selection == null) {
+      return areInside(values, 0, count, low, high - low);
+    }
+    long signs = high - low;
+    for (int i = 0; i < count; i++) {
+      signs |= (values[selection[i]] - low) | (high - values[selection[i]]);
+    }
+    return signs >= 0;
   }
 
   /** True is certain. A loop without an early exit compiles to vector code. */

@@ -17,7 +17,8 @@ import org.orrery.storage.kernel.NullKernels;
  * A function call; removes rows with NULL arguments for strict functions. A built-in function that
  * is not volatile is computed once for a batch if no argument depends on the row, and once for each
  * different value if only one does and that comes as codes of a dictionary. A user's IMMUTABLE
- * function is computed once in the first case. Over many rows, {@link KnownResults} may save calls.
+ * function is computed once in the first case. Over many rows, {@link RunCalls} and {@link
+ * KnownResults} may save calls.
  */
 final class CallEvaluator implements Evaluator {
 
@@ -39,6 +40,7 @@ final class CallEvaluator implements Evaluator {
 
   private int[] notNull = new int[0];
   private @Nullable ConstantEvaluator repeated;
+  private @Nullable RunCalls byRuns;
   private @Nullable CodedCalls byCodes;
   private @Nullable KnownResults known;
 
@@ -132,6 +134,12 @@ final class CallEvaluator implements Evaluator {
   }
 
   private void call(int @Nullable [] selection, int count, Vector result) {
+    if (count >= RunCalls.ROWS_MIN && volatility != Volatility.VOLATILE) {
+      byRuns = byRuns == null ? new RunCalls(kernel, isStrict, ofRows(), context) : byRuns;
+      if (byRuns.evaluate(values, selection, count, result)) {
+        return;
+      }
+    }
     if (varying >= 0
         && values[varying] instanceof BytesVector strings
         && (isStrict || !strings.mayHaveNulls())
@@ -149,11 +157,16 @@ final class CallEvaluator implements Evaluator {
     }
   }
 
-  private @Nullable KnownResults knownResults(Vector result) {
+  private BitSet ofRows() {
     var ofRows = new BitSet();
     for (int i = 0; i < arguments.length; i++) {
       ofRows.set(i, !arguments[i].isUniform());
     }
+    return ofRows;
+  }
+
+  private @Nullable KnownResults knownResults(Vector result) {
+    BitSet ofRows = ofRows();
     return KnownResults.suits(values, ofRows, result)
             && (volatility == Volatility.IMMUTABLE || compiler.keepsSettings())
         ? new KnownResults(kernel, ofRows, context)

@@ -179,7 +179,7 @@ public final class ExpressionCompiler {
               distinct.isNegated());
       case Expr.Let let -> new LetEvaluator(let, this);
       case Expr.Held(int index, SqlType _) -> (_, _, _) -> held[index];
-      case Expr.Case branches -> once(branches, new CaseEvaluator(branches, this));
+      case Expr.Case branches -> once(branches, branches(branches));
       case Expr.Coalesce(var operands, SqlType type) ->
           once(expression, new CoalesceEvaluator(compileAll(operands), type));
       case Expr.In in -> new InEvaluator(compile(in.operand()), in);
@@ -207,6 +207,12 @@ public final class ExpressionCompiler {
       case Expr.RowOf row -> new ArrayEvaluators.Row(compileAll(row.fields()), row);
       case Expr.Subquery subquery -> subquery(subquery);
     };
+  }
+
+  private Evaluator branches(Expr.Case branches) {
+    return variables == null && LabelEvaluator.suits(branches)
+        ? new LabelEvaluator(branches, this)
+        : new CaseEvaluator(branches, this);
   }
 
   private Evaluator textCast(Expr.TextCast cast) {

@@ -7,6 +7,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.storage.kernel.NullKernels;
 
 /** NOT, IS NULL, IS TRUE and IS DISTINCT FROM. */
 final class TestEvaluators {
@@ -85,11 +86,21 @@ final class TestEvaluators {
     public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
       Vector values = operand.evaluate(input, selection, count);
       long[] booleans = ((LongVector) values).values();
-      LongVector result = scratch.longs(Selections.extent(selection, count));
+      long[] nulls = values.nulls();
+      long flip = value == isNegated ? 1 : 0;
+      if (flip == 0 && nulls == null) {
+        return values;
+      }
+      int extent = Selections.extent(selection, count);
+      LongVector result = scratch.longs(extent);
+      long[] target = result.values();
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        boolean holds = !values.isNull(row) && (booleans[row] != 0) == value;
-        result.setLong(row, holds != isNegated ? 1 : 0);
+        target[row] = booleans[row] ^ flip;
+      }
+      if (nulls != null && count > 0) {
+        NullKernels.mark(
+            nulls, selection == null ? 0 : selection[0], extent, 0, isNegated ? 1 : 0, target);
       }
       return result;
     }

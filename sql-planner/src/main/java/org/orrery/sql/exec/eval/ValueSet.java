@@ -10,8 +10,10 @@ import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.rows.KeyRuns;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.LongKeys;
+import org.orrery.sql.exec.rows.VectorCopy;
 
 /** Values in a hash table, which answers {@code x = ANY (values)}, maybe with NULL among them. */
 final class ValueSet {
@@ -26,6 +28,7 @@ final class ValueSet {
   private boolean hasNull;
   private final Vector[] key = new Vector[1];
   private int[] found = new int[0];
+  private final KeyRuns runs = new KeyRuns();
   private @Nullable CodedCalls byCodes;
   private final Scratch scratch = new Scratch(PhysicalKind.LONG);
 
@@ -90,6 +93,19 @@ final class ValueSet {
       }
       return result;
     }
+    key[0] = operands;
+    if (runs.findLong(key, selection, count)) {
+      int[] firstRows = runs.firstRows(selection);
+      testEach(operands, firstRows, runs.count(), ifFound, result);
+      VectorCopy.spread(result, firstRows, runs.count(), Selections.extent(selection, count));
+    } else {
+      testEach(operands, selection, count, ifFound, result);
+    }
+    return result;
+  }
+
+  private void testEach(
+      Vector operands, int @Nullable [] selection, int count, long ifFound, LongVector result) {
     if (longs != null) {
       lookUp(longs, (LongVector) operands, selection, count, ifFound, result);
     } else if (operands instanceof BytesVector strings
@@ -102,7 +118,6 @@ final class ValueSet {
     } else {
       lookUp(operands, selection, count, ifFound, result);
     }
-    return result;
   }
 
   private void lookUp(

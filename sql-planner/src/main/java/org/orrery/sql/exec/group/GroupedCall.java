@@ -11,6 +11,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
@@ -22,6 +23,7 @@ import org.orrery.sql.exec.fragment.StateReader;
 import org.orrery.sql.exec.fragment.StateWriter;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.KeyRuns;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
@@ -54,6 +56,7 @@ public final class GroupedCall implements AutoCloseable {
   /** Another node's {@link #distinct} rows. */
   private @Nullable RowStore received;
 
+  private @Nullable KeyRuns equalRows;
   private LongVector groupVector = new LongVector(0);
 
   /** Takes the values of {@link #addValue}. */
@@ -99,12 +102,16 @@ public final class GroupedCall implements AutoCloseable {
   }
 
   void addToGroup(Batch batch, int group) {
-    if (isPlain()) {
+    if (takesRuns() && call.filter() < 0) {
       accumulator.addToGroup(arguments(batch), batch.selection(), batch.size(), group);
       return;
     }
+    if (takesRuns()) {
+      addRuns(batch, Math.min(1, batch.size()), new int[] {0, batch.size()}, new int[] {group});
+      return;
+    }
     var groups = new int[batch.size()];
-    Arrays.fill(groups, group);
+    Runs.fill(groups, 0, groups.length, group);
     add(batch, groups);
   }
 
@@ -130,9 +137,9 @@ public final class GroupedCall implements AutoCloseable {
     }
   }
 
-  /** Whether every row goes straight to the accumulator. */
-  boolean isPlain() {
-    return call.filter() < 0 && distinct == null && buffered == null;
+  /** Whether the rows that pass FILTER go straight to the accumulator. */
+  boolean takesRuns() {
+    return distinct == null && buffered == null;
   }
 
   /**
@@ -147,6 +154,9 @@ public final class GroupedCall implements AutoCloseable {
       int start = runStarts[run];
       int count = runStarts[run + 1] - start;
       int firstRow = batch.position(start);
+      if (call.filter() >= 0 && addPassing(batch, start, count, runGroups[run])) {
+        continue;
+      }
       boolean isContiguous = batch.position(start + count - 1) - firstRow == count - 1;
       if (isContiguous && accumulator.addRange(columns, firstRow, count, runGroups[run])) {
         continue;
@@ -160,23 +170,50 @@ public final class GroupedCall implements AutoCloseable {
     }
   }
 
+  /** Adds the rows of a run that pass FILTER. If these are many and all, returns false instead. */
+  private boolean addPassing(Batch batch, int start, int count, int group) {
+    var admits = (LongVector) batch.column(call.filter());
+    int firstRow = batch.position(start);
+    int end = batch.position(start + count - 1) + 1;
+    if (count >= Grouping.RUN_ROWS_MIN && Runs.end(admits, firstRow, end) == end) {
+      return admits.isNull(firstRow) || admits.getLong(firstRow) == 0;
+    }
+    ensureSelection(count);
+    int kept = Selections.whereTrue(admits, batch.selection(), start, start + count, selection, 0);
+    if (kept > 0) {
+      accumulator.addToGroup(arguments, selection, kept, group);
+    }
+    return true;
+  }
+
+  private void ensureSelection(int count) {
+    if (selection.length < count) {
+      selection = new int[Batch.ROWS_MAX];
+      filteredGroups = new int[Batch.ROWS_MAX];
+    }
+  }
+
   void add(Batch batch, int[] groups) {
     if (call.filter() < 0) {
       addFiltered(batch, batch.selection(), batch.size(), groups);
       return;
     }
     Vector admits = batch.column(call.filter());
-    if (selection.length < batch.size()) {
-      selection = new int[Batch.ROWS_MAX];
-      filteredGroups = new int[Batch.ROWS_MAX];
-    }
+    ensureSelection(batch.size());
+    int[] rows = batch.selection();
     int kept = 0;
-    long[] booleans = ((LongVector) admits).values();
-    for (int i = 0; i < batch.size(); i++) {
-      int row = batch.position(i);
-      filteredGroups[kept] = groups[i];
-      selection[kept] = row;
-      kept += admits.isNull(row) ? 0 : (int) booleans[row];
+    if (rows == null) {
+      kept = Selections.whereTrue(admits, null, batch.size(), selection);
+      for (int i = 0; i < kept; i++) {
+        filteredGroups[i] = groups[selection[i]];
+      }
+    } else {
+      long[] booleans = ((LongVector) admits).values();
+      for (int i = 0; i < batch.size(); i++) {
+        filteredGroups[kept] = groups[i];
+        selection[kept] = rows[i];
+        kept += admits.isNull(rows[i]) ? 0 : (int) booleans[rows[i]];
+      }
     }
     if (kept > 0) {
       addFiltered(batch, selection, kept, filteredGroups);
@@ -206,6 +243,12 @@ public final class GroupedCall implements AutoCloseable {
     }
     var chosen = new Batch(columns, Selections.extent(rows, count));
     chosen.select(rows, count);
+    if (distinct != null) {
+      equalRows = equalRows == null ? new KeyRuns() : equalRows;
+      if (equalRows.findLong(columns, rows, count)) {
+        chosen.select(equalRows.firstRows(rows), equalRows.count());
+      }
+    }
     deliver(distinct == null ? chosen : distinct.firstOf(chosen));
   }
 

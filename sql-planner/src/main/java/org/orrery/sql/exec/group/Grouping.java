@@ -9,6 +9,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
@@ -34,7 +35,7 @@ import org.orrery.storage.api.ScanCursor;
 public final class Grouping {
 
   /** From this many rows a run on average, a call per run beats a group looked up per row. */
-  private static final int RUN_ROWS_MIN = 16;
+  static final int RUN_ROWS_MIN = 16;
 
   private static final int SMALL_ROWS = 16;
 
@@ -175,7 +176,7 @@ public final class Grouping {
     boolean isSpread = false;
     for (GroupedCall call : calls) {
       call.ensureGroups(groupCount);
-      if (isByRun && call.isPlain()) {
+      if (isByRun && call.takesRuns()) {
         call.addRuns(batch, runs, runStarts, runGroups);
       } else if (runs == 1) {
         call.addToGroup(batch, runGroups[0]);
@@ -204,9 +205,20 @@ public final class Grouping {
       System.arraycopy(runGroups, 0, groups, 0, rowCount);
       return;
     }
-    runStarts[runs] = rowCount;
-    for (int run = 0; run < runs; run++) {
-      Arrays.fill(groups, runStarts[run], runStarts[run + 1], runGroups[run]);
+    if (runs * RUN_ROWS_MIN <= rowCount) {
+      for (int run = 0; run < runs; run++) {
+        Runs.fill(groups, runStarts[run], runStarts[run + 1], runGroups[run]);
+      }
+      return;
+    }
+    // The end of each short run would be a mispredicted branch, so differences are added up.
+    Runs.fill(groups, 0, rowCount, 0);
+    for (int run = 1; run < runs; run++) {
+      groups[runStarts[run]] = runGroups[run] - runGroups[run - 1];
+    }
+    for (int i = 0, group = runGroups[0]; i < rowCount; i++) {
+      group += groups[i];
+      groups[i] = group;
     }
   }
 

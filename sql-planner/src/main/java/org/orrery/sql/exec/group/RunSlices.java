@@ -6,6 +6,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.storage.kernel.NullKernels;
+import org.orrery.storage.kernel.RangeKernels;
 
 /**
  * Cuts runs of rows out of columns for accumulators, which take rows from 0 on or a selection.
@@ -58,9 +59,7 @@ final class RunSlices {
     if (selection.length < count) {
       selection = new int[Batch.ROWS_MAX];
     }
-    for (int i = 0; i < count; i++) {
-      selection[i] = rows == null ? start + i : rows[start + i];
-    }
+    RangeKernels.select(rows, start, start + count, selection, 0);
     return selection;
   }
 }

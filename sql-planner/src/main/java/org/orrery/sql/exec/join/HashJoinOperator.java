@@ -24,6 +24,12 @@ public final class HashJoinOperator implements Operator {
   /** Where one partner decides a left row, so many are tested for all rows before any others. */
   private static final int FIRST_PARTNERS = 4;
 
+  /** The groups of a smaller join come in the order of its left rows, as people expect. */
+  private static final int ROWS_BEFORE_LAYERS = 8 * Batch.ROWS_MAX;
+
+  /** With more partners for a key, candidates find those of a row sooner. */
+  private static final int LAYERS_MAX = 8;
+
   private final JoinBuild build;
   private final boolean isOneEnough;
   private final boolean decidesRight;
@@ -34,6 +40,8 @@ public final class HashJoinOperator implements Operator {
   private final int[] foundCounts;
   private final JoinCandidates.@Nullable Cursor candidates;
   private final JoinPairs pairs;
+  private final @Nullable Evaluator residual;
+  private final BitSet read;
   private final @Nullable SinglePartners single;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
   private final IntFunction<Operator> leftOfTable;
@@ -45,6 +53,16 @@ public final class HashJoinOperator implements Operator {
   private @Nullable Batch leftBatch;
   private boolean isProbed;
   private boolean isLast;
+  private boolean isLate;
+  private boolean needsOrder = true;
+  private long leftRowCount;
+
+  /**
+   * Gives a left batch once with each of its runs' first partners, then with the second, and so on.
+   */
+  private @Nullable SinglePartners layers;
+
+  private boolean isLayered;
   private int firstTable;
   private int table;
   private int index;
@@ -86,9 +104,8 @@ public final class HashJoinOperator implements Operator {
     this.finders = tables.stream().map(JoinTable::finder).toArray(JoinTable.Finder[]::new);
     this.foundCounts = new int[finders.length];
     PhysicalPlan.HashJoin join = build.join();
-    Evaluator residual =
-        join.residual() == null ? null : factory.expressions().compile(join.residual());
-    BitSet read = read(join, wanted);
+    this.residual = join.residual() == null ? null : factory.expressions().compile(join.residual());
+    this.read = read(join, wanted);
     this.pairs = new JoinPairs(join.kind(), join.left().types(), join.right().types(), residual);
     pairs.copyOnly(read, build.columns());
     this.isOneEnough = join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI;
@@ -100,7 +117,7 @@ public final class HashJoinOperator implements Operator {
             : null;
     this.single =
         tables.size() == 1 && ((isOneEnough && residual == null) || tables.getFirst().isUnique())
-            ? new SinglePartners(build, residual, read, pairs.rightMatched())
+            ? new SinglePartners(build, join.kind(), residual, read, pairs.rightMatched())
             : null;
     this.candidates =
         narrowed == null
@@ -130,7 +147,11 @@ public final class HashJoinOperator implements Operator {
       factory.context().checkCancelled();
       Batch batch = leftBatch == null ? nextLeft() : leftBatch;
       Batch output =
-          batch == null ? null : single == null ? paired(batch) : single.join(batch, finders[0]);
+          batch == null
+              ? null
+              : single == null
+                  ? paired(batch)
+                  : single.join(batch, finders[0], finders[0].find(batch));
       if (output != null) {
         return output;
       }
@@ -138,10 +159,19 @@ public final class HashJoinOperator implements Operator {
     return isLast ? pairs.finishRight(build.rows(), unmatched) : null;
   }
 
+  @Override
+  public void readLate(boolean needsOrder) {
+    isLate = true;
+    this.needsOrder = needsOrder;
+  }
+
   /** The next left rows; null at the end of a reading. */
   private @Nullable Batch nextLeft() {
     if (left == null) {
       left = leftOfTable.apply(firstTable);
+      if (isLate) {
+        left.readLate(needsOrder);
+      }
     }
     Batch batch = areAllDecided() ? null : left.next();
     if (batch == null) {
@@ -170,11 +200,18 @@ public final class HashJoinOperator implements Operator {
       for (int i = 0; i < firstTable + tablesAReading; i++) {
         foundCounts[i] = finders[i].find(batch);
       }
+      pairs.startLeft();
+      leftRowCount += batch.size();
+      isLayered = suitsLayers();
+      if (isLayered) {
+        return layer(batch, foundCounts[0]);
+      }
       if (candidates != null) {
         candidates.begin(batch, finders[0].positions(), foundCounts[0]);
       }
-      pairs.startLeft();
       beginPass(0, isOneEnough ? FIRST_PARTNERS : Integer.MAX_VALUE);
+    } else if (isLayered) {
+      return layer(batch, finders[0].nextPartners());
     }
     boolean isDone = candidates == null ? collect(batch) : collect(batch, candidates);
     Batch output = pairs.flush();
@@ -187,6 +224,32 @@ public final class HashJoinOperator implements Operator {
     }
     leftBatch = null;
     return pairs.finishLeft(batch);
+  }
+
+  private boolean suitsLayers() {
+    JoinKind kind = build.join().kind();
+    return !needsOrder
+        && leftRowCount > ROWS_BEFORE_LAYERS
+        && (kind == JoinKind.INNER || kind == JoinKind.LEFT)
+        && tables.size() == 1
+        && finders[0].runCount() > 0
+        && foundCounts[0] >= Batch.ROWS_MAX / LAYERS_MAX
+        && (candidates == null || finders[0].hasPartnersUpTo(LAYERS_MAX));
+  }
+
+  private @Nullable Batch layer(Batch batch, int foundCount) {
+    if (foundCount == 0) {
+      leftBatch = null;
+      return pairs.finishLeft(batch);
+    }
+    if (layers == null) {
+      layers = new SinglePartners(build, JoinKind.INNER, residual, read, pairs.rightMatched());
+    }
+    Batch output = layers.join(batch, finders[0], foundCount);
+    if (output != null) {
+      pairs.noteMatched(output);
+    }
+    return output;
   }
 
   private void beginPass(int skipped, int tried) {

@@ -26,6 +26,9 @@ public final class JoinPairs {
   /** Testing fewer pairs costs as much. */
   private static final int RUN_MIN = 8;
 
+  /** Smaller batches of right rows are gathered into larger ones. */
+  private static final int WHOLE_ROWS_MIN = 128;
+
   private final JoinKind kind;
   private final int leftWidth;
   private final List<SqlType> types;
@@ -46,6 +49,14 @@ public final class JoinPairs {
   private int runMax = Batch.ROWS_MAX;
 
   private @Nullable PaddedInOrder inOrder;
+
+  /** What {@link #addAll} has made, until it is flushed. */
+  private @Nullable Batch whole;
+
+  /** The columns of the left row at {@link #repeatedPosition}, for a whole batch. */
+  private Vector[] repeated = {};
+
+  private int repeatedPosition = -1;
 
   public JoinPairs(
       JoinKind kind,
@@ -85,9 +96,18 @@ public final class JoinPairs {
   /** Forgets the partners of the last left batch, also pairs that an error has left behind. */
   public void startLeft() {
     count = 0;
+    whole = null;
+    repeatedPosition = -1;
     leftMatched.clear();
     if (inOrder != null) {
       inOrder.start();
+    }
+  }
+
+  /** Notes that the selected rows of the left batch have been given with a partner. */
+  void noteMatched(Batch rows) {
+    for (int i = 0; kind != JoinKind.INNER && i < rows.size(); i++) {
+      leftMatched.set(rows.position(i));
     }
   }
 
@@ -142,6 +162,38 @@ public final class JoinPairs {
     }
   }
 
+  /** Whether {@link #addAll} suits: the pairs are many, and decide nothing about the left row. */
+  public boolean takesAll(int leftPosition, Batch right) {
+    return right.size() >= WHOLE_ROWS_MIN
+        && right.rowCount() <= Batch.ROWS_MAX
+        && (kind == JoinKind.INNER || (kind == JoinKind.LEFT && leftMatched.get(leftPosition)));
+  }
+
+  /**
+   * Adds the pairs of a left row with a batch, which is not copied; {@link #flush} must come next.
+   *
+   * @return false if earlier pairs must be flushed first; then nothing is added
+   */
+  public boolean addAll(Batch left, int leftPosition, Batch right) {
+    if (count > 0 || (inOrder != null && inOrder.hasWaiting())) {
+      return false;
+    }
+    makeRoom(Batch.ROWS_MAX);
+    if (repeatedPosition != leftPosition) {
+      repeatedPosition = leftPosition;
+      repeated = VectorCopy.allocate(types.subList(0, leftWidth));
+      for (int column = 0; column < leftWidth; column++) {
+        repeated[column].copyFrom(left.column(column), leftPosition, 0);
+        VectorCopy.spread(repeated[column], new int[1], 1, Batch.ROWS_MAX);
+      }
+    }
+    Vector[] columns = Arrays.copyOf(repeated, types.size());
+    System.arraycopy(right.columns(), 0, columns, leftWidth, types.size() - leftWidth);
+    whole = new Batch(columns, right.rowCount());
+    whole.select(right.selection(), right.size());
+    return true;
+  }
+
   private void makeRoom(int rowCount) {
     if (leftPositions.length < rowCount) {
       int capacity = rowCount <= SMALL_ROWS ? SMALL_ROWS : Batch.ROWS_MAX;
@@ -171,18 +223,17 @@ public final class JoinPairs {
     if (waiting != null) {
       return waiting;
     }
+    if (whole != null) {
+      Batch all = passing(whole);
+      whole = null;
+      return all.size() == 0 ? null : all;
+    }
     int rows = count;
     count = 0;
     if (rows == 0) {
       return null;
     }
-    Batch batch = pairs(rows);
-    if (condition != null) {
-      int kept = condition.filter(batch, null, rows, selection);
-      if (kept < rows) {
-        batch.select(selection, kept);
-      }
-    }
+    Batch batch = passing(pairs(rows));
     for (int i = 0; i < batch.size() && kind != JoinKind.INNER; i++) {
       int pair = batch.position(i);
       leftMatched.set(leftPositions[pair]);
@@ -199,6 +250,17 @@ public final class JoinPairs {
     return inOrder == null
         ? batch
         : inOrder.merged(Objects.requireNonNull(leftRows), batch, leftPositions);
+  }
+
+  private Batch passing(Batch pairs) {
+    int kept =
+        condition == null
+            ? pairs.size()
+            : condition.filter(pairs, pairs.selection(), pairs.size(), selection);
+    if (kept < pairs.size()) {
+      pairs.select(selection, kept);
+    }
+    return pairs;
   }
 
   private Batch pairs(int rows) {

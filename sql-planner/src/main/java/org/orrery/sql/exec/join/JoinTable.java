@@ -9,14 +9,17 @@ import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Selections;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.rows.KeyRuns;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.LongKeys;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.storage.kernel.RangeKernels;
 
 /**
  * Finds the right rows of a hash join that are equal to a left one in certain columns. Immutable;
@@ -228,6 +231,11 @@ public final class JoinTable {
     private int[] positions = new int[0];
     private int[] numbers = new int[0];
     private long[] packed = new long[0];
+    private final KeyRuns runs = new KeyRuns();
+    private int runCount;
+    private int[] runRows = positions;
+    private int[] runLengths = positions;
+    private int[] runPartners = positions;
 
     /** By position, the number of the row's key counted from 1; only for {@link #isPartner}. */
     private int[] keyAt = new int[0];
@@ -247,19 +255,52 @@ public final class JoinTable {
         keyAt = new int[keyOfRow == null ? 0 : positions.length];
       }
       Vector[] key = batch.columns(keyColumns);
-      int[] selection = batch.selection();
-      int count = batch.size();
+      runCount = 0;
+      int count =
+          !isAdding
+                  && batch.rowCount() <= Batch.ROWS_MAX
+                  && runs.findLong(key, batch.selection(), batch.size())
+              ? findRuns(key, batch.selection())
+              : findRows(key, batch.selection(), batch.size());
+      if (keyOfRow != null) {
+        Arrays.fill(keyAt, 0, batch.rowCount(), 0);
+        for (int i = 0; i < count; i++) {
+          keyAt[positions[i]] = numbers[i] + 1;
+        }
+      }
+      return count;
+    }
+
+    private int findRows(Vector[] key, int @Nullable [] rows, int rowCount) {
+      int[] selection = rows;
+      int count = rowCount;
       for (Vector column : key) {
         if (!nullsMatch && column.mayHaveNulls()) {
           count = Selections.whereNull(column, false, selection, count, positions);
           selection = positions;
         }
       }
-      count = table == null ? findLongs(key, selection, count) : find(table, key, selection, count);
-      if (keyOfRow != null) {
-        Arrays.fill(keyAt, 0, batch.rowCount(), 0);
-        for (int i = 0; i < count; i++) {
-          keyAt[positions[i]] = numbers[i] + 1;
+      return table == null ? findLongs(key, selection, count) : find(table, key, selection, count);
+    }
+
+    /** Looks up the first row of each run, as of a series, for all its rows. */
+    private int findRuns(Vector[] key, int @Nullable [] selection) {
+      int[] firstRows = runs.firstRows(selection);
+      runCount = findRows(key, firstRows, runs.count());
+      runRows = Arrays.copyOf(positions, runCount);
+      int[] runKeys = Arrays.copyOf(numbers, runCount);
+      runLengths = new int[runCount];
+      runPartners = new int[runCount];
+      int count = 0;
+      for (int found = 0, run = 0; found < runCount; run++) {
+        if (firstRows[run] == runRows[found]) {
+          int start = runs.starts()[run];
+          int length = runs.starts()[run + 1] - start;
+          RangeKernels.select(selection, start, start + length, positions, count);
+          Runs.fill(numbers, count, count + length, runKeys[found]);
+          runPartners[found] = firstRow[runKeys[found]] - 1;
+          runLengths[found++] = length;
+          count += length;
         }
       }
       return count;
@@ -293,6 +334,52 @@ public final class JoinTable {
     /** The ascending positions of the rows that were found. */
     int[] positions() {
       return positions;
+    }
+
+    /** In how many long runs of one key these rows are; 0 if they were found one by one. */
+    int runCount() {
+      return runCount;
+    }
+
+    /** The position of the first row of each such run. */
+    int[] runRows() {
+      return runRows;
+    }
+
+    /** The partner of the rows of such a run: its first, until {@link #nextPartners}. */
+    int partnerOfRun(int run) {
+      return runPartners[run];
+    }
+
+    /** Whether no run has more partners than so many. */
+    boolean hasPartnersUpTo(int most) {
+      for (int run = 0; run < runCount; run++) {
+        int row = runPartners[run];
+        for (int seen = 0; seen < most && row != NONE; seen++) {
+          row = next(row);
+        }
+        if (row != NONE) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    /** Keeps the runs and the positions that have a further partner; returns how many rows. */
+    int nextPartners() {
+      int count = 0;
+      int kept = 0;
+      for (int run = 0, from = 0; run < runCount; from += runLengths[run++]) {
+        if (next(runPartners[run]) != NONE) {
+          System.arraycopy(positions, from, positions, count, runLengths[run]);
+          count += runLengths[run];
+          runRows[kept] = runRows[run];
+          runLengths[kept] = runLengths[run];
+          runPartners[kept++] = next(runPartners[run]);
+        }
+      }
+      runCount = kept;
+      return count;
     }
 
     /** The number of the key of the {@code index}th row that was found. */

@@ -7,6 +7,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.sql.exec.rows.KeySteps;
 import org.orrery.sql.exec.rows.LongKeys;
 import org.orrery.sql.exec.rows.RowStore;
 

@@ -41,6 +41,10 @@ final class PaddedInOrder {
     return givenCount;
   }
 
+  boolean hasWaiting() {
+    return !waiting.isEmpty();
+  }
+
   /** Rows that {@link #merged} had no room for; null for none. */
   @Nullable Batch waiting() {
     return waiting.poll();

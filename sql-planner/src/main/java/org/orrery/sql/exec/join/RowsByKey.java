@@ -495,8 +495,8 @@ public final class RowsByKey implements Subplans.Keyed {
     }
 
     @Override
-    public void readLate() {
-      input.readLate();
+    public void readLate(boolean needsOrder) {
+      input.readLate(needsOrder);
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Selections;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.rows.VectorCopy;
 
 /**
  * The output side of a hash join in which one partner of a left row is all that counts, as with a
@@ -38,9 +39,14 @@ final class SinglePartners {
    * @param read the columns of a pair that are read
    * @param rightMatched takes the right rows that have a partner
    */
-  SinglePartners(JoinBuild build, @Nullable Evaluator residual, BitSet read, BitSet rightMatched) {
+  SinglePartners(
+      JoinBuild build,
+      JoinKind kind,
+      @Nullable Evaluator residual,
+      BitSet read,
+      BitSet rightMatched) {
     this.build = build;
-    this.kind = build.join().kind();
+    this.kind = kind;
     this.rightTypes = build.rows().types();
     this.leftWidth = build.join().left().types().size();
     this.residual = residual;
@@ -49,20 +55,18 @@ final class SinglePartners {
     this.columns = new Vector[leftWidth + rightTypes.size()];
   }
 
-  /** What a left batch gives; null for nothing. */
-  @Nullable Batch join(Batch left, JoinTable.Finder finder) {
-    int count = finder.find(left);
+  /** What a left batch gives, of whose rows a finder has found so many; null for nothing. */
+  @Nullable Batch join(Batch left, JoinTable.Finder finder, int foundCount) {
+    int count = foundCount;
     int[] matched = finder.positions();
     makeRoom(left.rowCount());
     System.arraycopy(left.columns(), 0, columns, 0, leftWidth);
-    if (copied.length > 0 || kind.keepsRight()) {
-      for (int i = 0; i < count; i++) {
-        partners[i] = finder.first(i);
-      }
-    }
-    for (int column : copied) {
-      columns[leftWidth + column].clear();
-      build.columns().get(column).copy(partners, matched, count, columns[leftWidth + column]);
+    // Under a further condition, each row that passes it must tell its partner.
+    boolean isByRuns = finder.runCount() > 0 && (residual == null || !kind.keepsRight());
+    if (isByRuns) {
+      copyRuns(finder, matched[count - 1] + 1);
+    } else if (copied.length > 0 || kind.keepsRight()) {
+      copyRows(finder, count);
     }
     var pairs = new Batch(columns, left.rowCount());
     int[] kept = matched;
@@ -70,7 +74,7 @@ final class SinglePartners {
       count = residual.filter(pairs, matched, count, passing);
       kept = passing;
     }
-    if (kind.keepsRight()) {
+    if (kind.keepsRight() && !isByRuns) {
       for (int i = 0, found = 0; i < count; i++) {
         while (matched[found] != kept[i]) {
           found++;
@@ -89,6 +93,33 @@ final class SinglePartners {
     };
   }
 
+  private void copyRows(JoinTable.Finder finder, int count) {
+    for (int i = 0; i < count; i++) {
+      partners[i] = finder.first(i);
+    }
+    copy(finder.positions(), count);
+  }
+
+  private void copyRuns(JoinTable.Finder finder, int end) {
+    for (int run = 0; run < finder.runCount(); run++) {
+      partners[run] = finder.partnerOfRun(run);
+      if (kind.keepsRight()) {
+        rightMatched.set(partners[run]);
+      }
+    }
+    copy(finder.runRows(), finder.runCount());
+    for (int column : copied) {
+      VectorCopy.spread(columns[leftWidth + column], finder.runRows(), finder.runCount(), end);
+    }
+  }
+
+  private void copy(int[] positions, int count) {
+    for (int column : copied) {
+      columns[leftWidth + column].clear();
+      build.columns().get(column).copy(partners, positions, count, columns[leftWidth + column]);
+    }
+  }
+
   private void makeRoom(int rowCount) {
     if (partners.length < rowCount) {
       int capacity = Math.max(rowCount, Math.min(Batch.ROWS_MAX, 2 * partners.length));
@@ -102,7 +133,9 @@ final class SinglePartners {
   }
 
   private int unmatched(Batch left, int[] matched, int count) {
-    return Selections.minus(left.selection(), left.size(), matched, count, unmatched);
+    return count == left.size()
+        ? 0
+        : Selections.minus(left.selection(), left.size(), matched, count, unmatched);
   }
 
   private Batch padded(Batch pairs, Batch left, int unmatchedCount) {

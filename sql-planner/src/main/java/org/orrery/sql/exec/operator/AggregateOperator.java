@@ -381,7 +381,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     if (MeasuredOperator.inner(input) instanceof TableScanOperator scan) {
       prepare(scan, target);
     }
-    input.readLate();
+    input.readLate(isBySteps || !Each.all(plan.calls(), GroupedCall::isFolding));
     long valuesBefore = hasDistinct ? target.distinctCount() : 0;
     long rows = 0;
     try (input) {

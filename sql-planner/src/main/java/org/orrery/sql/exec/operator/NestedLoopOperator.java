@@ -375,6 +375,11 @@ final class NestedLoopOperator implements Operator {
       }
       Batch found = runBatch == null ? running.get() : runBatch;
       for (; found != null && !pairs.isDecided(position); found = running.get()) {
+        if (runIndex == 0 && pairs.takesAll(position, found)) {
+          runBatch = found;
+          runIndex = pairs.addAll(batch, position, found) ? found.size() : 0;
+          return false;
+        }
         int next = rows.rowCount();
         for (; runIndex < found.size(); runIndex++) {
           if (pairs.isFull()) {

@@ -182,8 +182,8 @@ final class ReadAheadScan implements Operator {
   }
 
   @Override
-  public void readLate() {
-    first.readLate();
+  public void readLate(boolean needsOrder) {
+    first.readLate(needsOrder);
   }
 
   @Override

@@ -196,7 +196,7 @@ public final class BytesInterner {
   }
 
   /** Tries the string that was new after the last one first: series in turn come in turn again. */
-  int id(byte[] bytes, int offset, int length, boolean isAdding) {
+  public int id(byte[] bytes, int offset, int length, boolean isAdding) {
     int next = last + 1;
     last =
         next < count && isAt(next, bytes, offset, length)

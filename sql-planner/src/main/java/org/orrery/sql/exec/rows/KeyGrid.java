@@ -1,13 +1,13 @@
 package org.orrery.sql.exec.rows;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.Runs;
 
 /**
- * A cache in front of a {@link KeyTable} of several columns. While each column stays in a short
- * range, as devices, states and one bucket of time do, a key is a cell of an array and needs no
- * hash. The ranges follow the batches, and the cells are forgotten when they change.
+ * A cache in front of a {@link KeyTable}. While each column has few {@link KeySteps}, as devices,
+ * states and buckets of time do, a key is a cell of an array and needs no hash. The steps follow
+ * the batches, and the cells are forgotten when they change.
  */
 final class KeyGrid {
   /** 2 to this power cells fit into the processor's cache. */
@@ -22,10 +22,8 @@ final class KeyGrid {
   /** The most batches that are left alone after the grid was of no use. */
   private static final int PAUSE_MAX = 64;
 
-  /** For each column the least and the greatest value that the grid was made for. */
-  private long[] lows;
-
-  private long[] highs;
+  /** For each column the values that the grid was made for. */
+  private KeySteps[] steps = {};
 
   /** The numbers of keys, counted from 1; 0 where they are not known. */
   private int[] cells = new int[0];
@@ -40,11 +38,6 @@ final class KeyGrid {
   private int pause;
 
   private int nextPause;
-
-  KeyGrid(int columns) {
-    lows = new long[columns];
-    highs = new long[columns];
-  }
 
   /**
    * Sets the numbers of the keys that are known, and -1 for the others. False, and nothing is set,
@@ -87,13 +80,13 @@ final class KeyGrid {
     if (places.length < count) {
       places = new long[Math.max(count, Batch.ROWS_MAX)];
     }
-    Arrays.fill(places, 0, count, 0);
+    Runs.fill(places, 0, count, 0);
     for (int column = 0; column < key.length; column++) {
-      int bits = bits(lows[column], highs[column]);
+      int bits = steps[column].bits();
       long offsets =
-          selection == null
-              ? append(key[column], count, lows[column], bits, places)
-              : append(key[column], selection, count, lows[column], bits, places);
+          selection == null && steps[column].size() == 1
+              ? append(key[column], count, steps[column].min(), bits, places)
+              : append(key[column], selection, count, steps[column], places);
       if (offsets >>> bits != 0) {
         return false;
       }
@@ -113,10 +106,11 @@ final class KeyGrid {
   }
 
   private static long append(
-      long[] values, int[] selection, int count, long low, int bits, long[] places) {
+      long[] values, int @Nullable [] selection, int count, KeySteps steps, long[] places) {
+    int bits = steps.bits();
     long all = 0;
     for (int i = 0; i < count; i++) {
-      long offset = values[selection[i]] - low;
+      long offset = steps.stepOf(values[selection == null ? i : selection[i]]);
       places[i] = places[i] << bits | offset;
       all |= offset;
     }
@@ -125,36 +119,24 @@ final class KeyGrid {
 
   /** Makes an empty grid for a batch, and for the ranges so far where they are near. */
   private boolean move(long[][] key, int @Nullable [] selection, int count) {
-    var newLows = new long[key.length];
-    var newHighs = new long[key.length];
+    var fitted = new KeySteps[key.length];
     int bits = 0;
     for (int column = 0; column < key.length && bits <= BITS_MAX; column++) {
-      long low = Long.MAX_VALUE;
-      long high = Long.MIN_VALUE;
-      for (int i = 0; i < count; i++) {
-        long value = key[column][selection == null ? i : selection[i]];
-        low = Math.min(low, value);
-        high = Math.max(high, value);
-      }
-      newLows[column] = low;
-      newHighs[column] = high;
-      bits += bits(low, high);
+      fitted[column] = KeySteps.of(key[column], selection, count);
+      bits += fitted[column].bits();
     }
     if (!isAffordable(bits)) {
       return false;
     }
-    for (int column = 0; column < key.length && cells.length > 0; column++) {
-      long low = Math.min(lows[column], newLows[column]);
-      long high = Math.max(highs[column], newHighs[column]);
-      int wider = bits - bits(newLows[column], newHighs[column]) + bits(low, high);
+    for (int column = 0; column < steps.length; column++) {
+      KeySteps both = steps[column].with(fitted[column]);
+      int wider = bits - fitted[column].bits() + both.bits();
       if (isAffordable(wider)) {
-        newLows[column] = low;
-        newHighs[column] = high;
+        fitted[column] = both;
         bits = wider;
       }
     }
-    lows = newLows;
-    highs = newHighs;
+    steps = fitted;
     cells = new int[1 << bits];
     credit -= cells.length;
     return true;
@@ -162,10 +144,6 @@ final class KeyGrid {
 
   private boolean isAffordable(int bits) {
     return bits <= BITS_MAX && 1L << bits <= credit;
-  }
-
-  private static int bits(long low, long high) {
-    return Long.SIZE - Long.numberOfLeadingZeros(high - low);
   }
 
   long retainedBytes() {

@@ -1,7 +1,6 @@
 package org.orrery.sql.exec.rows;
 
 import java.util.Arrays;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
@@ -10,6 +9,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.storage.kernel.RangeKernels;
 
@@ -19,108 +19,128 @@ import org.orrery.storage.kernel.RangeKernels;
  * and -0, bytes in two dictionaries, or rows with a gap between them), never joins keys that are
  * not.
  */
-final class KeyRuns {
+public final class KeyRuns {
 
   /** When so many first rows have short runs only, the others are not compared. */
   private static final int SAMPLE_ROWS = 64;
 
-  /** For integers and codes, which are looked up in a few nanoseconds for each column. */
+  /** For integers, floats and codes, which are looked up in a few nanoseconds for each column. */
   private static final int CHEAP_RUN_ROWS_MIN = 6;
 
   /** Runs from this length on are cut sooner by searching for their ends. */
   private static final int LONG_RUN_ROWS = 32;
 
+  /** So many runs may be shorter, as where a batch or a series begins. */
+  private static final int SHORT_RUNS_MAX = 3;
+
+  private static final int[] NONE = {};
+
   /** For each key column the row behind the run of its value that was looked at last. */
-  private int[] ends = new int[0];
+  private int[] ends = NONE;
 
   private long[] differences = new long[0];
 
   /** First row of each run, as an index into the selected rows. */
-  private int[] starts = new int[0];
+  private int[] starts = NONE;
 
+  private int[] firstRows = NONE;
   private int count;
 
   /** Runs found. */
-  int count() {
+  public int count() {
     return count;
   }
 
-  /** For each run the index, among the selected rows, of its first row. */
-  int[] starts() {
+  /** For each run the index, among the selected rows, of its first row; then their number. */
+  public int[] starts() {
     return starts;
+  }
+
+  /** The position of each run's first row, in the selection whose runs were found. */
+  public int[] firstRows(int @Nullable [] selection) {
+    if (selection == null) {
+      return starts;
+    }
+    firstRows = firstRows.length < count ? new int[starts.length] : firstRows;
+    for (int run = 0; run < count; run++) {
+      firstRows[run] = selection[starts[run]];
+    }
+    return firstRows;
   }
 
   /** Finds the runs of {@code rowCount} selected rows, at least one. */
   void find(Vector[] key, int @Nullable [] selection, int rowCount) {
+    find(key, selection, rowCount, runRowsMin(key));
+  }
+
+  /** The same. Each row is a run unless the first runs are longer than {@code runRowsMin}. */
+  public void find(Vector[] key, int @Nullable [] selection, int rowCount, int runRowsMin) {
+    // Runs without gaps are ranges, which aggregates add sooner.
+    if ((selection != null && cutLongRuns(key, selection, rowCount, true))
+        || findLong(key, selection, rowCount)) {
+      return;
+    }
     if (differences.length < rowCount) {
-      int capacity = rowCount <= 16 ? 16 : Batch.ROWS_MAX;
-      differences = new long[capacity];
-      starts = new int[capacity + 1];
+      differences = new long[rowCount <= 16 ? 16 : Batch.ROWS_MAX];
     }
-    if (rowCount > SAMPLE_ROWS) {
-      if (cutLongRuns(key, selection, rowCount)) {
-        return;
-      }
-      cut(key, selection, SAMPLE_ROWS);
-      if (count * runRowsMin(key) >= SAMPLE_ROWS) {
-        cutEverywhere(rowCount);
-        return;
-      }
+    ensureRuns(differences.length);
+    cut(key, selection, Math.min(rowCount, SAMPLE_ROWS));
+    if (rowCount > SAMPLE_ROWS && count * runRowsMin >= SAMPLE_ROWS) {
+      RangeKernels.select(null, 0, rowCount, starts, 0);
+      count = rowCount;
+    } else if (rowCount > SAMPLE_ROWS) {
+      cut(key, selection, rowCount);
     }
-    cut(key, selection, rowCount);
+    starts[count] = rowCount;
+  }
+
+  /** Finds the runs if they are long; else returns false after a look at a few rows. */
+  public boolean findLong(Vector[] key, int @Nullable [] selection, int rowCount) {
+    return cutLongRuns(key, selection, rowCount, false);
   }
 
   /** Looks for the end of each run instead of at each row; false when runs prove short. */
-  private boolean cutLongRuns(Vector[] key, int @Nullable [] selection, int rowCount) {
-    for (Vector column : key) {
-      boolean isCoded = column instanceof BytesVector bytes && bytes.codes() != null;
-      if (column.mayHaveNulls() || !(isCoded || column instanceof LongVector)) {
-        return false;
-      }
+  private boolean cutLongRuns(
+      Vector[] key, int @Nullable [] selection, int rowCount, boolean cutsAtGaps) {
+    if (rowCount <= SAMPLE_ROWS || rowCount > Batch.ROWS_MAX) {
+      return false;
     }
-    if (ends.length < key.length) {
-      ends = new int[key.length];
-    }
+    ensureRuns(SHORT_RUNS_MAX + Batch.ROWS_MAX / LONG_RUN_ROWS);
+    ends = ends.length < key.length ? new int[key.length] : ends;
     Arrays.fill(ends, 0);
+    int limit = selection == null ? rowCount : selection[rowCount - 1] + 1;
     count = 0;
     for (int index = 0; index < rowCount; ) {
-      if (count > 2 + index / LONG_RUN_ROWS) {
+      if (count >= SHORT_RUNS_MAX + index / LONG_RUN_ROWS) {
         return false;
       }
       starts[count++] = index;
       int row = selection == null ? index : selection[index];
       int end =
-          row
-              + (selection == null
-                  ? rowCount - index
-                  : RangeKernels.adjoining(selection, index, rowCount));
-      int limit = selection == null ? rowCount : selection[rowCount - 1] + 1;
-      for (int i = 0; i < key.length; i++) {
+          selection != null && cutsAtGaps
+              ? row + RangeKernels.adjoining(selection, index, rowCount)
+              : limit;
+      for (int i = 0; i < key.length && end > row + 1; i++) {
         if (ends[i] <= row) {
-          ends[i] = endOfRun(key[i], row, limit);
+          ends[i] = Runs.end(key[i], row, limit);
         }
         end = Math.min(end, ends[i]);
       }
-      index += end - row;
+      index = RangeKernels.indexFrom(selection, index, rowCount, end);
     }
+    starts[count] = rowCount;
     return true;
   }
 
-  private static int endOfRun(Vector column, int row, int limit) {
-    int same;
-    if (column instanceof LongVector longs) {
-      same = Arrays.mismatch(longs.values(), row, limit - 1, longs.values(), row + 1, limit);
-    } else {
-      int[] codes = Objects.requireNonNull(((BytesVector) column).codes());
-      same = Arrays.mismatch(codes, row, limit - 1, codes, row + 1, limit);
-    }
-    return same < 0 ? limit : row + same + 1;
+  private void ensureRuns(int runs) {
+    starts = starts.length <= runs ? new int[runs + 1] : starts;
   }
 
   /** Runs must be longer than this on average, or looking each row up costs less than cutting. */
   private static int runRowsMin(Vector[] key) {
     for (Vector column : key) {
       if (!(column instanceof LongVector
+          || column instanceof DoubleVector
           || (column instanceof BytesVector strings && strings.dictionary() != null))) {
         return 1;
       }
@@ -128,15 +148,8 @@ final class KeyRuns {
     return Math.max(2, CHEAP_RUN_ROWS_MIN / Math.max(1, key.length));
   }
 
-  private void cutEverywhere(int rowCount) {
-    for (int i = 0; i < rowCount; i++) {
-      starts[i] = i;
-    }
-    count = rowCount;
-  }
-
   private void cut(Vector[] key, int @Nullable [] selection, int rowCount) {
-    Arrays.fill(differences, 0, rowCount, 0);
+    Runs.fill(differences, 0, rowCount, 0);
     for (Vector column : key) {
       compare(column, selection, rowCount);
       if (column.mayHaveNulls()) {
@@ -147,7 +160,7 @@ final class KeyRuns {
     starts[0] = 0;
     for (int i = 1; i < rowCount; i++) {
       starts[found] = i;
-      found += differences[i] != 0 ? 1 : 0;
+      found += (int) ((differences[i] | -differences[i]) >>> (Long.SIZE - 1));
     }
     count = found;
   }
@@ -155,7 +168,7 @@ final class KeyRuns {
   private void compare(Vector column, int @Nullable [] selection, int rowCount) {
     switch (column) {
       case LongVector longs -> compare(longs.values(), selection, rowCount);
-      case DoubleVector doubles -> compare(doubles.values(), selection, rowCount);
+      case DoubleVector doubles -> compare(doubles.valuesToRead(), selection, rowCount);
       case BytesVector bytes -> compare(bytes, selection, rowCount);
       case NumericVector numerics -> {
         if (numerics.big() != null) {

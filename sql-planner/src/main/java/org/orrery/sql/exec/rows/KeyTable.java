@@ -7,6 +7,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.storage.kernel.NullKernels;
@@ -46,7 +47,7 @@ public final class KeyTable {
 
   private long[] rows;
   private final KeyRuns runs = new KeyRuns();
-  private int[] positions = new int[0];
+
   private HashSlots slots = HashSlots.toGrow(0);
   private int count;
 
@@ -183,13 +184,7 @@ public final class KeyTable {
       lookUp(key, selection, rowCount, numbers, adds);
       return count;
     }
-    if (positions.length < count) {
-      positions = new int[count <= SMALL_ROWS ? SMALL_ROWS : Batch.ROWS_MAX];
-    }
-    for (int run = 0; run < count; run++) {
-      positions[run] = selection == null ? runStarts[run] : selection[runStarts[run]];
-    }
-    lookUp(key, positions, count, numbers, adds);
+    lookUp(key, runs.firstRows(selection), count, numbers, adds);
     return count;
   }
 
@@ -258,14 +253,21 @@ public final class KeyTable {
   /** Hashes only the keys that the grid does not know; false when it cannot serve the rows. */
   private boolean assignByGrid(int @Nullable [] selection, int rowCount, int[] numbers) {
     rowsLookedUp += rowCount;
-    if (columns < 2
+    if (columns == 0
         || rowCount <= SMALL_ROWS
         || rowsLookedUp < ROWS_A_KEY_FOR_GRID * ((long) count + Batch.ROWS_MAX)) {
       return false;
     }
-    grid = grid == null ? new KeyGrid(width) : grid;
+    grid = grid == null ? new KeyGrid() : grid;
     if (!grid.find(current, selection, rowCount, numbers, count)) {
       return false;
+    }
+    int all = 0;
+    for (int i = 0; i < rowCount; i++) {
+      all |= numbers[i];
+    }
+    if (all >= 0) {
+      return true;
     }
     if (missed.length < rowCount) {
       missed = new int[work.length];
@@ -295,13 +297,13 @@ public final class KeyTable {
       int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
     // Zeros leave a hash of 0 as it is, so the NULL bits come first.
     int compared = hasMetNulls ? width : columns;
-    Arrays.fill(work, 0, rowCount, 0);
+    Runs.fill(work, 0, rowCount, 0);
     for (int column = compared - 1; column >= 0; column--) {
       hash(current[column], selection, rowCount, work);
     }
     fold(work, rowCount, hashes);
     slots.guess(hashes, rowCount, numbers);
-    Arrays.fill(work, 0, rowCount, 0);
+    Runs.fill(work, 0, rowCount, 0);
     for (int column = 0; column < compared; column++) {
       compare(column, selection, rowCount, numbers);
     }

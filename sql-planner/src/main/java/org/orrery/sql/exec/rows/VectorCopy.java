@@ -9,6 +9,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.storage.kernel.NullKernels;
@@ -125,6 +126,45 @@ public final class VectorCopy {
       gather(source, positions, 0, count, target, 0);
     }
     return target;
+  }
+
+  /**
+   * Gives the rows behind each of some rows its value, up to the next of them or to {@code end}.
+   * Only these rows may have been set. Strings become codes, which later steps compare sooner.
+   */
+  public static void spread(Vector column, int[] firstRows, int runs, int end) {
+    boolean isCoded =
+        column instanceof BytesVector strings && spreadAsCodes(strings, firstRows, runs, end);
+    for (int run = 0; run < runs; run++) {
+      if (!isCoded || column.isNull(firstRows[run])) {
+        Runs.repeat(column, firstRows[run], run + 1 < runs ? firstRows[run + 1] : end);
+      }
+    }
+  }
+
+  private static boolean spreadAsCodes(BytesVector strings, int[] firstRows, int runs, int end) {
+    if (strings.hasPacked()) {
+      return false;
+    }
+    if (runs == 1 && !strings.isNull(firstRows[0])) {
+      byte[] only = strings.getBytes(firstRows[0]);
+      strings.setConstant(new Dictionary(only, new int[] {0, only.length}), end);
+      return true;
+    }
+    var different = new BytesInterner();
+    var codes = new int[strings.capacity()];
+    for (int run = 0; run < runs; run++) {
+      int row = firstRows[run];
+      if (!strings.isNull(row)) {
+        Runs.fill(
+            codes,
+            row,
+            run + 1 < runs ? firstRows[run + 1] : end,
+            different.id(strings, row, false, true));
+      }
+    }
+    strings.setCodes(different.dictionary(), codes, end);
+    return true;
   }
 
   private static void pick(int[] source, int[] positions, int count, int[] target) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -35,8 +34,6 @@ final class ScanFilter {
 
   /** Where rows in and out of a range take turns more often, they are quicker one by one. */
   private static final int RUN_ROWS_MIN = 32;
-
-  private static final int[] ALL_ROWS = IntStream.range(0, Batch.ROWS_MAX).toArray();
 
   private final List<Range> ranges;
   private final @Nullable KeyTests keys;
@@ -283,7 +280,7 @@ final class ScanFilter {
       for (int runs = 0; done < count && runs <= 2 + done / RUN_ROWS_MIN; runs++) {
         int first = RangeKernels.endOfOutside(values, done, count, low, high);
         done = RangeKernels.endOfInside(values, first, count, low, high);
-        System.arraycopy(ALL_ROWS, first, target, kept, done - first);
+        RangeKernels.select(null, first, done, target, kept);
         kept += done - first;
       }
     }

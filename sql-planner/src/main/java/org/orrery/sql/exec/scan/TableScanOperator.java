@@ -261,7 +261,7 @@ public final class TableScanOperator implements Operator {
   }
 
   @Override
-  public void readLate() {
+  public void readLate(boolean needsOrder) {
     isLate = true;
   }
 

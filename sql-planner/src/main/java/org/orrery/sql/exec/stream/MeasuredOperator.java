@@ -72,8 +72,8 @@ public final class MeasuredOperator implements Operator {
   }
 
   @Override
-  public void readLate() {
-    measured.readLate();
+  public void readLate(boolean needsOrder) {
+    measured.readLate(needsOrder);
   }
 
   @Override

@@ -50,6 +50,13 @@ final class CountAccumulator implements Counter, PortableAccumulator, RunningAcc
   }
 
   @Override
+  public boolean addRange(Vector[] arguments, int first, int count, int group) {
+    boolean countsAll = countsRows || !arguments[0].mayHaveNulls();
+    counts[group] += countsAll ? count : 0;
+    return countsAll;
+  }
+
+  @Override
   public void addCount(long count, int group) {
     counts[group] += count;
   }

@@ -65,8 +65,8 @@ final class ExactMomentsAccumulator extends ColumnAccumulator implements Portabl
       int @Nullable [] groups,
       int only) {
     var ofX = (DoubleVector) arguments[arguments.length - 1];
-    double[] x = ofX.values();
-    double[] y = ((DoubleVector) arguments[0]).values();
+    double[] x = ofX.valuesToRead();
+    double[] y = ((DoubleVector) arguments[0]).valuesToRead();
     boolean isPair = arguments.length > 1;
     if (selection == null && !ofX.mayHaveNulls()) {
       add(groups, only, x, isPair ? y : null, count);

@@ -6,6 +6,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.Extreme;
@@ -173,7 +174,20 @@ public final class ExtremeAccumulator {
 
     @Override
     public boolean addRange(Vector[] arguments, int first, int count, int group) {
-      return isBeaten((DoubleVector) arguments[0], group);
+      var vector = (DoubleVector) arguments[0];
+      if (isBeaten(vector, group)) {
+        return true;
+      }
+      int[] decimals = vector.mayHaveNulls() ? null : vector.mantissas();
+      if (decimals != null) {
+        int best =
+            isMax
+                ? MinMaxKernels.max(decimals, first, first + count)
+                : MinMaxKernels.min(decimals, first, first + count);
+        values[group] = better(values[group], vector.toDouble(best));
+        isSet[group] = true;
+      }
+      return decimals != null;
     }
 
     @Override
@@ -328,7 +342,9 @@ public final class ExtremeAccumulator {
         offer(arguments[0], chosen, group);
         return;
       }
-      for (int i = 0; i < count; i++) {
+      // A tag is the same for a whole series.
+      int different = count > 1 && Runs.isOne(arguments[0], selection, count) ? 1 : count;
+      for (int i = 0; i < different; i++) {
         offer(arguments[0], selection == null ? i : selection[i], group);
       }
     }

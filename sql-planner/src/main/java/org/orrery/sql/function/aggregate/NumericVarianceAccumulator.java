@@ -9,10 +9,12 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.kernel.SmallNumerics;
 
 /**
  * Exact variance and standard deviation of integers and numerics, from sums and sums of squares.
@@ -58,9 +60,37 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
 
   @Override
   void addRowsToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
+    if (count > 2
+        && arguments[0] instanceof NumericVector numbers
+        && addAlike(numbers, selection, count, group)) {
+      return;
+    }
     for (int i = 0; i < count; i++) {
       addRow(arguments[0], selection == null ? i : selection[i], group);
     }
+  }
+
+  /** Adds up small numerics of one scale as integers first; false for others. */
+  private boolean addAlike(
+      NumericVector numbers, int @Nullable [] selection, int count, int group) {
+    int scale = SmallNumerics.summableScale(numbers, selection, count);
+    if (scale < 0 || 2 * scale > NumericText.SCALE_MAX) {
+      return false;
+    }
+    long sum = 0;
+    var squares = new Int128Sums();
+    squares.grow(1);
+    for (int i = 0; i < count; i++) {
+      long mantissa = numbers.mantissas()[selection == null ? i : selection[i]];
+      sum += mantissa;
+      squares.addProduct(0, mantissa, mantissa);
+    }
+    counts[group] += count;
+    addOther(
+        group,
+        Numeric.of(BigDecimal.valueOf(sum, scale)),
+        Numeric.of(new BigDecimal(squares.get(0), 2 * scale)));
+    return true;
   }
 
   private void addRow(Vector input, int row, int group) {

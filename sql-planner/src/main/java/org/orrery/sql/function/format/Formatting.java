@@ -5,6 +5,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
@@ -17,6 +18,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.kernel.Steps;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 import org.orrery.sql.function.math.NumericPowers;
@@ -53,16 +55,20 @@ public final class Formatting {
         "to_number(text,text)");
   }
 
-  private static void bindTimes(Bindings to) {
-    to.scalar(
-        with(TimeTexts::new, (_, a, row, texts) -> texts.of(Kernels.longAt(a, 0, row), null)),
-        "to_char(timestamp,text)");
-    to.scalar(
+  private static ScalarKernel timeText(Function<EvaluationContext, @Nullable ZoneOffsets> zone) {
+    return new Steps.Kernel(
         with(
             TimeTexts::new,
-            (context, a, row, texts) ->
-                texts.of(Kernels.longAt(a, 0, row), context.format().timeZone())),
-        "to_char(timestamptz,text)");
+            (context, a, row, texts) -> texts.of(Kernels.longAt(a, 0, row), zone.apply(context))),
+        0,
+        (context, a, row) ->
+            new TimeTexts(Kernels.textAt(a, 1, row))
+                .steps(Kernels.longAt(a, 0, row), zone.apply(context)));
+  }
+
+  private static void bindTimes(Bindings to) {
+    to.scalar(timeText(_ -> null), "to_char(timestamp,text)");
+    to.scalar(timeText(context -> context.format().timeZone()), "to_char(timestamptz,text)");
     to.scalar(
         with(
             DateTemplate::parse,

@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.time.Dates;
+import org.orrery.sql.function.kernel.Steps;
 import org.orrery.sql.function.kernel.Timestamps;
 
 /**
@@ -54,5 +55,12 @@ final class TimeTexts {
       lastStart = local - Math.floorMod(local, unitMicros);
     }
     return last;
+  }
+
+  /** The steps around a timestamp within which texts are equal; null if less than a minute. */
+  @Nullable Steps steps(long micros, @Nullable ZoneOffsets zone) {
+    return unitMicros < Dates.MICROS_PER_MINUTE
+        ? null
+        : Steps.local(unitMicros, 0, zone == null ? ZoneOffsets.UTC : zone, micros, false);
   }
 }

@@ -80,9 +80,38 @@ public enum Comparison {
 
   /** Compares doubles as PostgreSQL does: NaN equals itself and is above all numbers. */
   public ScalarKernel doubles() {
+    return Kernels.withShortcut(
+        1,
+        anyDoubles(),
+        (_, a, selection, count, result) ->
+            decimals(a, selection, count, ((LongVector) result).values()));
+  }
+
+  /** Compares stored decimals with one number by their mantissas. */
+  private boolean decimals(
+      Vector[] arguments, int @Nullable [] selection, int count, long[] target) {
+    var values = (DoubleVector) arguments[0];
+    int[] mantissas = values.mantissas();
+    double number = ((DoubleVector) arguments[1]).getDouble(selection == null ? 0 : selection[0]);
+    if (mantissas == null || Double.isNaN(number)) {
+      return false;
+    }
+    // The comparison, or its opposite, holds from low to before high.
+    long low = this == EQ || this == NE ? values.leastMantissa(number) : Integer.MIN_VALUE;
+    long high = values.leastMantissa(this == LT || this == GE ? number : Math.nextUp(number));
+    long flip = holds(1) ? 1 : 0;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      long mantissa = mantissas[row];
+      target[row] = (((low - 1 - mantissa) & (mantissa - high)) >>> (Long.SIZE - 1)) ^ flip;
+    }
+    return true;
+  }
+
+  private ScalarKernel anyDoubles() {
     return (_, arguments, selection, count, result) -> {
-      double[] a = ((DoubleVector) arguments[0]).values();
-      double[] b = ((DoubleVector) arguments[1]).values();
+      double[] a = ((DoubleVector) arguments[0]).valuesToRead();
+      double[] b = ((DoubleVector) arguments[1]).valuesToRead();
       long[] target = ((LongVector) result).values();
       switch (this) {
         case EQ -> equal(a, b, selection, count, target, 1);

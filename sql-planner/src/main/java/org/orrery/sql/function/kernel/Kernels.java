@@ -21,6 +21,7 @@ import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
@@ -31,6 +32,8 @@ public final class Kernels {
 
   /** One step on a numeric of 100,000 digits can take a tenth of a second. */
   private static final int NUMERICS_PER_CHECK = 8;
+
+  private static final int SHORTCUT_ROWS_MIN = 32;
 
   private Kernels() {}
 
@@ -78,11 +81,7 @@ public final class Kernels {
 
   /** Any function of a row. */
   public static ScalarKernel rows(RowFunction function) {
-    return (context, arguments, selection, count, result) -> {
-      for (int i = 0; i < count; i++) {
-        function.evaluate(context, arguments, selection == null ? i : selection[i], result);
-      }
-    };
+    return new LoopKernel<>(new RowLoop.Rows(), function);
   }
 
   /** Makes a kernel that depends on the types of a call. */
@@ -117,15 +116,32 @@ public final class Kernels {
         kernel.apply(context).evaluate(context, arguments, selection, count, result);
   }
 
-  /** A boolean of a row. */
-  public static ScalarKernel test(RowPredicate predicate) {
+  /** A quicker way to compute many rows that have one value of some argument. */
+  @FunctionalInterface
+  public interface Shortcut {
+    /** Like {@link ScalarKernel#evaluate}, but sets no NULL; false if results may be wrong. */
+    boolean evaluate(
+        EvaluationContext context,
+        Vector[] arguments,
+        int @Nullable [] selection,
+        int count,
+        Vector result);
+  }
+
+  /** A kernel that first tries a shortcut where many rows share the argument at an index. */
+  public static ScalarKernel withShortcut(int shared, ScalarKernel ofRows, Shortcut shortcut) {
     return (context, arguments, selection, count, result) -> {
-      long[] target = ((LongVector) result).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        target[row] = predicate.test(context, arguments, row) ? 1 : 0;
+      if (count < SHORTCUT_ROWS_MIN
+          || !Runs.isOne(arguments[shared], selection, count)
+          || !shortcut.evaluate(context, arguments, selection, count, result)) {
+        ofRows.evaluate(context, arguments, selection, count, result);
       }
     };
+  }
+
+  /** A boolean of a row. */
+  public static ScalarKernel test(RowPredicate predicate) {
+    return new LoopKernel<>(new RowLoop.Test(), predicate);
   }
 
   /** Makes something of an argument of a row, to be used for more rows. */
@@ -186,24 +202,12 @@ public final class Kernels {
 
   /** A long of a row. */
   public static ScalarKernel toLong(RowToLong function) {
-    return (context, arguments, selection, count, result) -> {
-      long[] target = ((LongVector) result).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        target[row] = function.apply(context, arguments, row);
-      }
-    };
+    return new LoopKernel<>(new RowLoop.ToLong(), function);
   }
 
   /** A double of a row. */
   public static ScalarKernel toDouble(RowToDouble function) {
-    return (context, arguments, selection, count, result) -> {
-      double[] target = ((DoubleVector) result).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        target[row] = function.apply(context, arguments, row);
-      }
-    };
+    return new LoopKernel<>(new RowLoop.ToDouble(), function);
   }
 
   /** Text of a row. */
@@ -282,55 +286,49 @@ public final class Kernels {
 
   /** A long of a long. */
   public static ScalarKernel longs(LongUnaryOperator function) {
-    return toLong((_, arguments, row) -> function.applyAsLong(longAt(arguments, 0, row)));
+    return new LoopKernel<>(new RowLoop.OfLong(), function);
   }
 
   /** A long of two longs. */
   public static ScalarKernel longs(LongBinaryOperator function) {
-    return toLong(
-        (_, arguments, row) ->
-            function.applyAsLong(longAt(arguments, 0, row), longAt(arguments, 1, row)));
+    return new LoopKernel<>(new RowLoop.OfLongs(), function);
   }
 
   /** A double of a double. */
   public static ScalarKernel doubles(DoubleUnaryOperator function) {
-    return (_, arguments, selection, count, result) -> {
-      double[] source = ((DoubleVector) arguments[0]).values();
-      double[] target = ((DoubleVector) result).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        target[row] = function.applyAsDouble(source[row]);
-      }
-    };
+    return new LoopKernel<>(new RowLoop.OfDouble(), function);
   }
 
   /** A double of two doubles. */
   public static ScalarKernel doubles(DoubleBinaryOperator function) {
-    return toDouble(
-        (_, arguments, row) ->
-            function.applyAsDouble(doubleAt(arguments, 0, row), doubleAt(arguments, 1, row)));
+    return new LoopKernel<>(new RowLoop.OfDoubles(), function);
   }
 
   /** A double of a long. */
   public static ScalarKernel longToDouble(LongToDoubleFunction function) {
-    return (_, arguments, selection, count, result) -> {
-      long[] source = ((LongVector) arguments[0]).values();
-      double[] target = ((DoubleVector) result).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        target[row] = function.applyAsDouble(source[row]);
-      }
-    };
+    return new LoopKernel<>(new RowLoop.LongToDouble(), function);
   }
 
   /** A long of a double. */
   public static ScalarKernel doubleToLong(DoubleToLongFunction function) {
-    return toLong((_, arguments, row) -> function.applyAsLong(doubleAt(arguments, 0, row)));
+    return new LoopKernel<>(new RowLoop.DoubleToLong(), function);
   }
 
   /** The first argument, unchanged: for functions that only relabel a type. */
   public static ScalarKernel identity() {
     return (_, arguments, selection, count, result) -> {
+      if (selection == null
+          && !arguments[0].mayHaveNulls()
+          && arguments[0] instanceof LongVector longs) {
+        System.arraycopy(longs.values(), 0, ((LongVector) result).values(), 0, count);
+        return;
+      }
+      if (selection == null
+          && !arguments[0].mayHaveNulls()
+          && arguments[0] instanceof DoubleVector doubles) {
+        System.arraycopy(doubles.valuesToRead(), 0, ((DoubleVector) result).values(), 0, count);
+        return;
+      }
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         result.copyFrom(arguments[0], row, row);
@@ -355,7 +353,7 @@ public final class Kernels {
 
   /** An argument that is a double. */
   public static double doubleAt(Vector[] arguments, int index, int row) {
-    return ((DoubleVector) arguments[index]).values()[row];
+    return ((DoubleVector) arguments[index]).valuesToRead()[row];
   }
 
   /** An argument that is text. */

@@ -8,11 +8,14 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.WideDecimal;
 import org.orrery.data.number.NearestDouble;
 import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.storage.kernel.Divisor;
+import org.orrery.storage.kernel.RangeKernels;
 
 /**
  * Arithmetic on numerics whose digits fit a long, by loops that allocate nothing. A row whose
@@ -31,6 +34,7 @@ public final class SmallNumerics {
 
   private static final double LOG_OF_TWO = Math.log10(2);
   private static final int DIGITS_MAX = 18;
+  private static final int INT_DIGITS = 10;
   private static final long[] POWERS = powers();
 
   private SmallNumerics() {}
@@ -264,6 +268,59 @@ public final class SmallNumerics {
 
   /** {@code floor(a / b)}, without the digits of the quotient, which seldom fit a long. */
   public static ScalarKernel flooredQuotient() {
+    return Kernels.withShortcut(
+        1,
+        flooredQuotients(),
+        (_, a, selection, count, result) ->
+            floorByOne(
+                (NumericVector) a[0],
+                (NumericVector) a[1],
+                selection,
+                count,
+                (NumericVector) result));
+  }
+
+  /** Divides numbers of one scale, and of so few digits that no quotient is rounded up. */
+  private static boolean floorByOne(
+      NumericVector a,
+      NumericVector b,
+      int @Nullable [] selection,
+      int count,
+      NumericVector target) {
+    int first = selection == null ? 0 : selection[0];
+    int scale = a.scales()[first];
+    long y =
+        scale < b.scales()[first] ? 0 : shifted(b.mantissas()[first], scale - b.scales()[first]);
+    if (y <= 0 || a.big() != null || target.big() != null) {
+      return false;
+    }
+    var divisor = new Divisor(y);
+    long[] x = a.mantissas();
+    long[] quotients = target.mantissas();
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      quotients[row] = divisor.floorDiv(x[row]);
+    }
+    setAll(quotients, 0, selection, count, target);
+    return hasScale(a, selection, count, scale)
+        && RangeKernels.areInside(
+            x, selection, count, 1 - QUOTIENT_PRECISION, QUOTIENT_PRECISION - 1);
+  }
+
+  /** Whether all selected rows, at least one, have a scale. */
+  static boolean hasScale(NumericVector values, int @Nullable [] selection, int count, int scale) {
+    int[] scales = values.scales();
+    if (selection == null) {
+      return scales[0] == scale && Runs.end(scales, 0, count) == count;
+    }
+    int others = 0;
+    for (int i = 0; i < count; i++) {
+      others |= scales[selection[i]] ^ scale;
+    }
+    return others == 0;
+  }
+
+  private static ScalarKernel flooredQuotients() {
     return (_, arguments, selection, count, result) -> {
       var a = (NumericVector) arguments[0];
       var b = (NumericVector) arguments[1];
@@ -299,13 +356,22 @@ public final class SmallNumerics {
 
   /** An integer as numeric. */
   public static ScalarKernel ofInteger() {
-    return (_, arguments, selection, count, result) -> {
-      long[] values = ((LongVector) arguments[0]).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        ((NumericVector) result).setSmall(row, values[row], 0);
-      }
-    };
+    return (_, arguments, selection, count, result) ->
+        setAll(((LongVector) arguments[0]).values(), 0, selection, count, (NumericVector) result);
+  }
+
+  /** Sets the selected rows to the mantissas at the same positions. */
+  public static void setAll(
+      long[] mantissas, int scale, int @Nullable [] selection, int count, NumericVector target) {
+    if (selection == null && target.big() == null) {
+      System.arraycopy(mantissas, 0, target.mantissas(), 0, count);
+      Runs.fill(target.scales(), 0, count, scale);
+      return;
+    }
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      target.setSmall(row, mantissas[row], scale);
+    }
   }
 
   /**
@@ -313,8 +379,17 @@ public final class SmallNumerics {
    */
   public static ScalarKernel ofFloating(int digits) {
     return (_, arguments, selection, count, result) -> {
-      double[] values = ((DoubleVector) arguments[0]).values();
+      var doubles = (DoubleVector) arguments[0];
       var target = (NumericVector) result;
+      int[] decimals = digits >= INT_DIGITS ? doubles.mantissas() : null;
+      if (decimals != null) {
+        for (int i = 0; i < count; i++) {
+          int row = selection == null ? i : selection[i];
+          setTrimmed(target, row, decimals[row], doubles.exponent());
+        }
+        return;
+      }
+      double[] values = doubles.valuesToRead();
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         double magnitude = Math.abs(values[row]);

@@ -2,9 +2,12 @@ package org.orrery.sql.function.kernel;
 
 import static org.orrery.data.ByteSink.digitsOf;
 
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.NumericVector;
 import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.storage.kernel.Divisor;
 
 /**
  * Division of numerics whose digits fit a long, by long division into two longs: a quotient has up
@@ -17,6 +20,14 @@ public final class SmallQuotients {
   /** So many digits fit two longs. */
   private static final int WIDE_DIGITS = 37;
 
+  /** From so many rows on, the first one's divisor is prepared for the others. */
+  private static final int SHARED_ROWS_MIN = 4;
+
+  private static final Divisor[] POWERS =
+      IntStream.rangeClosed(0, LONG_DIGITS)
+          .mapToObj(digits -> new Divisor(NumericText.power(digits)))
+          .toArray(Divisor[]::new);
+
   private SmallQuotients() {}
 
   /** {@code a / b}. */
@@ -25,6 +36,9 @@ public final class SmallQuotients {
       var a = (NumericVector) arguments[0];
       var b = (NumericVector) arguments[1];
       var target = (NumericVector) result;
+      long first =
+          count < SHARED_ROWS_MIN ? 0 : b.mantissas()[selection == null ? 0 : selection[0]];
+      Divisor ofFirst = first > 0 ? new Divisor(first) : null;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (a.isBig(row)
@@ -34,6 +48,7 @@ public final class SmallQuotients {
                 a.scales()[row],
                 b.mantissas()[row],
                 b.scales()[row],
+                b.mantissas()[row] == first ? ofFirst : null,
                 target,
                 row)) {
           target.setNumeric(row, Numerics.divide(a.getNumeric(row), b.getNumeric(row)));
@@ -48,6 +63,17 @@ public final class SmallQuotients {
    */
   public static boolean divide(
       long dividend, int scaleX, long divisor, int scaleY, NumericVector target, int row) {
+    return divide(dividend, scaleX, divisor, scaleY, null, target, row);
+  }
+
+  private static boolean divide(
+      long dividend,
+      int scaleX,
+      long divisor,
+      int scaleY,
+      @Nullable Divisor quick,
+      NumericVector target,
+      int row) {
     long x = Math.abs(dividend);
     long y = Math.abs(divisor);
     if ((x | y) < 0 || Math.max(scaleX, scaleY) > WIDE_DIGITS) {
@@ -66,12 +92,12 @@ public final class SmallQuotients {
     x *= NumericText.power(room);
     appended -= room;
     long high = 0;
-    long low = x / y;
+    long low = quick == null ? x / y : quick.quotient(x);
     long rest = x - low * y;
     while (appended > 0) {
       int step = Math.min(appended, stepMax);
       long power = NumericText.power(step);
-      long next = rest * power / y;
+      long next = quick == null ? rest * power / y : quick.quotient(rest * power);
       rest = rest * power - next * y;
       high = high * power + Math.unsignedMultiplyHigh(low, power);
       low = low * power + next;
@@ -99,8 +125,6 @@ public final class SmallQuotients {
     if (dropped <= 0) {
       return magnitude * NumericText.power(-dropped);
     }
-    long power = NumericText.power(dropped);
-    // Ints divide several times as fast as longs.
-    return magnitude <= Integer.MAX_VALUE ? (int) magnitude / (int) power : magnitude / power;
+    return POWERS[dropped].quotient(magnitude);
   }
 }

@@ -1,5 +1,6 @@
 package org.orrery.sql.function.math;
 
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
@@ -8,8 +9,8 @@ import org.orrery.sql.function.kernel.Kernels;
 
 /**
  * Floating-point arithmetic with PostgreSQL's checks: a result that is infinite or zero when no
- * operand asks for it is an error. float4 results are rounded to a float. The loops only note that
- * some row is suspect; then the rows are looked at one by one.
+ * operand asks for it is an error. float4 results are rounded to a float. One loop computes, on
+ * vectors where it can, and another checks.
  */
 public final class FloatArithmetic {
 
@@ -51,96 +52,79 @@ public final class FloatArithmetic {
 
   private static ScalarKernel kernel(Operation operation, boolean isSingle) {
     return (_, arguments, selection, count, result) -> {
-      double[] a = ((DoubleVector) arguments[0]).values();
-      double[] b = ((DoubleVector) arguments[1]).values();
+      double[] a = ((DoubleVector) arguments[0]).valuesToRead();
+      double[] b = ((DoubleVector) arguments[1]).valuesToRead();
       double[] target = ((DoubleVector) result).values();
-      boolean isSuspect;
-      if (selection == null) {
-        isSuspect =
-            switch (operation) {
-              case ADD -> add(a, b, count, target);
-              case SUBTRACT -> subtract(a, b, count, target);
-              case MULTIPLY -> multiply(a, b, count, target);
-              case DIVIDE -> divide(a, b, count, target);
-            };
-      } else {
-        isSuspect = selected(operation, a, b, selection, count, target);
+      switch (operation) {
+        case ADD -> add(a, b, selection, count, target);
+        case SUBTRACT -> subtract(a, b, selection, count, target);
+        case MULTIPLY -> multiply(a, b, selection, count, target);
+        case DIVIDE -> divide(a, b, selection, count, target);
       }
-      if (isSuspect || isSingle) {
-        for (int i = 0; i < count; i++) {
-          int row = selection == null ? i : selection[i];
-          double value = isSingle ? (float) target[row] : target[row];
-          check(operation, a[row], b[row], value);
-          target[row] = value;
-        }
+      for (int i = 0; isSingle && i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        target[row] = (float) target[row];
       }
+      checkAll(operation, a, b, selection, count, target);
     };
   }
 
-  private static boolean add(double[] a, double[] b, int count, double[] target) {
-    double worst = 0;
+  private static void add(
+      double[] a, double[] b, int @Nullable [] selection, int count, double[] target) {
     for (int i = 0; i < count; i++) {
-      double value = a[i] + b[i];
-      worst = Math.max(worst, Math.abs(value));
-      target[i] = value;
+      int row = selection == null ? i : selection[i];
+      target[row] = a[row] + b[row];
     }
-    return !(worst < Double.POSITIVE_INFINITY);
   }
 
-  private static boolean subtract(double[] a, double[] b, int count, double[] target) {
-    double worst = 0;
+  private static void subtract(
+      double[] a, double[] b, int @Nullable [] selection, int count, double[] target) {
     for (int i = 0; i < count; i++) {
-      double value = a[i] - b[i];
-      worst = Math.max(worst, Math.abs(value));
-      target[i] = value;
+      int row = selection == null ? i : selection[i];
+      target[row] = a[row] - b[row];
     }
-    return !(worst < Double.POSITIVE_INFINITY);
   }
 
-  private static boolean multiply(double[] a, double[] b, int count, double[] target) {
-    boolean isSuspect = false;
+  private static void multiply(
+      double[] a, double[] b, int @Nullable [] selection, int count, double[] target) {
     for (int i = 0; i < count; i++) {
-      double value = a[i] * b[i];
-      isSuspect |= Double.isInfinite(value);
-      isSuspect |= value == 0;
-      target[i] = value;
+      int row = selection == null ? i : selection[i];
+      target[row] = a[row] * b[row];
     }
-    return isSuspect;
   }
 
-  private static boolean divide(double[] a, double[] b, int count, double[] target) {
-    boolean isSuspect = false;
+  private static void divide(
+      double[] a, double[] b, int @Nullable [] selection, int count, double[] target) {
     for (int i = 0; i < count; i++) {
-      double value = a[i] / b[i];
-      isSuspect |= Double.isInfinite(value);
-      isSuspect |= value == 0;
-      isSuspect |= b[i] == 0;
-      target[i] = value;
+      int row = selection == null ? i : selection[i];
+      target[row] = a[row] / b[row];
     }
-    return isSuspect;
   }
 
-  private static boolean selected(
-      Operation operation, double[] a, double[] b, int[] selection, int count, double[] target) {
-    boolean isSuspect = false;
-    if (operation == Operation.ADD || operation == Operation.SUBTRACT) {
-      boolean isAdding = operation == Operation.ADD;
-      for (int i = 0; i < count; i++) {
-        int row = selection[i];
-        double value = isAdding ? a[row] + b[row] : a[row] - b[row];
-        isSuspect |= !Double.isFinite(value);
-        target[row] = value;
-      }
-      return isSuspect;
-    }
-    boolean isMultiplying = operation == Operation.MULTIPLY;
+  private static void checkAll(
+      Operation operation,
+      double[] a,
+      double[] b,
+      int @Nullable [] selection,
+      int count,
+      double[] results) {
+    boolean mayUnderflow = operation == Operation.MULTIPLY || operation == Operation.DIVIDE;
+    long suspects = 0;
     for (int i = 0; i < count; i++) {
-      int row = selection[i];
-      double value = isMultiplying ? a[row] * b[row] : a[row] / b[row];
-      isSuspect |= !Double.isFinite(value) || (value == 0 && a[row] != 0);
-      target[row] = value;
+      int row = selection == null ? i : selection[i];
+      long magnitude = magnitude(results[row]);
+      // Negative for a result that is not finite, or that is zero although no operand is.
+      suspects |= magnitude(Double.MAX_VALUE) - magnitude;
+      suspects |= mayUnderflow ? (magnitude - 1) & -magnitude(a[row]) & -magnitude(b[row]) : 0;
     }
-    return isSuspect;
+    for (int i = 0; suspects < 0 && i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      check(operation, a[row], b[row], results[row]);
+    }
+  }
+
+  private static long magnitude(double value) {
+    return Double.doubleToRawLongBits(value) & Long.MAX_VALUE;
   }
 
   private static void check(Operation operation, double a, double b, double value) {

@@ -7,6 +7,7 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.storage.kernel.Divisor;
 
 /**
  * Integer arithmetic that reports overflow. The loops only collect whether any row overflowed, so
@@ -57,7 +58,9 @@ public final class IntegerArithmetic {
       to.scalar(add(result), pair[0] + "pl" + arguments);
       to.scalar(subtract(result), pair[0] + "mi" + arguments);
       to.scalar(multiply(result), pair[0] + "mul" + arguments);
-      to.scalar(Kernels.longs((a, b) -> divide(a, b, result)), pair[0] + "div" + arguments);
+      to.scalar(
+          byOneDivisor(Kernels.longs((a, b) -> divide(a, b, result)), false),
+          pair[0] + "div" + arguments);
     }
     for (Width width : Width.values()) {
       bindUnary(to, width);
@@ -85,7 +88,7 @@ public final class IntegerArithmetic {
     to.scalar(Kernels.identity(), type + "up" + one);
     ScalarKernel absolute = Kernels.longs(a -> a < 0 ? negate(a, width) : a);
     to.scalar(absolute, type + "abs" + one, "abs" + one);
-    ScalarKernel modulo = Kernels.longs(IntegerArithmetic::modulo);
+    ScalarKernel modulo = byOneDivisor(Kernels.longs(IntegerArithmetic::modulo), true);
     to.scalar(modulo, type + "mod" + two, "mod" + two);
     if (width == Width.BIGINT) {
       to.scalar(Kernels.longs(a -> addExact(a, 1, width)), "int8inc(int8)");
@@ -124,6 +127,27 @@ public final class IntegerArithmetic {
       throw width.outOfRange();
     }
     return width.checked(-value);
+  }
+
+  private static ScalarKernel byOneDivisor(ScalarKernel ofRows, boolean givesRest) {
+    return Kernels.withShortcut(
+        1,
+        ofRows,
+        (_, a, selection, count, result) -> {
+          long by = Kernels.longAt(a, 1, selection == null ? 0 : selection[0]);
+          if (by <= 0) {
+            return false;
+          }
+          var divisor = new Divisor(by);
+          long[] values = ((LongVector) a[0]).values();
+          long[] target = ((LongVector) result).values();
+          for (int i = 0; i < count; i++) {
+            int row = selection == null ? i : selection[i];
+            long quotient = divisor.quotient(values[row]);
+            target[row] = givesRest ? values[row] - quotient * by : quotient;
+          }
+          return true;
+        });
   }
 
   private static long divide(long a, long b, Width width) {

@@ -10,11 +10,14 @@ import java.math.RoundingMode;
 import java.util.function.DoubleUnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RandomNumbers;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
@@ -36,15 +39,7 @@ public final class MathFunctions {
     to.scalar(
         Kernels.toLong((context, a, row) -> setSeed(context, doubleAt(a, 0, row))),
         "setseed(float8)");
-    to.scalar(
-        Kernels.toLong(
-            (_, a, row) ->
-                widthBucket(
-                    doubleAt(a, 0, row),
-                    doubleAt(a, 1, row),
-                    doubleAt(a, 2, row),
-                    longAt(a, 3, row))),
-        "width_bucket(float8,float8,float8,int4)");
+    to.scalar(widthBuckets(), "width_bucket(float8,float8,float8,int4)");
     to.scalar(
         Kernels.toLong(
             (_, a, row) ->
@@ -105,6 +100,13 @@ public final class MathFunctions {
     return Math.sqrt(a);
   }
 
+  /** Whether a square lies so near a double that the C library rounds to it too. */
+  private static boolean isPlainSquare(double a) {
+    double square = a * a;
+    return square > 0x1p-900
+        && Math.abs(Math.fma(a, a, -square)) < 0.4 * Math.ulp(Math.nextDown(square));
+  }
+
   private static double power(double a, double b) {
     if (a == 0 && b < 0) {
       throw OrreryException.of(
@@ -119,7 +121,7 @@ public final class MathFunctions {
     if (a == 1 || (a == -1 && Double.isInfinite(b))) {
       return 1;
     }
-    double result = CLibrary.POW.ofBoth(a, b);
+    double result = b == 2 && isPlainSquare(a) ? a * a : CLibrary.POW.ofBoth(a, b);
     if (Double.isInfinite(result) && !Double.isInfinite(a) && !Double.isInfinite(b)) {
       throw Errors.floatOverflow();
     }
@@ -213,6 +215,20 @@ public final class MathFunctions {
 
   private static OrreryException bucket(String message) {
     return OrreryException.of(SqlState.INVALID_ARGUMENT_FOR_WIDTH_BUCKET_FUNCTION, "%s", message);
+  }
+
+  private static ScalarKernel widthBuckets() {
+    return (_, a, selection, count, result) -> {
+      double[] values = ((DoubleVector) a[0]).valuesToRead();
+      double[] lows = ((DoubleVector) a[1]).valuesToRead();
+      double[] highs = ((DoubleVector) a[2]).valuesToRead();
+      long[] counts = ((LongVector) a[3]).values();
+      long[] target = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        target[row] = widthBucket(values[row], lows[row], highs[row], counts[row]);
+      }
+    };
   }
 
   private static long widthBucket(double value, double low, double high, long count) {

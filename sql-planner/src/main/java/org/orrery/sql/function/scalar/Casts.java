@@ -6,11 +6,14 @@ import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.numericAt;
 
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Interval;
+import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
@@ -20,12 +23,14 @@ import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.time.TimePrecision;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
 import org.orrery.sql.function.kernel.SmallRoundings;
+import org.orrery.sql.function.kernel.Steps;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 import org.orrery.sql.function.time.TimeArithmetic;
@@ -226,29 +231,12 @@ public final class Casts {
                 Zones.toUtc(
                     Timestamps.dateToMicros(longAt(a, 0, row)), context.format().timeZone())),
         "timestamptz(date)");
-    to.scalar(Kernels.longs(Timestamps::microsToDate), "date(timestamp)");
-    to.scalar(
-        Kernels.toLong(
-            (context, a, row) ->
-                Timestamps.microsToDate(
-                    Zones.toLocal(longAt(a, 0, row), context.format().timeZone()))),
-        "date(timestamptz)");
-    to.scalar(
-        Kernels.toLong(
-            (context, a, row) -> Zones.toUtc(longAt(a, 0, row), context.format().timeZone())),
-        "timestamptz(timestamp)");
-    to.scalar(
-        Kernels.toLong(
-            (context, a, row) -> Zones.toLocal(longAt(a, 0, row), context.format().timeZone())),
-        "timestamp(timestamptz)");
-    to.scalar(
-        Kernels.rows((_, a, row, result) -> timeOf(longAt(a, 0, row), row, result)),
-        "time(timestamp)");
-    to.scalar(
-        Kernels.rows(
-            (context, a, row, result) ->
-                timeOf(Zones.toLocal(longAt(a, 0, row), context.format().timeZone()), row, result)),
-        "time(timestamptz)");
+    to.scalar(toDate(_ -> ZoneOffsets.UTC), "date(timestamp)");
+    to.scalar(toDate(context -> context.format().timeZone()), "date(timestamptz)");
+    to.scalar(inSessionZone(false), "timestamptz(timestamp)");
+    to.scalar(inSessionZone(true), "timestamp(timestamptz)");
+    to.scalar(timeOf(Kernels.identity()), "time(timestamp)");
+    to.scalar(timeOf(inSessionZone(true)), "time(timestamptz)");
     to.scalar(
         Kernels.toInterval((_, a, row) -> new Interval(0, 0, longAt(a, 0, row))), "interval(time)");
     to.scalar(
@@ -257,12 +245,34 @@ public final class Casts {
         "time(interval)");
   }
 
-  private static void timeOf(long micros, int row, Vector result) {
-    if (Timestamps.isFinite(micros)) {
-      result.set(row, Math.floorMod(micros, Timestamps.DAY));
-    } else {
-      result.setNull(row);
-    }
+  private static ScalarKernel inSessionZone(boolean isToLocal) {
+    return (context, a, selection, count, result) -> {
+      ZoneOffsets zone = context.format().timeZone();
+      long[] times = ((LongVector) a[0]).values();
+      long[] target = ((LongVector) result).values();
+      if (count > 1 && Zones.convertAll(isToLocal, zone, times, selection, count, target)) {
+        return;
+      }
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        target[row] = isToLocal ? Zones.toLocal(times[row], zone) : Zones.toUtc(times[row], zone);
+      }
+    };
+  }
+
+  /** The times of day of the local timestamps that a kernel gives. */
+  private static ScalarKernel timeOf(ScalarKernel local) {
+    return (context, a, selection, count, result) -> {
+      local.evaluate(context, a, selection, count, result);
+      long[] times = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        if (!Timestamps.isFinite(times[row])) {
+          result.setNull(row);
+        }
+        times[row] = Math.floorMod(times[row], Timestamps.DAY);
+      }
+    };
   }
 
   private static void bindModifiers(Bindings to) {
@@ -305,5 +315,15 @@ public final class Casts {
     }
     return CharacterTypes.prefixLength(
         from.data(), from.offsets()[row], length, typmod - Typmods.HEADER);
+  }
+
+  private static ScalarKernel toDate(Function<EvaluationContext, ZoneOffsets> zone) {
+    return new Steps.Kernel(
+        Kernels.toLong(
+            (context, a, row) ->
+                Timestamps.microsToDate(Zones.toLocal(longAt(a, 0, row), zone.apply(context)))),
+        0,
+        (context, a, row) ->
+            Steps.local(Timestamps.DAY, 0, zone.apply(context), longAt(a, 0, row), false));
   }
 }

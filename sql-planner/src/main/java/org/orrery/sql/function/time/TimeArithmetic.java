@@ -4,13 +4,16 @@ import static org.orrery.sql.function.kernel.Kernels.doubleAt;
 import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 
+import java.util.function.Function;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
@@ -102,35 +105,51 @@ public final class TimeArithmetic {
     };
   }
 
-  /** Adds {@code sign × interval} to a timestamp; plain µs are the short way. */
+  /** Adds {@code sign × interval} to a timestamp. */
   private static ScalarKernel timestampShift(int timestamp, int interval, int sign) {
-    return (_, arguments, selection, count, result) -> {
-      long[] values = ((LongVector) arguments[timestamp]).values();
-      var shifts = (IntervalVector) arguments[interval];
-      long[] target = ((LongVector) result).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        target[row] = Timestamps.plus(values[row], signed(shifts, row, sign));
-      }
-    };
-  }
-
-  private static Interval signed(IntervalVector intervals, int row, int sign) {
-    Interval interval = intervals.getInterval(row);
-    return sign > 0 ? interval : Timestamps.negate(interval);
+    return shift(
+        timestamp,
+        interval,
+        sign,
+        _ -> ZoneOffsets.UTC,
+        (_, a, row) -> Timestamps.plus(longAt(a, timestamp, row), signed(a, interval, row, sign)));
   }
 
   private static ScalarKernel instantShift(int timestamp, int interval, int sign) {
-    return (context, arguments, selection, count, result) -> {
-      long[] values = ((LongVector) arguments[timestamp]).values();
-      var shifts = (IntervalVector) arguments[interval];
-      long[] target = ((LongVector) result).values();
-      ZoneOffsets zone = context.format().timeZone();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        target[row] = plus(values[row], signed(shifts, row, sign), zone);
-      }
-    };
+    return shift(
+        timestamp,
+        interval,
+        sign,
+        context -> context.format().timeZone(),
+        (context, a, row) ->
+            plus(
+                longAt(a, timestamp, row),
+                signed(a, interval, row, sign),
+                context.format().timeZone()));
+  }
+
+  private static ScalarKernel shift(
+      int timestamp,
+      int interval,
+      int sign,
+      Function<EvaluationContext, ZoneOffsets> zone,
+      Kernels.RowToLong ofRow) {
+    return Kernels.withShortcut(
+        interval,
+        Kernels.toLong(ofRow),
+        (context, a, selection, count, result) ->
+            Zones.shiftAll(
+                signed(a, interval, selection == null ? 0 : selection[0], sign),
+                zone.apply(context),
+                ((LongVector) a[timestamp]).values(),
+                selection,
+                count,
+                ((LongVector) result).values()));
+  }
+
+  private static Interval signed(Vector[] arguments, int index, int row, int sign) {
+    Interval interval = intervalAt(arguments, index, row);
+    return sign > 0 ? interval : Timestamps.negate(interval);
   }
 
   /** Adds an interval to an instant: months and days in local time, then µs. */

@@ -9,15 +9,20 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Interval;
+import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.data.time.Dates;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.NamedArgument;
 import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.kernel.Steps;
 import org.orrery.sql.function.kernel.Timestamps;
+import org.orrery.storage.kernel.RangeKernels;
 
 /** {@code extract} (numeric) and {@code date_part} (double) of dates and times. */
 public final class TimeExtraction {
@@ -102,8 +107,8 @@ public final class TimeExtraction {
   private TimeExtraction() {}
 
   public static void bind(Bindings to) {
-    bind(to, "timestamp", (_, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), null));
-    bind(to, "timestamptz", (zone, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), zone));
+    bindTimestamps(to, "timestamp", false);
+    bindTimestamps(to, "timestamptz", true);
     bind(to, "time", (_, name, a, row) -> ofTime(name, longAt(a, 1, row)));
     bind(to, "timetz", (_, name, a, row) -> ofTimetz(name, TimetzFunctions.at(a, 1, row)));
     bind(to, "interval", (_, name, a, row) -> ofInterval(name, intervalAt(a, 1, row)));
@@ -119,6 +124,52 @@ public final class TimeExtraction {
   private static void bind(Bindings to, String type, Extractor extractor) {
     to.scalar(toNumeric(extractor), "extract(text," + type + ")");
     to.scalar(toDouble(extractor), "date_part(text," + type + ")");
+  }
+
+  private static void bindTimestamps(Bindings to, String type, boolean hasZone) {
+    Extractor field =
+        (zone, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), hasZone ? zone : null);
+    Steps.Finder steps =
+        (context, a, row) -> {
+          TimeUnit unit = TimeUnit.find(Kernels.textAt(a, 0, row));
+          ZoneOffsets zone = hasZone ? context.format().timeZone() : ZoneOffsets.UTC;
+          return unit == null || unit.steadyMicros() == 0
+              ? null
+              : Steps.local(unit.steadyMicros(), 0, zone, longAt(a, 1, row), false);
+        };
+    to.scalar(
+        new Steps.Kernel(withEpochs(toNumeric(field)), 1, steps), "extract(text," + type + ")");
+    to.scalar(
+        new Steps.Kernel(withEpochs(toDouble(field)), 1, steps), "date_part(text," + type + ")");
+  }
+
+  /** The epochs of finite timestamps are their microseconds. */
+  private static ScalarKernel withEpochs(ScalarKernel ofRows) {
+    return Kernels.withShortcut(
+        0,
+        ofRows,
+        (_, a, selection, count, result) -> {
+          if (TimeUnit.find(Kernels.textAt(a, 0, selection == null ? 0 : selection[0]))
+              != TimeUnit.EPOCH) {
+            return false;
+          }
+          long[] times = ((LongVector) a[1]).values();
+          if (result instanceof NumericVector numbers) {
+            SmallNumerics.setAll(times, 6, selection, count, numbers);
+          } else {
+            seconds(times, selection, count, ((DoubleVector) result).values());
+          }
+          return RangeKernels.areInside(
+              times, selection, count, Timestamps.MIN, Timestamps.INFINITY / 2);
+        });
+  }
+
+  private static void seconds(
+      long[] times, int @Nullable [] selection, int count, double[] target) {
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      target[row] = times[row] / 1e6;
+    }
   }
 
   private static ScalarKernel toNumeric(Extractor extractor) {

@@ -19,6 +19,7 @@ import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Interval;
 import org.orrery.data.IntervalVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.time.Dates;
@@ -91,6 +92,20 @@ public final class TimeFunctions {
   }
 
   private static ScalarKernel inZone(boolean isToLocal) {
+    return Kernels.withShortcut(
+        0,
+        inZones(isToLocal),
+        (context, a, selection, count, result) ->
+            Zones.convertAll(
+                isToLocal,
+                context.format().zone(Kernels.textAt(a, 0, selection == null ? 0 : selection[0])),
+                ((LongVector) a[1]).values(),
+                selection,
+                count,
+                ((LongVector) result).values()));
+  }
+
+  private static ScalarKernel inZones(boolean isToLocal) {
     return Kernels.forBatch(
         context -> {
           var zone = NamedArgument.zone(0, context);

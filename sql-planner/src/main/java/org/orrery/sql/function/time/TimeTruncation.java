@@ -4,10 +4,12 @@ import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
+import org.orrery.data.Vector;
 import org.orrery.data.time.Dates;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
@@ -15,6 +17,7 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.NamedArgument;
+import org.orrery.sql.function.kernel.Steps;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 
@@ -24,18 +27,47 @@ public final class TimeTruncation {
   private TimeTruncation() {}
 
   public static void bind(Bindings to) {
-    to.scalar(Kernels.forBatch(_ -> local()), "date_trunc(text,timestamp)");
-    to.scalar(Kernels.forBatch(context -> inZone(context, false)), "date_trunc(text,timestamptz)");
     to.scalar(
-        Kernels.forBatch(context -> inZone(context, true)), "date_trunc(text,timestamptz,text)");
+        new Steps.Kernel(
+            Kernels.forBatch(_ -> local()), 1, (_, a, row) -> steps(a, row, ZoneOffsets.UTC)),
+        "date_trunc(text,timestamp)");
+    to.scalar(
+        new Steps.Kernel(
+            Kernels.forBatch(context -> inZone(context, false)),
+            1,
+            (context, a, row) -> steps(a, row, context.format().timeZone())),
+        "date_trunc(text,timestamptz)");
+    to.scalar(
+        new Steps.Kernel(
+            Kernels.forBatch(context -> inZone(context, true)),
+            1,
+            (context, a, row) -> steps(a, row, context.format().zone(textAt(a, 2, row)).place())),
+        "date_trunc(text,timestamptz,text)");
     to.scalar(
         Kernels.toInterval((_, a, row) -> ofInterval(textAt(a, 0, row), intervalAt(a, 1, row))),
         "date_trunc(text,interval)");
     to.scalar(
-        Kernels.toLong(
-            (_, a, row) -> bin(intervalAt(a, 0, row), longAt(a, 1, row), longAt(a, 2, row))),
+        new Steps.Kernel(
+            Kernels.toLong((_, a, row) -> bin(a, row)), 1, (_, a, row) -> bins(a, row)),
         "date_bin(interval,timestamp,timestamp)",
         "date_bin(interval,timestamptz,timestamptz)");
+  }
+
+  private static @Nullable Steps steps(Vector[] a, int row, ZoneOffsets zone) {
+    TimeUnit unit = TimeUnit.find(textAt(a, 0, row));
+    long width =
+        unit == null ? 0 : unit == TimeUnit.SECOND ? Timestamps.SECOND : unit.steadyMicros();
+    boolean isResult = width < Timestamps.DAY || unit == TimeUnit.DAY;
+    return width == 0 ? null : Steps.local(width, 0, zone, longAt(a, 1, row), isResult);
+  }
+
+  private static @Nullable Steps bins(Vector[] a, int row) {
+    // The distance from a far origin may overflow for some rows only.
+    long origin = longAt(a, 2, row);
+    long start = bin(a, row);
+    return Timestamps.isFinite(start) && origin < Timestamps.INFINITY / 2
+        ? Steps.local(Timestamps.width(intervalAt(a, 0, row)), origin, ZoneOffsets.UTC, start, true)
+        : null;
   }
 
   private static ScalarKernel local() {
@@ -138,7 +170,10 @@ public final class TimeTruncation {
         interval.months(), interval.days(), interval.micros() - interval.micros() % unit);
   }
 
-  private static long bin(Interval stride, long micros, long origin) {
+  private static long bin(Vector[] a, int row) {
+    Interval stride = intervalAt(a, 0, row);
+    long micros = longAt(a, 1, row);
+    long origin = longAt(a, 2, row);
     if (!Timestamps.isFinite(micros)) {
       return micros;
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.function.kernel.Timestamps;
 
 /** Fields of dates and times, by PostgreSQL's names and abbreviations. */
 enum TimeUnit {
@@ -56,7 +57,18 @@ enum TimeUnit {
     };
   }
 
-  private static @Nullable TimeUnit find(String name) {
+  /** For how long this field of a local time stays the same at least; 0 if not for a minute. */
+  long steadyMicros() {
+    return switch (this) {
+      case MICROSECOND, MILLISECOND, SECOND, JULIAN, EPOCH -> 0;
+      case MINUTE -> Timestamps.MINUTE;
+      case HOUR -> Timestamps.HOUR;
+      default -> Timestamps.DAY;
+    };
+  }
+
+  /** The unit of a name; null when there is none. */
+  static @Nullable TimeUnit find(String name) {
     return BY_NAME.get(name.toLowerCase(Locale.ROOT));
   }
 

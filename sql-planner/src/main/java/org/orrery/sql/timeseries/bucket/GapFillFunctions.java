@@ -1,6 +1,7 @@
 package org.orrery.sql.timeseries.bucket;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
@@ -12,6 +13,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.Steps;
 
 /**
  * The functions of gap filling. The binder replaces the calls that fill a grouped query's gaps.
@@ -25,7 +27,20 @@ public final class GapFillFunctions {
   public static final String INTERPOLATE = "interpolate";
 
   /** A kernel that reads the first {@code readCount} arguments, and is strict in these. */
-  private record Unfilled(ScalarKernel kernel, int readCount) implements ScalarKernel {
+  private record Unfilled(ScalarKernel kernel, int readCount) implements Steps.Stepped {
+
+    @Override
+    public int argument() {
+      return 1;
+    }
+
+    @Override
+    public Steps.Finder finder() {
+      return (context, a, row) ->
+          kernel instanceof Steps.Stepped stepped && !hasNull(a, row)
+              ? stepped.finder().of(context, Arrays.copyOf(a, readCount), row)
+              : null;
+    }
 
     @Override
     public void evaluate(
@@ -44,7 +59,7 @@ public final class GapFillFunctions {
           present[presentCount++] = row;
         }
       }
-      kernel.evaluate(context, arguments, present, presentCount, result);
+      kernel.evaluate(context, Arrays.copyOf(arguments, readCount), present, presentCount, result);
     }
 
     private boolean hasNull(Vector[] arguments, int row) {

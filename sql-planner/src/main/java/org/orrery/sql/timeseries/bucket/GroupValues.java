@@ -58,7 +58,7 @@ final class GroupValues {
     }
     switch (kind) {
       case LONG -> longs[group] = ((LongVector) source).values()[row];
-      case DOUBLE -> doubles[group] = ((DoubleVector) source).values()[row];
+      case DOUBLE -> doubles[group] = ((DoubleVector) source).getDouble(row);
       case BYTES, NUMERIC, INTERVAL -> put(group, source.get(row));
     }
   }

@@ -1,11 +1,13 @@
 package org.orrery.sql.timeseries.bucket;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -20,6 +22,8 @@ import org.orrery.sql.function.kernel.Errors;
  * {@code nbuckets} equal parts, and at or above {@code max}.
  */
 public final class HistogramAccumulator implements RowAccumulator, PortableAccumulator {
+
+  private static final int RUN_ROWS_MIN = 16;
 
   private int[][] counts = new int[0][];
 
@@ -57,6 +61,34 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
       throw Errors.invalidParameter("number of buckets must not change between calls");
     }
     target[index(value, min, max, buckets)]++;
+  }
+
+  /** Bounds that all rows share are checked once. */
+  @Override
+  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
+    int first = 0;
+    while (first < count && arguments[0].isNull(selection == null ? first : selection[first])) {
+      first++;
+    }
+    if (count - first < RUN_ROWS_MIN
+        || !Runs.isOne(arguments[1], selection, count)
+        || !Runs.isOne(arguments[2], selection, count)
+        || !Runs.isOne(arguments[3], selection, count)) {
+      RowAccumulator.super.addToGroup(arguments, selection, count, group);
+      return;
+    }
+    int firstRow = selection == null ? first : selection[first];
+    addRow(arguments, firstRow, group);
+    var values = (DoubleVector) arguments[0];
+    double min = ((DoubleVector) arguments[1]).getDouble(firstRow);
+    double max = ((DoubleVector) arguments[2]).getDouble(firstRow);
+    int[] target = counts[group];
+    for (int i = first + 1; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      if (!values.isNull(row)) {
+        target[index(values.getDouble(row), min, max, target.length - 2)]++;
+      }
+    }
   }
 
   private static int[] empty(int buckets) {

@@ -4,9 +4,7 @@ import static org.orrery.sql.function.FunctionList.required;
 import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 
-import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Interval;
@@ -23,10 +21,10 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Kernels.RowToLong;
 import org.orrery.sql.function.kernel.NamedArgument;
+import org.orrery.sql.function.kernel.Steps;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 import org.orrery.sql.function.time.UuidV7;
-import org.orrery.storage.kernel.RangeKernels;
 
 /** The overloads of {@code time_bucket}. */
 public final class TimeBucketKernels {
@@ -34,8 +32,7 @@ public final class TimeBucketKernels {
   private static final String EXPERIMENTAL = "time_bucket_ng";
   private static final Interval NO_OFFSET = new Interval(0, 0, 0);
 
-  /** Shorter runs are quicker row by row. */
-  private static final int RUN_ROWS_MIN = 16;
+  private static final int OFFSET_DAYS_MAX = 1_000;
 
   private TimeBucketKernels() {}
 
@@ -119,14 +116,14 @@ public final class TimeBucketKernels {
         List.of(width, type, type),
         List.of("bucket_width", "ts", "origin"),
         type,
-        Kernels.toLong(
+        stepped(
             (_, a, row) -> TimeBucket.bucket(width(a, row), longAt(a, 1, row), longAt(a, 2, row))));
     to.strict(
         "time_bucket",
         List.of(width, type, width),
         List.of("bucket_width", "ts", "offset"),
         type,
-        Kernels.toLong(
+        stepped(
             (_, a, row) -> withOffset(width(a, row), longAt(a, 1, row), intervalAt(a, 2, row))));
   }
 
@@ -142,124 +139,44 @@ public final class TimeBucketKernels {
     return Timestamps.plus(TimeBucket.bucket(width, shifted), offset);
   }
 
-  /** Default origin; when all rows have the same fixed width, by runs of rows in one bucket. */
+  /** From the default origin. */
   static ScalarKernel plain() {
-    ScalarKernel general =
-        Kernels.toLong((_, a, row) -> TimeBucket.bucket(width(a, row), longAt(a, 1, row)));
-    return (context, arguments, selection, count, result) -> {
-      var widths = (IntervalVector) arguments[0];
-      if (count == 0) {
-        return;
-      }
-      if (!widths.isConstant() && !isConstant(widths, selection, count)) {
-        general.evaluate(context, arguments, selection, count, result);
-        return;
-      }
-      int first = selection == null ? 0 : selection[0];
-      TimeBucket.Width width = TimeBucket.Width.of(widths.getInterval(first));
-      long[] times = ((LongVector) arguments[1]).values();
-      long[] target = ((LongVector) result).values();
-      if (width.isFixed()) {
-        fixed(width.micros(), times, selection, count, target);
-      } else {
-        months(width, times, selection, count, target);
-      }
-    };
+    return stepped((_, a, row) -> TimeBucket.bucket(width(a, row), longAt(a, 1, row)));
   }
 
-  private static boolean isConstant(IntervalVector widths, int @Nullable [] selection, int count) {
-    int first = selection == null ? 0 : selection[0];
-    int[] months = widths.months();
-    int[] days = widths.days();
-    long[] micros = widths.micros();
-    long difference = 0;
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      difference |=
-          (months[row] ^ months[first]) | (days[row] ^ days[first]) | (micros[row] ^ micros[first]);
-    }
-    return difference == 0;
+  /** Buckets of a fixed width follow from any one of them. Those of months are whole days. */
+  private static ScalarKernel stepped(RowToLong bucket) {
+    return new Steps.Kernel(
+        Kernels.toLong(bucket),
+        1,
+        (context, a, row) -> {
+          long start = bucket.apply(context, a, row);
+          boolean isEven =
+              !(a[a.length - 1] instanceof IntervalVector offsets)
+                  || isShort(offsets.getInterval(row));
+          return isEven && Timestamps.isFinite(start)
+              ? steps(width(a, row), start, ZoneOffsets.UTC, start)
+              : null;
+        });
   }
 
-  /** Rows mostly come in order of time, so most lie in the bucket of the row before. */
-  private static void fixed(
-      long width, long[] times, int @Nullable [] selection, int count, long[] target) {
-    long phase = Math.floorMod(TimeBucket.DEFAULT_ORIGIN, width);
-    int done =
-        selection == null
-            ? fixedRuns(width, phase, times, 0, count, target)
-            : fixedStretches(width, phase, times, selection, count, target);
-    long start = 0;
-    long length = 0;
-    for (int i = done; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      long time = times[row];
-      long inside = time - start;
-      if (inside >= 0 && inside < length && time != Timestamps.INFINITY) {
-        target[row] = start;
-      } else if (Timestamps.isFinite(time)) {
-        start = TimeBucket.fixed(width, time, phase);
-        length = width;
-        target[row] = start;
-      } else {
-        target[row] = time;
-      }
-    }
+  /**
+   * Whether an offset is equally long at all times, and takes none near the limits of timestamps.
+   */
+  private static boolean isShort(Interval offset) {
+    return offset.months() == 0
+        && Math.abs((long) offset.days()) + Math.abs(offset.micros() / Timestamps.DAY)
+            < OFFSET_DAYS_MAX;
   }
 
-  /** Does {@link #fixedRuns} between the gaps of a selection; returns how many rows are done. */
-  private static int fixedStretches(
-      long width, long phase, long[] times, int[] selection, int count, long[] target) {
-    int done = 0;
-    for (int gaps = 0; done < count && gaps <= 1 + done / RUN_ROWS_MIN; gaps++) {
-      int first = selection[done];
-      int end = first + RangeKernels.adjoining(selection, done, count);
-      int reached = fixedRuns(width, phase, times, first, end, target);
-      done += reached - first;
-      if (reached < end) {
-        break;
-      }
-    }
-    return done;
-  }
-
-  /** Fills whole runs of one bucket as long as they are long; returns the first row not done. */
-  private static int fixedRuns(
-      long width, long phase, long[] times, int from, int to, long[] target) {
-    int row = from;
-    for (int runs = 0; row < to && runs <= 2 + (row - from) / RUN_ROWS_MIN; runs++) {
-      if (!Timestamps.isFinite(times[row])) {
-        break;
-      }
-      long start = TimeBucket.fixed(width, times[row], phase);
-      if (start >= Timestamps.INFINITY - width) {
-        break;
-      }
-      int end = RangeKernels.endOfInside(times, row + 1, to, start, start + width - 1);
-      Arrays.fill(target, row, end, start);
-      row = end;
-    }
-    return row;
-  }
-
-  private static void months(
-      TimeBucket.Width width, long[] times, int @Nullable [] selection, int count, long[] target) {
-    long start = 0;
-    long end = 0;
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      long time = times[row];
-      if (time >= start && time < end) {
-        target[row] = start;
-      } else {
-        long bucket = TimeBucket.bucket(width, time);
-        target[row] = bucket;
-        if (Timestamps.isFinite(time) && time < Timestamps.INFINITY / 2) {
-          start = bucket;
-          end = TimeBucket.next(width, bucket);
-        }
-      }
-    }
+  private static Steps steps(
+      TimeBucket.Width width, long localStart, ZoneOffsets zone, long micros) {
+    return Steps.local(
+        width.isFixed() ? width.micros() : Timestamps.DAY,
+        localStart,
+        zone,
+        micros,
+        width.isFixed());
   }
 
   private static void bindDates(OwnFunctions to) {
@@ -303,7 +220,7 @@ public final class TimeBucketKernels {
   }
 
   private static void bindZone(OwnFunctions to) {
-    to.zoned("time_bucket", BuiltinTypes.TIMESTAMPTZ, zoned((_, a, row) -> longAt(a, 1, row)));
+    to.zoned("time_bucket", BuiltinTypes.TIMESTAMPTZ, inZone(/* isShifted= */ true));
   }
 
   /** (width, time, timezone, origin, offset), where the last two may be NULL. */
@@ -313,7 +230,26 @@ public final class TimeBucketKernels {
 
   /** (width, time, timezone), from the default origin. */
   static ScalarKernel inZone() {
-    return zoned((_, a, row) -> longAt(a, 1, row), /* isShifted= */ false);
+    return inZone(/* isShifted= */ false);
+  }
+
+  private static ScalarKernel inZone(boolean isShifted) {
+    return new Steps.Kernel(
+        zoned((_, a, row) -> longAt(a, 1, row), isShifted),
+        1,
+        (context, a, row) -> {
+          if (a[0].isNull(row)
+              || a[2].isNull(row)
+              || (isShifted && !(a[3].isNull(row) && a[4].isNull(row)))) {
+            return null;
+          }
+          TimeBucket.Width width = width(a, row);
+          return steps(
+              width,
+              origin(width),
+              context.format().zone(Kernels.textAt(a, 2, row)),
+              longAt(a, 1, row));
+        });
   }
 
   private static ScalarKernel zoned(RowToLong time, boolean isShifted) {
@@ -374,12 +310,24 @@ public final class TimeBucketKernels {
         List.of(type, type, type),
         List.of("bucket_width", "ts", "offset"),
         type,
-        Kernels.toLong(
-            (_, a, row) -> integer(longAt(a, 0, row), longAt(a, 1, row), longAt(a, 2, row), bits)));
+        ofIntegers(bits));
   }
 
   static ScalarKernel ofIntegers(int bits) {
-    return Kernels.toLong((_, a, row) -> integer(longAt(a, 0, row), longAt(a, 1, row), 0, bits));
+    RowToLong bucket =
+        (_, a, row) ->
+            integer(
+                longAt(a, 0, row), longAt(a, 1, row), a.length > 2 ? longAt(a, 2, row) : 0, bits);
+    return new Steps.Kernel(
+        Kernels.toLong(bucket),
+        1,
+        (context, a, row) ->
+            new Steps(
+                longAt(a, 0, row),
+                bucket.apply(context, a, row),
+                -1L << (bits - 1),
+                Long.MAX_VALUE,
+                true));
   }
 
   private static long integer(long width, long value, long offset, int bits) {

@@ -15,6 +15,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.rows.KeySteps;
 import org.orrery.sql.exec.rows.RowStore;
 
 /** Two keys are packed into the same number only if they are the same. */
