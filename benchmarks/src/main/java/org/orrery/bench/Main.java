@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       TsbsCommand.class,
       AnalysisCommand.class,
+      PanelsCommand.class,
       LiveCommand.class,
       FlightsCommand.class,
       TpchCommand.class,

@@ -1,13 +1,12 @@
 package org.orrery.bench.tsbs;
 
-import java.util.Locale;
 import org.orrery.bench.target.TargetDialect;
 
 /**
  * Questions to all series of the cpu-only data set that the suite does not ask. Each gives few
  * rows.
  */
-enum AnalysisQuery {
+enum AnalysisQuery implements FixedQuery {
   DELTA(
       """
       SELECT max(v), count(v) FROM (SELECT usage_user - lag(usage_user)
@@ -79,16 +78,14 @@ enum AnalysisQuery {
     this.sql = sql;
   }
 
-  String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  String sql() {
+  @Override
+  public String sql() {
     return sql;
   }
 
   /** DuckDB has its own syntax for as-of joins and texts of times, and may choose another mode. */
-  boolean suits(TargetDialect dialect) {
+  @Override
+  public boolean suits(TargetDialect dialect) {
     return switch (this) {
       case GAPS -> dialect == TargetDialect.TIMESCALE;
       case AS_OF, MINUTE_BEFORE, MODE, DAYS_AS_TEXT -> dialect != TargetDialect.DUCKDB;

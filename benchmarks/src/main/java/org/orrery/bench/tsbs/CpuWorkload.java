@@ -79,9 +79,19 @@ public final class CpuWorkload {
 
   /** Like {@link #run}, but asks only for each {@link AnalysisQuery}. */
   public Report analyse(List<Target> targets) throws SQLException, IOException {
+    return askFixed(targets, AnalysisQuery.values());
+  }
+
+  /** The same for each {@link PanelQuery}. */
+  public Report drawPanels(List<Target> targets) throws SQLException, IOException {
+    return askFixed(targets, PanelQuery.values());
+  }
+
+  private Report askFixed(List<Target> targets, FixedQuery[] queries)
+      throws SQLException, IOException {
     Report report = newReport(targets);
     load(targets, report, _ -> true);
-    for (AnalysisQuery query : AnalysisQuery.values()) {
+    for (FixedQuery query : queries) {
       say("asking " + query.label());
       List<Target> able = targets.stream().filter(each -> query.suits(each.dialect())).toList();
       try (var measurement = new Measurement(report, able, repetition)) {
