@@ -26,6 +26,7 @@ public final class RandomPanels {
       split_part(host, '_', 2)::int % 3
       nullif(region, 'r1') || '/' || state
       (meta ->> 'os')
+      meta
       time_bucket(WIDTH, TIME)
       time_bucket(WIDTH, LOCAL, timestamp '2001-02-03 04:05:06')
       time_bucket(NUMBER, id - 9000)
@@ -121,6 +122,7 @@ public final class RandomPanels {
       readings RIGHT JOIN devices ON device = k AND name = host
       readings FULL JOIN devices ON device = k AND q > weight * 4
       readings JOIN devices ON device % 7 = k % 8
+      readings JOIN devices ON device = k, unnest(string_to_array(state, '1')) part
       readings LEFT JOIN devices ON device / 3 = k AND id >= device % 3 * 9000 AND id < device % 3 * 9000 + 7000
       devices, LATERAL (SELECT * FROM readings WHERE k = device AND id > device OFFSET 0) r
       devices LEFT JOIN LATERAL (SELECT * FROM readings WHERE k = device AND id > device OFFSET 0) r ON q > weight
@@ -206,9 +208,10 @@ public final class RandomPanels {
   /** A grouping whose rows come to one checksum. */
   public String query() {
     int keys = random.nextInt(3);
+    String call = random.nextInt(6) == 0 ? "count(DISTINCT KEY)" : CALLS;
     String calls =
         IntStream.range(0, 3)
-            .mapToObj(i -> line(CALLS) + one("", "", " FILTER (WHERE CONDITION)") + " AS c" + i)
+            .mapToObj(i -> line(call) + one("", "", " FILTER (WHERE CONDITION)") + " AS c" + i)
             .collect(Collectors.joining(", "));
     return filled(
         "SELECT count(*), md5(string_agg(x::text, '' ORDER BY x::text COLLATE \"C\")) FROM (SELECT %s%s FROM %s%s%s) x"

@@ -11,13 +11,19 @@ public interface Operator extends AutoCloseable {
   /** The next batch with at least one selected row, valid until the next call; null at the end. */
   @Nullable Batch next();
 
+  /** What the result of a reader depends on. */
+  enum Needs {
+    ROWS_IN_ORDER,
+    ROWS,
+    /** Not on how often a row comes; and nothing that makes the rows has an effect. */
+    DIFFERENT_ROWS
+  }
+
   /**
    * Promises that the reader is done with each batch when it asks for the next one or closes.
    * Columns may then be decoded only when they are needed.
-   *
-   * @param needsOrder false if the rows may come in any order
    */
-  default void readLate(boolean needsOrder) {}
+  default void readLate(Needs needs) {}
 
   /**
    * Promises that the reader keeps only so many rows, the first ones of an order. Rows that as many

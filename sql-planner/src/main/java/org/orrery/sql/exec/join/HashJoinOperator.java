@@ -53,8 +53,10 @@ public final class HashJoinOperator implements Operator {
   private @Nullable Batch leftBatch;
   private boolean isProbed;
   private boolean isLast;
-  private boolean isLate;
-  private boolean needsOrder = true;
+
+  /** Null unless the reader reads late. */
+  private @Nullable Needs needs;
+
   private long leftRowCount;
 
   /**
@@ -160,17 +162,16 @@ public final class HashJoinOperator implements Operator {
   }
 
   @Override
-  public void readLate(boolean needsOrder) {
-    isLate = true;
-    this.needsOrder = needsOrder;
+  public void readLate(Needs needs) {
+    this.needs = needs;
   }
 
   /** The next left rows; null at the end of a reading. */
   private @Nullable Batch nextLeft() {
     if (left == null) {
       left = leftOfTable.apply(firstTable);
-      if (isLate) {
-        left.readLate(needsOrder);
+      if (needs != null) {
+        left.readLate(needs);
       }
     }
     Batch batch = areAllDecided() ? null : left.next();
@@ -228,7 +229,8 @@ public final class HashJoinOperator implements Operator {
 
   private boolean suitsLayers() {
     JoinKind kind = build.join().kind();
-    return !needsOrder
+    return needs != null
+        && needs != Needs.ROWS_IN_ORDER
         && leftRowCount > ROWS_BEFORE_LAYERS
         && (kind == JoinKind.INNER || kind == JoinKind.LEFT)
         && tables.size() == 1

@@ -495,8 +495,8 @@ public final class RowsByKey implements Subplans.Keyed {
     }
 
     @Override
-    public void readLate(boolean needsOrder) {
-      input.readLate(needsOrder);
+    public void readLate(Needs needs) {
+      input.readLate(needs);
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.exec.fragment.PortableReader;
@@ -22,6 +21,7 @@ import org.orrery.sql.exec.group.Grouping;
 import org.orrery.sql.exec.group.GroupingSets;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -230,8 +230,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   }
 
   private GroupingSets readAll(@Nullable TopBound bound) {
-    List<SqlType> types = plan.input().types();
-    boolean isMergeable = Each.all(plan.calls(), call -> GroupedCall.isMergeable(call, types));
+    boolean isMergeable = isMergeable();
     if (!isMergeable && filters.isEmpty() && bound == null) {
       return read(factory.create(plan.input()));
     }
@@ -366,6 +365,21 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
   }
 
+  private boolean isMergeable() {
+    return Each.all(
+        plan.calls(),
+        call -> GroupedCall.isFolding(call) || GroupedCall.isMergeable(call, plan.input().types()));
+  }
+
+  private Needs needs() {
+    if (isBySteps || listed != null || !isMergeable()) {
+      return Needs.ROWS_IN_ORDER;
+    }
+    return Each.all(plan.calls(), AggregateCall::isDistinct) && Plans.isPure(plan.input())
+        ? Needs.DIFFERENT_ROWS
+        : Needs.ROWS;
+  }
+
   private QueryMemory.Share newMemory() {
     QueryMemory.Share memory = factory.context().memory().hashShare("Grouping");
     memories.add(memory);
@@ -381,7 +395,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     if (MeasuredOperator.inner(input) instanceof TableScanOperator scan) {
       prepare(scan, target);
     }
-    input.readLate(isBySteps || !Each.all(plan.calls(), GroupedCall::isFolding));
+    input.readLate(needs());
     long valuesBefore = hasDistinct ? target.distinctCount() : 0;
     long rows = 0;
     try (input) {

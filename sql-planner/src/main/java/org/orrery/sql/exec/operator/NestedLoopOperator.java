@@ -9,6 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.eval.DifferentRows;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.eval.SubqueryLists;
 import org.orrery.sql.exec.join.JoinCandidates;
@@ -68,6 +69,7 @@ final class NestedLoopOperator implements Operator {
   private int @Nullable [] keys;
   private @Nullable RowStore right;
   private @Nullable Batch leftBatch;
+  private @Nullable DifferentRows different;
   private int leftIndex;
   private int rightRow;
 
@@ -145,12 +147,22 @@ final class NestedLoopOperator implements Operator {
       }
 
       @Override
+      public void readLate(Needs needs) {
+        loop.readLate(needs);
+      }
+
+      @Override
       public void close() {
         try (own) {
           loop.close();
         }
       }
     };
+  }
+
+  @Override
+  public void readLate(Needs needs) {
+    different = needs == Needs.DIFFERENT_ROWS ? new DifferentRows() : null;
   }
 
   private boolean isCorrelated() {
@@ -165,7 +177,7 @@ final class NestedLoopOperator implements Operator {
         if (held != null) {
           throw held;
         }
-        leftBatch = left.next();
+        leftBatch = different == null ? left.next() : different.of(left.next());
         leftIndex = 0;
         rightRow = 0;
         pairs.startLeft();

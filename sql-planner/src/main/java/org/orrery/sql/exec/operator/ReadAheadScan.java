@@ -182,8 +182,8 @@ final class ReadAheadScan implements Operator {
   }
 
   @Override
-  public void readLate(boolean needsOrder) {
-    first.readLate(needsOrder);
+  public void readLate(Needs needs) {
+    first.readLate(needs);
   }
 
   @Override

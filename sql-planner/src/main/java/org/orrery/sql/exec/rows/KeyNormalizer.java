@@ -178,15 +178,6 @@ final class KeyNormalizer {
 
   private long[] bytes(
       BytesVector vector, int @Nullable [] selection, int count, boolean isAdding) {
-    if (isCanonical) {
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        if (!vector.isNull(row)) {
-          normalized[row] = intern(CanonicalValue.of(type, vector, row), isAdding);
-        }
-      }
-      return normalized;
-    }
     if (notNull.length < count) {
       notNull = new int[normalized.length];
     }
@@ -197,7 +188,7 @@ final class KeyNormalizer {
     int[] codes = vector.codes();
     int[] ids = dictionary == null || codes == null ? null : interner.idsOf(dictionary, count);
     if (ids == null || codes == null) {
-      interner.ids(vector, rows, left, isTrimmed, isAdding, normalized);
+      internAll(vector, rows, left, isAdding);
       return normalized;
     }
     int unknown = 0;
@@ -211,6 +202,17 @@ final class KeyNormalizer {
       internCodes(vector, rows, left, ids, isAdding);
     }
     return normalized;
+  }
+
+  private void internAll(BytesVector vector, int @Nullable [] rows, int count, boolean isAdding) {
+    if (!isCanonical) {
+      interner.ids(vector, rows, count, isTrimmed, isAdding, normalized);
+      return;
+    }
+    for (int i = 0; i < count; i++) {
+      int row = rows == null ? i : rows[i];
+      normalized[row] = intern(CanonicalValue.of(type, vector, row), isAdding);
+    }
   }
 
   /** Looks up the first row of each code that has no number, and numbers the rows anew. */
@@ -228,7 +230,7 @@ final class KeyNormalizer {
         firstRows[found++] = row;
       }
     }
-    interner.ids(vector, firstRows, found, isTrimmed, isAdding, normalized);
+    internAll(vector, firstRows, found, isAdding);
     for (int i = 0; i < found; i++) {
       ids[codes[firstRows[i]]] = (int) normalized[firstRows[i]];
     }

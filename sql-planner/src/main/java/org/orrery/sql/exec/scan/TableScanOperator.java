@@ -261,7 +261,7 @@ public final class TableScanOperator implements Operator {
   }
 
   @Override
-  public void readLate(boolean needsOrder) {
+  public void readLate(Needs needs) {
     isLate = true;
   }
 

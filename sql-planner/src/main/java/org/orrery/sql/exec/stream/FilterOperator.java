@@ -103,8 +103,8 @@ public final class FilterOperator implements Operator {
   }
 
   @Override
-  public void readLate(boolean needsOrder) {
-    input.readLate(needsOrder);
+  public void readLate(Needs needs) {
+    input.readLate(needs);
   }
 
   @Override

@@ -72,8 +72,8 @@ public final class MeasuredOperator implements Operator {
   }
 
   @Override
-  public void readLate(boolean needsOrder) {
-    measured.readLate(needsOrder);
+  public void readLate(Needs needs) {
+    measured.readLate(needs == Needs.DIFFERENT_ROWS ? Needs.ROWS : needs);
   }
 
   @Override

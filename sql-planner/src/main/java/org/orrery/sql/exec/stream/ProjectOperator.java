@@ -48,8 +48,8 @@ public final class ProjectOperator implements Operator {
   }
 
   @Override
-  public void readLate(boolean needsOrder) {
-    input.readLate(needsOrder);
+  public void readLate(Needs needs) {
+    input.readLate(needs);
   }
 
   @Override

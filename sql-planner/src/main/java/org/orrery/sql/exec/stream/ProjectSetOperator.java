@@ -11,6 +11,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.eval.DifferentRows;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -39,6 +40,7 @@ public final class ProjectSetOperator implements Operator {
   private int[] positions = {};
 
   private @Nullable Batch batch;
+  private @Nullable DifferentRows different;
   private int index;
   private boolean isStarted;
   private long ordinality;
@@ -82,12 +84,17 @@ public final class ProjectSetOperator implements Operator {
   }
 
   @Override
+  public void readLate(Needs needs) {
+    different = needs == Needs.DIFFERENT_ROWS ? new DifferentRows() : null;
+  }
+
+  @Override
   public @Nullable Batch next() {
     while (failure == null) {
       context.checkCancelled();
       int rowsMax = Batch.ROWS_MAX;
       if (batch == null || index == batch.size()) {
-        batch = input.next();
+        batch = different == null ? input.next() : different.of(input.next());
         index = 0;
         if (batch == null) {
           return null;

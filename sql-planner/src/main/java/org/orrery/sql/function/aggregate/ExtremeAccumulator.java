@@ -147,9 +147,11 @@ public final class ExtremeAccumulator {
       if (input.isAwaited() && !improvesAny(input.blockExtreme(isMax), groups, count)) {
         return;
       }
+      double[] all =
+          selection == null && 2 * count > input.capacity() ? input.valuesToRead() : null;
       for (int i = 0; i < count; i++) {
         int group = groups[i];
-        double value = input.getDouble(selection == null ? i : selection[i]);
+        double value = all != null ? all[i] : input.getDouble(selection == null ? i : selection[i]);
         // Most values are plainly worse, which none is than the value of an empty group.
         if (!(isMax ? value < values[group] : value > values[group])) {
           values[group] = better(values[group], value);

@@ -1,5 +1,7 @@
 package org.orrery.sql.function.kernel;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
@@ -19,6 +21,9 @@ public final class NamedArgument<T> {
   private @Nullable T named;
   private int lastRow;
 
+  /** By the codes of the texts, once they differ. */
+  private @Nullable Map<Integer, T> byCode;
+
   /** The argument at an index. */
   public NamedArgument(int index, Function<String, T> lookup) {
     this.index = index;
@@ -35,9 +40,24 @@ public final class NamedArgument<T> {
     var texts = (BytesVector) arguments[index];
     T found = named;
     if (found == null || !isSame(arguments, row)) {
-      found = lookup.apply(texts.getString(row));
+      found = found == null ? lookup.apply(texts.getString(row)) : another(texts, row);
       named = found;
       lastRow = row;
+    }
+    return found;
+  }
+
+  /** The zones of joined devices take turns, and come as codes of a dictionary. */
+  private T another(BytesVector texts, int row) {
+    int[] codes = texts.codes();
+    if (codes == null) {
+      return lookup.apply(texts.getString(row));
+    }
+    byCode = byCode == null ? new HashMap<>() : byCode;
+    T found = byCode.get(codes[row]);
+    if (found == null) {
+      found = lookup.apply(texts.getString(row));
+      byCode.put(codes[row], found);
     }
     return found;
   }

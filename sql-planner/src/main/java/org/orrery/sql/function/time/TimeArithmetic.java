@@ -308,6 +308,6 @@ public final class TimeArithmetic {
   }
 
   private static double roundToMicro(double value) {
-    return Math.rint(value * 1e6) / 1e6;
+    return value == 0 ? value : Math.rint(value * 1e6) / 1e6;
   }
 }
