@@ -15,4 +15,11 @@ public interface RunningAccumulator extends Accumulator {
 
   /** Writes a group's result to a row that is not NULL yet. */
   void result(int group, Vector target, int row);
+
+  @Override
+  default void results(int firstGroup, int count, Vector target) {
+    for (int row = 0; row < count; row++) {
+      result(firstGroup + row, target, row);
+    }
+  }
 }

@@ -108,13 +108,6 @@ final class DoubleSumAccumulator extends ColumnAccumulator
   }
 
   @Override
-  public void results(int firstGroup, int count, Vector target) {
-    for (int row = 0; row < count; row++) {
-      result(firstGroup + row, target, row);
-    }
-  }
-
-  @Override
   public void result(int group, Vector target, int row) {
     if (counts[group] == 0) {
       target.setNull(row);
