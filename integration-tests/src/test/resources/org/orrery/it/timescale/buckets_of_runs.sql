@@ -41,4 +41,4 @@ SELECT time_bucket_gapfill(400, i, -599, 700) AS bucket, count(*) FROM ticks WHE
 -- Rows that share their bounds, and rows that do not.
 SELECT histogram(i, -500, 300, 4) AS shared, histogram(i, -500, 300 + i % 2 * 99, 4) AS own FROM ticks;
 --> (shared _int4, own _int4)
---> {1800,3600,3600,3698,3800,2233} | {1800,3600,3600,3698,3800,2233}
+--> {1800,3600,3600,3698,3800,2233} | {1800,3384,3366,4851,3979,1351}

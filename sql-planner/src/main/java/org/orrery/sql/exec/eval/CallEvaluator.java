@@ -25,6 +25,9 @@ final class CallEvaluator implements Evaluator {
   private static final int NONE = -1;
   private static final int SEVERAL = -2;
 
+  /** In more runs than these, values may come again, which codes and known results notice. */
+  private static final int FEW_RUNS = 4;
+
   private final ExpressionCompiler compiler;
   private final EvaluationContext context;
   private final Volatility volatility;
@@ -134,26 +137,40 @@ final class CallEvaluator implements Evaluator {
   }
 
   private void call(int @Nullable [] selection, int count, Vector result) {
-    if (count >= RunCalls.ROWS_MIN && volatility != Volatility.VOLATILE) {
-      byRuns = byRuns == null ? new RunCalls(kernel, isStrict, ofRows(), context) : byRuns;
-      if (byRuns.evaluate(values, selection, count, result)) {
-        return;
-      }
+    BytesVector coded =
+        varying >= 0
+                && values[varying] instanceof BytesVector strings
+                && (isStrict || !strings.mayHaveNulls())
+                && CodedCalls.isWorth(strings, count)
+            ? strings
+            : null;
+    if (!callByRuns(selection, count, coded != null || known != null, result)) {
+      callByValues(coded, selection, count, result);
     }
-    if (varying >= 0
-        && values[varying] instanceof BytesVector strings
-        && (isStrict || !strings.mayHaveNulls())
-        && CodedCalls.isWorth(strings, count)) {
+    if (coded == null && rowsBeforeKnown > 0) {
+      rowsBeforeKnown -= count;
+      known = rowsBeforeKnown > 0 ? null : knownResults(result);
+    }
+  }
+
+  private boolean callByRuns(
+      int @Nullable [] selection, int count, boolean knowsValues, Vector result) {
+    if (count < RunCalls.ROWS_MIN || volatility == Volatility.VOLATILE) {
+      return false;
+    }
+    byRuns = byRuns == null ? new RunCalls(kernel, isStrict, ofRows(), context) : byRuns;
+    return byRuns.evaluate(values, selection, count, knowsValues ? FEW_RUNS : count, result);
+  }
+
+  private void callByValues(
+      @Nullable BytesVector coded, int @Nullable [] selection, int count, Vector result) {
+    if (coded != null) {
       byCodes = byCodes == null ? new CodedCalls() : byCodes;
-      int different = byCodes.choose(strings, selection, count);
+      int different = byCodes.choose(coded, selection, count);
       kernel.evaluate(context, values, byCodes.chosen(), different, result);
-      byCodes.spread(strings, selection, count, result);
+      byCodes.spread(coded, selection, count, result);
     } else if (known == null || !known.evaluate(values, selection, count, result)) {
       kernel.evaluate(context, values, selection, count, result);
-      if (rowsBeforeKnown > 0) {
-        rowsBeforeKnown -= count;
-        known = rowsBeforeKnown > 0 ? null : knownResults(result);
-      }
     }
   }
 

@@ -3,7 +3,6 @@ package org.orrery.sql.exec.eval;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Runs;
@@ -26,6 +25,7 @@ final class RunCalls {
   private static final int ROWS_A_STEP_MIN = 3;
 
   private final ScalarKernel kernel;
+  private final Steps.@Nullable Stepped stepped;
   private final boolean isStrict;
   private final EvaluationContext context;
 
@@ -38,6 +38,7 @@ final class RunCalls {
 
   RunCalls(ScalarKernel kernel, boolean isStrict, BitSet varying, EvaluationContext context) {
     this.kernel = kernel;
+    this.stepped = kernel instanceof Steps.Stepped withSteps ? withSteps : null;
     this.isStrict = isStrict;
     this.context = context;
     this.varying = varying;
@@ -48,14 +49,15 @@ final class RunCalls {
    * Does what the kernel would, and may write to the rows between the selected ones. False when the
    * caller should run the kernel, with what {@code arguments} then holds.
    */
-  boolean evaluate(Vector[] arguments, int @Nullable [] selection, int count, Vector result) {
+  boolean evaluate(
+      Vector[] arguments, int @Nullable [] selection, int count, int runsMax, Vector result) {
     int extent = Selections.extent(selection, count);
     if (extent > Batch.ROWS_MAX) {
       return false;
     }
     boolean isRounded = false;
-    if (kernel instanceof Steps.Stepped stepped
-        && steps(stepped, arguments, selection, count) instanceof Steps steps) {
+    Steps steps = stepped == null ? null : steps(stepped, arguments, selection, count);
+    if (stepped != null && steps != null) {
       LongVector starts = steps.isResult() ? (LongVector) result : rounded.longs(extent);
       long[] times = ((LongVector) arguments[stepped.argument()]).values();
       isRounded = steps.floor(times, selection, count, starts.values());
@@ -65,8 +67,7 @@ final class RunCalls {
         arguments[stepped.argument()] = starts;
       }
     }
-    // Strings of short runs are better left to KnownResults.
-    if (!findRuns(arguments, selection, count, isRounded && !(result instanceof BytesVector))) {
+    if (!findRuns(arguments, selection, count, isRounded) || runs.count() > runsMax) {
       return false;
     }
     int[] firstRows = runs.firstRows(selection);

@@ -27,8 +27,8 @@ public final class HashJoinOperator implements Operator {
   /** The groups of a smaller join come in the order of its left rows, as people expect. */
   private static final int ROWS_BEFORE_LAYERS = 8 * Batch.ROWS_MAX;
 
-  /** With more partners for a key, candidates find those of a row sooner. */
-  private static final int LAYERS_MAX = 8;
+  /** The pairs of fewer left rows are better gathered into whole batches. */
+  private static final int LAYER_ROWS_MIN = 128;
 
   private final JoinBuild build;
   private final boolean isOneEnough;
@@ -235,8 +235,8 @@ public final class HashJoinOperator implements Operator {
         && (kind == JoinKind.INNER || kind == JoinKind.LEFT)
         && tables.size() == 1
         && finders[0].runCount() > 0
-        && foundCounts[0] >= Batch.ROWS_MAX / LAYERS_MAX
-        && (candidates == null || finders[0].hasPartnersUpTo(LAYERS_MAX));
+        && foundCounts[0] >= LAYER_ROWS_MIN
+        && candidates == null;
   }
 
   private @Nullable Batch layer(Batch batch, int foundCount) {

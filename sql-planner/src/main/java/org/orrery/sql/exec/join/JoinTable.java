@@ -351,20 +351,6 @@ public final class JoinTable {
       return runPartners[run];
     }
 
-    /** Whether no run has more partners than so many. */
-    boolean hasPartnersUpTo(int most) {
-      for (int run = 0; run < runCount; run++) {
-        int row = runPartners[run];
-        for (int seen = 0; seen < most && row != NONE; seen++) {
-          row = next(row);
-        }
-        if (row != NONE) {
-          return false;
-        }
-      }
-      return true;
-    }
-
     /** Keeps the runs and the positions that have a further partner; returns how many rows. */
     int nextPartners() {
       int count = 0;

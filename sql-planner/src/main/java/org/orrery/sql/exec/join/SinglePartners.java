@@ -9,7 +9,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Selections;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
-import org.orrery.sql.exec.rows.VectorCopy;
 
 /**
  * The output side of a hash join in which one partner of a left row is all that counts, as with a
@@ -97,7 +96,13 @@ final class SinglePartners {
     for (int i = 0; i < count; i++) {
       partners[i] = finder.first(i);
     }
-    copy(finder.positions(), count);
+    for (int column : copied) {
+      columns[leftWidth + column].clear();
+      build
+          .columns()
+          .get(column)
+          .copy(partners, finder.positions(), count, columns[leftWidth + column]);
+    }
   }
 
   private void copyRuns(JoinTable.Finder finder, int end) {
@@ -107,16 +112,13 @@ final class SinglePartners {
         rightMatched.set(partners[run]);
       }
     }
-    copy(finder.runRows(), finder.runCount());
-    for (int column : copied) {
-      VectorCopy.spread(columns[leftWidth + column], finder.runRows(), finder.runCount(), end);
-    }
-  }
-
-  private void copy(int[] positions, int count) {
     for (int column : copied) {
       columns[leftWidth + column].clear();
-      build.columns().get(column).copy(partners, positions, count, columns[leftWidth + column]);
+      build
+          .columns()
+          .get(column)
+          .copyRuns(
+              partners, finder.runRows(), finder.runCount(), end, columns[leftWidth + column]);
     }
   }
 

@@ -9,6 +9,7 @@ import org.orrery.data.Dictionary;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.storage.kernel.NullKernels;
 
@@ -114,6 +115,28 @@ public final class PagedColumn {
         target.setNull(positions == null ? i : positions[i]);
       }
     }
+  }
+
+  /**
+   * Like {@link #copy}, and repeats each row up to the next position; the last up to {@code end}.
+   */
+  public void copyRuns(int[] rows, int[] positions, int count, int end, Vector target) {
+    Coded known = target instanceof BytesVector ? coded(end - positions[0]) : null;
+    if (known == null) {
+      copy(rows, positions, count, target);
+      VectorCopy.spread(target, positions, count, end);
+      return;
+    }
+    var codes = new int[target.capacity()];
+    for (int i = 0; i < count; i++) {
+      int next = i + 1 < count ? positions[i + 1] : end;
+      Runs.fill(codes, positions[i], next, known.codes()[rows[i]]);
+      if (nulls != null && NullKernels.bit(nulls, rows[i]) != 0) {
+        target.setNull(positions[i]);
+        Runs.repeat(target, positions[i], next);
+      }
+    }
+    ((BytesVector) target).setCodes(known.dictionary(), codes, end);
   }
 
   private Vector page(int row) {

@@ -17,6 +17,11 @@ import org.orrery.storage.kernel.NullKernels;
 /** Copies rows between vectors of one kind, by loops over their arrays. */
 public final class VectorCopy {
 
+  /**
+   * A dictionary is a copy of its strings, and hash tables keep the last ones that they have met.
+   */
+  private static final int CODED_BYTES_MAX = 16 << 10;
+
   private VectorCopy() {}
 
   /** Vectors of {@link Batch#ROWS_MAX} rows for these types. */
@@ -130,7 +135,8 @@ public final class VectorCopy {
 
   /**
    * Gives the rows behind each of some rows its value, up to the next of them or to {@code end}.
-   * Only these rows may have been set. Strings become codes, which later steps compare sooner.
+   * Only these rows may have been set. Short strings become codes, which later steps compare
+   * sooner.
    */
   public static void spread(Vector column, int[] firstRows, int runs, int end) {
     boolean isCoded =
@@ -143,7 +149,11 @@ public final class VectorCopy {
   }
 
   private static boolean spreadAsCodes(BytesVector strings, int[] firstRows, int runs, int end) {
-    if (strings.hasPacked()) {
+    long bytes = 0;
+    for (int run = 0; run < runs; run++) {
+      bytes += strings.isNull(firstRows[run]) ? 0 : strings.lengths()[firstRows[run]];
+    }
+    if (strings.hasPacked() || bytes > CODED_BYTES_MAX || end > Batch.ROWS_MAX) {
       return false;
     }
     if (runs == 1 && !strings.isNull(firstRows[0])) {

@@ -5,6 +5,7 @@ import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Interval;
@@ -141,11 +142,42 @@ public final class TimeBucketKernels {
 
   /** From the default origin. */
   static ScalarKernel plain() {
-    return stepped((_, a, row) -> TimeBucket.bucket(width(a, row), longAt(a, 1, row)));
+    Steps.Kernel any = stepped((_, a, row) -> TimeBucket.bucket(width(a, row), longAt(a, 1, row)));
+    return new Steps.Kernel(
+        Kernels.withShortcut(
+            0,
+            any.ofRows(),
+            (_, a, selection, count, result) ->
+                months(a, selection, count, ((LongVector) result).values())),
+        1,
+        (context, a, row) -> width(a, row).isFixed() ? any.finder().of(context, a, row) : null);
+  }
+
+  /** Most rows lie in the bucket of the row before, even if each is of another day. */
+  private static boolean months(Vector[] a, int @Nullable [] selection, int count, long[] target) {
+    TimeBucket.Width width = width(a, selection == null ? 0 : selection[0]);
+    long[] times = ((LongVector) a[1]).values();
+    long start = 0;
+    long end = 0;
+    for (int i = 0; i < count && !width.isFixed(); i++) {
+      int row = selection == null ? i : selection[i];
+      long time = times[row];
+      if (time >= start && time < end) {
+        target[row] = start;
+      } else {
+        long bucket = TimeBucket.bucket(width, time);
+        target[row] = bucket;
+        if (Timestamps.isFinite(time) && time < Timestamps.INFINITY / 2) {
+          start = bucket;
+          end = TimeBucket.next(width, bucket);
+        }
+      }
+    }
+    return !width.isFixed();
   }
 
   /** Buckets of a fixed width follow from any one of them. Those of months are whole days. */
-  private static ScalarKernel stepped(RowToLong bucket) {
+  private static Steps.Kernel stepped(RowToLong bucket) {
     return new Steps.Kernel(
         Kernels.toLong(bucket),
         1,
