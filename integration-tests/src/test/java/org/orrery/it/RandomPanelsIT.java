@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +53,29 @@ class RandomPanelsIT extends SideBySide {
               .isEqualTo(expected);
         }
       }
+    }
+  }
+
+  @Test
+  void repeatedRowsAreSkippedOnlyWhereTheyDoNotCount() throws SQLException {
+    runOnBoth(
+        List.of(
+            """
+            CREATE TABLE tagged AS SELECT g / 3000 AS k, jsonb_build_object('a' || g / 700, round(1, g % 3), 'b', g % 5) AS tags
+            FROM generate_series(1, 20000) g
+            """,
+            "CHECKPOINT"));
+    for (String query :
+        List.of(
+            "SELECT DISTINCT jsonb_object_keys(tags) FROM tagged ORDER BY 1",
+            "SELECT k, count(DISTINCT value) FROM tagged, jsonb_each_text(tags) GROUP BY 1 ORDER BY"
+                + " 1",
+            "SELECT count(DISTINCT value), count(*) FROM tagged, jsonb_each_text(tags)",
+            "SELECT count(DISTINCT gen_random_uuid()) FROM tagged, jsonb_each_text(tags)",
+            "SELECT count(DISTINCT tags) FROM tagged")) {
+      assertThat(RowSet.of(ours(), query).rows())
+          .as(query)
+          .isEqualTo(RowSet.of(theirs(), query).rows());
     }
   }
 }

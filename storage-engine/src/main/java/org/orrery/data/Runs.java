@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds and writes runs of rows with one value, at a fraction of a nanosecond for each row. */
 public final class Runs {
   /**
-   * So many values are written one by one, and then doubled by copying. The JIT compiles {@link
-   * Arrays#fill} for the short ranges that most of its callers have, which is ten times as slow.
+   * So many values are written one by one, and then doubled by copying. In a running server {@link
+   * Arrays#fill} has taken ten times as long.
    */
   private static final int HEAD_ROWS = 16;
 

@@ -14,8 +14,8 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.rows.BytesInterner;
 
 /**
- * A CASE whose results are all constant strings, as when values are put into named classes. Over
- * many rows it computes codes of a dictionary, so that no string is copied, hashed or compared.
+ * A CASE whose results are all constant strings, as when values are put into named classes. It
+ * computes codes of a dictionary, so that no string is copied, hashed or compared.
  */
 final class LabelEvaluator implements Evaluator {
   /** Codes cost time for each position of the result, so fewer rows than this part are copied. */

@@ -3,12 +3,13 @@ package org.orrery.sql.function.kernel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A function of one row in a loop. Hundreds of functions share a loop, so the JIT inlines none of
@@ -18,6 +19,9 @@ import org.orrery.sql.function.ScalarKernel;
  * @param <F> the function
  */
 final class LoopKernel<F> implements ScalarKernel {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LoopKernel.class);
+
   /** The calls for so many rows take about as long as compiling a copy does. */
   static final int ROWS_BEFORE_COPY = 1 << 22;
 
@@ -74,14 +78,19 @@ final class LoopKernel<F> implements ScalarKernel {
     return shared;
   }
 
-  static RowLoop<?> copyOf(Class<?> loop) {
+  /** Null when the class cannot be read, as after an upgrade has removed the running jar. */
+  static @Nullable RowLoop<?> copyOf(Class<?> loop) {
     String file = loop.getName().substring(loop.getPackageName().length() + 1) + ".class";
-    try (InputStream code = Objects.requireNonNull(loop.getResourceAsStream(file), file)) {
+    try (InputStream code = loop.getResourceAsStream(file)) {
+      if (code == null) {
+        throw new IOException(file + " is missing");
+      }
       Class<?> copy =
           MethodHandles.lookup().defineHiddenClass(code.readAllBytes(), true).lookupClass();
       return (RowLoop<?>) copy.getDeclaredConstructor().newInstance();
-    } catch (IOException | ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot copy " + file, e);
+    } catch (IOException | ReflectiveOperationException | LinkageError e) {
+      LOG.warn("function.loop_not_copied", e);
+      return null;
     }
   }
 }

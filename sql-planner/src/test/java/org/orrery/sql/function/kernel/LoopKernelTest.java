@@ -2,6 +2,7 @@ package org.orrery.sql.function.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -32,6 +33,13 @@ class LoopKernelTest {
   void everyLoopCanBeCopied() {
     assertThat(RowLoop.class.getDeclaredClasses())
         .isNotEmpty()
-        .allMatch(loop -> LoopKernel.copyOf(loop).getClass().isHidden());
+        .allMatch(loop -> Objects.requireNonNull(LoopKernel.copyOf(loop)).getClass().isHidden());
+  }
+
+  @Test
+  void aLoopWithoutItsClassFileIsNotCopied() {
+    RowLoop<?> copy =
+        Objects.requireNonNull(LoopKernel.copyOf(RowLoop.class.getDeclaredClasses()[0]));
+    assertThat(LoopKernel.copyOf(copy.getClass())).isNull();
   }
 }
