@@ -3,6 +3,7 @@ package org.orrery.sql.exec.eval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -51,6 +52,9 @@ public final class ExpressionCompiler {
   private @Nullable KeptValues ofScan;
 
   private final SettledSubqueries settled;
+
+  /** See {@link #with}. */
+  private Function<Expr.Subquery, @Nullable Evaluator> given = _ -> null;
 
   /**
    * A compiler for one execution.
@@ -139,6 +143,13 @@ public final class ExpressionCompiler {
     inner.kept = kept();
     inner.ofScan = operators.keepsSettings() ? kept() : new KeptValues();
     return inner;
+  }
+
+  /** A compiler that takes the evaluators of subqueries from a function, unless that gives null. */
+  public ExpressionCompiler with(Function<Expr.Subquery, @Nullable Evaluator> subqueries) {
+    var compiler = new ExpressionCompiler(context, operators, variables, settled);
+    compiler.given = subqueries;
+    return compiler;
   }
 
   /** An evaluator for an expression. */
@@ -250,6 +261,10 @@ public final class ExpressionCompiler {
   }
 
   private Evaluator subquery(Expr.Subquery subquery) {
+    Evaluator other = given.apply(subquery);
+    if (other != null) {
+      return other;
+    }
     Expr known = settled.of(subquery);
     if (known != null) {
       return compile(known);

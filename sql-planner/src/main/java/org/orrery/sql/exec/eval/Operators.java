@@ -20,9 +20,6 @@ public interface Operators extends Subplans {
   /** The positions of a union's inputs that this run reads. Other partitions may not be locked. */
   List<Integer> chosen(PhysicalPlan.Append union);
 
-  /**
-   * Starts a join over given rows: the left ones of a nested loop, or the right ones of a hash
-   * join.
-   */
-  Operator join(PhysicalPlan join, Operator rows);
+  /** Starts a join over given left rows. */
+  Operator join(PhysicalPlan.NestedLoop join, Operator left);
 }

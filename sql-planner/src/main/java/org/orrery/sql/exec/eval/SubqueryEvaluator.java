@@ -6,13 +6,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
-import org.orrery.data.BytesVector;
-import org.orrery.data.LongVector;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
-import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
@@ -25,8 +20,6 @@ import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.function.aggregate.ArraysState;
 
 /**
  * A subquery in an expression: run once when it binds nothing of the input row, else for each row.
@@ -61,13 +54,14 @@ final class SubqueryEvaluator implements Evaluator {
   private final Evaluator[] captures;
   private final Evaluator[] operands;
   private final Scratch scratch;
+  private final SubqueryAnswers answers;
 
   /** The values for all outer rows, where they are found by keys. */
   private final Subplans.@Nullable Keyed byKey;
 
   private @Nullable SubqueryResults results;
   private @Nullable ConstantEvaluator value;
-  private @Nullable ScalarKernel comparison;
+
   private @Nullable SubqueryFindings findings;
   private final double rowsARun;
 
@@ -126,11 +120,14 @@ final class SubqueryEvaluator implements Evaluator {
     this.captures = captures.toArray(Evaluator[]::new);
     this.operands = operands.toArray(Evaluator[]::new);
     this.scratch = new Scratch(subquery.type().kind());
-    boolean mayEndEarly =
-        subquery.kind() != Expr.Subquery.Kind.SCALAR && subquery.kind() != Expr.Subquery.Kind.ARRAY;
+    this.answers = new SubqueryAnswers(subquery, context);
     this.lists =
-        subquery.correlation() >= 0 && (!subquery.isByKey() || types.size() == 1)
-            ? new SubqueryLists(operators, subquery.plan(), subquery.correlation(), mayEndEarly)
+        subquery.correlation() >= 0 && SubqueryAnswers.takeLists(subquery)
+            ? new SubqueryLists(
+                operators,
+                subquery.plan(),
+                subquery.correlation(),
+                SubqueryAnswers.mayEndEarly(subquery))
             : null;
     this.byKey =
         subquery.kind() != Expr.Subquery.Kind.EXISTS
@@ -175,7 +172,7 @@ final class SubqueryEvaluator implements Evaluator {
         new Batch(
             Evaluator.evaluateAll(captures, input, selection, count),
             Selections.extent(selection, count));
-    if (membership != null && isListing && count >= Subplans.LISTED_MIN) {
+    if (membership != null && isListing && count >= Subplans.LISTED_MIN && !looksUp(count)) {
       // Rows that cannot be listed count anew, as single runs.
       return listed(membership, compared, captured, selection, count, result)
           ? result
@@ -185,11 +182,7 @@ final class SubqueryEvaluator implements Evaluator {
       int[] keys =
           byKey.find(subquery.correlation(), captured, selection, count, () -> looksUp(count));
       if (keys != null) {
-        if (subquery.kind() == Expr.Subquery.Kind.SCALAR) {
-          scalars(byKey, keys, selection, count, result);
-        } else {
-          lists(byKey, keys, compared, selection, count, result);
-        }
+        answers.answerByKeys(byKey, keys, compared, selection, count, result);
         return result;
       }
     }
@@ -211,7 +204,7 @@ final class SubqueryEvaluator implements Evaluator {
     for (int i = 0; i < count; ) {
       RowLists found = listsOf(outer, i, looksUp);
       if (found != null) {
-        answerAll(found, compared, outer.range(i, i + found.count()), result);
+        answers.answerAll(found, compared, outer.range(i, i + found.count()), result);
         i += found.count();
         continue;
       }
@@ -224,7 +217,7 @@ final class SubqueryEvaluator implements Evaluator {
         return false;
       }
       if (early == null || !early.isFound()) {
-        answer(rows, compared, row, result);
+        answers.answer(rows, compared, row, result);
       }
     }
     return true;
@@ -241,7 +234,7 @@ final class SubqueryEvaluator implements Evaluator {
     Subplans.Found found = firsts.find(outer);
     for (int i = 0; found != null && i < outer.size(); i++) {
       int row = found.numbers()[i];
-      scalar(found.rows(), row, row < 0 ? 0 : 1, outer.position(i), result);
+      SubqueryAnswers.scalar(found.rows(), row, row < 0 ? 0 : 1, outer.position(i), result);
     }
     return found != null;
   }
@@ -261,43 +254,9 @@ final class SubqueryEvaluator implements Evaluator {
     return lists != null && lists.lookUp(rowCount);
   }
 
-  /** Sets what some lists say for the outer rows that a batch selects, one for each. */
-  private void answerAll(RowLists found, Vector[] compared, Batch outer, Vector result) {
-    if (subquery.isByKey()) {
-      var sought = new Batch(compared, outer.rowCount());
-      sought.select(outer.selection(), outer.size());
-      ListMembers.test(sought, found, (LongVector) result);
-      return;
-    }
-    for (int i = 0; i < found.count(); i++) {
-      int row = outer.position(i);
-      switch (subquery.kind()) {
-        case SCALAR -> scalar(found.rows(), found.start(i), found.size(i), row, result);
-        case EXISTS -> ((LongVector) result).setLong(row, Math.min(1, found.size(i)));
-        case ANY, ALL, ARRAY -> list(found.values(i), found.size(i), compared, row, result);
-      }
-    }
-  }
-
-  /** Sets what the subquery's rows say for one outer row. */
-  private void answer(RowStore rows, Vector[] compared, int row, Vector result) {
-    switch (subquery.kind()) {
-      case SCALAR -> scalar(rows, 0, rows.rowCount(), row, result);
-      case EXISTS -> result.set(row, rows.rowCount() > 0 ? 1L : 0L);
-      case ANY, ALL, ARRAY -> {
-        if (subquery.isByKey()) {
-          new MemberRows(rows.types(), rows.reader()::next, null)
-              .test(compared, new int[] {row}, 1, result);
-        } else {
-          list(column(rows), rows.rowCount(), compared, row, result);
-        }
-      }
-    }
-  }
-
   /** Whether the first rows make ANY true or ALL false, whatever follows them. */
   private boolean decides(RowStore first, Vector[] compared, int row, Vector result) {
-    answer(first, compared, row, result);
+    answers.answer(first, compared, row, result);
     return Long.valueOf(subquery.kind() == Expr.Subquery.Kind.ANY ? 1 : 0).equals(result.get(row));
   }
 
@@ -325,11 +284,7 @@ final class SubqueryEvaluator implements Evaluator {
     if (value == null) {
       RowStore rows = run();
       Vector one = Vector.allocate(subquery.type().kind(), 1);
-      if (subquery.kind() == Expr.Subquery.Kind.SCALAR) {
-        scalar(rows, 0, rows.rowCount(), 0, one);
-      } else {
-        array(column(rows), rows.rowCount(), one, 0);
-      }
+      answers.answer(rows, new Vector[0], 0, one);
       remember(one.retainedBytes());
       value = new ConstantEvaluator(subquery.type(), one.get(0));
     }
@@ -349,58 +304,6 @@ final class SubqueryEvaluator implements Evaluator {
     return value.value() instanceof byte[] bytes && bytes.length > SettledSubqueries.BYTES_MAX
         ? null
         : new Expr.Constant(value.value(), subquery.type());
-  }
-
-  private static void scalars(
-      Subplans.Keyed found, int[] keys, int @Nullable [] selection, int count, Vector result) {
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      int first = found.first(keys[i]);
-      if (first == Subplans.Keyed.NONE) {
-        result.setNull(row);
-      } else if (found.next(first) != Subplans.Keyed.NONE) {
-        throw severalRows();
-      } else {
-        result.copyFrom(found.rows().columnOf(first, 0), RowStore.positionOf(first), row);
-      }
-    }
-  }
-
-  private void lists(
-      Subplans.Keyed found,
-      int[] keys,
-      Vector[] compared,
-      int @Nullable [] selection,
-      int count,
-      Vector result) {
-    PhysicalKind kind = types.getFirst().kind();
-    for (int i = 0; i < count; i++) {
-      context.checkCancelled();
-      int size = 0;
-      for (int at = found.first(keys[i]); at != Subplans.Keyed.NONE; at = found.next(at)) {
-        size++;
-      }
-      Vector values = Vector.allocate(kind, size);
-      for (int at = found.first(keys[i]), n = 0; n < size; at = found.next(at), n++) {
-        values.copyFrom(found.rows().columnOf(at, 0), RowStore.positionOf(at), n);
-      }
-      list(values, size, compared, selection == null ? i : selection[i], result);
-    }
-  }
-
-  /** Sets what ARRAY, ANY or ALL makes of the subquery's values for one row. */
-  private void list(Vector values, int count, Vector[] compared, int row, Vector result) {
-    if (subquery.kind() == Expr.Subquery.Kind.ARRAY) {
-      array(values, count, result, row);
-    } else {
-      result.set(row, quantified(values, count, compared[0], row));
-    }
-  }
-
-  private static OrreryException severalRows() {
-    return OrreryException.of(
-        SqlState.CARDINALITY_VIOLATION,
-        "more than one row returned by a subquery used as an expression");
   }
 
   private MemberRows allRows(PhysicalPlan plan) {
@@ -518,57 +421,6 @@ final class SubqueryEvaluator implements Evaluator {
       result.set(outer.position(i), matches.has(outer.position(i)) ? 1L : 0L);
     }
     return isListing;
-  }
-
-  /** Sets a row to the one value of {@code count} rows from {@code first} on. */
-  private static void scalar(RowStore rows, int first, int count, int row, Vector result) {
-    if (count > 1) {
-      throw severalRows();
-    }
-    if (count == 0) {
-      result.setNull(row);
-    } else {
-      result.copyFrom(rows.columnOf(first, 0), RowStore.positionOf(first), row);
-    }
-  }
-
-  private @Nullable Long quantified(Vector values, int count, Vector compared, int row) {
-    SqlType operandType = subquery.operands().getFirst().type();
-    if (comparison == null) {
-      SqlType type = types.getFirst();
-      comparison = ExpressionCompiler.kernel(subquery.operators().getFirst(), operandType, type);
-    }
-    return QuantifiedComparison.quantify(
-        context,
-        comparison,
-        subquery.operators().getFirst().isStrict(),
-        operandType,
-        compared,
-        row,
-        values,
-        count,
-        subquery.kind() == Expr.Subquery.Kind.ALL);
-  }
-
-  private void array(Vector values, int count, Vector result, int row) {
-    SqlType type = types.getFirst();
-    if (type == subquery.type()) {
-      ArraysState.store(type, values, count, result, row);
-    } else {
-      ArrayValue.of(Objects.requireNonNull(subquery.type().element()), values, count)
-          .store((BytesVector) result, row);
-    }
-  }
-
-  private static Vector column(RowStore rows) {
-    if (rows.rowCount() <= Batch.ROWS_MAX && rows.rowCount() > 0) {
-      return rows.column(0, 0);
-    }
-    Vector all = Vector.allocate(rows.types().getFirst().kind(), rows.rowCount());
-    for (int i = 0; i < rows.rowCount(); i++) {
-      all.copyFrom(rows.columnOf(i, 0), RowStore.positionOf(i), i);
-    }
-    return all;
   }
 
   private RowStore rows(Batch captured, int row, @Nullable EarlyAnswer early) {

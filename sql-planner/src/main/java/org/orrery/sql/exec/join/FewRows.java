@@ -169,7 +169,7 @@ public record FewRows(
    * Whether a column is an expression that leads an index of a large table, or of each large part
    * of a union.
    */
-  boolean isKept(PhysicalPlan plan, int column) {
+  public boolean isKept(PhysicalPlan plan, int column) {
     PhysicalPlan.Append union = Pipelines.inParts(plan, column);
     if (union != null) {
       List<PhysicalPlan> large =

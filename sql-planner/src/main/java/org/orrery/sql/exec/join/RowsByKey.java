@@ -206,8 +206,9 @@ public final class RowsByKey implements Subplans.Keyed {
       asked = key == null ? count : OuterRuns.of(keyTypes(), key, selection, count);
     }
     haveKeysRepeated = asked < count;
-    boolean mayList = isListing && count >= Subplans.LISTED_MIN;
-    boolean isListed = mayList || (!isRead && hasLists.getAsBoolean());
+    boolean isServed = !isRead && hasLists.getAsBoolean();
+    boolean mayList = isListing && count >= Subplans.LISTED_MIN && !isServed;
+    boolean isListed = mayList || isServed;
     boolean isReady = isReady(isListed ? Plans.runsOfListed(asked, rowsARun) : asked);
     if (!isReady && !mayList) {
       countedRuns = asked;

@@ -1,12 +1,12 @@
 package org.orrery.sql.exec.list;
 
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
 
-/** Changes each batch of an input; null from {@code change} ends the rows. */
-record ChangedBatches(Operator input, Function<Batch, @Nullable Batch> change) implements Operator {
+/** Changes each batch of an input. */
+record ChangedBatches(Operator input, UnaryOperator<Batch> change) implements Operator {
   @Override
   public @Nullable Batch next() {
     Batch batch = input.next();

@@ -1,116 +1,166 @@
 package org.orrery.sql.exec.list;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
-import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
-import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.sort.SortedRows;
+import org.orrery.sql.exec.join.JoinPairs;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.rows.RowLists;
 
 /**
- * One hash join of a table with the lists of all {@linkplain OuterSlice owners}. The lists' keys
- * find the table's rows, and the pairs are put back into the order of the lists.
+ * A join for each {@linkplain OuterSlice owner}. The left rows of all owners are the outer rows of
+ * the right side, so each gets a list of its candidates.
  */
 final class JoinedLists implements Operator {
-  private final List<SqlType> types;
-  private final HashJoin overList;
-  private final int listWidth;
 
-  /** Where the first column of the single list's join is among those of {@link #overList}. */
-  private final int firstColumn;
+  /** So many candidates are compared in the time of looking up one row. */
+  static final int PAIRS_A_ROW = 8;
 
-  private final Operator lists;
+  private final ListJoin join;
+  private final Operator left;
+  private final SliceRuns right;
   private final OuterSlice slice;
-  private final Operators factory;
-  private int listedCount;
-  private @Nullable SortedRows result;
+  private final JoinPairs pairs;
 
-  /**
-   * Runs a join of a single list.
-   *
-   * @param overList the same join with the lists on its right, each row followed by its place
-   */
-  JoinedLists(
-      HashJoin join,
-      HashJoin overList,
-      boolean isListLeft,
-      Operator lists,
-      OuterSlice slice,
-      Operators factory) {
-    this.types = OuterSlice.withOwner(join.types());
-    this.overList = overList;
-    this.listWidth = overList.right().types().size() - 1;
-    this.firstColumn = isListLeft && join.kind().givesPairs() ? overList.left().types().size() : 0;
-    this.lists = lists;
-    this.slice = slice;
-    this.factory = factory;
+  private @Nullable Batch batch;
+  private int leftIndex;
+
+  /** The candidates of some left rows, which of these lists is next, and its next row. */
+  private @Nullable RowLists lists;
+
+  private int listIndex;
+  private int rowIndex;
+
+  /** Numbers that are equal where keys are: for each list, and for each of their rows. */
+  private int[] leftKeys = new int[0];
+
+  private int[] rightKeys = new int[0];
+
+  /** The join must be one that {@link ListJoin#mayLead}. */
+  JoinedLists(ListJoin join, Operator left, SliceRuns right, ListOperators operators) {
+    Expr condition = join.condition();
+    ListOperators.Widened below =
+        operators.widened(
+            left, join.leftTypes().size(), condition == null ? List.of() : List.of(condition));
+    var leftTypes = new ArrayList<>(OuterSlice.withOwner(join.leftTypes()));
+    leftTypes.addAll(below.outerTypes());
+    this.join = join;
+    this.left = below.rows();
+    this.right = right;
+    this.slice = operators.slice();
+    this.pairs =
+        new JoinPairs(
+            join.kind(),
+            leftTypes,
+            join.rightTypes(),
+            condition == null ? null : below.compile(condition));
+    pairs.keepLeftOrder();
   }
 
   @Override
   public @Nullable Batch next() {
-    if (result == null) {
-      result = OuterSlice.byFirstColumn(pairs());
+    while (true) {
+      if (batch == null) {
+        batch = left.next();
+        leftIndex = 0;
+        pairs.startLeft();
+      }
+      Batch rows = batch;
+      if (rows == null) {
+        return null;
+      }
+      Batch joined = pairs.flush();
+      if (joined == null && leftIndex < rows.size()) {
+        collect(rows);
+      } else if (joined == null) {
+        batch = null;
+        joined = pairs.finishLeft(rows);
+      }
+      if (joined != null) {
+        return join.kind().givesPairs() ? arranged(joined) : joined;
+      }
     }
-    Batch batch = slice.isGivenUp() ? null : result.next();
-    if (batch != null) {
-      long[] places = OuterSlice.owners(batch);
-      Arrays.setAll(places, row -> places[row] >> Integer.SIZE);
-    }
-    return batch;
   }
 
-  private RowStore pairs() {
-    var pairs = new RowStore(types);
-    listedCount = 0;
-    long scannedBefore = factory.context().scannedRows();
-    try (Operator joined = factory.join(overList, new ChangedBatches(lists, this::withPlaces))) {
-      for (Batch batch = joined.next();
-          batch != null;
-          batch = slice.isGivenUp() ? null : joined.next()) {
-        int width = types.size() - 1;
-        var columns = new Vector[1 + width];
-        columns[0] = batch.column(width);
-        for (int i = 0; i < width; i++) {
-          columns[1 + i] = batch.column((firstColumn + i) % width);
-        }
-        pairs.append(OuterSlice.like(batch, columns));
-        slice.holds(pairs.retainedBytes());
-        if (pairs.rowCount() > Math.max(listedCount, OuterSlice.ROWS_MAX * slice.size())) {
-          slice.giveUp();
+  /** Adds pairs until they fill a batch or the lists end. */
+  private void collect(Batch rows) {
+    RowLists found = lists == null ? find(rows) : lists;
+    lists = found;
+    for (; listIndex < found.count(); listIndex++, leftIndex++, rowIndex = 0) {
+      int position = rows.position(leftIndex);
+      for (; rowIndex < found.size(listIndex) && !pairs.isDecided(position); rowIndex++) {
+        int row = found.start(listIndex) + rowIndex;
+        if (rightKeys[row] == leftKeys[listIndex]) {
+          if (pairs.isFull()) {
+            return;
+          }
+          pairs.add(rows, position, found.rows(), row);
         }
       }
     }
-    slice.searched(factory.context().scannedRows() - scannedBefore);
-    return pairs;
+    lists = null;
   }
 
-  /** A row's place is its owner, and in the lower half its number among all rows. */
-  private Batch withPlaces(Batch batch) {
-    long[] owners = OuterSlice.owners(batch);
-    var places = new long[batch.rowCount()];
-    for (int i = 0; i < batch.size(); i++) {
-      places[batch.position(i)] = (owners[batch.position(i)] << Integer.SIZE) + listedCount++;
+  private RowLists find(Batch rows) {
+    Batch outer = OuterSlice.withOwnersLast(rows, join.leftTypes().size());
+    RowLists found = right.of(outer, leftIndex);
+    long pairCount = 0;
+    for (int list = 0; list < found.count(); list++) {
+      pairCount += found.size(list);
     }
-    Batch rows = OuterSlice.withOwnersLast(batch, listWidth);
-    rows.columns()[listWidth] = new LongVector(places);
-    return rows;
+    slice.made((int) (pairCount / PAIRS_A_ROW));
+    listIndex = 0;
+    rowIndex = 0;
+    numberKeys(outer.range(leftIndex, leftIndex + found.count()), found);
+    return found;
+  }
+
+  private void numberKeys(Batch outer, RowLists found) {
+    leftKeys = new int[outer.size()];
+    if (join.keys().left().isEmpty()) {
+      rightKeys = new int[found.rows().rowCount()];
+      return;
+    }
+    Vector[] key = outer.columns(join.keys().left());
+    var table = new KeyTable(Each.mapped(join.keys().left(), join.leftTypes()::get));
+    table.assign(key, outer.selection(), leftKeys.length, leftKeys);
+    rightKeys = found.numbersIn(table, join.keys().right());
+    for (Vector column : key) {
+      for (int i = 0; !join.nullsMatch() && column.mayHaveNulls() && i < leftKeys.length; i++) {
+        leftKeys[i] = column.isNull(outer.position(i)) ? table.count() : leftKeys[i];
+      }
+    }
+  }
+
+  /** The columns of the plan's join, without the outer columns between its sides. */
+  private Batch arranged(Batch joined) {
+    Vector[] all = joined.columns();
+    int leftWidth = join.leftTypes().size();
+    int rightWidth = join.rightTypes().size();
+    Vector[] columns = Arrays.copyOf(all, 1 + leftWidth + rightWidth);
+    System.arraycopy(all, 1, columns, join.isTurned() ? 1 + rightWidth : 1, leftWidth);
+    System.arraycopy(
+        all, all.length - rightWidth, columns, join.isTurned() ? 1 : 1 + leftWidth, rightWidth);
+    return OuterSlice.like(joined, columns);
   }
 
   @Override
   public boolean rewind() {
-    result = null;
-    return lists.rewind();
+    batch = null;
+    lists = null;
+    return left.rewind();
   }
 
   @Override
   public void close() {
-    result = null;
-    lists.close();
+    batch = null;
+    lists = null;
+    left.close();
   }
 }

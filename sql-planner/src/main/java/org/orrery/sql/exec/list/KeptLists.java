@@ -1,7 +1,6 @@
 package org.orrery.sql.exec.list;
 
 import java.util.Arrays;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -43,15 +42,13 @@ final class KeptLists implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    if (owner < 0 && !slice.isGivenUp()) {
+    if (owner < 0) {
       owner = 0;
-      find(Objects.requireNonNull(asked.next()));
+      find(slice.valuesOf(asked));
     }
     // A single run would go on behind a first row that fails.
-    if (kept.isFirst() && rejectedCount > 0) {
-      slice.giveUp();
-    }
-    return slice.isGivenUp() || owner == slice.size() ? null : nextLists();
+    GivenUp.unless(!kept.isFirst() || rejectedCount == 0);
+    return owner == slice.size() ? null : nextLists();
   }
 
   /** The rows of {@code passing}, which tests these lists by the scan's conditions. */
@@ -65,23 +62,16 @@ final class KeptLists implements Operator {
   }
 
   private void find(Batch values) {
-    if (values.size() < slice.size()) {
-      // The next owner's value fails.
-      slice.giveUp();
-      return;
-    }
-    kept.groups().find(OuterSlice.withoutOwners(values), starts, ends);
+
+    kept.groups().find(values, starts, ends);
     int total = 0;
     for (int i = 0; i < slice.size(); i++) {
       int count = (int) Math.min(ends[i] - starts[i], kept.rowsMax());
-      if (count > Batch.ROWS_MAX || (!kept.isFirst() && count < ends[i] - starts[i])) {
-        slice.giveUp();
-        return;
-      }
+      GivenUp.unless(count <= Batch.ROWS_MAX && (kept.isFirst() || count == ends[i] - starts[i]));
       ends[i] = starts[i] + count;
       total += count;
     }
-    var _ = slice.admits(total / ROWS_A_LOOKED_UP_ROW);
+    slice.made(total / ROWS_A_LOOKED_UP_ROW);
   }
 
   /** As many whole lists as fit a batch; null if the rest are empty. */

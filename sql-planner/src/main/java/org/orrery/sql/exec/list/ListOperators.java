@@ -1,37 +1,47 @@
 package org.orrery.sql.exec.list;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
-import org.orrery.base.error.Invariant;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
-import org.orrery.sql.exec.top.KeptScan;
-import org.orrery.sql.exec.top.OuterBounds;
 
 /**
- * Makes the operators that run the plan of one list for a whole {@link OuterSlice}. Their batches
- * have the owner, the columns of the plan's node, and perhaps further columns that mean nothing.
+ * Makes the operators that compute expressions for a whole {@link OuterSlice}. Their batches have
+ * the owner, the columns of the plan's node, and perhaps further columns that mean nothing.
  */
 final class ListOperators {
+
+  private static final Expr OWNER = new Expr.Input(0, BuiltinTypes.INT8);
+
   private final OuterSlice slice;
-  private final IdentityHashMap<PhysicalPlan, KeptScan> kept;
-  private final Operators factory;
+  private final ListPlanner planner;
+  private final ExpressionCompiler compiler;
   private boolean onlySplit = true;
 
-  ListOperators(OuterSlice slice, IdentityHashMap<PhysicalPlan, KeptScan> kept, Operators factory) {
-    this.kept = kept;
+  ListOperators(OuterSlice slice, ListPlanner planner) {
     this.slice = slice;
-    this.factory = factory;
+    this.planner = planner;
+    this.compiler = planner.factory().expressions().with(this::evaluator);
+  }
+
+  OuterSlice slice() {
+    return slice;
+  }
+
+  Operators factory() {
+    return planner.factory();
   }
 
   /** Whether all functions of the operators so far only take their argument apart. */
@@ -39,142 +49,143 @@ final class ListOperators {
     return onlySplit;
   }
 
-  Operator of(PhysicalPlan plan) {
-    PhysicalPlan list = PlainSteps.listOf(plan);
-    if (list != null) {
-      onlySplit = false;
-      return new PlainSteps(slice, factory).of(plan, of(list), list.types().size());
+  /** The runs of a plan whose outer rows are rows of this slice's lists. */
+  SliceRuns nested(ListPlan plan, List<SqlType> types, int correlation) {
+    onlySplit = false;
+    return new SliceRuns(
+        plan,
+        types,
+        new ListOperators(new OuterSlice(correlation, slice, planner.rowsMax(plan)), planner));
+  }
+
+  private @Nullable Evaluator evaluator(Expr.Subquery subquery) {
+    ListPlan plan = planner.expressions().listOf(subquery);
+    return plan == null
+        ? null
+        : new NestedSubquery(
+            subquery,
+            nested(plan, subquery.plan().types(), subquery.correlation()),
+            compiler,
+            factory().context());
+  }
+
+  /** Gives one batch: the owners, and their values of some expressions. */
+  Operator ofOwners(List<Expr> values) {
+    return project(slice.rows(), 0, values);
+  }
+
+  /** The rows of an input with {@code width} columns that meet all conditions. */
+  Operator filter(Operator input, int width, List<Expr> conditions) {
+    if (conditions.isEmpty()) {
+      return input;
     }
-    return switch (plan) {
-      case PhysicalPlan.KeyedRows keyed -> of(keyed.each());
-      case PhysicalPlan.TableScan scan -> {
-        KeptScan rows = kept.get(scan);
-        yield rows == null ? lookedUp(scan) : ofKept(scan, rows);
-      }
-      case PhysicalPlan.Sort sort when isKeptInOrder(sort) -> of(sort.input());
-      case PhysicalPlan.Append union ->
-          new UnitedLists(
-              ListedTables.inputs(union, factory).stream().map(this::of).toList(),
-              union.types(),
-              slice);
-      default -> step(plan);
-    };
+    Widened below = widened(input, width, conditions);
+    return new FilterOperator(below.rows, below.moved(new Expr.And(conditions)), compiler);
   }
 
-  private boolean isKeptInOrder(PhysicalPlan.Sort sort) {
-    KeptScan rows = kept.get(Pipelines.scan(sort.input()));
-    return rows != null && rows.isFirst();
+  Operator project(Operator input, int width, List<Expr> columns) {
+    Widened below = widened(input, width, columns);
+    var all = new ArrayList<>(List.of(OWNER));
+    columns.forEach(each -> all.add(below.moved(each)));
+    return new ProjectOperator(below.rows, all, compiler);
   }
 
-  private Operator lookedUp(PhysicalPlan.TableScan scan) {
-    var bounds = new OuterBounds(scan);
-    List<Expr> keys = bounds.keyBounds().stream().map(PhysicalPlan.TableScan.Bound::value).toList();
-    var rows =
-        new LookedUpLists(
-            bounds.alone().withIndexes(scan.indexes().unasked()),
-            bounds.keyColumns(),
-            new Below(slice.rows(), 0, keys).project(keys),
-            slice,
-            factory);
-    List<Expr> conditions = bounds.conditionsOnAround();
-    return new Below(rows, scan.types().size(), conditions).filter(new Expr.And(conditions));
+  Operator sets(Operator input, PhysicalPlan.ProjectSet sets) {
+    Widened below = widened(input, sets.input().types().size(), sets.calls());
+    return calls(
+        new ProjectSetOperator(below.moved(sets.calls()), factory(), below.rows, 1 + below.width));
   }
 
-  private Operator ofKept(PhysicalPlan.TableScan scan, KeptScan rows) {
-    List<Expr> asked = rows.groups().asked();
-    var lists = new KeptLists(rows, new Below(slice.rows(), 0, asked).project(asked), slice);
-    List<Expr> conditions = new OuterBounds(scan).conditionsOnAround();
-    return lists.checked(
-        new Below(lists, scan.types().size(), conditions).filter(new Expr.And(conditions)));
+  Operator functions(Operator owners, PhysicalPlan.FunctionScan ofOne) {
+    Widened below = widened(owners, 0, ofOne.calls());
+    var scan =
+        new PhysicalPlan.FunctionScan(
+            below.moved(ofOne.calls()), ofOne.withOrdinality(), ofOne.types());
+    return calls(new ProjectSetOperator(scan, factory(), below.rows, 1));
   }
 
-  /** A node with one input or none. */
-  private Operator step(PhysicalPlan plan) {
-    List<PhysicalPlan> inputs = Plans.inputs(plan);
-    Below below =
-        inputs.isEmpty()
-            ? new Below(slice.rows(), 0, Plans.expressions(plan))
-            : new Below(
-                of(inputs.getFirst()), inputs.getFirst().types().size(), Plans.expressions(plan));
-    Operator rows = below.rows;
-    return switch (plan) {
-      case PhysicalPlan.Filter filter -> below.filter(filter.condition());
-      case PhysicalPlan.Project project -> below.project(project.expressions());
-      case PhysicalPlan.ProjectSet sets ->
-          counted(new ProjectSetOperator(below.moved(sets.calls()), factory, rows, below.width));
-      case PhysicalPlan.FunctionScan(var calls, boolean withOrdinality, var types) -> {
-        var scan = new PhysicalPlan.FunctionScan(below.moved(calls), withOrdinality, types);
-        yield counted(new ProjectSetOperator(scan, factory, rows, below.width));
-      }
-      case PhysicalPlan.Values values -> {
-        int rowCount = values.rows().size();
-        var cells = new ArrayList<Expr>();
-        for (int row = 0; row < rowCount; row++) {
-          cells.addAll(values.rows().row(row, Expr.Constant::new));
-        }
-        Operator wide = below.project(cells);
-        yield rowCount == 1
-            ? wide
-            : new ChangedBatches(
-                new UnpivotOperator(wide, values.types(), rowCount),
-                batch -> slice.isGivenUp() ? null : batch);
-      }
-      case PhysicalPlan.Limit limit -> new ListLimit(rows, limit, factory.expressions());
-      case PhysicalPlan.Sort _, PhysicalPlan.HashAggregate _ ->
-          new WholeLists(rows, plan, slice, factory.context());
-      default -> throw Invariant.broken("not a list");
-    };
+  Operator values(Operator owners, PhysicalPlan.Values values) {
+    int rowCount = values.rows().size();
+    var cells = new ArrayList<Expr>();
+    for (int row = 0; row < rowCount; row++) {
+      cells.addAll(values.row(row));
+    }
+    Operator wide = project(owners, 0, cells);
+    return rowCount == 1 ? wide : new UnpivotOperator(wide, values.types(), rowCount);
   }
 
-  private Operator counted(ProjectSetOperator calls) {
+  private Operator calls(ProjectSetOperator calls) {
     onlySplit &= calls.onlySplits();
-    return new ChangedBatches(calls, batch -> slice.admits(batch.size()) ? batch : null);
+    return counted(calls);
+  }
+
+  /** The same rows, which count towards the slice's budget. */
+  Operator counted(Operator rows) {
+    return new ChangedBatches(
+        rows,
+        batch -> {
+          slice.made(batch.size());
+          return batch;
+        });
+  }
+
+  Widened widened(Operator input, int width, List<? extends Expr> expressions) {
+    return new Widened(input, width, expressions);
   }
 
   /** The input of a node, followed by the outer columns that the node's expressions read. */
-  private final class Below {
+  final class Widened {
     private final List<Expr.Outer> outerColumns = new ArrayList<>();
     private final int width;
     private final Operator rows;
 
-    Below(Operator input, int columnCount, List<Expr> expressions) {
+    private Widened(Operator input, int width, List<? extends Expr> expressions) {
       expressions.forEach(each -> Exprs.visit(each, this::note));
-      this.width = 1 + columnCount;
+      this.width = width;
       this.rows =
           outerColumns.isEmpty()
               ? input
-              : new ChangedBatches(input, batch -> slice.withOuter(batch, width, outerColumns));
+              : new ChangedBatches(input, batch -> slice.withOuter(batch, 1 + width, outerColumns));
     }
 
     private void note(Expr node) {
-      if (node instanceof Expr.Outer outer && !outerColumns.contains(outer)) {
+      if (node instanceof Expr.Outer outer
+          && !outerColumns.contains(outer)
+          && slice.provide(outer)) {
         outerColumns.add(outer);
       }
     }
 
-    Operator filter(Expr condition) {
-      return new FilterOperator(rows, moved(condition), factory.expressions());
+    Operator rows() {
+      return rows;
     }
 
-    Operator project(List<Expr> columns) {
-      var all = new ArrayList<Expr>();
-      all.add(new Expr.Input(0, BuiltinTypes.INT8));
-      columns.forEach(each -> all.add(moved(each)));
-      return new ProjectOperator(rows, all, factory.expressions());
+    List<SqlType> outerTypes() {
+      return Exprs.types(outerColumns);
     }
 
-    List<Expr.Call> moved(List<Expr.Call> calls) {
-      return calls.stream().map(call -> (Expr.Call) moved(call)).toList();
+    /**
+     * An expression that may also read the other side of a join, which follows the outer columns.
+     */
+    Evaluator compile(Expr expression) {
+      return compiler.compile(moved(expression));
     }
 
-    Expr moved(Expr expression) {
+    private List<Expr.Call> moved(List<Expr.Call> calls) {
+      return Each.mapped(calls, call -> (Expr.Call) moved(call));
+    }
+
+    private Expr moved(Expr expression) {
       return Exprs.withLeaves(
           expression,
           leaf ->
               switch (leaf) {
-                case Expr.Input input -> new Expr.Input(1 + input.index(), input.type());
-                case Expr.Outer outer ->
-                    new Expr.Input(width + outerColumns.indexOf(outer), outer.type());
+                case Expr.Input(int index, var type) ->
+                    new Expr.Input(1 + index + (index < width ? 0 : outerColumns.size()), type);
+                case Expr.Outer outer when outerColumns.contains(outer) ->
+                    new Expr.Input(1 + width + outerColumns.indexOf(outer), outer.type());
+                case Expr.Subquery subquery when planner.expressions().listOf(subquery) != null ->
+                    NestedSubquery.capturing(subquery, OWNER);
                 default -> leaf;
               });
     }

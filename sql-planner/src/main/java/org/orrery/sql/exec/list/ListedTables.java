@@ -1,12 +1,15 @@
 package org.orrery.sql.exec.list;
 
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.list.ListDemand.Key;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
@@ -14,14 +17,15 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.ColumnSamples;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.RowWidths;
 import org.orrery.sql.exec.top.KeptScan;
-import org.orrery.sql.exec.top.OuterBounds;
 import org.orrery.storage.api.schema.TableSchema;
 
-/** Decides which scans of a subquery become {@link LookedUpLists} or {@link KeptLists}. */
+/** Decides which inputs of a subquery become {@link LookedUpLists} or {@link KeptLists}. */
 final class ListedTables {
+
   /** Where a single run may end at its first row, it costs as much as so many listed rows. */
   private static final int EARLY_ROWS_MAX = 16;
 
@@ -30,115 +34,182 @@ final class ListedTables {
 
   private static final int CACHED_ROWS_MAX = 1 << 22;
 
-  /** Aggregates that one end of an index may answer. */
-  private static final Set<String> OF_EDGES = Set.of("min", "max");
+  /**
+   * A joined input without an index is read once for all lists, if its tables have at most so many
+   * rows.
+   */
+  private static final int WHOLE_ROWS_MAX = 1 << 16;
 
-  private ListedTables() {}
+  private final ListPlanner planner;
+  private final IdentityHashMap<PhysicalPlan, KeptScan> kept;
 
-  /** Whether the rows for other outer rows can be read, and tested, without anybody noticing. */
-  static boolean suits(TableScan scan, @Nullable KeptScan kept) {
-    var bounds = new OuterBounds(scan);
-    List<Integer> keys = bounds.keyColumns();
-    return (kept == null
-            ? !keys.isEmpty()
-            : kept.groups().asked().stream().allMatch(Exprs::hasNoTrace))
-        && !bounds.conditionsOnAround().isEmpty()
-        && !scan.withRowIds()
-        && keys.stream().map(scan.columnTypes()::get).allMatch(ScanOrder::isKept)
-        && bounds.keyBounds().stream().allMatch(each -> Exprs.hasNoTrace(each.value()))
-        && bounds.conditionsOnAround().stream().allMatch(Exprs::hasNoTrace)
-        && Plans.isPure(scan)
-        && !Plans.hasSubqueries(scan);
+  ListedTables(ListPlanner planner, IdentityHashMap<PhysicalPlan, KeptScan> kept) {
+    this.planner = planner;
+    this.kept = kept;
+  }
+
+  /** Whether a chain over a scan has its first rows in memory, in their order. */
+  boolean areFirstKept(PhysicalPlan chain) {
+    KeptScan rows = kept.get(Pipelines.scan(chain));
+    return rows != null && rows.isFirst();
+  }
+
+  @Nullable ListPlan of(TableScan scan, ListDemand demand) {
+    Expr filter = scan.filter();
+    List<Expr> all = filter == null ? List.of() : Exprs.conjuncts(filter);
+    List<Expr> conditions = all.stream().filter(ListExpressions::varies).toList();
+    KeptScan inMemory = Plans.hasSubqueries(scan) ? null : kept.get(scan);
+    List<Key> keys = keys(scan, demand);
+    double rows = inMemory == null ? rowsOfKey(scan, keys, demand) : ListPlanner.GUESSED_ROWS;
+    boolean areSpare = demand.mayEndEarly() && rows > 1 && inMemory == null;
+    List<Expr> asked = inMemory == null ? Each.mapped(keys, Key::value) : inMemory.groups().asked();
+    if (rows < 0
+        || scan.withRowIds()
+        || !ListExpressions.isQuiet(scan)
+        || (inMemory == null && areFirstKept(scan))
+        || (conditions.isEmpty()
+            && Each.any(scan.bounds(), bound -> ListExpressions.varies(bound.value())))
+        || (rows > 1 && ListExpressions.hasOuterWork(scan))
+        || (areSpare && ListExpressions.hasCostlyCall(scan))
+        || !planner.expressions().suit(asked, false)
+        || !planner.expressions().suit(conditions, areSpare)) {
+      return null;
+    }
+    int width = scan.types().size();
+    if (inMemory != null) {
+      return new ListPlan(
+          rows,
+          rows,
+          1,
+          operators -> {
+            var lists = new KeptLists(inMemory, operators.ofOwners(asked), operators.slice());
+            return lists.checked(operators.filter(lists, width, conditions));
+          });
+    }
+    List<Expr> own = all.stream().filter(each -> !ListExpressions.varies(each)).toList();
+    TableScan alone =
+        scan.withBounds(
+                scan.bounds().stream()
+                    .filter(bound -> !ListExpressions.varies(bound.value()))
+                    .toList())
+            .withFilter(own.isEmpty() ? null : own.size() == 1 ? own.getFirst() : new Expr.And(own))
+            .withIndexes(scan.indexes().unasked());
+    return new ListPlan(
+        rows,
+        rows,
+        1,
+        operators ->
+            operators.filter(new LookedUpLists(alone, keys, false, operators), width, conditions));
+  }
+
+  /** The columns that must be equal to values of outer rows, each once. */
+  private static List<Key> keys(TableScan scan, ListDemand demand) {
+    var keys = new LinkedHashMap<Integer, Key>();
+    for (TableScan.Bound bound : scan.bounds()) {
+      int column = scan.columns().indexOf(bound.column());
+      if (column >= 0
+          && bound.comparison() == TableScan.Comparison.EQUAL
+          && ScanOrder.isKept(scan.types().get(column))
+          && ListExpressions.varies(bound.value())) {
+        keys.putIfAbsent(column, new Key(column, bound.value()));
+      }
+    }
+    for (Key key : demand.keys()) {
+      if (key.column() < scan.columns().size()
+          && KeyFilter.canList(scan.types().get(key.column()))) {
+        keys.putIfAbsent(key.column(), key);
+      }
+    }
+    return List.copyOf(keys.values());
   }
 
   /**
-   * Whether indexes find few rows for each outer row in all scans of a plan.
-   *
-   * @param mayEndEarly whether the reader of a single run may stop at its first row
+   * How many rows an outer row looks up, roughly; 1 only for a unique key. Negative if they are too
+   * many.
    */
-  static boolean haveFewRows(
-      PhysicalPlan plan,
-      boolean mayEndEarly,
-      IdentityHashMap<PhysicalPlan, KeptScan> kept,
-      Operators factory) {
-    KeptScan below = kept.get(Pipelines.scan(plan));
-    if (below != null && (below.isFirst() || plan instanceof TableScan)) {
-      return true;
-    }
-    if (mayEndEarly && isCostlyForLaterRows(plan)) {
-      return false;
-    }
-    if (plan instanceof TableScan scan) {
-      return hasFewRows(scan, mayEndEarly, factory.context());
-    }
-    PhysicalPlan list = PlainSteps.listOf(plan);
-    if (list != null) {
-      return PlainSteps.isCheap(plan, mayEndEarly, factory)
-          && haveFewRows(list, mayEndEarly, kept, factory);
-    }
-    boolean isEarly =
-        switch (plan) {
-          case PhysicalPlan.Limit _ -> true;
-          case PhysicalPlan.HashAggregate groups ->
-              groups.keys().isEmpty()
-                  && groups.calls().stream()
-                      .allMatch(call -> OF_EDGES.contains(call.function().name()));
-          default -> mayEndEarly;
-        };
-    return inputs(plan, factory).stream()
-        .allMatch(each -> haveFewRows(each, isEarly, kept, factory));
-  }
-
-  /** Whether a node computes with the texts or documents of all rows of a key. */
-  private static boolean isCostlyForLaterRows(PhysicalPlan node) {
-    return Exprs.any(Plans.expressions(node), each -> Exprs.has(each, Exprs::isCostlyCall))
-        && hasAllRows(node);
-  }
-
-  private static boolean hasAllRows(PhysicalPlan list) {
-    return switch (list) {
-      case TableScan scan -> !scan.isByKey();
-      case PhysicalPlan.Limit limit when limit.fetch() != null -> false;
-      case PhysicalPlan.HashAggregate _ -> false;
-      default -> Plans.inputs(list).stream().anyMatch(ListedTables::hasAllRows);
-    };
-  }
-
-  /** A node's inputs, without the partitions that this execution leaves out. */
-  static List<PhysicalPlan> inputs(PhysicalPlan plan, Operators factory) {
-    return plan instanceof PhysicalPlan.Append union
-        ? factory.chosen(union).stream().map(union.inputs()::get).toList()
-        : Plans.inputs(plan);
-  }
-
-  private static boolean hasFewRows(TableScan scan, boolean mayEndEarly, ExecutionContext context) {
+  private double rowsOfKey(TableScan scan, List<Key> keys, ListDemand demand) {
+    ExecutionContext context = planner.factory().context();
     TableSchema table = scan.table();
-    // Storage knows the first rows of a hypertable's keys.
-    if (mayEndEarly && table.partitioning() != null) {
-      return false;
-    }
-    if (new FewRows(context.access()).isSmall(scan)) {
-      return true;
-    }
     double rows = context.access().rowsEstimate(table.storageId());
+    if (keys.isEmpty()) {
+      return planner.isCompound() && rows <= ListPlanner.ROWS_MAX ? Math.max(2, rows) : -1;
+    }
+    // Storage knows the first rows of a hypertable's keys.
+    if (demand.mayEndEarly() && table.partitioning() != null) {
+      return -1;
+    }
+    boolean isSmall = new FewRows(context.access()).isSmall(scan);
+    List<Integer> columns = Each.mapped(keys, key -> scan.columns().get(key.column()));
+    if (!isSmall
+        && !Each.any(
+            columns,
+            each -> FewRows.isIndexed(scan, each) || SearchCosts.leadsOrder(table, each))) {
+      return -1;
+    }
+    if (table.hasKeyAmong(column -> columns.contains(column) || scan.isFixed(column))) {
+      return 1;
+    }
+    if (isSmall) {
+      return ListPlanner.GUESSED_ROWS;
+    }
     double rowsAKey = rows;
-    boolean isIndexed = false;
-    for (int key : new OuterBounds(scan).keyColumns()) {
-      int column = scan.columns().get(key);
-      isIndexed |= FewRows.isIndexed(scan, column) || SearchCosts.leadsOrder(table, column);
+    for (int i = 0; i < keys.size(); i++) {
       rowsAKey /=
           Math.max(
               1,
               context
                   .session(ColumnSamples.class)
-                  .valueCount(table, column, scan.columnTypes().get(key)));
+                  .valueCount(table, columns.get(i), scan.types().get(keys.get(i).column())));
     }
-    if (scan.isByKey() || !isIndexed) {
-      return isIndexed;
+    double rowsMax =
+        demand.mayEndEarly()
+            ? (rows < CACHED_ROWS_MAX ? EARLY_ROWS_MAX : UNCACHED_ROWS_MAX)
+                / Math.max(1, RowWidths.of(scan, context))
+            : ListPlanner.ROWS_MAX;
+    return rowsAKey <= rowsMax * (planner.isCompound() ? ListPlanner.COMPOUND_FACTOR : 1)
+        ? Math.max(2, rowsAKey)
+        : -1;
+  }
+
+  /**
+   * The lists of any input of a join that reads no outer row, run by the usual operators; null if
+   * that costs too much.
+   */
+  @Nullable ListPlan ofClosed(PhysicalPlan plan, ListDemand demand) {
+    Operators factory = planner.factory();
+    if (!planner.isCompound()
+        || !factory.context().hasTables()
+        || !Plans.isClosed(plan)
+        || !ListExpressions.isQuiet(plan)
+        || Plans.isRecursive(plan)) {
+      return null;
     }
-    return mayEndEarly
-        ? rowsAKey * Math.max(1, RowWidths.of(scan, context))
-            <= (rows < CACHED_ROWS_MAX ? EARLY_ROWS_MAX : UNCACHED_ROWS_MAX)
-        : rowsAKey <= OuterSlice.ROWS_MAX;
+    var few = new FewRows(factory.context().access());
+    List<Key> keys = demand.keys();
+    boolean isByExpression = Each.any(keys, key -> few.isKept(plan, key.column()));
+    boolean isWhole =
+        keys.isEmpty()
+            ? hasOneRow(plan)
+            : plan instanceof PhysicalPlan.Spool
+                || (Plans.tableRows(plan, factory.context().access()) <= WHOLE_ROWS_MAX
+                    && !few.finds(plan, Each.mapped(keys, Key::column)));
+    if (!isByExpression && !(isWhole && factory.keepsScanValues(plan))) {
+      return null;
+    }
+    double rows = keys.isEmpty() ? 1 : ListPlanner.GUESSED_ROWS;
+    return new ListPlan(
+        rows,
+        ListPlanner.ROWS_MAX,
+        1,
+        operators -> new LookedUpLists(plan, keys, !isByExpression, operators));
+  }
+
+  private static boolean hasOneRow(PhysicalPlan plan) {
+    return switch (plan) {
+      case TableScan scan -> scan.isByKey();
+      case PhysicalPlan.HashAggregate groups -> groups.keys().isEmpty();
+      case PhysicalPlan.Project _, PhysicalPlan.Spool _ -> hasOneRow(Plans.inputs(plan).getFirst());
+      default -> false;
+    };
   }
 }

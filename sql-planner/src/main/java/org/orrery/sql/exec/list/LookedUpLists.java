@@ -1,199 +1,183 @@
 package org.orrery.sql.exec.list;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
-import org.orrery.data.LongVector;
-import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.list.ListDemand.Key;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
-import org.orrery.sql.exec.rows.KeyTable;
-import org.orrery.sql.exec.rows.PagedColumn;
-import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeyTuples;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 
 /**
- * The rows of a table that have the keys of each {@linkplain OuterSlice owner}. One scan looks up
+ * The rows of an input that have the keys of each {@linkplain OuterSlice owner}. One scan looks up
  * the keys of all owners.
  */
 final class LookedUpLists implements Operator {
-  private final TableScan scan;
+
+  private final PhysicalPlan input;
   private final List<Integer> keyColumns;
   private final Operator keys;
+  private final boolean isWhole;
   private final OuterSlice slice;
   private final Operators factory;
-  private @Nullable Pairs pairs;
+  private @Nullable KeyChains chains;
+  private int @Nullable [] keyOfOwner;
+
+  /** How many rows are still to be given, and the next of them. */
+  private int left;
+
+  private int owner;
+  private int row;
 
   /**
-   * Lists of a scan that reads no outer row.
+   * Lists of an input that reads no outer row.
    *
-   * @param keys gives one batch: the owners, and their value for each key column
+   * @param isWhole whether it is read once for all slices, without the keys
    */
-  LookedUpLists(
-      TableScan scan,
-      List<Integer> keyColumns,
-      Operator keys,
-      OuterSlice slice,
-      Operators factory) {
-    this.scan = scan;
-    this.keyColumns = keyColumns;
-    this.keys = keys;
-    this.slice = slice;
-    this.factory = factory;
+  LookedUpLists(PhysicalPlan input, List<Key> keys, boolean isWhole, ListOperators operators) {
+    this.input = input;
+    this.keyColumns = Each.mapped(keys, Key::column);
+    this.keys = operators.ofOwners(Each.mapped(keys, Key::value));
+    this.isWhole = isWhole;
+    this.slice = operators.slice();
+    this.factory = operators.factory();
   }
 
   @Override
   public @Nullable Batch next() {
-    if (pairs == null && !slice.isGivenUp()) {
-      Batch wanted = Objects.requireNonNull(keys.next());
-      if (wanted.size() < slice.size()) {
-        // The next owner's key fails.
-        slice.giveUp();
-        return null;
-      }
-      pairs = new Pairs(OuterSlice.withoutOwners(wanted));
+    if (keyOfOwner == null) {
+      keyOfOwner = find(slice.valuesOf(keys));
     }
-    return pairs == null || slice.isGivenUp() ? null : pairs.next();
+    KeyChains found = Objects.requireNonNull(chains);
+    int count = Math.min(left, Batch.ROWS_MAX);
+    if (count == 0) {
+      return null;
+    }
+    left -= count;
+    var owners = new long[count];
+    var chosen = new int[count];
+    for (int i = 0; i < count; i++) {
+      while (row < 0) {
+        row = found.first(keyOfOwner[++owner]);
+      }
+      owners[i] = owner;
+      chosen[i] = row;
+      row = found.next(row);
+    }
+    return found.copy(owners, chosen);
   }
 
-  /** The rows for one slice, and how many of them were given. */
-  private final class Pairs {
-    private final KeyTable table;
-    private final int[] keyOfOwner;
-    private final RowStore rows = new RowStore(scan.types());
-    private final PagedColumn[] columns;
-
-    /** For each key its first row, and for each row the next one of its key; -1 for none. */
-    private final int[] firstRow;
-
-    private int[] nextRow = new int[0];
-    private int left;
-    private int owner = -1;
-    private int row = -1;
-
-    Pairs(Batch wanted) {
-      table = new KeyTable(keyColumns.stream().map(scan.columnTypes()::get).toList());
-      keyOfOwner = new int[wanted.size()];
-      table.assign(wanted.columns(), wanted.selection(), wanted.size(), keyOfOwner);
-      List<KeyFilter> filters = filters();
-      if (filters.stream().noneMatch(KeyFilter::isEmpty)) {
-        read(filters);
-      }
-      firstRow = new int[table.count()];
-      Arrays.fill(firstRow, -1);
-      for (int each = rows.rowCount() - 1; each >= 0; each--) {
-        int key = nextRow[each];
-        nextRow[each] = firstRow[key];
-        firstRow[key] = each;
-      }
-      columns = new PagedColumn[rows.types().size()];
-      Arrays.setAll(columns, rows::paged);
+  /** Reads the rows for the owners' values, and returns the numbers of their keys. */
+  private int[] find(Batch wanted) {
+    KeyChains found =
+        chains != null ? chains : isWhole ? readWhole() : new KeyChains(input.types(), keyColumns);
+    chains = found;
+    int[] numbers = isWhole ? found.find(wanted) : found.assign(wanted);
+    if (!isWhole && input instanceof TableScan scan) {
+      lookUp(scan, found);
+    } else if (!isWhole) {
+      lookUpComputed(wanted, found);
     }
-
-    private List<KeyFilter> filters() {
-      var filters = new ArrayList<KeyFilter>();
-      RowStore distinct = table.keys();
-      for (int i = 0; i < keyColumns.size(); i++) {
-        filters.add(
-            KeyFilter.ofRows(
-                    keyColumns.get(i),
-                    distinct.types().get(i),
-                    distinct.column(0, i),
-                    null,
-                    table.count())
-                .from(distinct, i));
-      }
-      return filters;
+    owner = -1;
+    row = -1;
+    left = 0;
+    for (int key : numbers) {
+      left += found.size(key);
     }
+    slice.made(isWhole ? left : left - found.rowCount());
+    return numbers;
+  }
 
-    /** Reads the rows, with the number of each row's key in {@link #nextRow}. */
-    private void read(List<KeyFilter> filters) {
-      var ownerCounts = new int[table.count()];
-      for (int key : keyOfOwner) {
-        ownerCounts[key]++;
+  private KeyChains readWhole() {
+    var all = new KeyChains(input.types(), keyColumns);
+    try (Operator rows = factory.create(input)) {
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        all.addAll(batch);
+        GivenUp.unless(all.retainedBytes() <= OuterSlice.BYTES_MAX);
       }
-      ScanSplits splits =
-          TableScanOperator.splits(
-              KeyTuples.asked(scan, filters, factory.context()),
-              factory,
-              KeyFilter.ranges(filters, scan));
-      try (var found = new TableScanOperator(scan, factory, splits, filters)) {
-        while (!found.isAtEnd() && !slice.isGivenUp()) {
-          long before = factory.context().scannedRows();
-          Batch batch = found.nextOfBlock();
-          slice.searched(factory.context().scannedRows() - before);
-          if (batch != null) {
-            add(batch, ownerCounts);
-          }
+    }
+    return all;
+  }
+
+  private void lookUp(TableScan scan, KeyChains found) {
+    List<KeyFilter> filters = found.filters();
+    if (Each.any(filters, KeyFilter::isEmpty)) {
+      return;
+    }
+    ScanSplits splits =
+        TableScanOperator.splits(
+            KeyTuples.asked(scan, filters, factory.context()),
+            factory,
+            KeyFilter.ranges(filters, scan));
+    try (var rows = new TableScanOperator(scan, factory, splits, filters)) {
+      while (!rows.isAtEnd()) {
+        long before = factory.context().scannedRows();
+        Batch batch = rows.nextOfBlock();
+        slice.searched(factory.context().scannedRows() - before);
+        if (batch != null) {
+          add(batch, found);
         }
       }
     }
+  }
 
-    private void add(Batch batch, int[] ownerCounts) {
-      var numbers = new int[batch.size()];
-      var kept = new int[batch.size()];
-      table.find(batch.columns(keyColumns), batch.selection(), batch.size(), numbers);
-      if (nextRow.length < rows.rowCount() + kept.length) {
-        nextRow = Arrays.copyOf(nextRow, 2 * rows.rowCount() + kept.length);
-      }
-      int count = 0;
-      int pairCount = 0;
-      for (int i = 0; i < numbers.length; i++) {
-        if (numbers[i] >= 0) {
-          nextRow[rows.rowCount() + count] = numbers[i];
-          kept[count++] = batch.position(i);
-          pairCount += ownerCounts[numbers[i]];
-        }
-      }
-      if (slice.admits(pairCount)) {
-        left += pairCount;
-        rows.append(batch.at(kept, count));
-        slice.holds(rows.retainedBytes());
-      }
-    }
+  /** The usual operators find the index of a key that is computed. */
+  private void lookUpComputed(Batch wanted, KeyChains found) {
+    List<SqlType> types = input.types();
+    List<Expr> columns =
+        Stream.concat(keyColumns.stream(), IntStream.range(0, types.size()).boxed())
+            .<Expr>map(column -> new Expr.Input(column, types.get(column)))
+            .toList();
+    Predicate<Batch> reader =
+        batch -> {
+          add(
+              OuterSlice.like(
+                  batch, Arrays.copyOfRange(batch.columns(), keyColumns.size(), columns.size())),
+              found);
+          return true;
+        };
+    GivenUp.unless(
+        factory.readListed(
+            new PhysicalPlan.Project(input, columns),
+            wanted.columns(),
+            wanted.selection(),
+            wanted.size(),
+            false,
+            reader));
+  }
 
-    @Nullable Batch next() {
-      int count = Math.min(left, Batch.ROWS_MAX);
-      if (count == 0) {
-        return null;
-      }
-      left -= count;
-      var owners = new long[count];
-      var chosen = new int[count];
-      for (int i = 0; i < count; i++) {
-        while (row < 0) {
-          row = firstRow[keyOfOwner[++owner]];
-        }
-        owners[i] = owner;
-        chosen[i] = row;
-        row = nextRow[row];
-      }
-      var all = new Vector[1 + columns.length];
-      all[0] = new LongVector(owners);
-      for (int i = 0; i < columns.length; i++) {
-        all[1 + i] = Vector.allocate(rows.types().get(i).kind(), count);
-        columns[i].copy(chosen, null, count, all[1 + i]);
-      }
-      return new Batch(all, count);
-    }
+  private void add(Batch batch, KeyChains found) {
+    slice.made(found.addKnown(batch));
+    slice.holds(found.retainedBytes());
   }
 
   @Override
   public boolean rewind() {
-    pairs = null;
+    forget();
     return keys.rewind();
+  }
+
+  private void forget() {
+    keyOfOwner = null;
+    chains = isWhole ? chains : null;
   }
 
   @Override
   public void close() {
-    pairs = null;
+    forget();
     keys.close();
   }
 }

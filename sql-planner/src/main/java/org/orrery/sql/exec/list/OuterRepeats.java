@@ -26,7 +26,6 @@ final class OuterRepeats {
 
   private final List<Integer> columns;
   private final KeyTable values;
-  private long rowCount;
 
   OuterRepeats(PhysicalPlan plan, int correlation) {
     var read = new TreeMap<Integer, SqlType>();
@@ -44,15 +43,15 @@ final class OuterRepeats {
     this.values = new KeyTable(List.copyOf(read.values()));
   }
 
-  /** Counts the next outer rows, whose lists are likely to have so many rows each. */
-  boolean areManyWith(Batch outer, double listLength) {
+  /** Counts the outer rows of the last slice, whose equal rows have shared their lists. */
+  boolean areManyWith(Batch outer, OuterSlice slice) {
     if (columns.isEmpty()
         || values.count() > VALUES_MAX
         || values.retainedBytes() > OuterSlice.BYTES_MAX) {
       return false;
     }
     values.assign(outer.columns(columns), outer.selection(), outer.size(), new int[outer.size()]);
-    rowCount += outer.size();
-    return (rowCount - values.count()) * (ROWS_A_SEARCH + listLength) > ROWS_A_RUN * values.count();
+    return (slice.outerCount() - values.count()) * (ROWS_A_SEARCH + slice.listLength())
+        > ROWS_A_RUN * values.count();
   }
 }

@@ -2,9 +2,12 @@ package org.orrery.sql.exec.list;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -12,6 +15,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.exec.sort.RadixSort;
@@ -22,20 +26,29 @@ import org.orrery.sql.exec.sort.SortedRows;
  *
  * <p>The first column of each batch of lists is the row's <i>owner</i>: the index of its outer row
  * in the slice. Owners ascend.
+ *
+ * <p>Slices nest. The rows of lists are the outer rows for the other side of a join, or for a
+ * further subquery. They then have their owners in the last column.
  */
 final class OuterSlice {
-  /**
-   * The most rows that functions or tables may give for an outer row, on average. Longer lists are
-   * better left to single runs, which compute an expression of the outer row only once.
-   */
-  static final int ROWS_MAX = 32;
 
-  /** A scan passes so many rows in the time of a single run. */
-  private static final int SEARCHED_MAX = 2_048;
+  /** A scan may pass so many rows for each row that a list may have. */
+  private static final int SEARCHED_A_ROW = 64;
 
   /** The most that one step may hold of a slice's lists. */
   static final long BYTES_MAX = 4L << 20;
 
+  private final int correlation;
+  private final @Nullable OuterSlice parent;
+
+  /** The most rows that functions, tables and joins may give for an outer row, on average. */
+  private final long rowsMax;
+
+  /** The columns of the outer rows that the lists read. */
+  private final BitSet read = new BitSet();
+
+  private boolean readsParent;
+  private long heldBytes;
   private Batch outer = Batch.withoutColumns(0);
 
   private long outerCount;
@@ -47,15 +60,63 @@ final class OuterSlice {
   private long spentCount;
 
   private long searchesLeft;
-  private boolean isGivenUp;
+
+  /** Slices of the rows that a plan reads under the number {@code correlation}. */
+  OuterSlice(int correlation, @Nullable OuterSlice parent, long rowsMax) {
+    this.correlation = correlation;
+    this.parent = parent;
+    this.rowsMax = rowsMax;
+  }
+
+  boolean isNested() {
+    return parent != null;
+  }
+
+  /** Notes that the lists read a value; false if it is of a single run around all slices. */
+  boolean provide(Expr.Outer value) {
+    if (value.correlation() == correlation) {
+      read.set(value.index());
+      return true;
+    }
+    boolean isOfParent = parent != null && parent.provide(value);
+    readsParent |= isOfParent;
+    return isOfParent;
+  }
+
+  /**
+   * Gives outer rows with the very same values one number, counting up from 0. Null where equal
+   * values may differ, as 1.0 and 1.00 do.
+   */
+  int @Nullable [] numberValues(Batch rows) {
+    if (readsParent) {
+      read.set(rows.columns().length - 1);
+    }
+    var values = new Vector[read.cardinality()];
+    var types = new ArrayList<SqlType>();
+    for (int column = read.nextSetBit(0); column >= 0; column = read.nextSetBit(column + 1)) {
+      Vector value = rows.column(column);
+      if (!(value instanceof LongVector || value instanceof BytesVector)
+          || types.size() == KeyTable.COLUMNS_MAX) {
+        return null;
+      }
+      values[types.size()] = value;
+      types.add(value instanceof LongVector ? BuiltinTypes.INT8 : BuiltinTypes.BYTEA);
+    }
+    var numbers = new int[rows.size()];
+    if (values.length > 0) {
+      new KeyTable(types).assign(values, rows.selection(), numbers.length, numbers);
+    }
+    return numbers;
+  }
 
   /** Turns to the rows that a batch selects. */
   void begin(Batch rows) {
     outer = rows;
     // What earlier slices have left allows for a long list, but not for a huge one.
-    spentCount = Math.max(spentCount, ROWS_MAX * (outerCount - Batch.ROWS_MAX));
+    spentCount = Math.max(spentCount, rowsMax * (outerCount - Batch.ROWS_MAX));
     outerCount += rows.size();
-    searchesLeft = (long) SEARCHED_MAX * (rows.size() + Subplans.LOOKED_UP_MIN);
+    heldBytes = 0;
+    searchesLeft = SEARCHED_A_ROW * rowsMax * (rows.size() + Subplans.LOOKED_UP_MIN);
   }
 
   /** Lets go of the outer rows. */
@@ -77,32 +138,36 @@ final class OuterSlice {
     return (double) madeCount / Math.max(1, outerCount);
   }
 
-  /** Counts rows that a function or a table has given; false if no more are wanted. */
-  boolean admits(int rowCount) {
+  /** Counts rows that a function, a table or a join has given. */
+  void made(int rowCount) {
     madeCount += rowCount;
     spentCount += rowCount;
-    isGivenUp |= spentCount > ROWS_MAX * outerCount + Batch.ROWS_MAX;
-    return !isGivenUp;
+    GivenUp.unless(spentCount <= rowsMax * outerCount + Batch.ROWS_MAX);
   }
 
   /** Counts rows that a scan has looked at. */
   void searched(long rowCount) {
     searchesLeft -= rowCount;
-    isGivenUp |= searchesLeft < 0;
+    GivenUp.unless(searchesLeft >= 0);
   }
 
   /** Tells how many bytes a step holds. */
   void holds(long bytes) {
-    isGivenUp |= bytes > BYTES_MAX;
+    heldBytes = Math.max(heldBytes, bytes);
+    GivenUp.unless(bytes <= BYTES_MAX);
   }
 
-  void giveUp() {
-    isGivenUp = true;
+  /** The most that a step has held of this slice. */
+  long heldBytes() {
+    return heldBytes;
   }
 
-  /** Whether the lists may lack rows, and must not be used. */
-  boolean isGivenUp() {
-    return isGivenUp;
+  /** The columns of an operator that computes one row for each owner. */
+  Batch valuesOf(Operator computed) {
+    Batch values = Objects.requireNonNull(computed.next());
+    // Otherwise the next owner's value fails.
+    GivenUp.unless(values.size() == size());
+    return withoutOwners(values);
   }
 
   /** A column with each owner once. */
@@ -130,15 +195,28 @@ final class OuterSlice {
   Batch withOuter(Batch rows, int width, List<Expr.Outer> wanted) {
     long[] owners = owners(rows);
     var positions = new int[rows.rowCount()];
-    for (int row = 0; row < positions.length; row++) {
-      positions[row] = outer.position((int) owners[row]);
+    Arrays.fill(positions, outer.position(0));
+    for (int i = 0; i < rows.size(); i++) {
+      positions[rows.position(i)] = outer.position((int) owners[rows.position(i)]);
     }
     Vector[] columns = Arrays.copyOf(rows.columns(), width + wanted.size());
     for (int i = 0; i < wanted.size(); i++) {
-      columns[width + i] =
-          VectorCopy.picked(outer.column(wanted.get(i).index()), positions, positions.length);
+      columns[width + i] = picked(wanted.get(i), positions);
     }
     return like(rows, columns);
+  }
+
+  /** A value for the outer rows at some positions. */
+  private Vector picked(Expr.Outer value, int[] positions) {
+    if (parent == null || value.correlation() == correlation) {
+      return VectorCopy.picked(outer.column(value.index()), positions, positions.length);
+    }
+    long[] owners = ((LongVector) outer.column(outer.columns().length - 1)).values();
+    var inParent = new int[positions.length];
+    for (int i = 0; i < inParent.length; i++) {
+      inParent[i] = parent.outer.position((int) owners[positions[i]]);
+    }
+    return parent.picked(value, inParent);
   }
 
   /** The {@code width} columns behind the owners, and then these. */

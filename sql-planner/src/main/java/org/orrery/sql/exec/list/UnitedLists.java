@@ -27,7 +27,7 @@ final class UnitedLists implements Operator {
     if (result == null) {
       result = OuterSlice.byFirstColumn(readAll());
     }
-    return slice.isGivenUp() ? null : result.next();
+    return result.next();
   }
 
   private RowStore readAll() {

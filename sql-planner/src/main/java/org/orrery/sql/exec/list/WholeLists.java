@@ -41,7 +41,7 @@ final class WholeLists implements Operator {
               ? sorted(sort)::next
               : grouped((PhysicalPlan.HashAggregate) plan).reader()::next;
     }
-    return slice.isGivenUp() ? null : result.get();
+    return result.get();
   }
 
   /** The same keys of rows with their owners in front. */

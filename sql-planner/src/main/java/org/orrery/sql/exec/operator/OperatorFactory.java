@@ -277,10 +277,8 @@ public final class OperatorFactory implements Operators {
   }
 
   @Override
-  public Operator join(PhysicalPlan join, Operator rows) {
-    return join instanceof PhysicalPlan.NestedLoop loop
-        ? new NestedLoopOperator(loop, this, rows)
-        : SharedInput.withRight((PhysicalPlan.HashJoin) join, rows, this);
+  public Operator join(PhysicalPlan.NestedLoop join, Operator left) {
+    return new NestedLoopOperator(join, this, left);
   }
 
   @Override

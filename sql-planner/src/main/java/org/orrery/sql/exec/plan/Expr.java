@@ -270,6 +270,21 @@ public sealed interface Expr {
       operators = List.copyOf(operators);
     }
 
+    /** The same subquery for other values of its row. */
+    public Subquery with(
+        List<Expr> newCaptures, List<Expr> newOperands, @Nullable Membership newMembership) {
+      return new Subquery(
+          kind,
+          plan,
+          correlation,
+          newCaptures,
+          newOperands,
+          operators,
+          isByKey,
+          newMembership,
+          type);
+    }
+
     /**
      * EXISTS over the rows for all outer rows at once: it holds where the operands are equal to a
      * row of the plan, as keys of a hash table.
@@ -289,6 +304,10 @@ public sealed interface Expr {
         @Nullable Expr residual) {
       public Membership {
         operands = List.copyOf(operands);
+      }
+
+      Membership with(List<Expr> newOperands) {
+        return new Membership(plan, newOperands, rows, rowsPassing, isListable, residual);
       }
     }
 

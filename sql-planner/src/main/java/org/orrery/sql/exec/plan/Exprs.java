@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
@@ -260,7 +259,10 @@ public final class Exprs {
             expression, leaf -> leaf instanceof Expr.Input input ? replacement.apply(input) : leaf);
   }
 
-  /** An expression without subqueries, with others in the place of its columns and parameters. */
+  /**
+   * An expression with others in the place of its columns, parameters and subqueries. The plans of
+   * subqueries are not entered.
+   */
   public static Expr withLeaves(Expr node, UnaryOperator<Expr> replacement) {
     List<Expr> parts = children(node).stream().map(each -> withLeaves(each, replacement)).toList();
     int last = parts.size() - 1;
@@ -296,8 +298,18 @@ public final class Exprs {
       case Expr.Constrained value ->
           new Expr.Constrained(parts.getFirst(), value.rules(), value.type());
       case Expr.RowOf row -> new Expr.RowOf(parts, row.names(), row.type());
-      case Expr.Subquery _ -> throw Invariant.broken("a subquery's inputs cannot be replaced");
+      case Expr.Subquery subquery -> replacement.apply(withChildren(subquery, parts));
     };
+  }
+
+  private static Expr withChildren(Expr.Subquery subquery, List<Expr> parts) {
+    int captured = subquery.captures().size();
+    int compared = captured + subquery.operands().size();
+    Expr.Subquery.Membership membership = subquery.membership();
+    return subquery.with(
+        parts.subList(0, captured),
+        parts.subList(captured, compared),
+        membership == null ? null : membership.with(parts.subList(compared, parts.size())));
   }
 
   /**

@@ -20,7 +20,7 @@ public final class ScanValues {
   }
 
   /** Whether a node is a subquery without tables that runs once, wherever it stands. */
-  static boolean isSubquery(Expr node) {
+  public static boolean isSubquery(Expr node) {
     return node instanceof Expr.Subquery subquery
         && subquery.kind() == Expr.Subquery.Kind.SCALAR
         && subquery.plan() instanceof PhysicalPlan.Spool

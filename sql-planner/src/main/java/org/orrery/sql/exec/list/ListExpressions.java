@@ -1,0 +1,126 @@
+package org.orrery.sql.exec.list;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.Oids;
+import org.orrery.sql.exec.eval.SubqueryAnswers;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanValues;
+
+/**
+ * Decides which expressions may be computed for the rows of all lists. A subquery that reads only
+ * its own row runs as it does anywhere. One that reads the rows around the list must be a list
+ * itself.
+ */
+final class ListExpressions {
+
+  private final ListPlanner planner;
+
+  /** The lists of such subqueries, by their plans. */
+  private final IdentityHashMap<PhysicalPlan, ListPlan> nested = new IdentityHashMap<>(1);
+
+  ListExpressions(ListPlanner planner) {
+    this.planner = planner;
+  }
+
+  /**
+   * The list of a subquery in expressions that {@link #suit}; null if it reads only its own row.
+   */
+  @Nullable ListPlan listOf(Expr.Subquery subquery) {
+    return nested.get(subquery.plan());
+  }
+
+  /**
+   * Whether nobody can tell that expressions are computed for further rows.
+   *
+   * @param areSpare whether single runs may not get to most of these rows
+   */
+  boolean suit(List<Expr> expressions, boolean areSpare) {
+    return Each.all(expressions, each -> Exprs.all(each, node -> suits(node, areSpare)));
+  }
+
+  private boolean suits(Expr node, boolean isSpare) {
+    if (!(node instanceof Expr.Subquery subquery)) {
+      return !(Exprs.isVolatileCall(node)
+              || Exprs.isCallWithEffects(node)
+              || Exprs.isCountedSet(node))
+          && (!Exprs.isSettingRead(node) || planner.factory().keepsSettings());
+    }
+    if (!Each.all(subquery.operators(), each -> Oids.isBuiltIn(each.oid()))) {
+      return false;
+    }
+    if (isOnItsOwn(subquery.plan(), subquery.correlation())) {
+      return ScanValues.isSubquery(subquery)
+          || (isQuiet(subquery.plan()) && (!isSpare || isCheap(subquery)));
+    }
+    ListPlan plan = nested.containsKey(subquery.plan()) ? listOf(subquery) : planned(subquery);
+    if (plan == null || !SubqueryAnswers.takeLists(subquery)) {
+      return false;
+    }
+    nested.put(subquery.plan(), plan);
+    return true;
+  }
+
+  private @Nullable ListPlan planned(Expr.Subquery subquery) {
+    return planner.of(subquery.plan(), new ListDemand(SubqueryAnswers.mayEndEarly(subquery)));
+  }
+
+  /** Whether a subquery needs no run for each of many rows. */
+  private boolean isCheap(Expr.Subquery subquery) {
+    Expr.Subquery.Membership membership = subquery.membership();
+    return subquery.correlation() < 0
+        || (membership != null && membership.residual() == null)
+        || planned(subquery) != null;
+  }
+
+  /** Whether a plan reads no outer row but one. */
+  static boolean isOnItsOwn(PhysicalPlan plan, int correlation) {
+    return Plans.unbound(plan).stream().allMatch(Plans.Binding.outerRow(correlation)::equals);
+  }
+
+  /** Whether nobody can tell how often a plan runs. */
+  static boolean isQuiet(PhysicalPlan plan) {
+    return Plans.isPure(plan) && !Plans.has(plan, PhysicalPlan.LockRows.class::isInstance);
+  }
+
+  /** Whether an expression reads an outer row, or has a subquery that runs more than once. */
+  static boolean varies(Expr expression) {
+    return Exprs.has(
+        expression,
+        node ->
+            node instanceof Expr.Outer
+                || (node instanceof Expr.Subquery subquery
+                    && (subquery.correlation() >= 0 || !Plans.isClosed(subquery.plan()))));
+  }
+
+  /** Whether a node computes with the texts or documents of its rows. */
+  static boolean hasCostlyCall(PhysicalPlan node) {
+    return Exprs.any(Plans.expressions(node), each -> Exprs.has(each, Exprs::isCostlyCall));
+  }
+
+  /** Whether a node would do for each of its rows what a single run does once, at any cost. */
+  static boolean hasOuterWork(PhysicalPlan node) {
+    return Exprs.any(
+        Plans.expressions(node), each -> Exprs.has(each, ListExpressions::isOuterWork));
+  }
+
+  private static boolean isOuterWork(Expr node) {
+    return switch (node) {
+      case Expr.Quantified any -> isOfOuterBytes(any.array());
+      case Expr.Call _, Expr.TextCast _, Expr.ArrayCast _ -> isOfOuterBytes(node);
+      default -> false;
+    };
+  }
+
+  private static boolean isOfOuterBytes(Expr expression) {
+    return Exprs.isSameForAllRows(expression)
+        && varies(expression)
+        && Exprs.has(expression, node -> node.type().kind() == PhysicalKind.BYTES);
+  }
+}

@@ -1,0 +1,80 @@
+package org.orrery.sql.exec.list;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+
+/**
+ * What a hash join or a nested loop of a single list asks of its sides.
+ *
+ * @param condition over left, then right columns; null for none
+ * @param isTurned whether the result has the right columns first
+ */
+record ListJoin(
+    JoinKind kind,
+    List<SqlType> leftTypes,
+    List<SqlType> rightTypes,
+    HashJoin.Keys keys,
+    boolean nullsMatch,
+    @Nullable Expr condition,
+    boolean isTurned) {
+
+  /** Whether each row of the result comes of a left row. */
+  boolean mayLead() {
+    return !kind.keepsRight();
+  }
+
+  /** The left column that a column of the result is in all rows; else negative. */
+  int leftColumn(int column) {
+    int left = isTurned && kind.givesPairs() ? column - rightTypes.size() : column;
+    return mayLead() && left < leftTypes.size() ? left : -1;
+  }
+
+  /**
+   * What a left row, which is read under the number {@code correlation}, wants of the right rows.
+   */
+  List<ListDemand.Key> wanted(int correlation) {
+    var wanted = new ArrayList<ListDemand.Key>();
+    for (int column : keys.left()) {
+      wanted.add(
+          new ListDemand.Key(
+              keys.right().get(wanted.size()),
+              new Expr.Outer(correlation, column, leftTypes.get(column))));
+    }
+    return wanted;
+  }
+
+  /** The same join with its sides exchanged. */
+  ListJoin turned() {
+    JoinKind other =
+        switch (kind) {
+          case INNER, FULL -> kind;
+          case LEFT -> JoinKind.RIGHT;
+          case RIGHT -> JoinKind.LEFT;
+          case SEMI -> JoinKind.RIGHT_SEMI;
+          case ANTI -> JoinKind.RIGHT_ANTI;
+          case RIGHT_SEMI -> JoinKind.SEMI;
+          case RIGHT_ANTI -> JoinKind.ANTI;
+        };
+    int width = leftTypes.size() + rightTypes.size();
+    UnaryOperator<Expr> moved =
+        leaf ->
+            leaf instanceof Expr.Input(int index, var type)
+                ? new Expr.Input((index + rightTypes.size()) % width, type)
+                : leaf;
+    return new ListJoin(
+        other,
+        /* leftTypes= */ rightTypes,
+        /* rightTypes= */ leftTypes,
+        new HashJoin.Keys(/* left= */ keys.right(), /* right= */ keys.left()),
+        nullsMatch,
+        condition == null ? null : Exprs.withLeaves(condition, moved),
+        !isTurned);
+  }
+}

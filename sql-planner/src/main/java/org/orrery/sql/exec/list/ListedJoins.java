@@ -1,0 +1,185 @@
+package org.orrery.sql.exec.list;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.Plans;
+
+/**
+ * Plans the joins of a subquery as {@link JoinedLists}. The side that costs less leads. The other
+ * side is found by the outer row too, or looked up by the keys of the join.
+ */
+final class ListedJoins {
+
+  private static final HashJoin.Keys NO_KEYS = new HashJoin.Keys(List.of(), List.of());
+
+  /**
+   * The most rows that a join may look up for an outer row if a single run may end at its first
+   * pair.
+   */
+  private static final int EARLY_COST_MAX = 256;
+
+  /** Likewise for any join. Beyond it, starting a single run is a small part of its cost. */
+  private static final int COST_MAX = 2_048;
+
+  private final ListPlanner planner;
+
+  /**
+   * The last number under which a looked-up side reads the leading row. Plans have none below -1.
+   */
+  private int lastCorrelation = -1;
+
+  ListedJoins(ListPlanner planner) {
+    this.planner = planner;
+  }
+
+  /**
+   * The rows of a list that meet some conditions. Those on the outer row alone guard the making of
+   * the list.
+   */
+  ListPlan filtered(ListPlan list, List<SqlType> types, List<Expr> conditions) {
+    Map<Boolean, List<Expr>> byGuarding =
+        conditions.stream().collect(Collectors.partitioningBy(Exprs::isSameForAllRows));
+    List<Expr> guards = Objects.requireNonNull(byGuarding.get(true));
+    List<Expr> others = Objects.requireNonNull(byGuarding.get(false));
+    ListPlan rows = list.then((input, operators) -> operators.filter(input, types.size(), others));
+    if (guards.isEmpty()) {
+      return rows;
+    }
+    var join = new ListJoin(JoinKind.INNER, List.of(), types, NO_KEYS, false, null, false);
+    return joined(
+        join,
+        ListPlan.ONE_ROW.then((owners, operators) -> operators.filter(owners, 0, guards)),
+        rows,
+        -1);
+  }
+
+  @Nullable ListPlan of(HashJoin plan, ListDemand demand) {
+    HashJoin.Keys keys = plan.alternatives().size() == 1 ? plan.alternatives().getFirst() : NO_KEYS;
+    return of(
+        plan,
+        new ListJoin(
+            plan.kind(),
+            plan.left().types(),
+            plan.right().types(),
+            keys,
+            plan.nullsMatch(),
+            plan.residual(),
+            false),
+        demand);
+  }
+
+  @Nullable ListPlan of(PhysicalPlan.NestedLoop loop, ListDemand demand) {
+    var join =
+        new ListJoin(
+            loop.kind(),
+            loop.left().types(),
+            loop.right().types(),
+            NO_KEYS,
+            false,
+            loop.condition(),
+            false);
+    if (loop.correlation() < 0) {
+      return of(loop, join, demand);
+    }
+    ListPlan left =
+        join.mayLead() && suits(loop, demand)
+            ? planner.of(loop.left(), demand.moved(join::leftColumn))
+            : null;
+    if (left == null) {
+      return null;
+    }
+    boolean areSpare = demand.mayEndEarly() && !ListPlanner.isLimited(loop);
+    if (loop.condition() == null
+        && !areSpare
+        && ListExpressions.isOnItsOwn(loop.right(), loop.correlation())
+        && ListExpressions.isQuiet(loop.right())) {
+      return left.then(
+              (rows, operators) ->
+                  operators.counted(ForEachSlice.of(loop, rows, operators.factory())))
+          .withRows(Math.max(2, left.rows()));
+    }
+    ListPlan right =
+        planner.of(loop.right(), new ListDemand(demand.mayEndEarly() || !loop.kind().givesPairs()));
+    return right == null ? null : ifCheap(joined(join, left, right, loop.correlation()), demand);
+  }
+
+  private @Nullable ListPlan of(PhysicalPlan plan, ListJoin join, ListDemand demand) {
+    if (join.kind() == JoinKind.FULL || !suits(plan, demand)) {
+      return null;
+    }
+    List<PhysicalPlan> sides = Plans.inputs(plan);
+    ListJoin turned = join.turned();
+    ListPlan left = planner.of(sides.getFirst(), demand.moved(join::leftColumn));
+    ListPlan right = planner.of(sides.getLast(), demand.moved(turned::leftColumn));
+    ListPlan byLeft =
+        left != null && join.mayLead() ? led(join, left, sides.getLast(), right, demand) : null;
+    ListPlan byRight =
+        right != null && turned.mayLead() && (byLeft == null || right.cost() < byLeft.cost())
+            ? led(turned, right, sides.getFirst(), left, demand)
+            : null;
+    ListPlan best =
+        byLeft == null || (byRight != null && byRight.cost() < byLeft.cost()) ? byRight : byLeft;
+    return best == null ? null : ifCheap(best, demand);
+  }
+
+  private boolean suits(PhysicalPlan join, ListDemand demand) {
+    return !ListExpressions.hasOuterWork(join)
+        && planner.expressions().suit(Plans.expressions(join), demand.mayEndEarly());
+  }
+
+  private static @Nullable ListPlan ifCheap(ListPlan join, ListDemand demand) {
+    return join.cost() <= (demand.mayEndEarly() ? EARLY_COST_MAX : COST_MAX) ? join : null;
+  }
+
+  /**
+   * The cheaper way to the other side's rows; {@code alone} finds them without the keys of the
+   * join.
+   */
+  private @Nullable ListPlan led(
+      ListJoin join,
+      ListPlan leading,
+      PhysicalPlan other,
+      @Nullable ListPlan alone,
+      ListDemand demand) {
+    ListPlan plain = alone == null ? null : joined(join, leading, alone, -1);
+    if (join.nullsMatch() || join.keys().left().isEmpty()) {
+      return plain;
+    }
+    int correlation = --lastCorrelation;
+    ListPlan found =
+        planner.of(other, new ListDemand(demand.mayEndEarly(), join.wanted(correlation)));
+    ListPlan lookedUp = found == null ? null : joined(join, leading, found, correlation);
+    return plain == null || (lookedUp != null && lookedUp.cost() < plain.cost()) ? lookedUp : plain;
+  }
+
+  /**
+   * {@code other} reads the leading row under the number {@code correlation}, unless that is -1.
+   */
+  private static ListPlan joined(ListJoin join, ListPlan leading, ListPlan other, int correlation) {
+    double pairs =
+        correlation == -1 && !join.keys().left().isEmpty()
+            ? Math.max(leading.rows(), other.rows())
+            : leading.rows() * other.rows();
+    return new ListPlan(
+        join.kind().givesPairs() ? pairs : leading.rows(),
+        leading.cost()
+            + (correlation == -1 ? 1 : leading.rows()) * other.cost()
+            + leading.rows() * other.rows() / JoinedLists.PAIRS_A_ROW,
+        leading.scanCount() + other.scanCount(),
+        operators ->
+            new JoinedLists(
+                join,
+                leading.maker().make(operators),
+                operators.nested(other, join.rightTypes(), correlation),
+                operators));
+  }
+}

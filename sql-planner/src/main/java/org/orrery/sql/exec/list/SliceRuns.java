@@ -1,0 +1,93 @@
+package org.orrery.sql.exec.list;
+
+import java.util.List;
+import org.orrery.base.error.Invariant;
+import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Subplans;
+import org.orrery.sql.exec.rows.RowLists;
+import org.orrery.sql.exec.rows.RowStore;
+
+/**
+ * Runs the operators of a list for growing slices of outer rows. The rows of a slice that have the
+ * same values share one list.
+ */
+final class SliceRuns {
+
+  private static final int SLICE_GROWTH = 4;
+
+  private final List<SqlType> types;
+  private final OuterSlice slice;
+  private final Operator top;
+  private final ExecutionContext context;
+  private final boolean readsTables;
+
+  /** How many outer rows the next slice may have. */
+  private int sliceRows;
+
+  /** {@code types} are those of a single list. */
+  SliceRuns(ListPlan plan, List<SqlType> types, ListOperators operators) {
+    this.types = types;
+    this.slice = operators.slice();
+    this.top = plan.maker().make(operators);
+    this.context = operators.factory().context();
+    this.readsTables = plan.scanCount() > 0;
+    this.sliceRows = SLICE_GROWTH * (readsTables ? Subplans.LOOKED_UP_MIN : 1);
+  }
+
+  OuterSlice slice() {
+    return slice;
+  }
+
+  /**
+   * The lists of one or more outer rows from an index on.
+   *
+   * @throws GivenUp when they are too long
+   */
+  RowLists of(Batch outer, int from) {
+    Batch rows = outer.range(from, Math.min(outer.size(), from + sliceRows));
+    int[] owners = readsTables || slice.isNested() ? slice.numberValues(rows) : null;
+    slice.begin(owners == null ? rows : firstRows(rows, owners));
+    Invariant.check(top.rewind(), "a list cannot start over");
+    try (top) {
+      RowLists lists = read();
+      long fitting =
+          OuterSlice.BYTES_MAX / SLICE_GROWTH * rows.size() / Math.max(1, slice.heldBytes());
+      sliceRows =
+          Math.clamp(
+              Math.min(fitting, (long) SLICE_GROWTH * sliceRows), SLICE_GROWTH, Batch.ROWS_MAX);
+      return owners == null ? lists : lists.picked(owners);
+    } finally {
+      slice.end();
+    }
+  }
+
+  /** The first row with each number. */
+  private static Batch firstRows(Batch rows, int[] numbers) {
+    var positions = new int[numbers.length];
+    int count = 0;
+    for (int i = 0; i < numbers.length; i++) {
+      if (numbers[i] == count) {
+        positions[count++] = rows.position(i);
+      }
+    }
+    return rows.at(positions, count);
+  }
+
+  private RowLists read() {
+    var rows = new RowStore(types);
+    var sizes = new int[slice.size()];
+    for (Batch batch = top.next(); batch != null; batch = top.next()) {
+      context.checkCancelled();
+      long[] owners = OuterSlice.owners(batch);
+      for (int i = 0; i < batch.size(); i++) {
+        sizes[(int) owners[batch.position(i)]]++;
+      }
+      rows.append(OuterSlice.withoutOwners(batch));
+      slice.holds(rows.retainedBytes());
+    }
+    return RowLists.of(rows, sizes);
+  }
+}
