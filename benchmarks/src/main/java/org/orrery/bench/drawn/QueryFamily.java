@@ -6,34 +6,39 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Locale;
 import java.util.Objects;
 import org.orrery.bench.target.Jdbc;
 import org.orrery.bench.target.Target;
 import org.orrery.bench.target.TargetDialect;
 
-/** A set of tables, made by the script of its name, and the queries that are drawn for it. */
+/** A set of tables, made by a script, and the queries that are drawn for it. */
 public enum QueryFamily {
-  JOINS("readings"),
-  SERIES("indexed_late");
+  JOINS("joins.sql", "readings"),
+  NESTED("joins.sql", "readings"),
+  SERIES("series.sql", "indexed_late");
+
+  private final String scriptName;
 
   private final String lastTable;
 
-  QueryFamily(String lastTable) {
+  QueryFamily(String scriptName, String lastTable) {
+    this.scriptName = scriptName;
     this.lastTable = lastTable;
   }
 
   DrawnQuery draw(Draws draws) {
     return switch (this) {
       case JOINS -> JoinQueries.draw(draws);
+      case NESTED -> NestedQueries.draw(draws);
       case SERIES -> SeriesQueries.draw(draws);
     };
   }
 
   /** Makes the tables. PostgreSQL gets plain ones in the place of hypertables. */
   void load(Target target, double scale, boolean withIndexes) throws SQLException, IOException {
-    String name = name().toLowerCase(Locale.ROOT) + ".sql";
-    try (InputStream file = Objects.requireNonNull(QueryFamily.class.getResourceAsStream(name));
+
+    try (InputStream file =
+            Objects.requireNonNull(QueryFamily.class.getResourceAsStream(scriptName));
         Connection session = target.connect()) {
       String script =
           new String(file.readAllBytes(), UTF_8)

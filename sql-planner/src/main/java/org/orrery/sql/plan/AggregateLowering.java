@@ -223,7 +223,7 @@ final class AggregateLowering {
             each,
             all,
             compared.values(),
-            cost(all, outer.rowsRead(input.plan(), context.estimates())),
+            cost(all, outer.rowsRead(input.plan(), compared.ofRows(), context.estimates())),
             context.estimates().isListable(input.plan(), compared.ofRows(), isOfEdges),
             Long.MAX_VALUE)
         : null;

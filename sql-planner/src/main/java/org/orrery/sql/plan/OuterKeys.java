@@ -116,8 +116,10 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
    * How many rows a plan for all keys reads. A LATERAL among the rows may cost anything for the
    * keys that nobody asks for, so that only listed keys are read.
    */
-  double rowsRead(PhysicalPlan all, RowEstimates estimates) {
-    return hasLateral ? Double.POSITIVE_INFINITY : estimates.rows(belowWindow(all));
+  double rowsRead(PhysicalPlan all, List<Expr> keys, RowEstimates estimates) {
+    return hasLateral
+        ? Double.POSITIVE_INFINITY
+        : Math.max(estimates.rows(belowWindow(all)), estimates.pairsAcrossKeys(all, keys));
   }
 
   /** The input of a window or DISTINCT ON below the filters of a plan; else the plan. */

@@ -113,7 +113,13 @@ final class PlanLowering {
     if (known == null) {
       boolean mayBeKeyed =
           subquery.correlation() >= 0 && subquery.kind() != Expr.Subquery.Kind.EXISTS;
-      known = mayBeKeyed ? keyed(plan) : lower(plan);
+      // The rewrites may have dropped the select list of an EXISTS, which leaves all columns.
+      boolean needsNoColumn =
+          subquery.kind() == Expr.Subquery.Kind.EXISTS && !(plan instanceof LogicalProject);
+      known =
+          mayBeKeyed
+              ? keyed(plan)
+              : needsNoColumn ? lower(plan, ImmutableBitSet.of()).plan() : lower(plan);
       if (subquery.isOneValue() && mayRunAhead(known)) {
         known = new PhysicalPlan.Spool(context.nextCorrelation(), known);
       }
@@ -169,7 +175,7 @@ final class PlanLowering {
             each,
             all,
             compared.values(),
-            outer.rowsRead(all, context.estimates()),
+            outer.rowsRead(rows.plan(), compared.ofRows(), context.estimates()),
             isListable,
             rowsMax)
         : each;

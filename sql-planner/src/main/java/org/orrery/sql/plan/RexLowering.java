@@ -367,6 +367,7 @@ final class RexLowering {
     }
     PhysicalPlan rows = found.rows().plan();
     boolean isListable = context.estimates().isListable(rows, columns, true);
+    double pairs = context.estimates().pairsAcrossKeys(rows, columns);
     Expr residual = null;
     if (!found.others().isEmpty()) {
       residual = isListable ? residual(found, subquery.correlation(), captures, columns) : null;
@@ -378,8 +379,8 @@ final class RexLowering {
     return new Expr.Subquery.Membership(
         new PhysicalPlan.Project(rows, columns),
         operands,
-        context.estimates().rowsTested(read),
-        context.estimates().rows(read),
+        Math.max(pairs, context.estimates().rowsTested(read)),
+        Math.max(pairs, context.estimates().rows(read)),
         isListable,
         residual);
   }

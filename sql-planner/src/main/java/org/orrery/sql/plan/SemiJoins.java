@@ -186,6 +186,9 @@ final class SemiJoins {
     JoinCondition condition = joins.condition(input, right, conditions);
     JoinKind kind = inner.isNegated() ? JoinKind.ANTI : JoinKind.SEMI;
     if (condition.hasKeys()) {
+      if (subquery.correlation() >= 0 && pairsStrangers(input.plan(), right.plan(), condition)) {
+        return null;
+      }
       boolean isFirstEnough = isFirstPartnerCheaper(input.plan(), right.plan(), condition);
       RexNode exists =
           subquery.kind() == Expr.Subquery.Kind.ANY && isFirstEnough
@@ -421,5 +424,15 @@ final class SemiJoins {
   /** Whether all rows of joined tables cost less than looking them up for each outer row. */
   private boolean isWorthAll(PhysicalPlan outer, PhysicalPlan inner) {
     return context.estimates().rows(outer) * ROWS_A_LOOKUP >= context.estimates().rowsTested(inner);
+  }
+
+  /**
+   * Whether the joins of a subquery would pair far more rows for all outer rows than runs for these
+   * do.
+   */
+  private boolean pairsStrangers(PhysicalPlan outer, PhysicalPlan inner, JoinCondition condition) {
+    double pairs =
+        context.estimates().pairsAcrossKeys(inner, condition.alternatives().getFirst().right());
+    return pairs > context.estimates().rows(outer) * ROWS_A_LOOKUP;
   }
 }

@@ -30,11 +30,8 @@ final class ListPlanner {
    */
   static final int ROWS_MAX = 32;
 
-  /**
-   * A single run with joins or subqueries costs more to start, so its lists may be so many times as
-   * long.
-   */
-  static final int COMPOUND_FACTOR = 8;
+  /** The same for a plan with joins or subqueries, whose single runs cost more to start. */
+  static final int COMPOUND_ROWS_MAX = 256;
 
   /** The length of a list of which nothing is known. */
   static final int GUESSED_ROWS = 4;
@@ -87,7 +84,7 @@ final class ListPlanner {
   /** How many rows the operators of a list may make for an outer row, on average. */
   long rowsMax(ListPlan plan) {
     return isCompound && plan.scanCount() > 0
-        ? (long) Math.max(ROWS_MAX * COMPOUND_FACTOR, 2 * plan.cost())
+        ? (long) Math.max(COMPOUND_ROWS_MAX, 2 * plan.cost())
         : ROWS_MAX;
   }
 

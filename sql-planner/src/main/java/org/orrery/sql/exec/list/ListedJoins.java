@@ -30,6 +30,9 @@ final class ListedJoins {
   /** Likewise for any join. Beyond it, starting a single run is a small part of its cost. */
   private static final int COST_MAX = 2_048;
 
+  /** Only the leading rows that pass their conditions ask for the other side. */
+  private static final double PASSING_SHARE = 0.75;
+
   private final ListPlanner planner;
 
   /**
@@ -108,7 +111,11 @@ final class ListedJoins {
           .withRows(Math.max(2, left.rows()));
     }
     ListPlan right =
-        planner.of(loop.right(), new ListDemand(demand.mayEndEarly() || !loop.kind().givesPairs()));
+        planner.of(
+            loop.right(),
+            loop.kind().givesPairs()
+                ? demand.moved(join.turned()::leftColumn)
+                : new ListDemand(true));
     return right == null ? null : ifCheap(joined(join, left, right, loop.correlation()), demand);
   }
 
@@ -172,7 +179,7 @@ final class ListedJoins {
     return new ListPlan(
         join.kind().givesPairs() ? pairs : leading.rows(),
         leading.cost()
-            + (correlation == -1 ? 1 : leading.rows()) * other.cost()
+            + PASSING_SHARE * (correlation == -1 ? 1 : leading.rows()) * other.cost()
             + leading.rows() * other.rows() / JoinedLists.PAIRS_A_ROW,
         leading.scanCount() + other.scanCount(),
         operators ->

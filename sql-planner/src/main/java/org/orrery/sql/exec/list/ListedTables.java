@@ -34,6 +34,9 @@ final class ListedTables {
 
   private static final int CACHED_ROWS_MAX = 1 << 22;
 
+  /** A single run with joins or subqueries costs as much as so many runs of a scan. */
+  private static final int COMPOUND_RUNS = 4;
+
   /**
    * A joined input without an index is read once for all lists, if its tables have at most so many
    * rows.
@@ -161,14 +164,16 @@ final class ListedTables {
                   .session(ColumnSamples.class)
                   .valueCount(table, columns.get(i), scan.types().get(keys.get(i).column())));
     }
-    double rowsMax =
-        demand.mayEndEarly()
-            ? (rows < CACHED_ROWS_MAX ? EARLY_ROWS_MAX : UNCACHED_ROWS_MAX)
-                / Math.max(1, RowWidths.of(scan, context))
-            : ListPlanner.ROWS_MAX;
-    return rowsAKey <= rowsMax * (planner.isCompound() ? ListPlanner.COMPOUND_FACTOR : 1)
-        ? Math.max(2, rowsAKey)
-        : -1;
+    return rowsAKey <= rowsMax(scan, rows, demand) ? Math.max(2, rowsAKey) : -1;
+  }
+
+  private double rowsMax(TableScan scan, double tableRows, ListDemand demand) {
+    if (!demand.mayEndEarly()) {
+      return planner.isCompound() ? ListPlanner.COMPOUND_ROWS_MAX : ListPlanner.ROWS_MAX;
+    }
+    return (tableRows < CACHED_ROWS_MAX ? EARLY_ROWS_MAX : UNCACHED_ROWS_MAX)
+        * (planner.isCompound() ? COMPOUND_RUNS : 1)
+        / Math.max(1, RowWidths.of(scan, planner.factory().context()));
   }
 
   /**

@@ -19,6 +19,7 @@ import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.ColumnSamples;
 import org.orrery.sql.exec.scan.LookupBudget;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -46,6 +47,9 @@ public final class OrderedScanOperator implements Operator {
 
   /** Fewer rows that are equal in the index's keys are read and sorted. */
   private static final int GROUP_ROWS_MIN = 128;
+
+  /** So many rows of one value are read and sorted in the time of trying another index's order. */
+  private static final int RARE_ROWS_MAX = 256;
 
   /** How many rows a cursor is expected to give at least. */
   private static final int CURSOR_ROWS = 32;
@@ -191,6 +195,9 @@ public final class OrderedScanOperator implements Operator {
     ScanIndexes others = scan.indexes();
     boolean isOther =
         match.valueCount() == 0 && (others.ofBounds() != 0 || !others.asked().excluded().isEmpty());
+    if (isOther && isValueRare(scan, rowCount, factory)) {
+      return null;
+    }
     long lookupsMax =
         demand == Demand.ANY ? Math.max(Batch.ROWS_MAX, rowCount / SHARE) : Long.MAX_VALUE;
     var budget =
@@ -212,6 +219,30 @@ public final class OrderedScanOperator implements Operator {
     return input == null
         ? null
         : new OrderedScanOperator(sort, match, rowsNeeded, demand, factory, input, budget, whole);
+  }
+
+  /**
+   * Whether another index has few rows for the scan's value. Storage counts them only if most
+   * values have few.
+   */
+  private static boolean isValueRare(
+      PhysicalPlan.TableScan scan, long rowCount, Operators factory) {
+    for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
+      int column = scan.columns().indexOf(bound.column());
+      if (bound.comparison() == PhysicalPlan.TableScan.Comparison.EQUAL
+          && column >= 0
+          && scan.table().partitioning() == null
+          && FewRows.isIndexed(scan.table(), bound.column())
+          && rowCount
+              <= RARE_ROWS_MAX
+                  * factory
+                      .context()
+                      .session(ColumnSamples.class)
+                      .valueCount(scan.table(), bound.column(), scan.types().get(column))) {
+        return factory.findsAtMost(scan, RARE_ROWS_MAX);
+      }
+    }
+    return false;
   }
 
   @Override

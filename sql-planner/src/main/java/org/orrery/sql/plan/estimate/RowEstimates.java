@@ -7,9 +7,11 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.PhysicalKind;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.join.SystemSizes;
@@ -34,6 +36,9 @@ public final class RowEstimates {
 
   /** A column of which nothing is known has so many values, or a tenth of the rows. */
   private static final double VALUES_MIN = 200;
+
+  /** A number or a time that is computed may have so few values. */
+  private static final double CLASSES = 10;
 
   /** An anti-join leaves at least this share of its rows. */
   private static final double UNMATCHED_SHARE_MIN = 0.25;
@@ -99,6 +104,53 @@ public final class RowEstimates {
             && Exprs.has(filter, Exprs::isCostlyCall)
         ? rowsOf(scan.table().tableOid())
         : rows(plan);
+  }
+
+  /**
+   * How many pairs the joins of a subquery may make for all outer rows, if these tie keys of
+   * several tables; else 0. Such a join is written for the few rows of one outer row, and may pair
+   * all others by their day or their class.
+   */
+  public double pairsAcrossKeys(PhysicalPlan plan, List<Expr> keys) {
+    if (keys.size() < 2 || !Plans.has(plan, PhysicalPlan.HashJoin.class::isInstance)) {
+      return 0;
+    }
+    Set<PhysicalPlan> tables = Collections.newSetFromMap(new IdentityHashMap<>());
+    keys.forEach(
+        key ->
+            sources(plan, List.copyOf(Exprs.inputs(key))).forEach(each -> tables.add(each.plan())));
+    return tables.size() < 2 ? 0 : pairsAtMost(plan);
+  }
+
+  /**
+   * The pairs of a plan's largest join, if what is computed of times and numbers has few values.
+   */
+  private double pairsAtMost(PhysicalPlan plan) {
+    double pairs = 0;
+    if (plan instanceof PhysicalPlan.HashJoin join && join.kind().givesPairs()) {
+      PhysicalPlan.HashJoin.Keys keys = join.alternatives().getFirst();
+      pairs =
+          rows(join.left())
+              * rows(join.right())
+              / Math.max(
+                  valuesAtLeast(join.left(), keys.left()),
+                  valuesAtLeast(join.right(), keys.right()));
+    }
+    for (PhysicalPlan input :
+        plan instanceof PhysicalPlan.Spool ? List.<PhysicalPlan>of() : Plans.inputs(plan)) {
+      pairs = Math.max(pairs, pairsAtMost(input));
+    }
+    return pairs;
+  }
+
+  private double valuesAtLeast(PhysicalPlan plan, List<Integer> columns) {
+    var stored = new ArrayList<>(sources(plan, columns));
+    boolean hasComputed =
+        stored.removeIf(
+            each ->
+                each.plan() instanceof PhysicalPlan.Project
+                    && each.plan().types().get(each.column()).kind() != PhysicalKind.BYTES);
+    return Math.max(values(stored), hasComputed ? CLASSES : 1);
   }
 
   private double share(PhysicalPlan input, Expr condition) {
