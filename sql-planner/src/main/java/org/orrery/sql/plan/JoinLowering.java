@@ -485,7 +485,8 @@ final class JoinLowering {
   Lowered correlate(LogicalCorrelate correlate, ImmutableBitSet needed) {
     int correlation = correlate.getCorrelationId().getId();
     List<SqlType> types = PlanLowering.types(correlate.getLeft().getRowType());
-    Lowered lateral = plans.lateral(correlate.getRight(), ofRight(needed, types.size()));
+    Lowered lateral =
+        plans.correlated().lateral(correlate.getRight(), ofRight(needed, types.size()));
     PhysicalPlan right = lateral.plan();
     ImmutableBitSet.Builder read = needed.get(0, types.size()).rebuild();
     Plans.visitExpressions(

@@ -119,7 +119,8 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
   double rowsRead(PhysicalPlan all, List<Expr> keys, RowEstimates estimates) {
     return hasLateral
         ? Double.POSITIVE_INFINITY
-        : Math.max(estimates.rows(belowWindow(all)), estimates.pairsAcrossKeys(all, keys));
+        : Math.max(estimates.rows(belowWindow(all)), estimates.pairsAcrossKeys(all, keys))
+            + estimates.costOfSubqueries(all);
   }
 
   /** The input of a window or DISTINCT ON below the filters of a plan; else the plan. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -45,7 +44,6 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ProjectSetRel;
 import org.orrery.sql.algebra.RecursiveUnionRel;
-import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.algebra.ScanRel;
@@ -60,11 +58,9 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
-import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.plan.bounds.PartitionPruning;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.LogicalOptimizer;
-import org.orrery.sql.rule.OuterValues;
 import org.orrery.sql.rule.PlanContext;
 
 /**
@@ -80,6 +76,7 @@ final class PlanLowering {
   private final AggregateLowering aggregates;
   private final WindowLowering windows;
   private final SharedLowering shared;
+  private final KeyedLowering correlated;
 
   /** Plans of subqueries, by identity. */
   private final IdentityHashMap<RelNode, PhysicalPlan> subqueries = new IdentityHashMap<>();
@@ -95,6 +92,7 @@ final class PlanLowering {
     this.scans = new ScanLowering(context);
     this.joins = new JoinLowering(context, this, expressions, new LookupLoops(context, scans));
     this.aggregates = new AggregateLowering(context, this, expressions);
+    this.correlated = new KeyedLowering(context, this, expressions);
     this.windows = new WindowLowering(this, expressions);
   }
 
@@ -118,7 +116,7 @@ final class PlanLowering {
           subquery.kind() == Expr.Subquery.Kind.EXISTS && !(plan instanceof LogicalProject);
       known =
           mayBeKeyed
-              ? keyed(plan)
+              ? correlated.keyed(plan)
               : needsNoColumn ? lower(plan, ImmutableBitSet.of()).plan() : lower(plan);
       if (subquery.isOneValue() && mayRunAhead(known)) {
         known = new PhysicalPlan.Spool(context.nextCorrelation(), known);
@@ -136,105 +134,9 @@ final class PlanLowering {
                 && Plans.rowLock(plan) == null));
   }
 
-  /** Lowers a plan that runs for each outer row, with a plan for all rows where keys find them. */
-  PhysicalPlan keyed(RelNode plan) {
-    if (plan instanceof LogicalProject project
-        && project.getProjects().stream().anyMatch(e -> OuterValues.isReadBy(e, OuterValues.OF_ANY))
-        && project.getProjects().stream().allMatch(Reevaluation::isRepeatable)
-        && OuterKeys.of(withoutLimit(project.getInput())) != null) {
-      // A select list that reads the outer row is computed for that row, from rows found by keys.
-      Lowered rows = keyed(project.getInput(), CorrelatedRows.read(project.getProjects()));
-      return new PhysicalPlan.Project(
-          rows.plan(), expressions.lowerAll(project.getProjects(), rows::column));
-    }
-    PhysicalPlan each = lower(plan);
-    long rowsMax = limitOf(each);
-    OuterKeys outer = OuterKeys.of(rowsMax == Long.MAX_VALUE ? plan : withoutLimit(plan));
-    if (outer == null
-        || !OuterValues.isRepeatable(plan)
-        || Plans.hasSubqueries(each)
-        || Plans.hasEffects(each)) {
-      return each;
-    }
-    Lowered rows = lower(outer.rows(), all(plan).union(CorrelatedRows.read(outer.ofRows())));
-    OuterKeys.Compared compared = outer.compared(expressions, rows);
-    var columns = new ArrayList<>(compared.ofRows());
-    for (int i = 0; i < each.types().size(); i++) {
-      columns.add(new Expr.Input(rows.column(i), each.types().get(i)));
-    }
-    var all = new PhysicalPlan.Project(rows.plan(), columns);
-    boolean isLimited = rowsMax < Long.MAX_VALUE;
-    boolean isListable =
-        context.estimates().isListable(rows.plan(), compared.ofRows(), isLimited)
-            && !(isLimited
-                && context.estimates().hasLargeKeys(rows.plan(), compared.ofRows(), each));
-    // Where keys have many rows, storage may know the first one of each.
-    return Plans.isSameThroughout(all)
-            && (isListable || rowsMax > 1 || !Plans.has(each, PhysicalPlan.Sort.class::isInstance))
-        ? new PhysicalPlan.KeyedRows(
-            each,
-            all,
-            compared.values(),
-            outer.rowsRead(rows.plan(), compared.ofRows(), context.estimates()),
-            isListable,
-            rowsMax)
-        : each;
-  }
-
-  /** The right side of a LATERAL, without the columns that nothing reads. */
-  Lowered lateral(RelNode plan, ImmutableBitSet needed) {
-    if (needed.equals(all(plan))) {
-      return Lowered.same(keyed(plan));
-    }
-    if (!(plan instanceof LogicalProject project)) {
-      return keyed(plan, needed);
-    }
-    List<RexNode> outputs = project.getProjects();
-    var kept =
-        all(plan).asList().stream().filter(i -> needed.get(i) || Effects.has(outputs.get(i)));
-    ImmutableBitSet places = ImmutableBitSet.of(kept.toList());
-    List<RexNode> columns = places.asList().stream().map(outputs::get).toList();
-    RelNode rows =
-        LogicalProject.create(
-            project.getInput(), List.of(), columns, (List<String>) null, project.getVariablesSet());
-    return new Lowered(keyed(rows), Lowered.places(places, outputs.size()));
-  }
-
-  /** {@link #keyed(RelNode)} for some of a plan's columns. */
-  private Lowered keyed(RelNode plan, ImmutableBitSet read) {
-    List<RexInputRef> columns =
-        read.asList().stream().map(i -> context.rexBuilder().makeInputRef(plan, i)).toList();
-    RelNode rows = LogicalProject.create(plan, List.of(), columns, (List<String>) null, Set.of());
-    return new Lowered(keyed(rows), Lowered.places(read, plan.getRowType().getFieldCount()));
-  }
-
-  /**
-   * The count of a plain LIMIT at the top of a plan; else the greatest long. LIMIT 1 of a sorted
-   * scan does not count: storage knows the first row of each key.
-   */
-  private static long limitOf(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.Project project -> limitOf(project.input());
-      case PhysicalPlan.Limit limit
-          when limit.offset() == null
-              && limit.tieKeys().isEmpty()
-              && limit.fetch() instanceof Expr.Constant(Long count, var _)
-              && (count > 1
-                  || (count == 1
-                      && (Pipelines.scan(limit.input()) != null
-                          || Plans.readsSeveral(limit.input())))) ->
-          count;
-      default -> Long.MAX_VALUE;
-    };
-  }
-
-  private static RelNode withoutLimit(RelNode plan) {
-    return switch (plan) {
-      case LogicalProject project ->
-          project.copy(project.getTraitSet(), List.of(withoutLimit(project.getInput())));
-      case LimitRel limit -> limit.getInput();
-      default -> plan;
-    };
+  /** Lowers the plans that run for each outer row. */
+  KeyedLowering correlated() {
+    return correlated;
   }
 
   /** Any one row of a plan. */
@@ -242,7 +144,7 @@ final class PlanLowering {
     return Plans.first(aggregates.inOrderOfIndex(plan, 1), 1);
   }
 
-  private static ImmutableBitSet all(RelNode node) {
+  static ImmutableBitSet all(RelNode node) {
     return ImmutableBitSet.range(node.getRowType().getFieldCount());
   }
 
@@ -340,7 +242,7 @@ final class PlanLowering {
     }
     ImmutableBitSet used = needed.union(RelOptUtil.InputFinder.bits(filter.getCondition()));
     RelNode byKeys = OuterKeys.ofWindowBelow(filter);
-    Lowered input = byKeys == null ? tested(filter, used) : keyed(byKeys, used);
+    Lowered input = byKeys == null ? tested(filter, used) : correlated.keyed(byKeys, used);
     RexNode condition = filter.getCondition();
     if (input.plan() instanceof PhysicalPlan.KeyedRows keyed
         && OuterKeys.isOfRowsAlone(condition)

@@ -368,6 +368,7 @@ final class RexLowering {
     PhysicalPlan rows = found.rows().plan();
     boolean isListable = context.estimates().isListable(rows, columns, true);
     double pairs = context.estimates().pairsAcrossKeys(rows, columns);
+    double further = context.estimates().costOfSubqueries(rows);
     Expr residual = null;
     if (!found.others().isEmpty()) {
       residual = isListable ? residual(found, subquery.correlation(), captures, columns) : null;
@@ -379,8 +380,8 @@ final class RexLowering {
     return new Expr.Subquery.Membership(
         new PhysicalPlan.Project(rows, columns),
         operands,
-        Math.max(pairs, context.estimates().rowsTested(read)),
-        Math.max(pairs, context.estimates().rows(read)),
+        Math.max(pairs, context.estimates().rowsTested(read)) + further,
+        Math.max(pairs, context.estimates().rows(read)) + further,
         isListable,
         residual);
   }

@@ -62,16 +62,16 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
    *
    * @param isTried whether the reader starts again row by row when a row that nobody wants fails
    */
-  private record Outer(int correlation, boolean isTried) {}
+  private record Outer(int correlation, boolean isTried, boolean isInUnion) {}
 
   /** Takes a subquery apart; null when outer values are read elsewhere than in such conditions. */
   public static @Nullable CorrelatedRows of(RelNode node, int correlation) {
-    return of(node, new Outer(correlation, false));
+    return of(node, new Outer(correlation, false, false));
   }
 
   /** The same for a reader that starts again row by row when a row that nobody wants fails. */
   public static @Nullable CorrelatedRows tried(RelNode node, int correlation) {
-    return of(node, new Outer(correlation, true));
+    return of(node, new Outer(correlation, true, false));
   }
 
   private static @Nullable CorrelatedRows of(RelNode node, Outer outer) {
@@ -85,8 +85,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
       case LogicalJoin join -> join(join, outer);
       case LogicalCorrelate lateral when outer.isTried && isOfAny -> lateral(lateral);
       case LogicalCorrelate lateral when !isOfAny -> aboveLateral(lateral, outer);
-      // Readers of keys find groups in their own way.
-      case LogicalAggregate groups when !isOfAny -> groups(groups, outer);
+      // Readers of keys find groups in their own way, but not those of one branch.
+      case LogicalAggregate groups when !isOfAny || outer.isInUnion -> groups(groups, outer);
       case DistinctOnRel first when outer.isTried -> distinctOn(first, outer);
       case WindowRel window when outer.isTried -> window(window, outer);
       case LogicalUnion union -> union(union, outer);
@@ -271,7 +271,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
   private static @Nullable CorrelatedRows union(LogicalUnion union, Outer outer) {
     var branches = new ArrayList<CorrelatedRows>();
     for (RelNode each : union.getInputs()) {
-      CorrelatedRows branch = of(each, outer);
+      CorrelatedRows branch = of(each, new Outer(outer.correlation, outer.isTried, true));
       if (branch == null) {
         return null;
       }

@@ -112,7 +112,10 @@ final class SubqueryEvaluator implements Evaluator {
     this.rowsARun =
         subquery.membership() == null
             ? 0
-            : Plans.rowsARun(subquery.plan(), subquery.membership().rows());
+            : Plans.rowsARun(
+                subquery.plan(),
+                subquery.membership().rows(),
+                context.hasTables() ? context.access() : null);
     this.searchCost =
         subquery.membership() != null && context.hasTables()
             ? SearchCosts.ofAll(subquery.plan(), context.access())

@@ -103,7 +103,11 @@ public final class RowsByKey implements Subplans.Keyed {
   public RowsByKey(PhysicalPlan.KeyedRows plan, Operators factory) {
     this.plan = plan;
     this.factory = factory;
-    this.rowsARun = Plans.rowsARun(plan.each(), plan.rowsRead());
+    this.rowsARun =
+        Plans.rowsARun(
+            plan.each(),
+            plan.rowsRead(),
+            factory.context().hasTables() ? factory.context().access() : null);
     boolean isCollected = collects(plan.all());
     this.cost =
         plan.rowsRead()

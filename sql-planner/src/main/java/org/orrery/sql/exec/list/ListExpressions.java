@@ -99,11 +99,6 @@ final class ListExpressions {
                     && (subquery.correlation() >= 0 || !Plans.isClosed(subquery.plan()))));
   }
 
-  /** Whether a node computes with the texts or documents of its rows. */
-  static boolean hasCostlyCall(PhysicalPlan node) {
-    return Exprs.any(Plans.expressions(node), each -> Exprs.has(each, Exprs::isCostlyCall));
-  }
-
   /** Whether a node would do for each of its rows what a single run does once, at any cost. */
   static boolean hasOuterWork(PhysicalPlan node) {
     return Exprs.any(

@@ -36,6 +36,9 @@ final class ListPlanner {
   /** The length of a list of which nothing is known. */
   static final int GUESSED_ROWS = 4;
 
+  /** So many texts are searched in the time of a single run with joins or subqueries. */
+  private static final int COSTLY_ROWS_MAX = 12;
+
   /** Each value of VALUES takes a vector. */
   private static final int VALUES_MAX = 512;
 
@@ -86,6 +89,15 @@ final class ListPlanner {
     return isCompound && plan.scanCount() > 0
         ? (long) Math.max(COMPOUND_ROWS_MAX, 2 * plan.cost())
         : ROWS_MAX;
+  }
+
+  /**
+   * Whether a node's work on the texts or documents of so many rows may cost more than a single
+   * run.
+   */
+  boolean isCostly(PhysicalPlan node, double rows) {
+    return (!isCompound || rows > COSTLY_ROWS_MAX)
+        && Exprs.any(Plans.expressions(node), each -> Exprs.has(each, Exprs::isCostlyCall));
   }
 
   /** The lists of a node; null for none. */
@@ -165,7 +177,7 @@ final class ListPlanner {
         || (areSpare
             && input.scanCount() > 0
             && !tables.areFirstKept(plan)
-            && ListExpressions.hasCostlyCall(plan))
+            && isCostly(plan, input.rows()))
         || !expressions.suit(Plans.expressions(plan), areSpare)) {
       return null;
     }

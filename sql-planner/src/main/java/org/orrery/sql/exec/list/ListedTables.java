@@ -73,7 +73,7 @@ final class ListedTables {
         || (conditions.isEmpty()
             && Each.any(scan.bounds(), bound -> ListExpressions.varies(bound.value())))
         || (rows > 1 && ListExpressions.hasOuterWork(scan))
-        || (areSpare && ListExpressions.hasCostlyCall(scan))
+        || (areSpare && planner.isCostly(scan, rows))
         || !planner.expressions().suit(asked, false)
         || !planner.expressions().suit(conditions, areSpare)) {
       return null;
@@ -138,7 +138,7 @@ final class ListedTables {
       return planner.isCompound() && rows <= ListPlanner.ROWS_MAX ? Math.max(2, rows) : -1;
     }
     // Storage knows the first rows of a hypertable's keys.
-    if (demand.mayEndEarly() && table.partitioning() != null) {
+    if (demand.mayEndEarly() && table.partitioning() != null && !planner.isCompound()) {
       return -1;
     }
     boolean isSmall = new FewRows(context.access()).isSmall(scan);
@@ -152,7 +152,8 @@ final class ListedTables {
     if (table.hasKeyAmong(column -> columns.contains(column) || scan.isFixed(column))) {
       return 1;
     }
-    if (isSmall) {
+    // No sample tells how many rows a range of time has, but the first slice does.
+    if (isSmall || (planner.isCompound() && hasFixedTime(scan))) {
       return ListPlanner.GUESSED_ROWS;
     }
     double rowsAKey = rows;
@@ -165,6 +166,15 @@ final class ListedTables {
                   .valueCount(table, columns.get(i), scan.types().get(keys.get(i).column())));
     }
     return rowsAKey <= rowsMax(scan, rows, demand) ? Math.max(2, rowsAKey) : -1;
+  }
+
+  private static boolean hasFixedTime(TableScan scan) {
+    return scan.table().partitioning() != null
+        && Each.any(
+            scan.bounds(),
+            bound ->
+                FewRows.isIndexed(scan.table(), bound.column())
+                    && !ListExpressions.varies(bound.value()));
   }
 
   private double rowsMax(TableScan scan, double tableRows, ListDemand demand) {

@@ -211,13 +211,16 @@ public final class Plans {
    *
    * @param rowsOfAll how many rows the plan reads for all outer rows together
    */
-  public static double rowsARun(PhysicalPlan plan, double rowsOfAll) {
+  public static double rowsARun(PhysicalPlan plan, double rowsOfAll, @Nullable TableAccess tables) {
     var rows = new double[] {ROWS_A_LOOKUP * branchesARun(plan)};
     visit(
         plan,
         node -> {
           if (node instanceof PhysicalPlan.TableScan scan && scan.indexes().ofBounds() == 0) {
-            double ofSearch = isSearched(scan) ? rowsOfAll / SEARCHES_A_TABLE : 0;
+            double ofSearch =
+                tables != null && isSearched(scan)
+                    ? Math.min(rowsOfAll, (double) tableRows(plan, tables)) / SEARCHES_A_TABLE
+                    : 0;
             rows[0] = Math.max(rows[0], Math.max(ROWS_A_SCAN, ofSearch));
           }
         });

@@ -153,6 +153,20 @@ public final class RowEstimates {
     return Math.max(values(stored), hasComputed ? CLASSES : 1);
   }
 
+  /** What the correlated subqueries in a plan cost, in rows that go into a hash table. */
+  public double costOfSubqueries(PhysicalPlan plan) {
+    double cost = 0;
+    for (PhysicalPlan input :
+        plan instanceof PhysicalPlan.Spool ? List.<PhysicalPlan>of() : Plans.inputs(plan)) {
+      cost +=
+          costOfSubqueries(input)
+              + (Exprs.any(Plans.expressions(plan), Exprs::hasCorrelatedSubquery)
+                  ? FEW_ROWS_A_VALUE * rows(input)
+                  : 0);
+    }
+    return cost;
+  }
+
   private double share(PhysicalPlan input, Expr condition) {
     return new Selectivity(this, catalog.functions(), input).of(condition);
   }
