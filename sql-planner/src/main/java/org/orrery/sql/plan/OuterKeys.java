@@ -120,7 +120,7 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
     return hasLateral
         ? Double.POSITIVE_INFINITY
         : Math.max(estimates.rows(belowWindow(all)), estimates.pairsAcrossKeys(all, keys))
-            + estimates.costOfSubqueries(all);
+            + estimates.costOfCalls(all);
   }
 
   /** The input of a window or DISTINCT ON below the filters of a plan; else the plan. */

@@ -368,7 +368,7 @@ final class RexLowering {
     PhysicalPlan rows = found.rows().plan();
     boolean isListable = context.estimates().isListable(rows, columns, true);
     double pairs = context.estimates().pairsAcrossKeys(rows, columns);
-    double further = context.estimates().costOfSubqueries(rows);
+    double further = context.estimates().costOfCalls(rows);
     Expr residual = null;
     if (!found.others().isEmpty()) {
       residual = isListable ? residual(found, subquery.correlation(), captures, columns) : null;

@@ -21,6 +21,15 @@ public interface Subplans {
   /** The same for {@link #lists} that read tables. */
   int LOOKED_UP_MIN = 16;
 
+  /** How many rows the reader of a single run needs. */
+  enum Need {
+    ALL_ROWS,
+    /** It may stop after the first ones. */
+    FIRST_ROWS,
+    /** It only asks whether there is a row. Lists then have no rows, only sizes. */
+    ANY_ROW
+  }
+
   /** Starts the operator of a plan node and the operators of its inputs. */
   Operator create(PhysicalPlan plan);
 
@@ -41,12 +50,8 @@ public interface Subplans {
   /** The rows that a subquery finds by keys, shared within one execution. */
   Keyed keyed(PhysicalPlan.KeyedRows rows);
 
-  /**
-   * The runs of a plan that has a short list of rows for each outer row; null for other plans.
-   *
-   * @param mayEndEarly whether the reader of a single run may stop at its first row
-   */
-  @Nullable Lists lists(PhysicalPlan plan, int correlation, boolean mayEndEarly);
+  /** The runs of a plan that has a short list of rows for each outer row; null for other plans. */
+  @Nullable Lists lists(PhysicalPlan plan, int correlation, Need need);
 
   /** The rows of a plan that is the first row with the outer row's keys; else it finds none. */
   Firsts firsts(PhysicalPlan plan, int correlation);

@@ -39,10 +39,13 @@ public final class SubqueryAnswers {
     return subquery.operands().size() <= 1;
   }
 
-  /** Whether the first rows of a subquery may decide its value. */
-  public static boolean mayEndEarly(Expr.Subquery subquery) {
-    return subquery.kind() != Expr.Subquery.Kind.SCALAR
-        && subquery.kind() != Expr.Subquery.Kind.ARRAY;
+  /** Which rows of a subquery decide its value. */
+  public static Subplans.Need need(Expr.Subquery subquery) {
+    return switch (subquery.kind()) {
+      case SCALAR, ARRAY -> Subplans.Need.ALL_ROWS;
+      case ANY, ALL -> Subplans.Need.FIRST_ROWS;
+      case EXISTS -> Subplans.Need.ANY_ROW;
+    };
   }
 
   /** Sets what some lists say for the outer rows that a batch selects, one for each. */

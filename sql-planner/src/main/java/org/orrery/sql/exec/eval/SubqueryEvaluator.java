@@ -127,10 +127,7 @@ final class SubqueryEvaluator implements Evaluator {
     this.lists =
         subquery.correlation() >= 0 && SubqueryAnswers.takeLists(subquery)
             ? new SubqueryLists(
-                operators,
-                subquery.plan(),
-                subquery.correlation(),
-                SubqueryAnswers.mayEndEarly(subquery))
+                operators, subquery.plan(), subquery.correlation(), SubqueryAnswers.need(subquery))
             : null;
     this.byKey =
         subquery.kind() != Expr.Subquery.Kind.EXISTS

@@ -9,19 +9,18 @@ public final class SubqueryLists {
   private final Subplans operators;
   private final PhysicalPlan plan;
   private final int correlation;
-  private final boolean mayEndEarly;
+  private final Subplans.Need need;
   private long askedCount;
   private boolean isMade;
   private int keptScanCount;
   private Subplans.@Nullable Lists lists;
 
   /** See {@link Subplans#lists}. */
-  public SubqueryLists(
-      Subplans operators, PhysicalPlan plan, int correlation, boolean mayEndEarly) {
+  public SubqueryLists(Subplans operators, PhysicalPlan plan, int correlation, Subplans.Need need) {
     this.operators = operators;
     this.plan = plan;
     this.correlation = correlation;
-    this.mayEndEarly = mayEndEarly;
+    this.need = need;
   }
 
   /**
@@ -40,7 +39,7 @@ public final class SubqueryLists {
         && (Math.max(rowCount, ++askedCount) >= Subplans.LOOKED_UP_MIN
             || !Plans.scansStorage(plan))) {
       isMade = true;
-      lists = operators.lists(plan, correlation, mayEndEarly);
+      lists = operators.lists(plan, correlation, need);
     }
     return lists;
   }

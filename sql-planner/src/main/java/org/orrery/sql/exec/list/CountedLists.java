@@ -39,13 +39,13 @@ final class CountedLists implements Operator {
   }
 
   /** DISTINCT ON, which is EXCEPT of no rows by its keys. */
-  CountedLists(Operator input, PhysicalPlan.DistinctOn plan, OuterSlice slice) {
+  CountedLists(Operator input, List<SqlType> inputTypes, List<Integer> keys, OuterSlice slice) {
     this.left = input;
     this.right = null;
     this.isExcept = true;
     this.isAll = false;
-    this.types = OuterSlice.withOwner(Each.mapped(plan.keys(), plan.types()::get));
-    this.columns = Stream.concat(Stream.of(0), plan.keys().stream().map(key -> key + 1)).toList();
+    this.types = OuterSlice.withOwner(Each.mapped(keys, inputTypes::get));
+    this.columns = Stream.concat(Stream.of(0), keys.stream().map(key -> key + 1)).toList();
     this.slice = slice;
   }
 

@@ -45,7 +45,7 @@ final class JoinedLists implements Operator {
   /** The join must be one that {@link ListJoin#mayLead}. */
   JoinedLists(ListJoin join, Operator left, SliceRuns right, ListOperators operators) {
     Expr condition = join.condition();
-    ListOperators.Widened below =
+    WidenedLists below =
         operators.widened(
             left, join.leftTypes().size(), condition == null ? List.of() : List.of(condition));
     var leftTypes = new ArrayList<>(OuterSlice.withOwner(join.leftTypes()));
@@ -59,7 +59,7 @@ final class JoinedLists implements Operator {
             join.kind(),
             leftTypes,
             join.rightTypes(),
-            condition == null ? null : below.compile(condition));
+            condition == null ? null : operators.compile(below.moved(condition)));
     pairs.keepLeftOrder();
   }
 

@@ -3,21 +3,31 @@ package org.orrery.sql.exec.list;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import org.orrery.sql.exec.eval.Subplans.Need;
 import org.orrery.sql.exec.plan.Expr;
 
 /**
  * What the reader of a list needs of it.
  *
- * @param mayEndEarly whether a single run may stop at its first rows
  * @param keys rows that differ in one of these may be left out
  */
-record ListDemand(boolean mayEndEarly, List<Key> keys) {
+record ListDemand(Need need, List<Key> keys) {
 
   /** A column, and the value that an outer row wants in it. */
   record Key(int column, Expr value) {}
 
-  ListDemand(boolean mayEndEarly) {
-    this(mayEndEarly, List.of());
+  ListDemand(Need need) {
+    this(need, List.of());
+  }
+
+  /** Whether a single run may stop at its first rows. */
+  boolean mayEndEarly() {
+    return need != Need.ALL_ROWS;
+  }
+
+  /** The demand on an input of which some rows could give a result that all rows do not give. */
+  ListDemand complete() {
+    return need == Need.ANY_ROW ? new ListDemand(Need.FIRST_ROWS, keys) : this;
   }
 
   /**
@@ -32,11 +42,11 @@ record ListDemand(boolean mayEndEarly, List<Key> keys) {
         moved.add(new Key(column, key.value));
       }
     }
-    return new ListDemand(mayEndEarly, moved);
+    return new ListDemand(need, moved);
   }
 
   /** The same keys for a reader of all rows. */
   ListDemand toEnd() {
-    return new ListDemand(false, keys);
+    return new ListDemand(Need.ALL_ROWS, keys);
   }
 }

@@ -68,7 +68,7 @@ final class ListExpressions {
   }
 
   private @Nullable ListPlan planned(Expr.Subquery subquery) {
-    return planner.of(subquery.plan(), new ListDemand(SubqueryAnswers.mayEndEarly(subquery)));
+    return planner.of(subquery.plan(), new ListDemand(SubqueryAnswers.need(subquery)));
   }
 
   /** Whether a subquery needs no run for each of many rows. */
@@ -99,23 +99,21 @@ final class ListExpressions {
                     && (subquery.correlation() >= 0 || !Plans.isClosed(subquery.plan()))));
   }
 
-  /** Whether a node would do for each of its rows what a single run does once, at any cost. */
-  static boolean hasOuterWork(PhysicalPlan node) {
-    return Exprs.any(
-        Plans.expressions(node), each -> Exprs.has(each, ListExpressions::isOuterWork));
+  /**
+   * Whether a node computes with strings of the outer rows alone, at any cost. A single run does
+   * that once.
+   */
+  static boolean isOuterWork(Expr node) {
+    return (node instanceof Expr.Call
+            || node instanceof Expr.TextCast
+            || node instanceof Expr.ArrayCast)
+        && isOfOuterRow(node)
+        && Exprs.has(node, part -> part.type().kind() == PhysicalKind.BYTES);
   }
 
-  private static boolean isOuterWork(Expr node) {
-    return switch (node) {
-      case Expr.Quantified any -> isOfOuterBytes(any.array());
-      case Expr.Call _, Expr.TextCast _, Expr.ArrayCast _ -> isOfOuterBytes(node);
-      default -> false;
-    };
-  }
-
-  private static boolean isOfOuterBytes(Expr expression) {
-    return Exprs.isSameForAllRows(expression)
-        && varies(expression)
-        && Exprs.has(expression, node -> node.type().kind() == PhysicalKind.BYTES);
+  /** Whether an expression reads outer rows and nothing of its own row. */
+  static boolean isOfOuterRow(Expr expression) {
+    return !Exprs.has(expression, part -> part instanceof Expr.Input || part instanceof Expr.Held)
+        && varies(expression);
   }
 }

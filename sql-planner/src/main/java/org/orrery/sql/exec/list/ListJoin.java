@@ -30,10 +30,22 @@ record ListJoin(
     return !kind.keepsRight();
   }
 
-  /** The left column that a column of the result is in all rows; else negative. */
-  int leftColumn(int column) {
-    int left = isTurned && kind.givesPairs() ? column - rightTypes.size() : column;
-    return mayLead() && left < leftTypes.size() ? left : -1;
+  /** What a demand on the result asks of the left side. */
+  ListDemand onLeft(ListDemand demand) {
+    int first = isTurned && kind.givesPairs() ? rightTypes.size() : 0;
+    return mayLead()
+        ? demand.moved(column -> column - first < leftTypes.size() ? column - first : -1)
+        : new ListDemand(demand.complete().need());
+  }
+
+  /** Whether it gives the right rows that have the key of a left row, as IN does. */
+  boolean isRightInLeft() {
+    return kind == JoinKind.RIGHT_SEMI && condition == null;
+  }
+
+  /** The same keys, for pairs that begin with the right row. */
+  ListJoin rightFirst() {
+    return new ListJoin(JoinKind.INNER, leftTypes, rightTypes, keys, nullsMatch, condition, true);
   }
 
   /**

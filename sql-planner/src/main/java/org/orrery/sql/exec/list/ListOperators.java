@@ -3,7 +3,6 @@ package org.orrery.sql.exec.list;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
@@ -11,7 +10,6 @@ import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
@@ -23,14 +21,16 @@ import org.orrery.sql.exec.stream.ProjectSetOperator;
  */
 final class ListOperators {
 
-  private static final Expr OWNER = new Expr.Input(0, BuiltinTypes.INT8);
+  static final Expr OWNER = new Expr.Input(0, BuiltinTypes.INT8);
 
   private final OuterSlice slice;
   private final ListPlanner planner;
   private final ExpressionCompiler compiler;
+  private final ExistsTrial trial;
   private boolean onlySplit = true;
 
-  ListOperators(OuterSlice slice, ListPlanner planner) {
+  ListOperators(OuterSlice slice, ListPlanner planner, ExistsTrial trial) {
+    this.trial = trial;
     this.slice = slice;
     this.planner = planner;
     this.compiler = planner.factory().expressions().with(this::evaluator);
@@ -49,24 +49,33 @@ final class ListOperators {
     return onlySplit;
   }
 
-  /** The runs of a plan whose outer rows are rows of this slice's lists. */
-  SliceRuns nested(ListPlan plan, List<SqlType> types, int correlation) {
+  /** The trial of the subquery that the operators belong to. */
+  ExistsTrial trial() {
+    return trial;
+  }
+
+  /** The runs of a join's other side, whose outer rows are rows of this slice's lists. */
+  SliceRuns otherSide(ListPlan plan, List<SqlType> types, int correlation) {
+    return new SliceRuns(plan, types, nested(plan, correlation, trial), false);
+  }
+
+  private ListOperators nested(ListPlan plan, int correlation, ExistsTrial ofSubquery) {
     onlySplit = false;
-    return new SliceRuns(
-        plan,
-        types,
-        new ListOperators(new OuterSlice(correlation, slice, planner.rowsMax(plan)), planner));
+    return new ListOperators(
+        new OuterSlice(correlation, slice, planner.rowsMax(plan)), planner, ofSubquery);
   }
 
   private @Nullable Evaluator evaluator(Expr.Subquery subquery) {
     ListPlan plan = planner.expressions().listOf(subquery);
-    return plan == null
-        ? null
-        : new NestedSubquery(
-            subquery,
-            nested(plan, subquery.plan().types(), subquery.correlation()),
-            compiler,
-            factory().context());
+    if (plan == null) {
+      return null;
+    }
+    ListOperators operators = nested(plan, subquery.correlation(), new ExistsTrial());
+    return new NestedSubquery(
+        subquery,
+        new SliceRuns(plan, subquery.plan().types(), operators, true),
+        compiler,
+        factory().context());
   }
 
   /** Gives one batch: the owners, and their values of some expressions. */
@@ -79,29 +88,30 @@ final class ListOperators {
     if (conditions.isEmpty()) {
       return input;
     }
-    Widened below = widened(input, width, conditions);
-    return new FilterOperator(below.rows, below.moved(new Expr.And(conditions)), compiler);
+    WidenedLists below = widened(input, width, conditions);
+    return new FilterOperator(below.rows(), below.moved(new Expr.And(conditions)), compiler);
   }
 
   Operator project(Operator input, int width, List<Expr> columns) {
-    Widened below = widened(input, width, columns);
+    WidenedLists below = widened(input, width, columns);
     var all = new ArrayList<>(List.of(OWNER));
     columns.forEach(each -> all.add(below.moved(each)));
-    return new ProjectOperator(below.rows, all, compiler);
+    return new ProjectOperator(below.rows(), all, compiler);
   }
 
   Operator sets(Operator input, PhysicalPlan.ProjectSet sets) {
-    Widened below = widened(input, sets.input().types().size(), sets.calls());
+    WidenedLists below = widened(input, sets.input().types().size(), arguments(sets.calls()));
     return calls(
-        new ProjectSetOperator(below.moved(sets.calls()), factory(), below.rows, 1 + below.width));
+        new ProjectSetOperator(
+            below.moved(sets.calls()), factory(), below.rows(), 1 + sets.input().types().size()));
   }
 
   Operator functions(Operator owners, PhysicalPlan.FunctionScan ofOne) {
-    Widened below = widened(owners, 0, ofOne.calls());
+    WidenedLists below = widened(owners, 0, arguments(ofOne.calls()));
     var scan =
         new PhysicalPlan.FunctionScan(
             below.moved(ofOne.calls()), ofOne.withOrdinality(), ofOne.types());
-    return calls(new ProjectSetOperator(scan, factory(), below.rows, 1));
+    return calls(new ProjectSetOperator(scan, factory(), below.rows(), 1));
   }
 
   Operator values(Operator owners, PhysicalPlan.Values values) {
@@ -129,65 +139,21 @@ final class ListOperators {
         });
   }
 
-  Widened widened(Operator input, int width, List<? extends Expr> expressions) {
-    return new Widened(input, width, expressions);
+  WidenedLists widened(Operator input, int width, List<Expr> expressions) {
+    return new WidenedLists(input, width, expressions, this);
   }
 
-  /** The input of a node, followed by the outer columns that the node's expressions read. */
-  final class Widened {
-    private final List<Expr.Outer> outerColumns = new ArrayList<>();
-    private final int width;
-    private final Operator rows;
+  private static List<Expr> arguments(List<Expr.Call> calls) {
+    return calls.stream().flatMap(call -> call.arguments().stream()).toList();
+  }
 
-    private Widened(Operator input, int width, List<? extends Expr> expressions) {
-      expressions.forEach(each -> Exprs.visit(each, this::note));
-      this.width = width;
-      this.rows =
-          outerColumns.isEmpty()
-              ? input
-              : new ChangedBatches(input, batch -> slice.withOuter(batch, 1 + width, outerColumns));
-    }
+  /** Whether a subquery reads the rows around the lists. */
+  boolean isNested(Expr.Subquery subquery) {
+    return planner.expressions().listOf(subquery) != null;
+  }
 
-    private void note(Expr node) {
-      if (node instanceof Expr.Outer outer
-          && !outerColumns.contains(outer)
-          && slice.provide(outer)) {
-        outerColumns.add(outer);
-      }
-    }
-
-    Operator rows() {
-      return rows;
-    }
-
-    List<SqlType> outerTypes() {
-      return Exprs.types(outerColumns);
-    }
-
-    /**
-     * An expression that may also read the other side of a join, which follows the outer columns.
-     */
-    Evaluator compile(Expr expression) {
-      return compiler.compile(moved(expression));
-    }
-
-    private List<Expr.Call> moved(List<Expr.Call> calls) {
-      return Each.mapped(calls, call -> (Expr.Call) moved(call));
-    }
-
-    private Expr moved(Expr expression) {
-      return Exprs.withLeaves(
-          expression,
-          leaf ->
-              switch (leaf) {
-                case Expr.Input(int index, var type) ->
-                    new Expr.Input(1 + index + (index < width ? 0 : outerColumns.size()), type);
-                case Expr.Outer outer when outerColumns.contains(outer) ->
-                    new Expr.Input(1 + width + outerColumns.indexOf(outer), outer.type());
-                case Expr.Subquery subquery when planner.expressions().listOf(subquery) != null ->
-                    NestedSubquery.capturing(subquery, OWNER);
-                default -> leaf;
-              });
-    }
+  /** Compiles an expression that is {@linkplain WidenedLists#moved moved}. */
+  Evaluator compile(Expr expression) {
+    return compiler.compile(expression);
   }
 }

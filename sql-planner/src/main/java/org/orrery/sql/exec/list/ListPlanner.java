@@ -9,6 +9,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.list.Each;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.eval.Subplans.Need;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PartitionChoice;
@@ -173,8 +174,7 @@ final class ListPlanner {
       return null;
     }
     boolean areSpare = demand.mayEndEarly() && input.rows() > 1 && !isLimited(plan);
-    if ((input.rows() > 1 && ListExpressions.hasOuterWork(plan))
-        || (areSpare
+    if ((areSpare
             && input.scanCount() > 0
             && !tables.areFirstKept(plan)
             && isCostly(plan, input.rows()))
@@ -215,14 +215,16 @@ final class ListPlanner {
       case PhysicalPlan.Project project ->
           demand.moved(i -> Pipelines.input(project.expressions().get(i)));
       case PhysicalPlan.ProjectSet sets -> demand.moved(i -> KeySources.inputColumn(sets, i));
-      case PhysicalPlan.Window window -> demand.moved(i -> KeySources.key(window, i));
-      case PhysicalPlan.DistinctOn first -> demand.moved(i -> KeySources.key(first, i));
+      case PhysicalPlan.Window window -> demand.moved(i -> KeySources.key(window, i)).complete();
+      case PhysicalPlan.DistinctOn first -> demand.moved(i -> KeySources.key(first, i)).complete();
       case PhysicalPlan.HashAggregate groups when groups.keys().isEmpty() ->
           new ListDemand(
-              Each.all(groups.calls(), call -> OF_EDGES.contains(call.function().name())));
+              Each.all(groups.calls(), call -> OF_EDGES.contains(call.function().name()))
+                  ? Need.FIRST_ROWS
+                  : Need.ALL_ROWS);
       case PhysicalPlan.HashAggregate groups ->
           demand.moved(i -> KeySources.key(groups, i)).toEnd();
-      case PhysicalPlan.Limit _ -> new ListDemand(true);
+      case PhysicalPlan.Limit _ -> new ListDemand(Need.FIRST_ROWS);
       default -> demand;
     };
   }
@@ -271,7 +273,9 @@ final class ListPlanner {
       case PhysicalPlan.HashAggregate groups ->
           input.then(whole).withRows(groups.keys().isEmpty() ? 1 : input.rows());
       case PhysicalPlan.DistinctOn first ->
-          input.then((rows, operators) -> new CountedLists(rows, first, operators.slice()));
+          input.then(
+              (rows, operators) ->
+                  new CountedLists(rows, first.types(), first.keys(), operators.slice()));
       case PhysicalPlan.Window window ->
           input.then((rows, _) -> ForEachSlice.of(window, rows, factory));
       default -> throw Invariant.broken("not a step of a list");

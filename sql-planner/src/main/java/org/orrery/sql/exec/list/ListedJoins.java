@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.eval.Subplans.Need;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -94,9 +95,7 @@ final class ListedJoins {
       return of(loop, join, demand);
     }
     ListPlan left =
-        join.mayLead() && suits(loop, demand)
-            ? planner.of(loop.left(), demand.moved(join::leftColumn))
-            : null;
+        join.mayLead() && suits(loop, demand) ? planner.of(loop.left(), join.onLeft(demand)) : null;
     if (left == null) {
       return null;
     }
@@ -114,8 +113,8 @@ final class ListedJoins {
         planner.of(
             loop.right(),
             loop.kind().givesPairs()
-                ? demand.moved(join.turned()::leftColumn)
-                : new ListDemand(true));
+                ? join.turned().onLeft(demand)
+                : new ListDemand(Need.FIRST_ROWS));
     return right == null ? null : ifCheap(joined(join, left, right, loop.correlation()), demand);
   }
 
@@ -125,12 +124,11 @@ final class ListedJoins {
     }
     List<PhysicalPlan> sides = Plans.inputs(plan);
     ListJoin turned = join.turned();
-    ListPlan left = planner.of(sides.getFirst(), demand.moved(join::leftColumn));
-    ListPlan right = planner.of(sides.getLast(), demand.moved(turned::leftColumn));
-    ListPlan byLeft =
-        left != null && join.mayLead() ? led(join, left, sides.getLast(), right, demand) : null;
+    ListPlan left = planner.of(sides.getFirst(), join.onLeft(demand));
+    ListPlan right = planner.of(sides.getLast(), turned.onLeft(demand));
+    ListPlan byLeft = left != null ? led(join, left, sides.getLast(), right, demand) : null;
     ListPlan byRight =
-        right != null && turned.mayLead() && (byLeft == null || right.cost() < byLeft.cost())
+        right != null && (byLeft == null || right.cost() < byLeft.cost())
             ? led(turned, right, sides.getFirst(), left, demand)
             : null;
     ListPlan best =
@@ -139,8 +137,7 @@ final class ListedJoins {
   }
 
   private boolean suits(PhysicalPlan join, ListDemand demand) {
-    return !ListExpressions.hasOuterWork(join)
-        && planner.expressions().suit(Plans.expressions(join), demand.mayEndEarly());
+    return planner.expressions().suit(Plans.expressions(join), demand.mayEndEarly());
   }
 
   private static @Nullable ListPlan ifCheap(ListPlan join, ListDemand demand) {
@@ -157,13 +154,25 @@ final class ListedJoins {
       PhysicalPlan other,
       @Nullable ListPlan alone,
       ListDemand demand) {
+    if (join.isRightInLeft()) {
+      // Each key leads once. Its columns follow those of the result, where they mean nothing.
+      ListPlan keys =
+          leading.then(
+              (rows, operators) ->
+                  new CountedLists(rows, join.leftTypes(), join.keys().left(), operators.slice()));
+      return alone == null ? led(join.rightFirst(), keys, other, null, demand) : null;
+    }
+    if (!join.mayLead()) {
+      return null;
+    }
     ListPlan plain = alone == null ? null : joined(join, leading, alone, -1);
     if (join.nullsMatch() || join.keys().left().isEmpty()) {
       return plain;
     }
     int correlation = --lastCorrelation;
     ListPlan found =
-        planner.of(other, new ListDemand(demand.mayEndEarly(), join.wanted(correlation)));
+        planner.of(
+            other, new ListDemand(join.turned().onLeft(demand).need(), join.wanted(correlation)));
     ListPlan lookedUp = found == null ? null : joined(join, leading, found, correlation);
     return plain == null || (lookedUp != null && lookedUp.cost() < plain.cost()) ? lookedUp : plain;
   }
@@ -186,7 +195,7 @@ final class ListedJoins {
             new JoinedLists(
                 join,
                 leading.maker().make(operators),
-                operators.nested(other, join.rightTypes(), correlation),
+                operators.otherSide(other, join.rightTypes(), correlation),
                 operators));
   }
 }

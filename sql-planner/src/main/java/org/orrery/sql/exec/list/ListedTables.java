@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.list;
 
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.eval.Subplans.Need;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.list.ListDemand.Key;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.Plans;
@@ -35,7 +38,7 @@ final class ListedTables {
   private static final int CACHED_ROWS_MAX = 1 << 22;
 
   /** A single run with joins or subqueries costs as much as so many runs of a scan. */
-  private static final int COMPOUND_RUNS = 4;
+  private static final int COMPOUND_RUNS = 6;
 
   /**
    * A joined input without an index is read once for all lists, if its tables have at most so many
@@ -61,48 +64,89 @@ final class ListedTables {
     Expr filter = scan.filter();
     List<Expr> all = filter == null ? List.of() : Exprs.conjuncts(filter);
     List<Expr> conditions = all.stream().filter(ListExpressions::varies).toList();
-    KeptScan inMemory = Plans.hasSubqueries(scan) ? null : kept.get(scan);
-    List<Key> keys = keys(scan, demand);
-    double rows = inMemory == null ? rowsOfKey(scan, keys, demand) : ListPlanner.GUESSED_ROWS;
-    boolean areSpare = demand.mayEndEarly() && rows > 1 && inMemory == null;
-    List<Expr> asked = inMemory == null ? Each.mapped(keys, Key::value) : inMemory.groups().asked();
-    if (rows < 0
-        || scan.withRowIds()
+    if (scan.withRowIds()
         || !ListExpressions.isQuiet(scan)
-        || (inMemory == null && areFirstKept(scan))
         || (conditions.isEmpty()
-            && Each.any(scan.bounds(), bound -> ListExpressions.varies(bound.value())))
-        || (rows > 1 && ListExpressions.hasOuterWork(scan))
+            && Each.any(scan.bounds(), bound -> ListExpressions.varies(bound.value())))) {
+      return null;
+    }
+    KeptScan inMemory = kept.get(scan);
+    if (inMemory != null) {
+      return Plans.hasSubqueries(scan) ? null : ofKept(inMemory, scan.types().size(), conditions);
+    }
+    TableScan keyed = withComputedKeys(scan);
+    List<Key> keys = keys(keyed, demand);
+    double rows = rowsOfKey(keyed, keys, demand);
+    boolean areSpare = demand.mayEndEarly() && rows > 1;
+    if (rows < 0
         || (areSpare && planner.isCostly(scan, rows))
-        || !planner.expressions().suit(asked, false)
+        || !planner.expressions().suit(Each.mapped(keys, Key::value), false)
         || !planner.expressions().suit(conditions, areSpare)) {
       return null;
     }
-    int width = scan.types().size();
-    if (inMemory != null) {
-      return new ListPlan(
-          rows,
-          rows,
-          1,
-          operators -> {
-            var lists = new KeptLists(inMemory, operators.ofOwners(asked), operators.slice());
-            return lists.checked(operators.filter(lists, width, conditions));
-          });
-    }
     List<Expr> own = all.stream().filter(each -> !ListExpressions.varies(each)).toList();
     TableScan alone =
-        scan.withBounds(
+        keyed
+            .withBounds(
                 scan.bounds().stream()
                     .filter(bound -> !ListExpressions.varies(bound.value()))
                     .toList())
             .withFilter(own.isEmpty() ? null : own.size() == 1 ? own.getFirst() : new Expr.And(own))
             .withIndexes(scan.indexes().unasked());
+    var lists =
+        new ListPlan(
+            rows,
+            rows,
+            1,
+            operators ->
+                operators.filter(
+                    new LookedUpLists(alone, keys, false, operators),
+                    scan.types().size(),
+                    conditions));
+    return demand.need() == Need.ANY_ROW
+            && planner.isCompound()
+            && rows > 2 * ExistsTrial.TRIED_ROWS
+        ? lists
+            .then((input, operators) -> operators.trial().cut(input))
+            .withRows(ExistsTrial.TRIED_ROWS)
+        : lists;
+  }
+
+  private @Nullable ListPlan ofKept(KeptScan rows, int width, List<Expr> conditions) {
+    List<Expr> asked = rows.groups().asked();
+    if (!planner.expressions().suit(asked, false)
+        || !planner.expressions().suit(conditions, false)) {
+      return null;
+    }
     return new ListPlan(
-        rows,
-        rows,
+        ListPlanner.GUESSED_ROWS,
+        ListPlanner.GUESSED_ROWS,
         1,
-        operators ->
-            operators.filter(new LookedUpLists(alone, keys, false, operators), width, conditions));
+        operators -> {
+          var lists = new KeptLists(rows, operators.ofOwners(asked), operators.slice());
+          return lists.checked(operators.filter(lists, width, conditions));
+        });
+  }
+
+  /** A scan that also reads the indexed expressions to which it gives one value. */
+  private static TableScan withComputedKeys(TableScan scan) {
+    var columns = new ArrayList<>(scan.columns());
+    var types = new ArrayList<>(scan.columnTypes());
+    for (KeptExpression each : scan.indexes().kept()) {
+      if (scan.isFixed(each.column()) && !columns.contains(each.column())) {
+        columns.add(each.column());
+        types.add(each.type());
+      }
+    }
+    return new TableScan(
+        scan.table(),
+        columns,
+        types,
+        scan.bounds(),
+        scan.filter(),
+        scan.chunks(),
+        false,
+        scan.indexes());
   }
 
   /** The columns that must be equal to values of outer rows, each once. */

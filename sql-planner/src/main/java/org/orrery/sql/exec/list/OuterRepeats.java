@@ -44,14 +44,14 @@ final class OuterRepeats {
   }
 
   /** Counts the outer rows of the last slice, whose equal rows have shared their lists. */
-  boolean areManyWith(Batch outer, OuterSlice slice) {
+  boolean areManyWith(Batch outer, SliceRuns runs) {
     if (columns.isEmpty()
         || values.count() > VALUES_MAX
         || values.retainedBytes() > OuterSlice.BYTES_MAX) {
       return false;
     }
     values.assign(outer.columns(columns), outer.selection(), outer.size(), new int[outer.size()]);
-    return (slice.outerCount() - values.count()) * (ROWS_A_SEARCH + slice.listLength())
+    return (runs.listCount() - values.count()) * (ROWS_A_SEARCH + runs.listLength())
         > ROWS_A_RUN * values.count();
   }
 }

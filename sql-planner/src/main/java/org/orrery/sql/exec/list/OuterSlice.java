@@ -128,11 +128,6 @@ final class OuterSlice {
     return outer.size();
   }
 
-  /** The outer rows of all slices so far. */
-  long outerCount() {
-    return outerCount;
-  }
-
   /** How many rows the lists so far have had, on average. */
   double listLength() {
     return (double) madeCount / Math.max(1, outerCount);
@@ -191,32 +186,20 @@ final class OuterSlice {
     return like(rows, Arrays.copyOfRange(rows.columns(), 1, rows.columns().length));
   }
 
-  /** The first {@code width} columns of some rows, and then columns of their outer rows. */
-  Batch withOuter(Batch rows, int width, List<Expr.Outer> wanted) {
-    long[] owners = owners(rows);
-    var positions = new int[rows.rowCount()];
-    Arrays.fill(positions, outer.position(0));
-    for (int i = 0; i < rows.size(); i++) {
-      positions[rows.position(i)] = outer.position((int) owners[rows.position(i)]);
+  /** A value that it {@linkplain #provide provides}, for some owners. */
+  Vector picked(Expr.Outer value, int[] owners) {
+    var places = new int[owners.length];
+    for (int i = 0; i < places.length; i++) {
+      places[i] = outer.position(owners[i]);
     }
-    Vector[] columns = Arrays.copyOf(rows.columns(), width + wanted.size());
-    for (int i = 0; i < wanted.size(); i++) {
-      columns[width + i] = picked(wanted.get(i), positions);
-    }
-    return like(rows, columns);
-  }
-
-  /** A value for the outer rows at some positions. */
-  private Vector picked(Expr.Outer value, int[] positions) {
     if (parent == null || value.correlation() == correlation) {
-      return VectorCopy.picked(outer.column(value.index()), positions, positions.length);
+      return VectorCopy.picked(outer.column(value.index()), places, places.length);
     }
-    long[] owners = ((LongVector) outer.column(outer.columns().length - 1)).values();
-    var inParent = new int[positions.length];
-    for (int i = 0; i < inParent.length; i++) {
-      inParent[i] = parent.outer.position((int) owners[positions[i]]);
+    long[] inParent = ((LongVector) outer.column(outer.columns().length - 1)).values();
+    for (int i = 0; i < places.length; i++) {
+      places[i] = (int) inParent[places[i]];
     }
-    return parent.picked(value, inParent);
+    return parent.picked(value, places);
   }
 
   /** The {@code width} columns behind the owners, and then these. */
@@ -251,28 +234,30 @@ final class OuterSlice {
     return same;
   }
 
-  /** Gives one row for each outer row. */
   Operator rows() {
-    return new Operator() {
-      private boolean hasGiven;
+    return new Owners();
+  }
 
-      @Override
-      public @Nullable Batch next() {
-        if (hasGiven) {
-          return null;
-        }
-        hasGiven = true;
-        return new Batch(new Vector[] {allOwners()}, size());
+  /** Gives one row for each outer row. */
+  final class Owners implements Operator {
+    private boolean hasGiven;
+
+    @Override
+    public @Nullable Batch next() {
+      if (hasGiven) {
+        return null;
       }
+      hasGiven = true;
+      return new Batch(new Vector[] {allOwners()}, size());
+    }
 
-      @Override
-      public boolean rewind() {
-        hasGiven = false;
-        return true;
-      }
+    @Override
+    public boolean rewind() {
+      hasGiven = false;
+      return true;
+    }
 
-      @Override
-      public void close() {}
-    };
+    @Override
+    public void close() {}
   }
 }

@@ -34,8 +34,9 @@ public final class ShortLists implements Subplans.Lists {
 
   private ShortLists(PhysicalPlan plan, int correlation, ListPlan listed, ListPlanner planner) {
     var operators =
-        new ListOperators(new OuterSlice(correlation, null, planner.rowsMax(listed)), planner);
-    this.runs = new SliceRuns(listed, plan.types(), operators);
+        new ListOperators(
+            new OuterSlice(correlation, null, planner.rowsMax(listed)), planner, new ExistsTrial());
+    this.runs = new SliceRuns(listed, plan.types(), operators, true);
     this.isCheap = operators.onlySplit() && !planner.isCompound();
     this.repeats = Plans.scansStorage(plan) ? new OuterRepeats(plan, correlation) : null;
   }
@@ -48,7 +49,7 @@ public final class ShortLists implements Subplans.Lists {
   public static @Nullable ShortLists of(
       PhysicalPlan plan,
       int correlation,
-      boolean mayEndEarly,
+      Subplans.Need need,
       IdentityHashMap<PhysicalPlan, KeptScan> kept,
       Operators factory) {
     if (factory.context().measures() != null
@@ -57,7 +58,7 @@ public final class ShortLists implements Subplans.Lists {
       return null;
     }
     var planner = new ListPlanner(plan, kept, factory);
-    ListPlan listed = planner.of(plan, new ListDemand(mayEndEarly));
+    ListPlan listed = planner.of(plan, new ListDemand(need));
     return listed == null ? null : new ShortLists(plan, correlation, listed, planner);
   }
 
@@ -79,8 +80,7 @@ public final class ShortLists implements Subplans.Lists {
     try {
       RowLists lists = runs.of(outer, from);
       isGivenUp =
-          repeats != null
-              && repeats.areManyWith(outer.range(from, from + lists.count()), runs.slice());
+          repeats != null && repeats.areManyWith(outer.range(from, from + lists.count()), runs);
       return lists;
     } catch (GivenUp _) {
       isGivenUp = true;

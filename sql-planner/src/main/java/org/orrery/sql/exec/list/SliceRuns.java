@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.list;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
@@ -23,12 +24,20 @@ final class SliceRuns {
   private final Operator top;
   private final ExecutionContext context;
   private final boolean readsTables;
+  private final @Nullable ExistsTrial trial;
 
   /** How many outer rows the next slice may have. */
   private int sliceRows;
 
-  /** {@code types} are those of a single list. */
-  SliceRuns(ListPlan plan, List<SqlType> types, ListOperators operators) {
+  private long listCount;
+
+  /**
+   * Runs for a plan whose single lists have these types.
+   *
+   * @param isSubquery false for one side of a join
+   */
+  SliceRuns(ListPlan plan, List<SqlType> types, ListOperators operators, boolean isSubquery) {
+    this.trial = isSubquery ? operators.trial() : null;
     this.types = types;
     this.slice = operators.slice();
     this.top = plan.maker().make(operators);
@@ -37,8 +46,14 @@ final class SliceRuns {
     this.sliceRows = SLICE_GROWTH * (readsTables ? Subplans.LOOKED_UP_MIN : 1);
   }
 
-  OuterSlice slice() {
-    return slice;
+  /** How many different lists were made, slice by slice. */
+  long listCount() {
+    return listCount;
+  }
+
+  /** See {@link OuterSlice#listLength}. */
+  double listLength() {
+    return slice.listLength();
   }
 
   /**
@@ -49,16 +64,22 @@ final class SliceRuns {
   RowLists of(Batch outer, int from) {
     Batch rows = outer.range(from, Math.min(outer.size(), from + sliceRows));
     int[] owners = readsTables || slice.isNested() ? slice.numberValues(rows) : null;
-    slice.begin(owners == null ? rows : firstRows(rows, owners));
+    Batch distinct = owners == null ? rows : firstRows(rows, owners);
+    listCount += distinct.size();
+    RowLists lists = trial == null ? run(distinct) : trial.of(distinct, this::run);
+    long fitting =
+        OuterSlice.BYTES_MAX / SLICE_GROWTH * rows.size() / Math.max(1, slice.heldBytes());
+    sliceRows =
+        Math.clamp(
+            Math.min(fitting, (long) SLICE_GROWTH * sliceRows), SLICE_GROWTH, Batch.ROWS_MAX);
+    return owners == null ? lists : lists.picked(owners);
+  }
+
+  private RowLists run(Batch outer) {
+    slice.begin(outer);
     Invariant.check(top.rewind(), "a list cannot start over");
     try (top) {
-      RowLists lists = read();
-      long fitting =
-          OuterSlice.BYTES_MAX / SLICE_GROWTH * rows.size() / Math.max(1, slice.heldBytes());
-      sliceRows =
-          Math.clamp(
-              Math.min(fitting, (long) SLICE_GROWTH * sliceRows), SLICE_GROWTH, Batch.ROWS_MAX);
-      return owners == null ? lists : lists.picked(owners);
+      return read();
     } finally {
       slice.end();
     }

@@ -125,7 +125,11 @@ final class NestedLoopOperator implements Operator {
             : null;
     this.firstRows = isCorrelated() ? factory.firsts(join.right(), join.correlation()) : null;
     this.lists =
-        new SubqueryLists(factory, join.right(), join.correlation(), !join.kind().givesPairs());
+        new SubqueryLists(
+            factory,
+            join.right(),
+            join.correlation(),
+            join.kind().givesPairs() ? Subplans.Need.ALL_ROWS : Subplans.Need.FIRST_ROWS);
     Expr condition = join.condition();
     this.pairs =
         new JoinPairs(

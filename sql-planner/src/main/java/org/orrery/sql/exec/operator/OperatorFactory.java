@@ -328,9 +328,9 @@ public final class OperatorFactory implements Operators {
   }
 
   @Override
-  public @Nullable ShortLists lists(PhysicalPlan plan, int correlation, boolean mayEndEarly) {
+  public @Nullable ShortLists lists(PhysicalPlan plan, int correlation, Need need) {
     var kept = repeatedScans().keptIn(plan, groups -> edges.getOrDefault(groups, List.of()));
-    return ShortLists.of(plan, correlation, mayEndEarly, kept, this);
+    return ShortLists.of(plan, correlation, need, kept, this);
   }
 
   @Override

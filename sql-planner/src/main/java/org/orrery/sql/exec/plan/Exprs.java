@@ -260,15 +260,22 @@ public final class Exprs {
   }
 
   /**
-   * An expression with others in the place of its columns, parameters and subqueries. The plans of
-   * subqueries are not entered.
+   * An expression with others in the place of its columns and parameters. The plans of subqueries
+   * are not entered.
    */
   public static Expr withLeaves(Expr node, UnaryOperator<Expr> replacement) {
-    List<Expr> parts = children(node).stream().map(each -> withLeaves(each, replacement)).toList();
-    int last = parts.size() - 1;
     return switch (node) {
       case Expr.Input _, Expr.Outer _, Expr.Parameter _ -> replacement.apply(node);
-      case Expr.Held _, Expr.Constant _ -> node;
+      default ->
+          withChildren(node, Each.mapped(children(node), each -> withLeaves(each, replacement)));
+    };
+  }
+
+  /** An expression with others in the place of its {@link #children}. */
+  public static Expr withChildren(Expr node, List<Expr> parts) {
+    int last = parts.size() - 1;
+    return switch (node) {
+      case Expr.Input _, Expr.Outer _, Expr.Parameter _, Expr.Held _, Expr.Constant _ -> node;
       case Expr.Let _ -> new Expr.Let(parts.subList(0, last), parts.getLast());
       case Expr.Call call -> new Expr.Call(call.function(), parts, call.type());
       case Expr.TextCast cast -> new Expr.TextCast(parts.getFirst(), cast.type(), cast.typmod());
@@ -298,11 +305,11 @@ public final class Exprs {
       case Expr.Constrained value ->
           new Expr.Constrained(parts.getFirst(), value.rules(), value.type());
       case Expr.RowOf row -> new Expr.RowOf(parts, row.names(), row.type());
-      case Expr.Subquery subquery -> replacement.apply(withChildren(subquery, parts));
+      case Expr.Subquery subquery -> withValues(subquery, parts);
     };
   }
 
-  private static Expr withChildren(Expr.Subquery subquery, List<Expr> parts) {
+  private static Expr withValues(Expr.Subquery subquery, List<Expr> parts) {
     int captured = subquery.captures().size();
     int compared = captured + subquery.operands().size();
     Expr.Subquery.Membership membership = subquery.membership();

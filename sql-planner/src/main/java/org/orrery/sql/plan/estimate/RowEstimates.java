@@ -22,6 +22,7 @@ import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.plan.ScanValues;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.storage.api.schema.TableSchema;
@@ -153,16 +154,25 @@ public final class RowEstimates {
     return Math.max(values(stored), hasComputed ? CLASSES : 1);
   }
 
-  /** What the correlated subqueries in a plan cost, in rows that go into a hash table. */
-  public double costOfSubqueries(PhysicalPlan plan) {
-    double cost = 0;
+  /**
+   * What the correlated subqueries and the users' functions in a plan cost, in rows that go into a
+   * hash table.
+   */
+  public double costOfCalls(PhysicalPlan plan) {
+    List<Expr> own = Plans.expressions(plan);
+    boolean callsRoutine =
+        Exprs.any(
+            own,
+            each ->
+                Exprs.has(each, node -> Exprs.runsStatements(node) && !ScanValues.isCall(node)));
+    double aRow =
+        callsRoutine
+            ? MANY_ROWS_A_VALUE
+            : Exprs.any(own, Exprs::hasCorrelatedSubquery) ? FEW_ROWS_A_VALUE : 0;
+    double cost = plan instanceof PhysicalPlan.TableScan ? aRow * rows(plan) : 0;
     for (PhysicalPlan input :
         plan instanceof PhysicalPlan.Spool ? List.<PhysicalPlan>of() : Plans.inputs(plan)) {
-      cost +=
-          costOfSubqueries(input)
-              + (Exprs.any(Plans.expressions(plan), Exprs::hasCorrelatedSubquery)
-                  ? FEW_ROWS_A_VALUE * rows(input)
-                  : 0);
+      cost += costOfCalls(input) + aRow * rows(input);
     }
     return cost;
   }
