@@ -18,7 +18,6 @@ import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
@@ -28,7 +27,6 @@ import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -50,10 +48,9 @@ final class RexLowering {
 
   /**
    * Rows of an EXISTS for all outer rows, the columns that are equal to values of the outer row,
-   * these values, and the other conditions that read that row.
+   * and these values.
    */
-  private record Members(
-      Lowered rows, List<Expr> columns, List<RexNode> values, List<RexNode> others) {}
+  private record Members(Lowered rows, List<Expr> columns, List<RexNode> values) {}
 
   /** By the plans of subqueries, whose expressions may be lowered more than once. */
   private final IdentityHashMap<RelNode, @Nullable Members> members;
@@ -305,9 +302,7 @@ final class RexLowering {
         compared,
         subquery.operators(),
         keys != null,
-        subquery.kind() == Expr.Subquery.Kind.EXISTS
-            ? membership(subquery, captures, ofOuterRow)
-            : null,
+        subquery.kind() == Expr.Subquery.Kind.EXISTS ? membership(subquery, ofOuterRow) : null,
         type);
   }
 
@@ -350,7 +345,7 @@ final class RexLowering {
 
   /** EXISTS by equalities with captured values, for all outer rows; else null. */
   private Expr.Subquery.@Nullable Membership membership(
-      PgForm.Subquery subquery, List<Expr> captures, Function<RexNode, Expr> ofOuterRow) {
+      PgForm.Subquery subquery, Function<RexNode, Expr> ofOuterRow) {
     if (!members.containsKey(subquery.plan())) {
       members.put(subquery.plan(), members(subquery));
     }
@@ -366,56 +361,16 @@ final class RexLowering {
       columns.add(keys.right());
     }
     PhysicalPlan rows = found.rows().plan();
-    boolean isListable = context.estimates().isListable(rows, columns, true);
+
     double pairs = context.estimates().pairsAcrossKeys(rows, columns);
     double further = context.estimates().costOfCalls(rows);
-    Expr residual = null;
-    if (!found.others().isEmpty()) {
-      residual = isListable ? residual(found, subquery.correlation(), captures, columns) : null;
-      if (residual == null) {
-        return null;
-      }
-    }
+
     PhysicalPlan read = OuterKeys.belowWindow(rows);
     return new Expr.Subquery.Membership(
         new PhysicalPlan.Project(rows, columns),
         operands,
         Math.max(pairs, context.estimates().rowsTested(read)) + further,
-        Math.max(pairs, context.estimates().rows(read)) + further,
-        isListable,
-        residual);
-  }
-
-  /**
-   * The conditions that are no keys; null when they have subqueries or call a user's function.
-   *
-   * @param columns the keys; takes the columns that the conditions read
-   */
-  private @Nullable Expr residual(
-      Members found, int correlation, List<Expr> captures, List<Expr> columns) {
-    int width = found.rows().columns().length;
-    var values = new ArrayList<RexNode>();
-    captures.forEach(
-        each ->
-            values.add(new RexInputRef(width + values.size(), context.types().of(each.type()))));
-    var conditions = new ArrayList<RexNode>();
-    for (RexNode condition : found.others()) {
-      if (SubqueryFinder.hasSubquery(condition)) {
-        return null;
-      }
-      conditions.add(Objects.requireNonNull(OuterValues.replaced(condition, correlation, values)));
-    }
-    int keyCount = columns.size();
-    ImmutableBitSet read = CorrelatedRows.read(found.others());
-    for (int column : read) {
-      int place = found.rows().column(column);
-      columns.add(new Expr.Input(place, found.rows().plan().types().get(place)));
-    }
-    List<Expr> all =
-        lowerAll(
-            conditions, i -> i < width ? keyCount + read.indexOf(i) : columns.size() + i - width);
-    Expr residual = all.size() == 1 ? all.getFirst() : new Expr.And(all);
-    return Exprs.has(residual, Exprs::runsStatements) ? null : residual;
+        Math.max(pairs, context.estimates().rows(read)) + further);
   }
 
   private @Nullable Members members(PgForm.Subquery subquery) {
@@ -433,23 +388,19 @@ final class RexLowering {
     }
     var ofRows = new ArrayList<RexNode>();
     var values = new ArrayList<RexNode>();
-    var others = new ArrayList<RexNode>();
+
     for (RexNode condition : inner.conditions()) {
       int side = capturedSide(condition, correlation);
       if (side < 0) {
-        others.add(condition);
-      } else {
-        List<RexNode> sides = ((RexCall) condition).getOperands();
-        values.add(sides.get(side));
-        ofRows.add(sides.get(1 - side));
+        return null;
       }
+      List<RexNode> sides = ((RexCall) condition).getOperands();
+      values.add(sides.get(side));
+      ofRows.add(sides.get(1 - side));
     }
-    if (ofRows.isEmpty()) {
-      return null;
-    }
-    Lowered lowered =
-        plans.lower(inner.rows(), CorrelatedRows.read(ofRows).union(CorrelatedRows.read(others)));
-    return new Members(lowered, lowerAll(ofRows, lowered::column), values, others);
+
+    Lowered lowered = plans.lower(inner.rows(), CorrelatedRows.read(ofRows));
+    return new Members(lowered, lowerAll(ofRows, lowered::column), values);
   }
 
   /** Two values that are compared for equality, as keys of a hash table. */

@@ -14,6 +14,9 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  */
 public final class BlockPruner {
 
+  /** How far from the place that its size suggests a value is looked for first. */
+  private static final int NEAR_ROWS = 8;
+
   /** {low, high}, NULL where open, or the ascending list. */
   private final Vector wanted;
 
@@ -206,6 +209,14 @@ public final class BlockPruner {
   private static int search(long[] sorted, int from, int to, long bound, boolean isGreater) {
     int low = from;
     int high = to;
+    if (to - from > 4 * NEAR_ROWS && sorted[from] < bound && bound < sorted[to - 1]) {
+      // Ids and times mostly rise evenly, and each step of a bisection misses the cache.
+      double share = ((double) bound - sorted[from]) / ((double) sorted[to - 1] - sorted[from]);
+      int guess =
+          Math.clamp(from + (long) (share * (to - from)), from + NEAR_ROWS, to - 1 - NEAR_ROWS);
+      low = sorted[guess - NEAR_ROWS] < bound ? guess - NEAR_ROWS + 1 : low;
+      high = sorted[guess + NEAR_ROWS] > bound ? guess + NEAR_ROWS : high;
+    }
     while (low < high) {
       int middle = (low + high) >>> 1;
       if (sorted[middle] < bound || (isGreater && sorted[middle] == bound)) {

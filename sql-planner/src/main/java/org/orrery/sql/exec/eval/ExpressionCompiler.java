@@ -270,15 +270,14 @@ public final class ExpressionCompiler {
       return compile(known);
     }
     Expr.Subquery.Membership membership = subquery.membership();
-    Expr residual = membership == null ? null : membership.residual();
+
     var evaluator =
         new SubqueryEvaluator(
             context,
             operators,
             subquery,
             compileAll(subquery.captures()),
-            compileAll(membership == null ? subquery.operands() : membership.operands()),
-            residual == null ? null : new ExpressionCompiler(context, operators).compile(residual));
+            compileAll(membership == null ? subquery.operands() : membership.operands()));
     settled.note(subquery, evaluator);
     return evaluator;
   }

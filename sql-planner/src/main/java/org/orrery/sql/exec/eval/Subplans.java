@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.eval;
 
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -87,7 +86,7 @@ public interface Subplans {
      * Finds the rows for each selected row of a batch; null when the subquery should run for each.
      *
      * @param correlation the number that the subquery reads these rows by
-     * @param hasLists whether {@link Lists} will serve the rows in the place of single runs
+     * @param lists what may serve the rows in the place of single runs
      * @return what {@link #first} takes, for the {@code i}th selected row at {@code i}; valid until
      *     the next call
      */
@@ -96,7 +95,7 @@ public interface Subplans {
         Batch around,
         int @Nullable [] selection,
         int count,
-        BooleanSupplier hasLists);
+        @Nullable SubqueryLists lists);
 
     /** Where all rows are. */
     RowStore rows();
@@ -129,6 +128,9 @@ public interface Subplans {
 
     /** Whether it reads tables, and has not given up. */
     boolean looksUp();
+
+    /** What the lists of so many outer rows cost, in rows that go into a hash table. */
+    double cost(int rowCount);
 
     /** The rows for some outer rows from an index on; null if each needs a run of its own. */
     @Nullable RowLists of(Batch outer, int from);

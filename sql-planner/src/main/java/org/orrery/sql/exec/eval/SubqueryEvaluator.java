@@ -68,17 +68,11 @@ final class SubqueryEvaluator implements Evaluator {
   /** What the rows cost that EXISTS would reject in reading for all keys. */
   private final double searchCost;
 
-  private long listCount;
   private long singleRunCount;
   private long emptyRunCount;
 
-  /** Whether EXISTS looks the keys of a batch up together; not after that has failed once. */
-  private boolean isListing;
-
   /** How EXISTS is answered for many outer rows together; null once a key or a row has failed. */
   private Expr.Subquery.@Nullable Membership together;
-
-  private final @Nullable Evaluator residual;
 
   /** The operators of the last run for an outer row, unless they could not start over before. */
   private @Nullable Operator lastRun;
@@ -100,12 +94,11 @@ final class SubqueryEvaluator implements Evaluator {
       Subplans operators,
       Expr.Subquery subquery,
       List<Evaluator> captures,
-      List<Evaluator> operands,
-      @Nullable Evaluator residual) {
+      List<Evaluator> operands) {
     this.context = context;
-    this.residual = residual;
+
     this.together = subquery.membership();
-    this.isListing = subquery.membership() != null && subquery.membership().isListable();
+
     this.operators = operators;
     this.subquery = subquery;
     this.types = List.copyOf(subquery.plan().types());
@@ -172,15 +165,9 @@ final class SubqueryEvaluator implements Evaluator {
         new Batch(
             Evaluator.evaluateAll(captures, input, selection, count),
             Selections.extent(selection, count));
-    if (membership != null && isListing && count >= Subplans.LISTED_MIN && !looksUp(count)) {
-      // Rows that cannot be listed count anew, as single runs.
-      return listed(membership, compared, captured, selection, count, result)
-          ? result
-          : evaluate(input, selection, count);
-    }
+
     if (byKey != null && !isOutdated) {
-      int[] keys =
-          byKey.find(subquery.correlation(), captured, selection, count, () -> looksUp(count));
+      int[] keys = byKey.find(subquery.correlation(), captured, selection, count, lists);
       if (keys != null) {
         answers.answerByKeys(byKey, keys, compared, selection, count, result);
         return result;
@@ -197,7 +184,7 @@ final class SubqueryEvaluator implements Evaluator {
     boolean isQuantified =
         subquery.kind() == Expr.Subquery.Kind.ANY || subquery.kind() == Expr.Subquery.Kind.ALL;
     Batch outer = selection == null ? captured : captured.at(selection, count);
-    boolean looksUp = looksUp(count);
+    boolean looksUp = lookingUp(count) != null;
     if (!looksUp && setFirsts(outer, result)) {
       return true;
     }
@@ -250,8 +237,8 @@ final class SubqueryEvaluator implements Evaluator {
         : null;
   }
 
-  private boolean looksUp(int rowCount) {
-    return lists != null && lists.lookUp(rowCount);
+  private Subplans.@Nullable Lists lookingUp(int rowCount) {
+    return lists == null ? null : lists.lookingUp(rowCount);
   }
 
   /** Whether the first rows make ANY true or ALL false, whatever follows them. */
@@ -355,10 +342,7 @@ final class SubqueryEvaluator implements Evaluator {
   /** Whether EXISTS should read its rows for all keys, now that more rows ask. */
   private boolean isWorthAll(
       Expr.Subquery.Membership membership, Vector[] keys, int @Nullable [] selection, int count) {
-    if (membership.residual() != null) {
-      return false;
-    }
-    boolean mayList = isListing && count >= Subplans.LISTED_MIN;
+
     SubqueryFindings found = findings();
     if (found.members != null) {
       return true;
@@ -367,7 +351,8 @@ final class SubqueryEvaluator implements Evaluator {
         count > OuterRuns.RUNS_A_KEY && OuterRuns.areShared(membership.operands())
             ? OuterRuns.of(membership.plan().types(), keys, selection, count)
             : count;
-    found.runs += mayList || looksUp(count) ? Plans.runsOfListed(asked, rowsARun) : asked;
+    Subplans.Lists serving = lookingUp(count);
+    found.runs += serving == null ? asked : serving.cost(asked) / rowsARun;
     double runs = found.runs;
     if (runs * rowsARun >= membership.rows() + searchCost) {
       return true;
@@ -388,39 +373,8 @@ final class SubqueryEvaluator implements Evaluator {
     emptyRunCount += found.rowCount() == 0 ? 1 : 0;
     return ++singleRunCount == TRIAL_RUNS
         && emptyRunCount >= EMPTY_RUNS_MIN
-        && membership.residual() == null
         && membership.rowsPassing() < membership.rows()
         && findings().runs * ROWS_AN_EMPTY_RUN >= membership.rowsPassing();
-  }
-
-  /** Answers EXISTS from its rows for the keys of a batch; false when it must run for each row. */
-  private boolean listed(
-      Expr.Subquery.Membership membership,
-      Vector[] keys,
-      Batch captured,
-      int @Nullable [] selection,
-      int count,
-      Vector result) {
-    var outer = new Batch(captured.columns(), captured.rowCount());
-    outer.select(selection, count);
-    var matches =
-        new OuterMatches(membership.plan().types().subList(0, keys.length), keys, outer, residual);
-    isListing =
-        operators.readListed(
-            membership.plan(),
-            keys,
-            selection,
-            count,
-            ++listCount <= Plans.SEARCHES_A_TABLE && !SearchCosts.needsNoSearch(subquery.plan()),
-            batch -> {
-              context.checkCancelled();
-              matches.add(batch);
-              return true;
-            });
-    for (int i = 0; isListing && i < count; i++) {
-      result.set(outer.position(i), matches.has(outer.position(i)) ? 1L : 0L);
-    }
-    return isListing;
   }
 
   private RowStore rows(Batch captured, int row, @Nullable EarlyAnswer early) {

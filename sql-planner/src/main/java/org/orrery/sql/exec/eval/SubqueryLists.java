@@ -37,16 +37,17 @@ public final class SubqueryLists {
     // Many small batches pay for the making as one large batch does.
     if (!isMade
         && (Math.max(rowCount, ++askedCount) >= Subplans.LOOKED_UP_MIN
-            || !Plans.scansStorage(plan))) {
+            || !Plans.scansStorage(plan)
+            || Plans.readsSeveral(plan))) {
       isMade = true;
       lists = operators.lists(plan, correlation, need);
     }
     return lists;
   }
 
-  /** Whether lists will look up the rows of tables for such a batch. */
-  public boolean lookUp(int rowCount) {
+  /** The lists that will look up the rows of tables for such a batch; null for none. */
+  public Subplans.@Nullable Lists lookingUp(int rowCount) {
     Subplans.Lists found = isMade || Plans.scansStorage(plan) ? forBatch(rowCount) : null;
-    return found != null && found.looksUp();
+    return found != null && found.looksUp() ? found : null;
   }
 }

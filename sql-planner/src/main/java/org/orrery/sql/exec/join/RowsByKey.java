@@ -2,7 +2,6 @@ package org.orrery.sql.exec.join;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -19,6 +18,7 @@ import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.OuterRuns;
 import org.orrery.sql.exec.eval.Subplans;
+import org.orrery.sql.exec.eval.SubqueryLists;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -199,7 +199,7 @@ public final class RowsByKey implements Subplans.Keyed {
       Batch around,
       int @Nullable [] selection,
       int count,
-      BooleanSupplier hasLists) {
+      @Nullable SubqueryLists lists) {
     Vector[] key = null;
     int asked = count;
     if (!isRead
@@ -210,10 +210,14 @@ public final class RowsByKey implements Subplans.Keyed {
       asked = key == null ? count : OuterRuns.of(keyTypes(), key, selection, count);
     }
     haveKeysRepeated = asked < count;
-    boolean isServed = !isRead && hasLists.getAsBoolean();
-    boolean mayList = isListing && count >= Subplans.LISTED_MIN && !isServed;
-    boolean isListed = mayList || isServed;
-    boolean isReady = isReady(isListed ? Plans.runsOfListed(asked, rowsARun) : asked);
+    Subplans.Lists serving = isRead || lists == null ? null : lists.lookingUp(count);
+    boolean mayList = isListing && count >= Subplans.LISTED_MIN && serving == null;
+
+    boolean isReady =
+        isReady(
+            serving != null
+                ? serving.cost(asked) / rowsARun
+                : mayList ? Plans.costOfListed(asked, 0) / rowsARun : asked);
     if (!isReady && !mayList) {
       countedRuns = asked;
       return null;
@@ -224,7 +228,7 @@ public final class RowsByKey implements Subplans.Keyed {
     }
     if (!isReady && !readListed(key, selection, count)) {
       // The rows now count as single runs, which may cost more than reading for all keys.
-      return find(correlation, around, selection, count, hasLists);
+      return find(correlation, around, selection, count, lists);
     }
     find(key, selection, count);
     for (int i = 0; i < count && !hasNothing; i++) {

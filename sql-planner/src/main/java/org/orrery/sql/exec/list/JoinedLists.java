@@ -114,7 +114,7 @@ final class JoinedLists implements Operator {
     for (int list = 0; list < found.count(); list++) {
       pairCount += found.size(list);
     }
-    slice.made((int) (pairCount / PAIRS_A_ROW));
+    slice.made(pairCount / PAIRS_A_ROW);
     listIndex = 0;
     rowIndex = 0;
     numberKeys(outer.range(leftIndex, leftIndex + found.count()), found);

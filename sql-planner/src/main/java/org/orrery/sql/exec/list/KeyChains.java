@@ -146,6 +146,8 @@ final class KeyChains {
   }
 
   long retainedBytes() {
-    return rows.retainedBytes() + (long) Integer.BYTES * nextRow.length;
+    return rows.retainedBytes()
+        + keys.retainedBytes()
+        + Integer.BYTES * (nextRow.length + 3L * sizes.length);
   }
 }

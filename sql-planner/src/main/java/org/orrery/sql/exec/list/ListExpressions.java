@@ -73,10 +73,8 @@ final class ListExpressions {
 
   /** Whether a subquery needs no run for each of many rows. */
   private boolean isCheap(Expr.Subquery subquery) {
-    Expr.Subquery.Membership membership = subquery.membership();
-    return subquery.correlation() < 0
-        || (membership != null && membership.residual() == null)
-        || planned(subquery) != null;
+
+    return subquery.correlation() < 0 || subquery.membership() != null || planned(subquery) != null;
   }
 
   /** Whether a plan reads no outer row but one. */

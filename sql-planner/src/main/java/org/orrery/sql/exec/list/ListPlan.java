@@ -7,10 +7,13 @@ import org.orrery.sql.exec.Operator;
  * them.
  *
  * @param rows how many rows the list has
- * @param cost how many rows are looked up and paired for it
- * @param scanCount how many scans a single run would start
+ * @param cost how many rows of tables are looked up for it
+ * @param searched how many rows the tables have that each slice searches without an index
  */
-record ListPlan(double rows, double cost, int scanCount, Maker maker) {
+record ListPlan(double rows, double cost, double searched, Maker maker) {
+
+  /** A search passes so many rows while a small slice looks up one row for each of its owners. */
+  private static final int SEARCHED_A_ROW = 1_024;
 
   /** Makes the operators of a list. */
   interface Maker {
@@ -27,10 +30,18 @@ record ListPlan(double rows, double cost, int scanCount, Maker maker) {
 
   ListPlan then(Step step) {
     return new ListPlan(
-        rows, cost, scanCount, operators -> step.over(maker.make(operators), operators));
+        rows, cost, searched, operators -> step.over(maker.make(operators), operators));
   }
 
   ListPlan withRows(double others) {
-    return new ListPlan(others, cost, scanCount, maker);
+    return new ListPlan(others, cost, searched, maker);
+  }
+
+  boolean readsTables() {
+    return cost > 0;
+  }
+
+  boolean isCheaperThan(ListPlan other) {
+    return cost + searched / SEARCHED_A_ROW < other.cost + other.searched / SEARCHED_A_ROW;
   }
 }

@@ -87,7 +87,7 @@ final class ListPlanner {
 
   /** How many rows the operators of a list may make for an outer row, on average. */
   long rowsMax(ListPlan plan) {
-    return isCompound && plan.scanCount() > 0
+    return isCompound && plan.readsTables()
         ? (long) Math.max(COMPOUND_ROWS_MAX, 2 * plan.cost())
         : ROWS_MAX;
   }
@@ -97,7 +97,7 @@ final class ListPlanner {
    * run.
    */
   boolean isCostly(PhysicalPlan node, double rows) {
-    return (!isCompound || rows > COSTLY_ROWS_MAX)
+    return rows > (isCompound ? COSTLY_ROWS_MAX : 2)
         && Exprs.any(Plans.expressions(node), each -> Exprs.has(each, Exprs::isCostlyCall));
   }
 
@@ -137,7 +137,7 @@ final class ListPlanner {
     return new ListPlan(
         parts.stream().mapToDouble(ListPlan::rows).sum(),
         parts.stream().mapToDouble(ListPlan::cost).sum(),
-        parts.stream().mapToInt(ListPlan::scanCount).sum(),
+        parts.stream().mapToDouble(ListPlan::searched).sum(),
         operators ->
             new UnitedLists(
                 Each.mapped(parts, part -> part.maker().make(operators)),
@@ -153,7 +153,7 @@ final class ListPlanner {
         : new ListPlan(
             left.rows(),
             left.cost() + right.cost(),
-            left.scanCount() + right.scanCount(),
+            left.searched() + right.searched(),
             operators ->
                 new CountedLists(
                     left.maker().make(operators),
@@ -175,7 +175,7 @@ final class ListPlanner {
     }
     boolean areSpare = demand.mayEndEarly() && input.rows() > 1 && !isLimited(plan);
     if ((areSpare
-            && input.scanCount() > 0
+            && input.readsTables()
             && !tables.areFirstKept(plan)
             && isCostly(plan, input.rows()))
         || !expressions.suit(Plans.expressions(plan), areSpare)) {

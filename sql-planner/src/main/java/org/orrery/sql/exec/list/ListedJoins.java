@@ -128,11 +128,11 @@ final class ListedJoins {
     ListPlan right = planner.of(sides.getLast(), turned.onLeft(demand));
     ListPlan byLeft = left != null ? led(join, left, sides.getLast(), right, demand) : null;
     ListPlan byRight =
-        right != null && (byLeft == null || right.cost() < byLeft.cost())
+        right != null && (byLeft == null || right.isCheaperThan(byLeft))
             ? led(turned, right, sides.getFirst(), left, demand)
             : null;
     ListPlan best =
-        byLeft == null || (byRight != null && byRight.cost() < byLeft.cost()) ? byRight : byLeft;
+        byLeft == null || (byRight != null && byRight.isCheaperThan(byLeft)) ? byRight : byLeft;
     return best == null ? null : ifCheap(best, demand);
   }
 
@@ -174,7 +174,7 @@ final class ListedJoins {
         planner.of(
             other, new ListDemand(join.turned().onLeft(demand).need(), join.wanted(correlation)));
     ListPlan lookedUp = found == null ? null : joined(join, leading, found, correlation);
-    return plain == null || (lookedUp != null && lookedUp.cost() < plain.cost()) ? lookedUp : plain;
+    return plain == null || (lookedUp != null && lookedUp.isCheaperThan(plain)) ? lookedUp : plain;
   }
 
   /**
@@ -189,8 +189,8 @@ final class ListedJoins {
         join.kind().givesPairs() ? pairs : leading.rows(),
         leading.cost()
             + PASSING_SHARE * (correlation == -1 ? 1 : leading.rows()) * other.cost()
-            + leading.rows() * other.rows() / JoinedLists.PAIRS_A_ROW,
-        leading.scanCount() + other.scanCount(),
+            + (other.readsTables() ? leading.rows() * other.rows() / JoinedLists.PAIRS_A_ROW : 0),
+        leading.searched() + other.searched(),
         operators ->
             new JoinedLists(
                 join,

@@ -17,6 +17,7 @@ import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.ColumnSamples;
@@ -76,7 +77,10 @@ final class ListedTables {
     }
     TableScan keyed = withComputedKeys(scan);
     List<Key> keys = keys(keyed, demand);
-    double rows = rowsOfKey(keyed, keys, demand);
+    boolean isSearched =
+        !keys.isEmpty()
+            && !Each.any(keys, key -> isIndexed(keyed, keyed.columns().get(key.column())));
+    double rows = isSearched && !maySearch(scan, demand) ? -1 : rowsOfKey(keyed, keys, demand);
     boolean areSpare = demand.mayEndEarly() && rows > 1;
     if (rows < 0
         || (areSpare && planner.isCostly(scan, rows))
@@ -93,14 +97,16 @@ final class ListedTables {
                     .toList())
             .withFilter(own.isEmpty() ? null : own.size() == 1 ? own.getFirst() : new Expr.And(own))
             .withIndexes(scan.indexes().unasked());
+    ExecutionContext context = planner.factory().context();
+    WholeInput whole = isSearched ? WholeInput.of(scan, keys, context) : null;
     var lists =
         new ListPlan(
             rows,
             rows,
-            1,
+            isSearched ? context.access().rowsEstimate(scan.table().storageId()) : 0,
             operators ->
                 operators.filter(
-                    new LookedUpLists(alone, keys, false, operators),
+                    new LookedUpLists(alone, keys, whole, operators),
                     scan.types().size(),
                     conditions));
     return demand.need() == Need.ANY_ROW
@@ -121,7 +127,7 @@ final class ListedTables {
     return new ListPlan(
         ListPlanner.GUESSED_ROWS,
         ListPlanner.GUESSED_ROWS,
-        1,
+        0,
         operators -> {
           var lists = new KeptLists(rows, operators.ofOwners(asked), operators.slice());
           return lists.checked(operators.filter(lists, width, conditions));
@@ -187,12 +193,7 @@ final class ListedTables {
     }
     boolean isSmall = new FewRows(context.access()).isSmall(scan);
     List<Integer> columns = Each.mapped(keys, key -> scan.columns().get(key.column()));
-    if (!isSmall
-        && !Each.any(
-            columns,
-            each -> FewRows.isIndexed(scan, each) || SearchCosts.leadsOrder(table, each))) {
-      return -1;
-    }
+
     if (table.hasKeyAmong(column -> columns.contains(column) || scan.isFixed(column))) {
       return 1;
     }
@@ -210,6 +211,27 @@ final class ListedTables {
                   .valueCount(table, columns.get(i), scan.types().get(keys.get(i).column())));
     }
     return rowsAKey <= rowsMax(scan, rows, demand) ? Math.max(2, rowsAKey) : -1;
+  }
+
+  private static boolean isIndexed(TableScan scan, int column) {
+    return FewRows.isIndexed(scan, column) || SearchCosts.leadsOrder(scan.table(), column);
+  }
+
+  /** Whether a single run would have to search as many rows as a slice does. */
+  private boolean maySearch(TableScan scan, ListDemand demand) {
+    return new FewRows(planner.factory().context().access()).isSmall(scan)
+        || (planner.isCompound()
+            && (scan.table().partitioning() == null || !demand.mayEndEarly())
+            && scan.indexes().optional().isEmpty()
+            && scan.indexes().ofPartial() == 0
+            && isUnasked(scan.indexes().asked())
+            && !Each.any(
+                scan.bounds(),
+                bound -> ListExpressions.varies(bound.value()) && isIndexed(scan, bound.column())));
+  }
+
+  private static boolean isUnasked(ScanIndexes.Asked asked) {
+    return asked.terms().isEmpty() && asked.oneOf().isEmpty() && asked.tids() == null;
   }
 
   private static boolean hasFixedTime(TableScan scan) {
@@ -250,17 +272,23 @@ final class ListedTables {
         keys.isEmpty()
             ? hasOneRow(plan)
             : plan instanceof PhysicalPlan.Spool
-                || (Plans.tableRows(plan, factory.context().access()) <= WHOLE_ROWS_MAX
+                || (!(plan instanceof TableScan)
+                    && Plans.tableRows(plan, factory.context().access()) <= WHOLE_ROWS_MAX
                     && !few.finds(plan, Each.mapped(keys, Key::column)));
-    if (!isByExpression && !(isWhole && factory.keepsScanValues(plan))) {
+    if (!isByExpression && !isWhole) {
       return null;
     }
     double rows = keys.isEmpty() ? 1 : ListPlanner.GUESSED_ROWS;
     return new ListPlan(
         rows,
         ListPlanner.ROWS_MAX,
-        1,
-        operators -> new LookedUpLists(plan, keys, !isByExpression, operators));
+        0,
+        operators ->
+            new LookedUpLists(
+                plan,
+                keys,
+                isByExpression ? null : WholeInput.of(plan, keys, factory.context()),
+                operators));
   }
 
   private static boolean hasOneRow(PhysicalPlan plan) {

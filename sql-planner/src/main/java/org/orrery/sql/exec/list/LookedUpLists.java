@@ -30,7 +30,7 @@ final class LookedUpLists implements Operator {
   private final PhysicalPlan input;
   private final List<Integer> keyColumns;
   private final Operator keys;
-  private final boolean isWhole;
+  private final @Nullable WholeInput whole;
   private final OuterSlice slice;
   private final Operators factory;
   private @Nullable KeyChains chains;
@@ -45,13 +45,14 @@ final class LookedUpLists implements Operator {
   /**
    * Lists of an input that reads no outer row.
    *
-   * @param isWhole whether it is read once for all slices, without the keys
+   * @param whole null if an index finds the keys
    */
-  LookedUpLists(PhysicalPlan input, List<Key> keys, boolean isWhole, ListOperators operators) {
+  LookedUpLists(
+      PhysicalPlan input, List<Key> keys, @Nullable WholeInput whole, ListOperators operators) {
     this.input = input;
     this.keyColumns = Each.mapped(keys, Key::column);
     this.keys = operators.ofOwners(Each.mapped(keys, Key::value));
-    this.isWhole = isWhole;
+    this.whole = whole;
     this.slice = operators.slice();
     this.factory = operators.factory();
   }
@@ -82,34 +83,25 @@ final class LookedUpLists implements Operator {
 
   /** Reads the rows for the owners' values, and returns the numbers of their keys. */
   private int[] find(Batch wanted) {
-    KeyChains found =
-        chains != null ? chains : isWhole ? readWhole() : new KeyChains(input.types(), keyColumns);
-    chains = found;
-    int[] numbers = isWhole ? found.find(wanted) : found.assign(wanted);
-    if (!isWhole && input instanceof TableScan scan) {
+    KeyChains all = whole == null ? null : whole.rows(input, keyColumns, factory);
+    KeyChains found = all == null ? new KeyChains(input.types(), keyColumns) : all;
+    int[] numbers = all == null ? found.assign(wanted) : all.find(wanted);
+    if (all == null && input instanceof TableScan scan) {
       lookUp(scan, found);
-    } else if (!isWhole) {
+    } else if (all == null) {
+      GivenUp.unless(whole == null);
       lookUpComputed(wanted, found);
     }
+    long count = 0;
+    for (int key : numbers) {
+      count += found.size(key);
+    }
+    slice.made(all == null ? count - found.rowCount() : count);
+    chains = found;
     owner = -1;
     row = -1;
-    left = 0;
-    for (int key : numbers) {
-      left += found.size(key);
-    }
-    slice.made(isWhole ? left : left - found.rowCount());
+    left = (int) count;
     return numbers;
-  }
-
-  private KeyChains readWhole() {
-    var all = new KeyChains(input.types(), keyColumns);
-    try (Operator rows = factory.create(input)) {
-      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-        all.addAll(batch);
-        GivenUp.unless(all.retainedBytes() <= OuterSlice.BYTES_MAX);
-      }
-    }
-    return all;
   }
 
   private void lookUp(TableScan scan, KeyChains found) {
@@ -126,7 +118,7 @@ final class LookedUpLists implements Operator {
       while (!rows.isAtEnd()) {
         long before = factory.context().scannedRows();
         Batch batch = rows.nextOfBlock();
-        slice.searched(factory.context().scannedRows() - before);
+        slice.searched(whole == null ? factory.context().scannedRows() - before : 0);
         if (batch != null) {
           add(batch, found);
         }
@@ -172,7 +164,7 @@ final class LookedUpLists implements Operator {
 
   private void forget() {
     keyOfOwner = null;
-    chains = isWhole ? chains : null;
+    chains = null;
   }
 
   @Override

@@ -134,7 +134,7 @@ final class OuterSlice {
   }
 
   /** Counts rows that a function, a table or a join has given. */
-  void made(int rowCount) {
+  void made(long rowCount) {
     madeCount += rowCount;
     spentCount += rowCount;
     GivenUp.unless(spentCount <= rowsMax * outerCount + Batch.ROWS_MAX);

@@ -10,6 +10,7 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.top.KeptScan;
 
@@ -24,6 +25,7 @@ import org.orrery.sql.exec.top.KeptScan;
  */
 public final class ShortLists implements Subplans.Lists {
 
+  private final ListPlan listed;
   private final SliceRuns runs;
   private final boolean isCheap;
 
@@ -36,6 +38,7 @@ public final class ShortLists implements Subplans.Lists {
     var operators =
         new ListOperators(
             new OuterSlice(correlation, null, planner.rowsMax(listed)), planner, new ExistsTrial());
+    this.listed = listed;
     this.runs = new SliceRuns(listed, plan.types(), operators, true);
     this.isCheap = operators.onlySplit() && !planner.isCompound();
     this.repeats = Plans.scansStorage(plan) ? new OuterRepeats(plan, correlation) : null;
@@ -92,5 +95,11 @@ public final class ShortLists implements Subplans.Lists {
       isGivenUp = true;
     }
     return null;
+  }
+
+  @Override
+  public double cost(int rowCount) {
+    return Plans.costOfListed(rowCount, listed.cost())
+        + listed.searched() / SearchCosts.REJECTED_A_KEPT_ROW;
   }
 }

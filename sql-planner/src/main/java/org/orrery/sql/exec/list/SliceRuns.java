@@ -19,6 +19,9 @@ final class SliceRuns {
 
   private static final int SLICE_GROWTH = 4;
 
+  /** A search costs the same for few keys, so the first one asks for about so many rows. */
+  private static final int FIRST_SEARCH_ROWS = 8_192;
+
   private final List<SqlType> types;
   private final OuterSlice slice;
   private final Operator top;
@@ -42,8 +45,12 @@ final class SliceRuns {
     this.slice = operators.slice();
     this.top = plan.maker().make(operators);
     this.context = operators.factory().context();
-    this.readsTables = plan.scanCount() > 0;
-    this.sliceRows = SLICE_GROWTH * (readsTables ? Subplans.LOOKED_UP_MIN : 1);
+    this.readsTables = plan.readsTables();
+    this.sliceRows =
+        plan.searched() > 0
+            ? Math.clamp(
+                (long) (FIRST_SEARCH_ROWS / plan.cost()), Subplans.LOOKED_UP_MIN, Batch.ROWS_MAX)
+            : SLICE_GROWTH * (readsTables ? Subplans.LOOKED_UP_MIN : 1);
   }
 
   /** How many different lists were made, slice by slice. */

@@ -255,13 +255,7 @@ final class NestedLoopOperator implements Operator {
 
   private boolean collectDependent(Batch batch) {
     if (byKey != null && leftIndex == 0 && rightRow == 0 && runBatch == null) {
-      keys =
-          byKey.find(
-              join.correlation(),
-              batch,
-              batch.selection(),
-              batch.size(),
-              () -> lists.lookUp(batch.size()));
+      keys = byKey.find(join.correlation(), batch, batch.selection(), batch.size(), lists);
     }
     if (byKey != null && keys != null) {
       return collect(batch, byKey, keys);

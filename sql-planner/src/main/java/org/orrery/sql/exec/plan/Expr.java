@@ -291,23 +291,15 @@ public sealed interface Expr {
      *
      * @param rows how many rows the plan reads, roughly
      * @param rowsPassing how many of them it gives; fewer where a costly condition tests them all
-     * @param isListable see {@link PhysicalPlan.KeyedRows#isListable}
-     * @param residual what else must hold, over the plan's columns behind the keys and then the
-     *     captured values; null for nothing. With it the plan runs only for listed keys
      */
     public record Membership(
-        PhysicalPlan plan,
-        List<Expr> operands,
-        double rows,
-        double rowsPassing,
-        boolean isListable,
-        @Nullable Expr residual) {
+        PhysicalPlan plan, List<Expr> operands, double rows, double rowsPassing) {
       public Membership {
         operands = List.copyOf(operands);
       }
 
       Membership with(List<Expr> newOperands) {
-        return new Membership(plan, newOperands, rows, rowsPassing, isListable, residual);
+        return new Membership(plan, newOperands, rows, rowsPassing);
       }
     }
 

@@ -27,6 +27,9 @@ public final class Plans {
   /** So many rows go into a hash table while one more key of a list is looked up. */
   private static final double ROWS_A_LISTED_KEY = 64;
 
+  /** The same for each row of a key that has many. */
+  private static final double ROWS_A_LISTED_ROW = 5;
+
   private Plans() {}
 
   /** Direct inputs of a node. */
@@ -250,11 +253,15 @@ public final class Plans {
   }
 
   /**
-   * As how many runs of a correlated plan some outer rows count whose keys are looked up together.
-   * A full batch counts twice, because many more are likely to follow.
+   * What it costs to look the keys of some outer rows up together, in rows that go into a hash
+   * table. A full batch counts twice, because many more are likely to follow.
+   *
+   * @param rowsAKey how many rows are looked up for each; 0 for a few
    */
-  public static double runsOfListed(int rowCount, double rowsARun) {
-    return (rowCount > Batch.ROWS_MAX / 2 ? 2 : 1) * ROWS_A_LISTED_KEY * rowCount / rowsARun;
+  public static double costOfListed(int rowCount, double rowsAKey) {
+    return (rowCount > Batch.ROWS_MAX / 2 ? 2 : 1)
+        * rowCount
+        * Math.max(ROWS_A_LISTED_KEY, ROWS_A_LISTED_ROW * rowsAKey);
   }
 
   /** Whether a scan without an index goes through a whole plain table for an outer row's value. */

@@ -168,13 +168,22 @@ public final class RowEstimates {
     double aRow =
         callsRoutine
             ? MANY_ROWS_A_VALUE
-            : Exprs.any(own, Exprs::hasCorrelatedSubquery) ? FEW_ROWS_A_VALUE : 0;
+            : Exprs.any(own, each -> Exprs.has(each, RowEstimates::runsForEachRow))
+                ? FEW_ROWS_A_VALUE
+                : 0;
     double cost = plan instanceof PhysicalPlan.TableScan ? aRow * rows(plan) : 0;
     for (PhysicalPlan input :
         plan instanceof PhysicalPlan.Spool ? List.<PhysicalPlan>of() : Plans.inputs(plan)) {
       cost += costOfCalls(input) + aRow * rows(input);
     }
     return cost;
+  }
+
+  private static boolean runsForEachRow(Expr node) {
+    return node instanceof Expr.Subquery subquery
+        && subquery.correlation() >= 0
+        && subquery.membership() == null
+        && !(subquery.plan() instanceof PhysicalPlan.KeyedRows);
   }
 
   private double share(PhysicalPlan input, Expr condition) {
