@@ -34,6 +34,14 @@ CREATE TABLE shapes (name, query) AS VALUES
   ('nested', 'SELECT sum((SELECT level FROM buyers WHERE id = amount)) FROM (SELECT * FROM sales WHERE buyer = b.id ORDER BY id LIMIT 3) s'),
   ('nested lateral', 'SELECT sum(s.id * coalesce(o.id, -1)) FROM (SELECT * FROM sales WHERE buyer = b.id ORDER BY id LIMIT 3) s
     LEFT JOIN LATERAL (SELECT id FROM buyers WHERE level = amount ORDER BY id LIMIT 2) o ON true'),
+  ('limit of its own', 'SELECT sum(id) FROM (SELECT id FROM sales WHERE buyer = b.id ORDER BY id LIMIT b.level) s'),
+  ('two outer keys', 'SELECT count(*) FROM sales x JOIN sales y ON x.id % 3 = y.id % 3 WHERE x.buyer = b.id AND y.buyer = b.id + 1'),
+  ('two rows out', 'SELECT count(*) FROM sales s WHERE buyer = b.id AND NOT EXISTS (SELECT FROM sales WHERE id = s.id + 1 AND amount > b.level)'),
+  ('above its mean', 'SELECT count(*) FROM sales WHERE buyer = b.id AND amount > (SELECT avg(amount) FROM sales WHERE code = b.code)'),
+  ('by a subquery', 'SELECT amount FROM sales WHERE id = (SELECT max(id) FROM sales WHERE buyer = b.id)'),
+  ('among others', 'SELECT sum(amount) FROM sales WHERE id IN (SELECT amount FROM sales WHERE buyer = b.id)'),
+  ('except', 'SELECT sum(amount) FROM (SELECT amount FROM sales WHERE buyer = b.id EXCEPT ALL SELECT amount FROM sales WHERE id = b.id) s'),
+  ('computed key', 'SELECT sum(amount * b.level) FROM sales WHERE code = md5(b.id::text)::uuid'),
   ('most frequent', 'SELECT amount / 4 FROM sales WHERE buyer = b.id GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1');
 --> 15 rows
 SELECT name, s.answer, s.answer = l.answer AS same, greatest(s.scans, l.scans) < 10 AS few FROM shapes,
@@ -91,3 +99,21 @@ SELECT count(*) FROM generate_series(101, 20000) g
   WHERE EXISTS (SELECT FROM sales x JOIN sales y ON y.amount = x.amount + 3 WHERE x.buyer = g AND y.buyer = g);
 --> (count int8)
 --> 19900
+
+-- So would all pairs of tables that are tied to different outer values.
+SELECT count(*) FROM generate_series(101, 20000) g
+  WHERE EXISTS (SELECT FROM sales x JOIN sales y ON y.id % 3 = x.amount WHERE x.buyer = g AND y.buyer = g + 1);
+SELECT sum((SELECT count(*) FROM sales x JOIN sales y ON y.id % 3 = x.amount WHERE x.buyer = g AND y.buyer = g + 1))
+  FROM generate_series(101, 20000) g;
+
+-- EXISTS goes on behind the rows that it has tried, and tries all on the padded side of a join.
+CREATE TABLE visits AS SELECT g AS id, g % 400 AS buyer, g / 400 AS n FROM generate_series(0, 7999) g;
+CREATE INDEX ON visits (buyer);
+SELECT sum(id) FILTER (WHERE EXISTS (SELECT FROM visits v JOIN sales s ON s.id = v.id WHERE v.buyer = b.id AND s.id > b.id * b.level * 20))
+  FROM buyers b;
+SELECT sum(id) FILTER (WHERE EXISTS (SELECT FROM sales s LEFT JOIN visits v ON v.buyer = s.buyer AND v.n > s.amount * b.level
+  WHERE s.buyer = b.id AND coalesce(v.n, -1) < 0)) FROM buyers b WHERE id > 100;
+
+-- A table without an index is searched a few times, and then kept.
+SELECT answer, scans < 12 AS few FROM work_of('SELECT sum((SELECT count(*) FROM visits v JOIN sales s ON s.id = v.n
+  WHERE v.id = g / 3 AND s.amount < g % 11)) FROM generate_series(1, 20000) g', 'visits');

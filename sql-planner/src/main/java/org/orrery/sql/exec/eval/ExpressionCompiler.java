@@ -54,7 +54,7 @@ public final class ExpressionCompiler {
   private final SettledSubqueries settled;
 
   /** See {@link #with}. */
-  private Function<Expr.Subquery, @Nullable Evaluator> given = _ -> null;
+  private Function<Expr, @Nullable Evaluator> given = _ -> null;
 
   /**
    * A compiler for one execution.
@@ -145,15 +145,19 @@ public final class ExpressionCompiler {
     return inner;
   }
 
-  /** A compiler that takes the evaluators of subqueries from a function, unless that gives null. */
-  public ExpressionCompiler with(Function<Expr.Subquery, @Nullable Evaluator> subqueries) {
+  /** A compiler that takes evaluators from a function, unless that gives null. */
+  public ExpressionCompiler with(Function<Expr, @Nullable Evaluator> evaluators) {
     var compiler = new ExpressionCompiler(context, operators, variables, settled);
-    compiler.given = subqueries;
+    compiler.given = evaluators;
     return compiler;
   }
 
   /** An evaluator for an expression. */
   public Evaluator compile(Expr expression) {
+    Evaluator other = given.apply(expression);
+    if (other != null) {
+      return other;
+    }
     return repeated == null ? own(expression) : repeated.of(expression, () -> own(expression));
   }
 
@@ -261,10 +265,7 @@ public final class ExpressionCompiler {
   }
 
   private Evaluator subquery(Expr.Subquery subquery) {
-    Evaluator other = given.apply(subquery);
-    if (other != null) {
-      return other;
-    }
+
     Expr known = settled.of(subquery);
     if (known != null) {
       return compile(known);

@@ -11,10 +11,10 @@ import org.orrery.sql.exec.plan.Expr;
  *
  * @param keys rows that differ in one of these may be left out
  */
-record ListDemand(Need need, List<Key> keys) {
+record ListDemand(Need need, List<WantedKey> keys) {
 
   /** A column, and the value that an outer row wants in it. */
-  record Key(int column, Expr value) {}
+  record WantedKey(int column, Expr value) {}
 
   ListDemand(Need need) {
     this(need, List.of());
@@ -35,11 +35,11 @@ record ListDemand(Need need, List<Key> keys) {
    * all.
    */
   ListDemand moved(IntUnaryOperator places) {
-    var moved = new ArrayList<Key>();
-    for (Key key : keys) {
+    var moved = new ArrayList<WantedKey>();
+    for (WantedKey key : keys) {
       int column = places.applyAsInt(key.column);
       if (column >= 0) {
-        moved.add(new Key(column, key.value));
+        moved.add(new WantedKey(column, key.value));
       }
     }
     return new ListDemand(need, moved);

@@ -110,7 +110,7 @@ final class ListExpressions {
   }
 
   /** Whether an expression reads outer rows and nothing of its own row. */
-  static boolean isOfOuterRow(Expr expression) {
+  private static boolean isOfOuterRow(Expr expression) {
     return !Exprs.has(expression, part -> part instanceof Expr.Input || part instanceof Expr.Held)
         && varies(expression);
   }

@@ -51,11 +51,11 @@ record ListJoin(
   /**
    * What a left row, which is read under the number {@code correlation}, wants of the right rows.
    */
-  List<ListDemand.Key> wanted(int correlation) {
-    var wanted = new ArrayList<ListDemand.Key>();
+  List<ListDemand.WantedKey> wanted(int correlation) {
+    var wanted = new ArrayList<ListDemand.WantedKey>();
     for (int column : keys.left()) {
       wanted.add(
-          new ListDemand.Key(
+          new ListDemand.WantedKey(
               keys.right().get(wanted.size()),
               new Expr.Outer(correlation, column, leftTypes.get(column))));
     }

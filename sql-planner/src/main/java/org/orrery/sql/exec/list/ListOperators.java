@@ -1,7 +1,10 @@
 package org.orrery.sql.exec.list;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -27,6 +30,10 @@ final class ListOperators {
   private final ListPlanner planner;
   private final ExpressionCompiler compiler;
   private final ExistsTrial trial;
+
+  /** By the node itself: what {@link #onceAnOwner} has marked, until it is compiled. */
+  private final Set<Expr> outerWork = Collections.newSetFromMap(new IdentityHashMap<>(1));
+
   private boolean onlySplit = true;
 
   ListOperators(OuterSlice slice, ListPlanner planner, ExistsTrial trial) {
@@ -65,7 +72,19 @@ final class ListOperators {
         new OuterSlice(correlation, slice, planner.rowsMax(plan)), planner, ofSubquery);
   }
 
-  private @Nullable Evaluator evaluator(Expr.Subquery subquery) {
+  private @Nullable Evaluator evaluator(Expr node) {
+    return outerWork.remove(node)
+        ? new OwnersValue(factory().expressions().with(this::evaluator).compile(node))
+        : node instanceof Expr.Subquery subquery ? ofNested(subquery) : null;
+  }
+
+  /** Marks an expression of outer rows alone, and returns it. */
+  Expr onceAnOwner(Expr work) {
+    outerWork.add(work);
+    return work;
+  }
+
+  private @Nullable Evaluator ofNested(Expr.Subquery subquery) {
     ListPlan plan = planner.expressions().listOf(subquery);
     if (plan == null) {
       return null;

@@ -128,7 +128,9 @@ final class ListPlanner {
     }
     var parts = new ArrayList<ListPlan>();
     for (int chosen : factory.chosen(union)) {
-      ListPlan part = of(union.inputs().get(chosen), demand);
+      PhysicalPlan branch = union.inputs().get(chosen);
+      boolean isLastResort = choice == null && demand.mayEndEarly() && !parts.isEmpty();
+      ListPlan part = isLastResort && mayCostMuch(branch) ? null : of(branch, demand);
       if (part == null) {
         return null;
       }
@@ -143,6 +145,17 @@ final class ListPlanner {
                 Each.mapped(parts, part -> part.maker().make(operators)),
                 union.types(),
                 operators.slice()));
+  }
+
+  /** Whether a plan may do work that the lengths of its lists do not tell of. */
+  private static boolean mayCostMuch(PhysicalPlan plan) {
+    return Plans.hasSubqueries(plan)
+        || Plans.has(
+            plan,
+            node ->
+                node instanceof PhysicalPlan.NestedLoop
+                    || node instanceof PhysicalPlan.Spool
+                    || (node instanceof PhysicalPlan.HashAggregate && Plans.isClosed(node)));
   }
 
   private @Nullable ListPlan counted(PhysicalPlan.SetOperation plan, ListDemand demand) {

@@ -13,6 +13,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.Pipelines;
 
 /**
  * Plans the joins of a subquery as {@link JoinedLists}. The side that costs less leads. The other
@@ -154,6 +155,10 @@ final class ListedJoins {
       PhysicalPlan other,
       @Nullable ListPlan alone,
       ListDemand demand) {
+    // Only the leading side keeps its order.
+    if (Pipelines.isOverSort(other)) {
+      return null;
+    }
     if (join.isRightInLeft()) {
       // Each key leads once. Its columns follow those of the result, where they mean nothing.
       ListPlan keys =

@@ -10,7 +10,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans.Need;
 import org.orrery.sql.exec.join.FewRows;
-import org.orrery.sql.exec.list.ListDemand.Key;
+import org.orrery.sql.exec.list.ListDemand.WantedKey;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
@@ -76,7 +76,7 @@ final class ListedTables {
       return Plans.hasSubqueries(scan) ? null : ofKept(inMemory, scan.types().size(), conditions);
     }
     TableScan keyed = withComputedKeys(scan);
-    List<Key> keys = keys(keyed, demand);
+    List<WantedKey> keys = keys(keyed, demand);
     boolean isSearched =
         !keys.isEmpty()
             && !Each.any(keys, key -> isIndexed(keyed, keyed.columns().get(key.column())));
@@ -84,7 +84,7 @@ final class ListedTables {
     boolean areSpare = demand.mayEndEarly() && rows > 1;
     if (rows < 0
         || (areSpare && planner.isCostly(scan, rows))
-        || !planner.expressions().suit(Each.mapped(keys, Key::value), false)
+        || !planner.expressions().suit(Each.mapped(keys, WantedKey::value), false)
         || !planner.expressions().suit(conditions, areSpare)) {
       return null;
     }
@@ -156,18 +156,18 @@ final class ListedTables {
   }
 
   /** The columns that must be equal to values of outer rows, each once. */
-  private static List<Key> keys(TableScan scan, ListDemand demand) {
-    var keys = new LinkedHashMap<Integer, Key>();
+  private static List<WantedKey> keys(TableScan scan, ListDemand demand) {
+    var keys = new LinkedHashMap<Integer, WantedKey>();
     for (TableScan.Bound bound : scan.bounds()) {
       int column = scan.columns().indexOf(bound.column());
       if (column >= 0
           && bound.comparison() == TableScan.Comparison.EQUAL
           && ScanOrder.isKept(scan.types().get(column))
           && ListExpressions.varies(bound.value())) {
-        keys.putIfAbsent(column, new Key(column, bound.value()));
+        keys.putIfAbsent(column, new WantedKey(column, bound.value()));
       }
     }
-    for (Key key : demand.keys()) {
+    for (WantedKey key : demand.keys()) {
       if (key.column() < scan.columns().size()
           && KeyFilter.canList(scan.types().get(key.column()))) {
         keys.putIfAbsent(key.column(), key);
@@ -180,7 +180,7 @@ final class ListedTables {
    * How many rows an outer row looks up, roughly; 1 only for a unique key. Negative if they are too
    * many.
    */
-  private double rowsOfKey(TableScan scan, List<Key> keys, ListDemand demand) {
+  private double rowsOfKey(TableScan scan, List<WantedKey> keys, ListDemand demand) {
     ExecutionContext context = planner.factory().context();
     TableSchema table = scan.table();
     double rows = context.access().rowsEstimate(table.storageId());
@@ -266,7 +266,7 @@ final class ListedTables {
       return null;
     }
     var few = new FewRows(factory.context().access());
-    List<Key> keys = demand.keys();
+    List<WantedKey> keys = demand.keys();
     boolean isByExpression = Each.any(keys, key -> few.isKept(plan, key.column()));
     boolean isWhole =
         keys.isEmpty()
@@ -274,7 +274,7 @@ final class ListedTables {
             : plan instanceof PhysicalPlan.Spool
                 || (!(plan instanceof TableScan)
                     && Plans.tableRows(plan, factory.context().access()) <= WHOLE_ROWS_MAX
-                    && !few.finds(plan, Each.mapped(keys, Key::column)));
+                    && !few.finds(plan, Each.mapped(keys, WantedKey::column)));
     if (!isByExpression && !isWhole) {
       return null;
     }

@@ -12,7 +12,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.list.ListDemand.Key;
+import org.orrery.sql.exec.list.ListDemand.WantedKey;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
@@ -48,10 +48,13 @@ final class LookedUpLists implements Operator {
    * @param whole null if an index finds the keys
    */
   LookedUpLists(
-      PhysicalPlan input, List<Key> keys, @Nullable WholeInput whole, ListOperators operators) {
+      PhysicalPlan input,
+      List<WantedKey> keys,
+      @Nullable WholeInput whole,
+      ListOperators operators) {
     this.input = input;
-    this.keyColumns = Each.mapped(keys, Key::column);
-    this.keys = operators.ofOwners(Each.mapped(keys, Key::value));
+    this.keyColumns = Each.mapped(keys, WantedKey::column);
+    this.keys = operators.ofOwners(Each.mapped(keys, WantedKey::value));
     this.whole = whole;
     this.slice = operators.slice();
     this.factory = operators.factory();

@@ -30,12 +30,13 @@ final class WholeInput {
 
   private static final class OfExecution {
     /** By the node itself, then by the key columns. */
-    private final Map<PhysicalPlan, Map<List<Integer>, WholeInput>> inputs =
+    private final IdentityHashMap<PhysicalPlan, Map<List<Integer>, WholeInput>> inputs =
         new IdentityHashMap<>(1);
   }
 
   /** What belongs to a node of a subquery's plan. Only a scan can be searched. */
-  static WholeInput of(PhysicalPlan node, List<ListDemand.Key> keys, ExecutionContext context) {
+  static WholeInput of(
+      PhysicalPlan node, List<ListDemand.WantedKey> keys, ExecutionContext context) {
     int searchCount =
         node instanceof PhysicalPlan.TableScan && !keys.isEmpty()
             ? SearchCosts.REJECTED_A_KEPT_ROW
@@ -45,7 +46,7 @@ final class WholeInput {
         .inputs
         .computeIfAbsent(node, _ -> new HashMap<>())
         .computeIfAbsent(
-            Each.mapped(keys, ListDemand.Key::column), _ -> new WholeInput(searchCount));
+            Each.mapped(keys, ListDemand.WantedKey::column), _ -> new WholeInput(searchCount));
   }
 
   /**

@@ -2,8 +2,8 @@ package org.orrery.sql.exec.list;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
@@ -12,13 +12,9 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
-import org.orrery.sql.exec.rows.VectorCopy;
 
-/**
- * The input of a node, followed by what the node's expressions read of the outer rows. Work on the
- * strings of an outer row is done once for that row.
- */
-final class WidenedLists implements Operator {
+/** The input of a node, followed by the columns of outer rows that the node's expressions read. */
+final class WidenedLists {
 
   /**
    * So many bytes of an outer row's array are searched in the time in which a scan passes a row.
@@ -28,52 +24,37 @@ final class WidenedLists implements Operator {
   private final Operator input;
   private final int width;
   private final ListOperators operators;
-  private final List<Expr> values = new ArrayList<>();
+  private final List<Expr.Outer> values = new ArrayList<>();
 
-  /** The values that are arrays which each row searches. */
-  private final List<Expr> searched = new ArrayList<>();
-
-  /**
-   * Computes the values for each owner; null if the input is the owners themselves, or there are no
-   * values.
-   */
-  private final @Nullable Operator ofOwners;
-
-  private @Nullable Batch computed;
+  /** The places of the values that make arrays which each row searches. */
+  private final BitSet searched = new BitSet();
 
   /** The input has {@code width} columns beside the owner. */
   WidenedLists(Operator input, int width, List<Expr> expressions, ListOperators operators) {
     this.input = input;
     this.width = width;
     this.operators = operators;
-    expressions.forEach(this::note);
-    this.ofOwners = isOfOwners() || values.isEmpty() ? null : operators.ofOwners(values);
+    expressions.forEach(each -> note(each, false));
   }
 
-  private boolean isOfOwners() {
-    return input instanceof OuterSlice.Owners;
-  }
-
-  private void note(Expr node) {
-    if (!isOfOwners()
-        && node instanceof Expr.Quantified any
-        && ListExpressions.isOfOuterRow(any.array())) {
-      values.add(any.array());
-      searched.add(any.array());
-      note(any.operand());
-    } else if (node instanceof Expr.Outer outer
-        ? operators.slice().provide(outer)
-        : !isOfOwners() && ListExpressions.isOuterWork(node)) {
-      if (!values.contains(node)) {
-        values.add(node);
+  private void note(Expr node, boolean isSearched) {
+    if (node instanceof Expr.Outer outer && operators.slice().provide(outer)) {
+      if (!values.contains(outer)) {
+        values.add(outer);
       }
+      if (isSearched) {
+        searched.set(values.indexOf(outer));
+      }
+    } else if (node instanceof Expr.Quantified any) {
+      note(any.operand(), isSearched);
+      note(any.array(), true);
     } else {
-      Exprs.children(node).forEach(this::note);
+      Exprs.children(node).forEach(each -> note(each, isSearched));
     }
   }
 
   Operator rows() {
-    return values.isEmpty() ? input : this;
+    return values.isEmpty() ? input : new ChangedBatches(input, this::widened);
   }
 
   List<SqlType> outerTypes() {
@@ -81,37 +62,33 @@ final class WidenedLists implements Operator {
   }
 
   List<Expr.Call> moved(List<Expr.Call> calls) {
-    return Each.mapped(
-        calls,
-        call ->
-            new Expr.Call(
-                call.function(), Each.mapped(call.arguments(), this::moved), call.type()));
+    return Each.mapped(calls, call -> (Expr.Call) moved(call, true));
   }
 
-  /** An expression over these rows. The other side of a join follows the outer values. */
+  /** An expression over these rows. The other side of a join follows the outer columns. */
   Expr moved(Expr node) {
-    int place = values.indexOf(node);
-    if (place >= 0) {
-      return new Expr.Input(1 + width + place, node.type());
+    return moved(node, input instanceof OuterSlice.Owners);
+  }
+
+  /** {@code isOnce} says that it is computed once for each owner anyway. */
+  private Expr moved(Expr node, boolean isOnce) {
+    if (!isOnce && ListExpressions.isOuterWork(node)) {
+      return operators.onceAnOwner(moved(node, true));
     }
-    Expr whole = Exprs.withChildren(node, Each.mapped(Exprs.children(node), this::moved));
+    Expr whole =
+        Exprs.withChildren(node, Each.mapped(Exprs.children(node), each -> moved(each, isOnce)));
     return switch (whole) {
       case Expr.Input(int index, var type) ->
           new Expr.Input(1 + index + (index < width ? 0 : values.size()), type);
+      case Expr.Outer outer when values.contains(outer) ->
+          new Expr.Input(1 + width + values.indexOf(outer), outer.type());
       case Expr.Subquery subquery when operators.isNested(subquery) ->
           NestedSubquery.capturing(subquery, ListOperators.OWNER);
       default -> whole;
     };
   }
 
-  @Override
-  public @Nullable Batch next() {
-    Batch rows = input.next();
-    if (rows == null) {
-      return null;
-    }
-    OuterSlice slice = operators.slice();
-    computed = computed == null && ofOwners != null ? slice.valuesOf(ofOwners) : computed;
+  private Batch widened(Batch rows) {
     long[] owners = OuterSlice.owners(rows);
     var places = new int[rows.rowCount()];
     for (int i = 0; i < rows.size(); i++) {
@@ -119,15 +96,10 @@ final class WidenedLists implements Operator {
     }
     Vector[] columns = Arrays.copyOf(rows.columns(), 1 + width + values.size());
     for (int i = 0; i < values.size(); i++) {
-      columns[1 + width + i] =
-          computed == null
-              ? slice.picked((Expr.Outer) values.get(i), places)
-              : VectorCopy.picked(computed.column(i), places, places.length);
-    }
-    for (Expr array : searched) {
-      slice.searched(
-          bytes((BytesVector) columns[1 + width + values.indexOf(array)], rows)
-              / BYTES_A_SEARCHED_ROW);
+      columns[1 + width + i] = operators.slice().picked(values.get(i), places);
+      if (searched.get(i) && columns[1 + width + i] instanceof BytesVector arrays) {
+        operators.slice().searched(bytes(arrays, rows) / BYTES_A_SEARCHED_ROW);
+      }
     }
     return OuterSlice.like(rows, columns);
   }
@@ -139,20 +111,5 @@ final class WidenedLists implements Operator {
       bytes += arrays.isNull(rows.position(i)) ? 0 : lengths[rows.position(i)];
     }
     return bytes;
-  }
-
-  @Override
-  public boolean rewind() {
-    computed = null;
-    return input.rewind() && (ofOwners == null || ofOwners.rewind());
-  }
-
-  @Override
-  public void close() {
-    computed = null;
-    input.close();
-    if (ofOwners != null) {
-      ofOwners.close();
-    }
   }
 }
