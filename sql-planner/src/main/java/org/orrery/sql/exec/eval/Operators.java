@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.eval;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -22,4 +23,10 @@ public interface Operators extends Subplans {
 
   /** Starts a join over given left rows. */
   Operator join(PhysicalPlan.NestedLoop join, Operator left);
+
+  /**
+   * A subquery's sort over only the first few rows of the table that it sorts by; null for none. If
+   * it gives so many rows, these are the first ones of the whole sort.
+   */
+  @Nullable PhysicalPlan overFirstRows(PhysicalPlan.Sort sort, int rowCount);
 }

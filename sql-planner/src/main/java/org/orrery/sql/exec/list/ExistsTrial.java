@@ -28,12 +28,20 @@ final class ExistsTrial {
     return new ChangedBatches(lists, batch -> isOn ? firstRows(batch) : batch);
   }
 
+  /** How many rows of a list {@link #cut} needs to see. */
+  long rowsMax() {
+    return isOn ? TRIED_ROWS + 1 : Long.MAX_VALUE;
+  }
+
   private Batch firstRows(Batch batch) {
     long[] owners = OuterSlice.owners(batch);
     var kept = new int[batch.size()];
     int count = 0;
     for (int i = 0; i < kept.length; i++) {
-      if (i < TRIED_ROWS || owners[batch.position(i - TRIED_ROWS)] != owners[batch.position(i)]) {
+      long owner = owners[batch.position(i)];
+      // A list that goes on in the next batch may have been read in part.
+      hasCut |= i == Batch.ROWS_MAX - 1;
+      if (i < TRIED_ROWS || owners[batch.position(i - TRIED_ROWS)] != owner) {
         kept[count++] = batch.position(i);
       }
     }

@@ -13,6 +13,7 @@ import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.PagedColumn;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.SpansByKey;
 
 /**
  * Rows in memory, chained by their keys in the order in which they came. Without key columns all
@@ -74,7 +75,23 @@ final class KeyChains {
           KeyFilter.ofRows(keyColumns.get(i), type, distinct.column(0, i), null, keys.count())
               .from(distinct, i));
     }
+    pairWithTimes(filters);
     return filters;
+  }
+
+  /** Has a scan by a series and a time test the times of each series, not those of all. */
+  private void pairWithTimes(List<KeyFilter> filters) {
+    for (int time = 0; filters.size() > 1 && time < filters.size(); time++) {
+      if (filters.get(time).type().category() == 'D'
+          && keys.keys().column(0, time) instanceof LongVector values) {
+        int series = time == 0 ? 1 : 0;
+        long[] times = Arrays.copyOf(values.values(), keys.count());
+        var spans = new SpansByKey(keys.keys(), series, times, times);
+        filters.set(series, filters.get(series).as(new SpansByKey.Part(spans, true)));
+        filters.set(time, filters.get(time).as(new SpansByKey.Part(spans, false)));
+        return;
+      }
+    }
   }
 
   void addAll(Batch batch) {

@@ -59,7 +59,7 @@ final class ListExpressions {
       return ScanValues.isSubquery(subquery)
           || (isQuiet(subquery.plan()) && (!isSpare || isCheap(subquery)));
     }
-    ListPlan plan = nested.containsKey(subquery.plan()) ? listOf(subquery) : planned(subquery);
+    ListPlan plan = nested.containsKey(subquery.plan()) ? listOf(subquery) : planner.of(subquery);
     if (plan == null || !SubqueryAnswers.takeLists(subquery)) {
       return false;
     }
@@ -67,14 +67,12 @@ final class ListExpressions {
     return true;
   }
 
-  private @Nullable ListPlan planned(Expr.Subquery subquery) {
-    return planner.of(subquery.plan(), new ListDemand(SubqueryAnswers.need(subquery)));
-  }
-
   /** Whether a subquery needs no run for each of many rows. */
   private boolean isCheap(Expr.Subquery subquery) {
 
-    return subquery.correlation() < 0 || subquery.membership() != null || planned(subquery) != null;
+    return subquery.correlation() < 0
+        || subquery.membership() != null
+        || planner.of(subquery.plan(), new ListDemand(SubqueryAnswers.need(subquery))) != null;
   }
 
   /** Whether a plan reads no outer row but one. */

@@ -10,6 +10,7 @@ import org.orrery.base.list.Each;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans.Need;
+import org.orrery.sql.exec.eval.SubqueryAnswers;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PartitionChoice;
@@ -54,19 +55,13 @@ final class ListPlanner {
   private final ListExpressions expressions;
   private final ListedTables tables;
   private final ListedJoins joins;
+  private final ListedRuns runs;
   private int stepCount;
 
   ListPlanner(PhysicalPlan whole, IdentityHashMap<PhysicalPlan, KeptScan> kept, Operators factory) {
     this.factory = factory;
-    this.isCompound =
-        Plans.has(
-                whole,
-                node ->
-                    node instanceof PhysicalPlan.HashJoin
-                        || node instanceof PhysicalPlan.NestedLoop
-                        || node instanceof PhysicalPlan.Window)
-            || Plans.hasExpression(
-                whole, node -> node instanceof Expr.Subquery && ListExpressions.varies(node));
+    this.isCompound = isCompound(whole);
+    this.runs = new ListedRuns(this, factory);
     this.expressions = new ListExpressions(this);
     this.tables = new ListedTables(this, kept);
     this.joins = new ListedJoins(this);
@@ -83,6 +78,17 @@ final class ListPlanner {
   /** Whether the whole plan has joins, windows or correlated subqueries. */
   boolean isCompound() {
     return isCompound;
+  }
+
+  static boolean isCompound(PhysicalPlan plan) {
+    return Plans.has(
+            plan,
+            node ->
+                node instanceof PhysicalPlan.HashJoin
+                    || node instanceof PhysicalPlan.NestedLoop
+                    || node instanceof PhysicalPlan.Window)
+        || Plans.hasExpression(
+            plan, node -> node instanceof Expr.Subquery && ListExpressions.varies(node));
   }
 
   /** How many rows the operators of a list may make for an outer row, on average. */
@@ -106,6 +112,7 @@ final class ListPlanner {
     if (++stepCount > STEPS_MAX) {
       return null;
     }
+    int runsBefore = runs.plannedCount();
     ListPlan own =
         switch (plan) {
           case PhysicalPlan.TableScan scan -> tables.of(scan, demand);
@@ -118,7 +125,24 @@ final class ListPlanner {
           case PhysicalPlan.SetOperation operation -> counted(operation, demand.toEnd());
           default -> step(plan, demand);
         };
+    // Where a scan needs single runs anyway, these are better at its limit or its aggregate too.
+    ListPlan single =
+        own == null || (runs.plannedCount() > runsBefore && !isCompound(plan))
+            ? runs.of(plan, demand)
+            : null;
+    own = single == null ? own : single;
     return own == null ? tables.ofClosed(plan, demand) : own;
+  }
+
+  /** The lists of a nested subquery; null for none. */
+  @Nullable ListPlan of(Expr.Subquery subquery) {
+    int runsBefore = runs.plannedCount();
+    ListPlan own = of(subquery.plan(), new ListDemand(SubqueryAnswers.need(subquery)));
+    ListPlan single =
+        own == null || (runs.plannedCount() > runsBefore && !isCompound(subquery.plan()))
+            ? runs.of(subquery)
+            : null;
+    return single == null ? own : single;
   }
 
   private @Nullable ListPlan united(PhysicalPlan.Append union, ListDemand demand) {

@@ -9,6 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Subplans.Need;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
@@ -69,17 +70,30 @@ final class ListedJoins {
 
   @Nullable ListPlan of(HashJoin plan, ListDemand demand) {
     HashJoin.Keys keys = plan.alternatives().size() == 1 ? plan.alternatives().getFirst() : NO_KEYS;
-    return of(
-        plan,
-        new ListJoin(
-            plan.kind(),
-            plan.left().types(),
-            plan.right().types(),
-            keys,
-            plan.nullsMatch(),
-            plan.residual(),
-            false),
-        demand);
+    ListPlan byKeys =
+        of(
+            plan,
+            new ListJoin(
+                plan.kind(),
+                plan.left().types(),
+                plan.right().types(),
+                keys,
+                plan.nullsMatch(),
+                plan.residual(),
+                false),
+            demand);
+    PhysicalPlan byRanges = byKeys == null ? forFewRows(plan) : null;
+    return byRanges == null ? byKeys : planner.of(byRanges, demand);
+  }
+
+  /** The same join by a look-up for each row of one side; null for none. */
+  private static @Nullable PhysicalPlan forFewRows(HashJoin join) {
+    if (join.ifFew() instanceof FewOuterRows.Tested tested) {
+      return tested.of(join);
+    }
+    return join.ifFew() instanceof FewOuterRows.Paired paired && paired.isOfLeft()
+        ? paired.loop()
+        : null;
   }
 
   @Nullable ListPlan of(PhysicalPlan.NestedLoop loop, ListDemand demand) {

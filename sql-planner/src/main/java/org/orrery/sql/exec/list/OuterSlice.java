@@ -12,6 +12,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.plan.Expr;
@@ -119,6 +120,27 @@ final class OuterSlice {
     searchesLeft = SEARCHED_A_ROW * rowsMax * (rows.size() + Subplans.LOOKED_UP_MIN);
   }
 
+  /** Binds an owner's row, and the rows around it, for a single run. */
+  void bind(int owner, ExecutionContext context) {
+    int position = outer.position(owner);
+    if (parent != null) {
+      parent.bind((int) ownersInParent()[position], context);
+    }
+    context.bindOuter(correlation, outer, position);
+  }
+
+  /** Ends such runs. */
+  void leave(ExecutionContext context) {
+    context.leaveOuter(correlation);
+    if (parent != null) {
+      parent.leave(context);
+    }
+  }
+
+  private long[] ownersInParent() {
+    return ((LongVector) outer.column(outer.columns().length - 1)).values();
+  }
+
   /** Lets go of the outer rows. */
   void end() {
     outer = Batch.withoutColumns(0);
@@ -182,6 +204,14 @@ final class OuterSlice {
     return ((LongVector) rows.column(0)).values();
   }
 
+  /** Adds the number of each owner's rows to its size. */
+  static void count(Batch rows, int[] sizes) {
+    long[] owners = owners(rows);
+    for (int i = 0; i < rows.size(); i++) {
+      sizes[(int) owners[rows.position(i)]]++;
+    }
+  }
+
   static Batch withoutOwners(Batch rows) {
     return like(rows, Arrays.copyOfRange(rows.columns(), 1, rows.columns().length));
   }
@@ -195,7 +225,7 @@ final class OuterSlice {
     if (parent == null || value.correlation() == correlation) {
       return VectorCopy.picked(outer.column(value.index()), places, places.length);
     }
-    long[] inParent = ((LongVector) outer.column(outer.columns().length - 1)).values();
+    long[] inParent = ownersInParent();
     for (int i = 0; i < places.length; i++) {
       places[i] = (int) inParent[places[i]];
     }

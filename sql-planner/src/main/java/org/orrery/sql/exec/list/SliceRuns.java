@@ -109,10 +109,7 @@ final class SliceRuns {
     var sizes = new int[slice.size()];
     for (Batch batch = top.next(); batch != null; batch = top.next()) {
       context.checkCancelled();
-      long[] owners = OuterSlice.owners(batch);
-      for (int i = 0; i < batch.size(); i++) {
-        sizes[(int) owners[batch.position(i)]]++;
-      }
+      OuterSlice.count(batch, sizes);
       rows.append(OuterSlice.withoutOwners(batch));
       slice.holds(rows.retainedBytes());
     }

@@ -57,14 +57,20 @@ final class FirstRowsJoined {
   private @Nullable PhysicalPlan first;
 
   /** Serves the runs that want at most {@code rowsMax} rows of a sort. */
-  FirstRowsJoined(PhysicalPlan.Sort sort, int rowsMax, OperatorFactory factory) {
+  FirstRowsJoined(
+      PhysicalPlan.Sort sort, int rowsMax, boolean isOfSubquery, OperatorFactory factory) {
     this.sort = sort;
     this.rowsMax = rowsMax;
     this.factory = factory;
-    this.isOfSubquery = !factory.context().isParallelSafe();
+    this.isOfSubquery = isOfSubquery;
     this.firstCount = (long) rowsMax + rowsMax / 2 + SPARE_ROWS;
     PhysicalPlan input = sort.input();
     this.joined = hasJoin(input) && mayRunTwice(input) ? limited(input, sort.keys()) : null;
+  }
+
+  /** The sort of the first rows and their partners; null if there is no such way. */
+  @Nullable PhysicalPlan sorted() {
+    return joined == null ? null : new PhysicalPlan.Sort(joined, sort.keys());
   }
 
   int rowsMax() {
@@ -81,8 +87,20 @@ final class FirstRowsJoined {
         plan, node -> node instanceof PhysicalPlan.Append union && union.choice() != null);
   }
 
-  private static boolean hasJoin(PhysicalPlan plan) {
-    return Plans.has(plan, HashJoin.class::isInstance);
+  /**
+   * In a subquery, a nested loop counts too, and so does a condition with a subquery for each row.
+   */
+  private boolean hasJoin(PhysicalPlan plan) {
+    return Plans.has(
+        plan,
+        node ->
+            switch (node) {
+              case HashJoin _ -> true;
+              case PhysicalPlan.NestedLoop _ -> isOfSubquery;
+              case PhysicalPlan.Filter filter ->
+                  isOfSubquery && Exprs.hasCorrelatedSubquery(filter.condition());
+              default -> false;
+            });
   }
 
   /** A user's function may raise any error for a row that the join would have left out. */
@@ -119,6 +137,16 @@ final class FirstRowsJoined {
         PhysicalPlan rows = limited(input, leading(keys, below));
         yield rows == null ? null : new PhysicalPlan.Project(rows, outputs);
       }
+      case PhysicalPlan.NestedLoop loop when loop.correlation() >= 0 -> {
+        int width = loop.left().types().size();
+        PhysicalPlan rows = limited(loop.left(), leading(keys, i -> i < width ? i : -1));
+        yield rows == null
+            ? null
+            : new PhysicalPlan.NestedLoop(
+                loop.kind(), rows, loop.right(), loop.correlation(), loop.condition());
+      }
+      case HashJoin join when isOfSubquery && join.ifFew() instanceof FewOuterRows.Tested tested ->
+          overLimited(tested.of(join), keys);
       case HashJoin join
           when join.ifFew() == null || join.ifFew() instanceof FewOuterRows.Frequent ->
           withLimitedSide(join, keys);

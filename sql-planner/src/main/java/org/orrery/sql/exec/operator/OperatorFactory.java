@@ -580,10 +580,15 @@ public final class OperatorFactory implements Operators {
     firstJoined = firstJoined == null ? new IdentityHashMap<>(1) : firstJoined;
     FirstRowsJoined known = firstJoined.get(sort);
     if (known == null || known.rowsMax() < rows) {
-      known = new FirstRowsJoined(sort, rows, this);
+      known = new FirstRowsJoined(sort, rows, !context.isParallelSafe(), this);
       firstJoined.put(sort, known);
     }
     return known.start(rows, () -> topOfSort(sort, rows));
+  }
+
+  @Override
+  public @Nullable PhysicalPlan overFirstRows(PhysicalPlan.Sort sort, int rowCount) {
+    return new FirstRowsJoined(sort, rowCount, true, this).sorted();
   }
 
   /** The first rows of a sort, which more may follow. */

@@ -13,7 +13,13 @@ public sealed interface FewOuterRows {
    *
    * @param test says of an outer row whether the join gives it, by a subquery that an index serves
    */
-  record Tested(Expr test, long rowsMax) implements FewOuterRows {}
+  record Tested(Expr test, long rowsMax) implements FewOuterRows {
+
+    /** The plan in the place of its join. */
+    public PhysicalPlan of(PhysicalPlan.HashJoin join) {
+      return new PhysicalPlan.Filter(join.kind().givesLeft() ? join.left() : join.right(), test);
+    }
+  }
 
   /**
    * For a join that gives pairs.
