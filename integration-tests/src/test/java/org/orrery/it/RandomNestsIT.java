@@ -26,6 +26,7 @@ class RandomNestsIT extends SideBySide {
   void rowsAreThoseOfPostgres() throws SQLException {
     runOnBoth(RandomNests.tables());
     run(theirs(), "SET jit = off; SET statement_timeout = " + REFERENCE_MILLIS_MAX);
+    run(ours(), "SELECT create_hypertable('series', by_range('id', 200), migrate_data => true)");
     var nests = new RandomNests(SEED);
     int comparedCount = 0;
     for (int i = 0; i < QUERIES; i++) {

@@ -9,9 +9,9 @@ public final class RandomNests {
 
   private static final int DEPTH_MAX = 2;
 
-  /** All have the same columns, with NULLs. A key has about two rows. */
+  /** All have the same columns, with NULLs. A key has about two rows, except in {@code series}. */
   private static final List<String> TABLES =
-      List.of("large", "large", "small", "parted", "bare", "tiny");
+      List.of("large", "large", "small", "parted", "series", "bare", "tiny");
 
   private final Dice dice;
   private int aliasCount;
@@ -36,13 +36,16 @@ CREATE TABLE large AS SELECT g AS id, nullif(g / 2, g / 22 * 11) AS k, nullif(g 
         "CREATE TABLE ones PARTITION OF parted FOR VALUES IN (1)",
         "CREATE TABLE others PARTITION OF parted DEFAULT",
         "INSERT INTO parted SELECT * FROM small",
+        "CREATE TABLE series AS SELECT id, k % 9 AS k, r, d, t, n FROM large",
+        "CREATE INDEX ON series (k, id)",
+        "CREATE INDEX ON series (id)",
         "ALTER TABLE large ADD PRIMARY KEY (id)",
         "CREATE INDEX ON large (k)",
         "CREATE INDEX ON large (t)",
         "CREATE INDEX ON large (lower(t))",
         "CREATE INDEX ON large (n)",
         "CREATE INDEX ON parted (k)",
-        "ANALYZE large, small, bare, tiny, parted");
+        "ANALYZE large, small, bare, tiny, parted, series");
   }
 
   public String query() {
@@ -106,6 +109,9 @@ CREATE TABLE large AS SELECT g AS id, nullif(g / 2, g / 22 * 11) AS k, nullif(g 
           "SELECT DISTINCT ON (%s) %s %s ORDER BY %s, 1".formatted(key, column, body.text, key);
       case 5 -> "SELECT count(*) %s GROUP BY %s".formatted(body.text, key);
       case 6 -> "SELECT rank() OVER (ORDER BY %s) %s".formatted(column, body.text);
+      case 7, 8 ->
+          "%s ORDER BY %s.id DESC, 1 LIMIT %d"
+              .formatted(rows, body.aliases.getFirst(), dice.any(1, 3));
       default -> rows;
     };
   }
@@ -178,6 +184,7 @@ CREATE TABLE large AS SELECT g AS id, nullif(g / 2, g / 22 * 11) AS k, nullif(g 
             "@t = #t",
             "@n = #n",
             "@id = #d + 1",
+            dice.any("@k = #d AND @id <= #r", "@k IN (#d, 7) AND @id > #r AND @id < #r + 20"),
             dice.any(
                 "lower(@t) = lower(#t)",
                 "(@id = #r OR @k = #k)",

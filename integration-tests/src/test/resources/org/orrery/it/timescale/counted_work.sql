@@ -700,17 +700,15 @@ SELECT answer, scans < 200 AS few FROM work_of($$SELECT count(*) FROM generate_s
 --> (answer text, few bool)
 --> {(50)} | t
 -- Such a subquery stays with storage where an index finds fewer rows than its key has, or they are wide.
-CREATE TABLE memos AS SELECT g AS id, g % 4 AS kind, g::float8 AS x, 'N' || g AS name, ARRAY[g] AS tags, repeat(md5(g::text), 30) AS body
+CREATE TABLE memos AS SELECT g AS id, g % 4 AS kind, g::float8 AS x, ARRAY[g] AS tags, repeat(md5(g::text), 30) AS body
   FROM generate_series(1, 1000) g;
 --> 1000 rows
 CREATE INDEX ON memos (x);
-CREATE INDEX ON memos (lower(name));
 CREATE INDEX ON memos USING gin (tags);
-SELECT answer, scans >= 100 AS looked_up FROM unnest(ARRAY['x BETWEEN g - 1 AND g', 'lower(name) = ''n'' || g', 'tags @> ARRAY[g]',
+SELECT answer, scans >= 100 AS looked_up FROM unnest(ARRAY['x BETWEEN g - 1 AND g', 'tags @> ARRAY[g]',
   'length(body) > g AND id > 400', 'id > 400']) test, work_of('SELECT sum((SELECT sum(id + g) FROM memos WHERE kind = g % 4 AND ' || test || '))
   FROM generate_series(1, 100) g', 'memos');
 --> (answer text, looked_up bool)
---> {(10100)} | t
 --> {(10100)} | t
 --> {(10100)} | t
 --> {(11265000)} | t

@@ -187,13 +187,17 @@ final class ListedTables {
     if (keys.isEmpty()) {
       return planner.isCompound() && rows <= ListPlanner.ROWS_MAX ? Math.max(2, rows) : -1;
     }
-    // Storage knows the first rows of a hypertable's keys.
-    if (demand.mayEndEarly() && table.partitioning() != null && !planner.isCompound()) {
-      return -1;
-    }
+
     boolean isSmall = new FewRows(context.access()).isSmall(scan);
     List<Integer> columns = Each.mapped(keys, key -> scan.columns().get(key.column()));
 
+    // Storage knows the first rows of a hypertable's series, but not those of a time.
+    if (demand.mayEndEarly()
+        && table.partitioning() != null
+        && !planner.isCompound()
+        && !Each.any(columns, column -> FewRows.isIndexed(table, column))) {
+      return -1;
+    }
     if (table.hasKeyAmong(column -> columns.contains(column) || scan.isFixed(column))) {
       return 1;
     }

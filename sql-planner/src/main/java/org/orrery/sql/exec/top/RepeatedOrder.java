@@ -140,6 +140,7 @@ public final class RepeatedOrder {
     isHopeless =
         keyColumns.size() + edges.size() == 0
             || scan.withRowIds()
+            || isWithinTimes()
             // Its branches find a row among many that are equal in the first key.
             || (scan.indexes().asked().branchesReadAround() && isLookup() && rowEdge.isEmpty())
             || factory.context().snapshot().watch() != null
@@ -179,6 +180,19 @@ public final class RepeatedOrder {
     return !order.isHopeless && !order.edges.isEmpty() ? order : null;
   }
 
+  /**
+   * Whether the row around gives both ends of a hypertable's time, which another order would
+   * scatter.
+   */
+  private boolean isWithinTimes() {
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    int time =
+        partitioning == null
+            ? -1
+            : scan.columns().indexOf(scan.table().indexOf(partitioning.timeColumnId()));
+    return time >= 0 && time != sortColumn(0) && bounds.edges(time).size() > 1;
+  }
+
   private int sortColumn(int key) {
     return Pipelines.scanColumn(sort.input(), sort.keys().get(key).column());
   }
@@ -197,7 +211,8 @@ public final class RepeatedOrder {
   /** The limit's rows for the row around that is bound now; null when a plain run is better. */
   public @Nullable Operator start() {
     starts++;
-    isHopeless |= factory.context().isOutdated(limit);
+    isHopeless |=
+        factory.context().isOutdated(limit) || (groups != null && groups.isSearchedLong());
     if (isHopeless || current != null || starts < STARTS_MIN_KNOWN) {
       return null;
     }
@@ -488,6 +503,8 @@ public final class RepeatedOrder {
     private final Operator chain = Pipelines.over(sort.input(), factory, source);
     private final long offset;
     private final long fetch;
+    private final boolean hasOtherIndex = bounds.isNarrowedBeyond(edges);
+    private long testedCount;
 
     Groups(RowStore rows) {
       this.rows = rows;
@@ -510,6 +527,11 @@ public final class RepeatedOrder {
       onKept.run();
       this.offset = LimitOperator.rowsSkipped(limit, factory.expressions());
       this.fetch = LimitOperator.rowsNeeded(limit, factory.expressions());
+    }
+
+    /** Whether the starts test more rows here than plain runs by another index would cost. */
+    boolean isSearchedLong() {
+      return hasOtherIndex && testedCount > starts * ((double) fetch + OuterBounds.ROWS_PER_START);
     }
 
     /** Turns to the rows for the row around that is bound now. */
@@ -613,6 +635,7 @@ public final class RepeatedOrder {
         }
         Batch batch = groups.batch(groups.order(), next, count);
         next += count;
+        testedCount += count;
         size = Math.min(Batch.ROWS_MAX, 4 * size);
         return batch;
       }

@@ -21,7 +21,7 @@ import org.orrery.sql.exec.sort.RadixSort;
 public final class SortedGroups {
   private final KeyGroups groups;
   private final RowStore rows;
-  private final int column;
+
   private final OuterBounds bounds;
   private final List<Bound> edges;
 
@@ -30,6 +30,9 @@ public final class SortedGroups {
 
   /** The column's value, with these bits flipped, for each place in the groups' order. */
   private final long[] ranks;
+
+  /** The column's values in each page of the rows. */
+  private final long[][] pages;
 
   private final BitSet sortedGroups = new BitSet();
   private final RadixSort sort;
@@ -52,7 +55,7 @@ public final class SortedGroups {
       OuterBounds bounds,
       Operators factory) {
     this.rows = rows;
-    this.column = column;
+
     this.bounds = bounds;
     this.edges = bounds.edges(column);
     this.flipped = isDescending ? -1 : 0;
@@ -66,6 +69,8 @@ public final class SortedGroups {
         new KeyGroups(
             rows, count == order.length ? order : Arrays.copyOf(order, count), bounds, factory);
     this.ranks = new long[edges.isEmpty() ? 0 : count];
+    this.pages = new long[edges.isEmpty() ? 0 : Math.ceilDiv(rows.rowCount(), Batch.ROWS_MAX)][];
+    Arrays.setAll(pages, page -> ((LongVector) rows.column(page, column)).values());
     this.sort = new RadixSort(groups.order(), ranks);
   }
 
@@ -80,9 +85,7 @@ public final class SortedGroups {
     if (!edges.isEmpty() && from < to && !sortedGroups.get(group)) {
       int[] order = groups.order();
       for (int i = from; i < to; i++) {
-        ranks[i] =
-            ((LongVector) rows.columnOf(order[i], column)).getLong(RowStore.positionOf(order[i]))
-                ^ flipped;
+        ranks[i] = pages[order[i] / Batch.ROWS_MAX][RowStore.positionOf(order[i])] ^ flipped;
       }
       sort.sort(from, to);
       sortedGroups.set(group);

@@ -163,7 +163,7 @@ public final class RowLookup {
     if (areBranchesWorth(found)) {
       found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true)));
     }
-    if (isPlain && (found == null || !found.areFew())) {
+    if (areValuesWorth(found)) {
       found = byValues(found, rows.rowCount(), each -> in(rows, reader, each, each.isOfValues()));
     }
     if (unindexed != null && (found == null || !found.areFew())) {
@@ -178,6 +178,11 @@ public final class RowLookup {
       found = WantedRows.both(found, index == null ? null : in(rows, index, each));
     }
     return found;
+  }
+
+  /** Where no index has served a chunk, its blocks are sorted by series or mostly wanted. */
+  private boolean areValuesWorth(@Nullable WantedRows found) {
+    return found == null ? isPlain : !found.areFew();
   }
 
   private boolean areBranchesWorth(@Nullable WantedRows found) {
@@ -335,7 +340,7 @@ public final class RowLookup {
     if (areBranchesWorth(found)) {
       found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, rowCount, each, seen)));
     }
-    if (isPlain && (found == null || !found.areFew())) {
+    if (areValuesWorth(found)) {
       found = byValues(found, rowCount, each -> in(rows, rowCount, each, seen));
     }
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
