@@ -117,3 +117,39 @@ SELECT sum(id) FILTER (WHERE EXISTS (SELECT FROM sales s LEFT JOIN visits v ON v
 -- A table without an index is searched a few times, and then kept.
 SELECT answer, scans < 12 AS few FROM work_of('SELECT sum((SELECT count(*) FROM visits v JOIN sales s ON s.id = v.n
   WHERE v.id = g / 3 AND s.amount < g % 11)) FROM generate_series(1, 20000) g', 'visits');
+
+-- What single runs do not get to is not computed: an arm with a notice, and a branch without an end.
+SELECT sum((SELECT max(length(coalesce(s.note, to_tsquery('english', repeat(' ', b.level) || 'the')::text)))
+  FROM sales s JOIN sales t ON t.id = s.id + 1 WHERE s.buyer = b.id)) FROM buyers b WHERE id > 100;
+SELECT sum((SELECT id FROM sales WHERE id = b.id UNION ALL
+  SELECT (WITH RECURSIVE r (n) AS (SELECT s.id UNION ALL SELECT n FROM r) SELECT max(n) FROM r) FROM sales s WHERE id = b.id LIMIT 1))
+  FROM buyers b WHERE id > 100;
+
+-- A sorted side of a join keeps its order.
+SELECT count(*) FROM buyers b WHERE id BETWEEN 10 AND 40 AND ARRAY[id + 2, id + 1, id] =
+  ARRAY(SELECT id FROM (SELECT * FROM buyers ORDER BY id DESC) s WHERE id IN (SELECT unnest(ARRAY[b.id + 1, b.id, b.id + 2])));
+
+-- Long series run alone for each outer row. Their joins do not.
+CREATE TABLE levels (at timestamptz NOT NULL, tank int, sale int);
+SELECT created FROM create_hypertable('levels', 'at');
+INSERT INTO levels SELECT to_timestamp(g / 5 * 60), g % 5, g * 7919 % 100000 + 1 FROM generate_series(0, 99999) g;
+CHECKPOINT;
+CREATE INDEX ON levels (tank, at);
+SELECT answer, scans < 10 AS few FROM unnest(ARRAY[
+  'sum(amount) FROM levels JOIN sales s ON s.id = sale WHERE tank IN (level, 4) AND at BETWEEN t AND t + ''5 min''',
+  'amount FROM levels JOIN sales s ON s.id = sale WHERE tank = level AND at < t ORDER BY at DESC LIMIT 1']) q,
+  work_of(format('SELECT sum(id * (SELECT %s)) FROM buyers, to_timestamp(id * 3000) t', q), 'sales');
+SELECT sum(id * (SELECT amount FROM levels JOIN sales s ON s.id = sale WHERE tank = level AND at < t AND amount > 7 ORDER BY at DESC LIMIT 1))
+  FROM buyers, to_timestamp(id * 3000) t;
+
+-- The peak of a short time is not searched among all rows in the order of their values.
+SELECT sum((SELECT sale FROM levels WHERE at BETWEEN t AND t + '1 min' ORDER BY sale DESC LIMIT 1))
+  FROM generate_series(1, 30000) g, to_timestamp(g * 1200) t;
+
+-- A real-time aggregate is read once for all outer rows.
+CREATE MATERIALIZED VIEW peaks WITH (timescaledb.continuous, timescaledb.materialized_only = false) AS
+  SELECT time_bucket('1 day', at) AS day, sale % 250 AS buyer, max(sale) AS peak FROM levels GROUP BY 1, 2 WITH NO DATA;
+CALL refresh_continuous_aggregate('peaks', NULL, '1970-01-13Z');
+SELECT answer, scans < 10 AS few FROM unnest(ARRAY['peak FROM peaks WHERE buyer = b.id ORDER BY day DESC LIMIT 1',
+  'peak FROM peaks WHERE buyer = b.id ORDER BY day LIMIT 1', 'count(*) FROM peaks WHERE buyer = b.id']) q,
+  work_of(format('SELECT sum(id * (SELECT %s)) FROM buyers b', q), 'levels');

@@ -16,7 +16,10 @@ import org.orrery.sql.exec.plan.SearchCosts;
 final class ListedRuns {
 
   /** So many rows are looked up in the time of one run. */
-  private static final int ROWS_A_RUN = 24;
+  static final int ROWS_A_RUN = 24;
+
+  /** A single run with joins or subqueries costs as much as so many runs of a scan. */
+  static final int COMPOUND_RUNS = 6;
 
   private final ListPlanner planner;
   private final Operators factory;
@@ -38,6 +41,8 @@ final class ListedRuns {
       return null;
     }
     return switch (plan) {
+      // Its own subqueries would run for each owner too, and the scan would not end early.
+      case TableScan _ when demand.mayEndEarly() && ListPlanner.isCompound(plan) -> null;
       case TableScan scan
           when demand.need() == Need.ANY_ROW
               && SearchCosts.isLookedUp(scan)

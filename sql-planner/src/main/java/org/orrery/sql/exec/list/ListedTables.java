@@ -38,9 +38,6 @@ final class ListedTables {
 
   private static final int CACHED_ROWS_MAX = 1 << 22;
 
-  /** A single run with joins or subqueries costs as much as so many runs of a scan. */
-  private static final int COMPOUND_RUNS = 6;
-
   /**
    * A joined input without an index is read once for all lists, if its tables have at most so many
    * rows.
@@ -252,7 +249,7 @@ final class ListedTables {
       return planner.isCompound() ? ListPlanner.COMPOUND_ROWS_MAX : ListPlanner.ROWS_MAX;
     }
     return (tableRows < CACHED_ROWS_MAX ? EARLY_ROWS_MAX : UNCACHED_ROWS_MAX)
-        * (planner.isCompound() ? COMPOUND_RUNS : 1)
+        * (planner.isCompound() ? ListedRuns.COMPOUND_RUNS : 1)
         / Math.max(1, RowWidths.of(scan, planner.factory().context()));
   }
 

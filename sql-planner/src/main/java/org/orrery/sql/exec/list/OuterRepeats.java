@@ -15,8 +15,6 @@ import org.orrery.sql.exec.rows.KeyTable;
  * costs less than lists do.
  */
 final class OuterRepeats {
-  /** So many rows of lists are looked up in the time of one run. */
-  private static final int ROWS_A_RUN = 24;
 
   /** As how many rows the search for a list counts. */
   private static final int ROWS_A_SEARCH = 2;
@@ -26,6 +24,7 @@ final class OuterRepeats {
 
   private final List<Integer> columns;
   private final KeyTable values;
+  private final int rowsARun;
 
   OuterRepeats(PhysicalPlan plan, int correlation) {
     var read = new TreeMap<Integer, SqlType>();
@@ -39,6 +38,8 @@ final class OuterRepeats {
             read.put(outer.index(), outer.type());
           }
         });
+    this.rowsARun =
+        ListedRuns.ROWS_A_RUN * (ListPlanner.isCompound(plan) ? ListedRuns.COMPOUND_RUNS : 1);
     this.columns = List.copyOf(read.keySet());
     this.values = new KeyTable(List.copyOf(read.values()));
   }
@@ -52,6 +53,6 @@ final class OuterRepeats {
     }
     values.assign(outer.columns(columns), outer.selection(), outer.size(), new int[outer.size()]);
     return (runs.listCount() - values.count()) * (ROWS_A_SEARCH + runs.listLength())
-        > ROWS_A_RUN * values.count();
+        > rowsARun * values.count();
   }
 }

@@ -36,6 +36,8 @@ public final class OuterBounds {
   /** The same where a start reads an index of a plain table. */
   static final int ROWS_PER_LOOKUP = 256;
 
+  private static final int CACHED_ROWS_MAX = 1 << 20;
+
   /** Memory for each row's place in an order, and for sorting. */
   private static final long ORDER_BYTES_A_ROW = 4L * Integer.BYTES;
 
@@ -90,6 +92,14 @@ public final class OuterBounds {
   /** Whether the last key is one of a list. */
   boolean hasList() {
     return !keyBounds.isEmpty() && keyBounds.getLast().comparison() == Comparison.ANY;
+  }
+
+  /**
+   * {@link #ROWS_PER_START} for a table of so many rows. Grouping millions of them misses the
+   * cache.
+   */
+  static int rowsPerStart(long rowCount) {
+    return rowCount > CACHED_ROWS_MAX ? ROWS_PER_START / 2 : ROWS_PER_START;
   }
 
   static boolean readsAround(Expr expression) {

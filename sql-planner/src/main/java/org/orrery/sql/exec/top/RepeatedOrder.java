@@ -264,7 +264,7 @@ public final class RepeatedOrder {
       boolean isMerged =
           opensAllChunks()
               && SearchCosts.leadsOrder(scan.table(), scan.columns().get(sortColumn(0)));
-      int rowsAChunk = isMerged ? ROWS_PER_MERGED_CHUNK : OuterBounds.ROWS_PER_START;
+      int rowsAChunk = isMerged ? ROWS_PER_MERGED_CHUNK : OuterBounds.rowsPerStart(allRows);
       rowsAStart = isLookup() ? OuterBounds.ROWS_PER_LOOKUP : rowsAChunk * opened;
       if (scan.table().partitioning() != null && keyColumns.isEmpty() && !isMerged) {
         long startsMax = STARTS_A_CHUNK * Math.max(1, chunks.size());

@@ -157,7 +157,7 @@ public final class RepeatedRanges {
     if (starts == STARTS_MIN) {
       allRows = TableScanOperator.splits(bounds.alone(), factory).rows();
       rowsAStart =
-          bounds.isLookup(edges) ? OuterBounds.ROWS_PER_LOOKUP : OuterBounds.ROWS_PER_START;
+          bounds.isLookup(edges) ? OuterBounds.ROWS_PER_LOOKUP : OuterBounds.rowsPerStart(allRows);
     }
     if (bounds.isDue(starts, allRows, rowsAStart, factory)) {
       return true;

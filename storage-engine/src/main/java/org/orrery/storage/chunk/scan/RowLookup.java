@@ -156,15 +156,27 @@ public final class RowLookup {
     if (rowIds != null) {
       return named(rowIds, firstRowId, rows.rowCount());
     }
-    WantedRows found = null;
+    Function<KeyRanges, @Nullable WantedRows> ofValue =
+        each -> in(rows, reader, each, each.isOfValues());
+    // A series has many rows in a chunk, so a few series are looked up with their times at once.
+    boolean areValuesFirst =
+        !isPlain
+            && !keys.isEmpty()
+            && keys.getFirst().ranges().getLast().anyOf() != null
+            && !isSorted(rows, keys.getFirst());
+    WantedRows found =
+        areValuesFirst ? byValues(null, LISTED_SERIES_MIN * ROWS_A_COMBINATION, ofValue) : null;
+    if (found != null && terms.isEmpty() && oneOf.isEmpty()) {
+      return found;
+    }
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
       found = WantedRows.both(found, in(rows, reader, keys.get(i), keys.get(i).isOfValues()));
     }
     if (areBranchesWorth(found)) {
       found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true)));
     }
-    if (areValuesWorth(found)) {
-      found = byValues(found, rows.rowCount(), each -> in(rows, reader, each, each.isOfValues()));
+    if (isPlain && (found == null || !found.areFew())) {
+      found = byValues(found, rows.rowCount(), ofValue);
     }
     if (unindexed != null && (found == null || !found.areFew())) {
       found = WantedRows.both(found, byKey(rows, reader, unindexed));
@@ -178,11 +190,6 @@ public final class RowLookup {
       found = WantedRows.both(found, index == null ? null : in(rows, index, each));
     }
     return found;
-  }
-
-  /** Where no index has served a chunk, its blocks are sorted by series or mostly wanted. */
-  private boolean areValuesWorth(@Nullable WantedRows found) {
-    return found == null ? isPlain : !found.areFew();
   }
 
   private boolean areBranchesWorth(@Nullable WantedRows found) {
@@ -340,7 +347,7 @@ public final class RowLookup {
     if (areBranchesWorth(found)) {
       found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, rowCount, each, seen)));
     }
-    if (areValuesWorth(found)) {
+    if (isPlain && (found == null || !found.areFew())) {
       found = byValues(found, rowCount, each -> in(rows, rowCount, each, seen));
     }
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
