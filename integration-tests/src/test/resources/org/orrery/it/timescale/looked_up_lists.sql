@@ -43,14 +43,20 @@ CREATE TABLE shapes (name, query) AS VALUES
   ('except', 'SELECT sum(amount) FROM (SELECT amount FROM sales WHERE buyer = b.id EXCEPT ALL SELECT amount FROM sales WHERE id = b.id) s'),
   ('computed key', 'SELECT sum(amount * b.level) FROM sales WHERE code = md5(b.id::text)::uuid'),
   ('most frequent', 'SELECT amount / 4 FROM sales WHERE buyer = b.id GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1');
---> 15 rows
+--> 23 rows
 SELECT name, s.answer, s.answer = l.answer AS same, greatest(s.scans, l.scans) < 10 AS few FROM shapes,
   work_of(format('SELECT sum(b.id * (%s)) FROM buyers b', query), 'sales') s,
   work_of(format('SELECT sum(b.id * x) FROM buyers b LEFT JOIN LATERAL (%s) l (x) ON true', query), 'sales') l ORDER BY name;
 --> (name text, answer text, same bool, few bool)
+--> above its mean | {(78795)} | t | t
+--> among others | {(741053)} | t | t
 --> below | {(1451957661)} | t | t
+--> by a subquery | {(198084)} | t | t
+--> computed key | {(1479211)} | t | t
+--> except | {(673687)} | t | t
 --> joined | {(1279531251)} | t | t
 --> last | {(198084)} | t | t
+--> limit of its own | {(3391975844)} | t | t
 --> most frequent | {(21086)} | t | t
 --> nearest | {(2018228155)} | t | t
 --> nested | {(219328)} | t | t
@@ -61,6 +67,8 @@ SELECT name, s.answer, s.answer = l.answer AS same, greatest(s.scans, l.scans) <
 --> second | {(2138950014)} | t | t
 --> ties | {(5443607523)} | t | t
 --> two keys | {(1565856681)} | t | t
+--> two outer keys | {(238572)} | t | t
+--> two rows out | {(64748)} | t | t
 --> weighted | {(985985)} | t | t
 --> window | {(3664612)} | t | t
 SELECT answer, scans < 10 AS few FROM work_of('SELECT sum(id) FILTER (WHERE EXISTS (SELECT FROM sales
@@ -103,53 +111,84 @@ SELECT count(*) FROM generate_series(101, 20000) g
 -- So would all pairs of tables that are tied to different outer values.
 SELECT count(*) FROM generate_series(101, 20000) g
   WHERE EXISTS (SELECT FROM sales x JOIN sales y ON y.id % 3 = x.amount WHERE x.buyer = g AND y.buyer = g + 1);
+--> (count int8)
+--> 19900
 SELECT sum((SELECT count(*) FROM sales x JOIN sales y ON y.id % 3 = x.amount WHERE x.buyer = g AND y.buyer = g + 1))
   FROM generate_series(101, 20000) g;
+--> (sum numeric)
+--> 28971
 
 -- EXISTS goes on behind the rows that it has tried, and tries all on the padded side of a join.
 CREATE TABLE visits AS SELECT g AS id, g % 400 AS buyer, g / 400 AS n FROM generate_series(0, 7999) g;
+--> 8000 rows
 CREATE INDEX ON visits (buyer);
 SELECT sum(id) FILTER (WHERE EXISTS (SELECT FROM visits v JOIN sales s ON s.id = v.id WHERE v.buyer = b.id AND s.id > b.id * b.level * 20))
   FROM buyers b;
+--> (sum int8)
+--> 24470
 SELECT sum(id) FILTER (WHERE EXISTS (SELECT FROM sales s LEFT JOIN visits v ON v.buyer = s.buyer AND v.n > s.amount * b.level
   WHERE s.buyer = b.id AND coalesce(v.n, -1) < 0)) FROM buyers b WHERE id > 100;
+--> (sum int8)
+--> 24313
 
 -- A table without an index is searched a few times, and then kept.
 SELECT answer, scans < 12 AS few FROM work_of('SELECT sum((SELECT count(*) FROM visits v JOIN sales s ON s.id = v.n
   WHERE v.id = g / 3 AND s.amount < g % 11)) FROM generate_series(1, 20000) g', 'visits');
+--> (answer text, few bool)
+--> {(9630)} | t
 
 -- What single runs do not get to is not computed: an arm with a notice, and a branch without an end.
 SELECT sum((SELECT max(length(coalesce(s.note, to_tsquery('english', repeat(' ', b.level) || 'the')::text)))
   FROM sales s JOIN sales t ON t.id = s.id + 1 WHERE s.buyer = b.id)) FROM buyers b WHERE id > 100;
+--> (sum int8)
+--> 200
 SELECT sum((SELECT id FROM sales WHERE id = b.id UNION ALL
   SELECT (WITH RECURSIVE r (n) AS (SELECT s.id UNION ALL SELECT n FROM r) SELECT max(n) FROM r) FROM sales s WHERE id = b.id LIMIT 1))
   FROM buyers b WHERE id > 100;
+--> (sum int8)
+--> 40100
 
 -- A sorted side of a join keeps its order.
 SELECT count(*) FROM buyers b WHERE id BETWEEN 10 AND 40 AND ARRAY[id + 2, id + 1, id] =
   ARRAY(SELECT id FROM (SELECT * FROM buyers ORDER BY id DESC) s WHERE id IN (SELECT unnest(ARRAY[b.id + 1, b.id, b.id + 2])));
+--> (count int8)
+--> 31
 
 -- Long series run alone for each outer row. Their joins do not.
-CREATE TABLE levels (at timestamptz NOT NULL, tank int, sale int);
+CREATE TABLE levels (at timestamptz NOT NULL, tank int, sale int, buyer int GENERATED ALWAYS AS (sale % 250) STORED);
 SELECT created FROM create_hypertable('levels', 'at');
+--> (created bool)
+--> t
 INSERT INTO levels SELECT to_timestamp(g / 5 * 60), g % 5, g * 7919 % 100000 + 1 FROM generate_series(0, 99999) g;
+--> 100000 rows
 CHECKPOINT;
 CREATE INDEX ON levels (tank, at);
 SELECT answer, scans < 10 AS few FROM unnest(ARRAY[
   'sum(amount) FROM levels JOIN sales s ON s.id = sale WHERE tank IN (level, 4) AND at BETWEEN t AND t + ''5 min''',
   'amount FROM levels JOIN sales s ON s.id = sale WHERE tank = level AND at < t ORDER BY at DESC LIMIT 1']) q,
   work_of(format('SELECT sum(id * (SELECT %s)) FROM buyers, to_timestamp(id * 3000) t', q), 'sales');
+--> (answer text, few bool)
+--> {(1989735)} | t
+--> {(187305)} | t
 SELECT sum(id * (SELECT amount FROM levels JOIN sales s ON s.id = sale WHERE tank = level AND at < t AND amount > 7 ORDER BY at DESC LIMIT 1))
   FROM buyers, to_timestamp(id * 3000) t;
+--> (sum int8)
+--> 381478
 
 -- The peak of a short time is not searched among all rows in the order of their values.
 SELECT sum((SELECT sale FROM levels WHERE at BETWEEN t AND t + '1 min' ORDER BY sale DESC LIMIT 1))
   FROM generate_series(1, 30000) g, to_timestamp(g * 1200) t;
+--> (sum int8)
+--> 92967007
 
 -- A real-time aggregate is read once for all outer rows.
 CREATE MATERIALIZED VIEW peaks WITH (timescaledb.continuous, timescaledb.materialized_only = false) AS
-  SELECT time_bucket('1 day', at) AS day, sale % 250 AS buyer, max(sale) AS peak FROM levels GROUP BY 1, 2 WITH NO DATA;
+  SELECT time_bucket('1 day', at) AS day, buyer, max(sale) AS peak FROM levels GROUP BY 1, 2 WITH NO DATA;
 CALL refresh_continuous_aggregate('peaks', NULL, '1970-01-13Z');
 SELECT answer, scans < 10 AS few FROM unnest(ARRAY['peak FROM peaks WHERE buyer = b.id ORDER BY day DESC LIMIT 1',
   'peak FROM peaks WHERE buyer = b.id ORDER BY day LIMIT 1', 'count(*) FROM peaks WHERE buyer = b.id']) q,
   work_of(format('SELECT sum(id * (SELECT %s)) FROM buyers b', q), 'levels');
+--> (answer text, few bool)
+--> {(2936334326)} | t
+--> {(2949150326)} | t
+--> {(435652)} | t

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.list;
 
+import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
@@ -22,8 +24,11 @@ final class ListExpressions {
 
   private final ListPlanner planner;
 
-  /** The lists of such subqueries, by their plans. */
-  private final IdentityHashMap<PhysicalPlan, ListPlan> nested = new IdentityHashMap<>(1);
+  /**
+   * The lists of such subqueries. One WITH query may be the plan of subqueries of several kinds.
+   */
+  private final IdentityHashMap<PhysicalPlan, Map<Expr.Subquery.Kind, ListPlan>> nested =
+      new IdentityHashMap<>(1);
 
   ListExpressions(ListPlanner planner) {
     this.planner = planner;
@@ -33,7 +38,7 @@ final class ListExpressions {
    * The list of a subquery in expressions that {@link #suit}; null if it reads only its own row.
    */
   @Nullable ListPlan listOf(Expr.Subquery subquery) {
-    return nested.get(subquery.plan());
+    return nested.getOrDefault(subquery.plan(), Map.of()).get(subquery.kind());
   }
 
   /**
@@ -59,11 +64,14 @@ final class ListExpressions {
       return ScanValues.isSubquery(subquery)
           || (isQuiet(subquery.plan()) && (!isSpare || isCheap(subquery)));
     }
-    ListPlan plan = nested.containsKey(subquery.plan()) ? listOf(subquery) : planner.of(subquery);
+    ListPlan known = listOf(subquery);
+    ListPlan plan = known == null ? planner.of(subquery) : known;
     if (plan == null || !SubqueryAnswers.takeLists(subquery)) {
       return false;
     }
-    nested.put(subquery.plan(), plan);
+    nested
+        .computeIfAbsent(subquery.plan(), _ -> new EnumMap<>(Expr.Subquery.Kind.class))
+        .put(subquery.kind(), plan);
     return true;
   }
 

@@ -119,14 +119,14 @@ final class ListOperators {
   }
 
   Operator sets(Operator input, PhysicalPlan.ProjectSet sets) {
-    WidenedLists below = widened(input, sets.input().types().size(), arguments(sets.calls()));
+    WidenedLists below = widened(input, sets.input().types().size(), List.copyOf(sets.calls()));
     return calls(
         new ProjectSetOperator(
             below.moved(sets.calls()), factory(), below.rows(), 1 + sets.input().types().size()));
   }
 
   Operator functions(Operator owners, PhysicalPlan.FunctionScan ofOne) {
-    WidenedLists below = widened(owners, 0, arguments(ofOne.calls()));
+    WidenedLists below = widened(owners, 0, List.copyOf(ofOne.calls()));
     var scan =
         new PhysicalPlan.FunctionScan(
             below.moved(ofOne.calls()), ofOne.withOrdinality(), ofOne.types());
@@ -160,10 +160,6 @@ final class ListOperators {
 
   WidenedLists widened(Operator input, int width, List<Expr> expressions) {
     return new WidenedLists(input, width, expressions, this);
-  }
-
-  private static List<Expr> arguments(List<Expr.Call> calls) {
-    return calls.stream().flatMap(call -> call.arguments().stream()).toList();
   }
 
   /** Whether a subquery reads the rows around the lists. */

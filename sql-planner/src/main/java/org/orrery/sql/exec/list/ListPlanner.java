@@ -28,7 +28,7 @@ final class ListPlanner {
 
   /**
    * The most rows that a function or a table may give for an outer row, on average. Longer lists
-   * are better left to single runs, which compute an expression of the outer row only once.
+   * are better left to single runs, which copy no rows.
    */
   static final int ROWS_MAX = 32;
 
@@ -126,10 +126,11 @@ final class ListPlanner {
           default -> step(plan, demand);
         };
     // Where a scan needs single runs anyway, these are better at its limit or its aggregate too.
-    ListPlan single =
-        own == null || (runs.plannedCount() > runsBefore && !isCompound(plan))
-            ? runs.of(plan, demand)
-            : null;
+    // Over joins, a limit saves those that run for each row of another.
+    int runCount = runs.plannedCount() - runsBefore;
+    boolean areRunsBetter = own == null || runCount > 1 || (runCount == 1 && !isCompound(plan));
+    // The sort above kept first rows relies on their order.
+    ListPlan single = areRunsBetter && !tables.areFirstKept(plan) ? runs.of(plan, demand) : null;
     own = single == null ? own : single;
     return own == null ? tables.ofClosed(plan, demand) : own;
   }
@@ -154,8 +155,9 @@ final class ListPlanner {
     for (int chosen : factory.chosen(union)) {
       PhysicalPlan branch = union.inputs().get(chosen);
       boolean isLastResort = choice == null && demand.mayEndEarly() && !parts.isEmpty();
+      int runsBefore = runs.plannedCount();
       ListPlan part = isLastResort && mayCostMuch(branch) ? null : of(branch, demand);
-      if (part == null) {
+      if (part == null || (isLastResort && runs.plannedCount() > runsBefore)) {
         return null;
       }
       parts.add(part);

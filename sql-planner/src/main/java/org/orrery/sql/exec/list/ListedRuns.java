@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
+import org.orrery.data.Batch;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans.Need;
 import org.orrery.sql.exec.plan.Expr;
@@ -41,8 +42,11 @@ final class ListedRuns {
       return null;
     }
     return switch (plan) {
-      // Its own subqueries would run for each owner too, and the scan would not end early.
-      case TableScan _ when demand.mayEndEarly() && ListPlanner.isCompound(plan) -> null;
+      // The scan would not end early.
+      case TableScan _
+          when demand.mayEndEarly()
+              && (ListPlanner.isCompound(plan) || planner.isCostly(plan, Batch.ROWS_MAX)) ->
+          null;
       case TableScan scan
           when demand.need() == Need.ANY_ROW
               && SearchCosts.isLookedUp(scan)
@@ -102,7 +106,11 @@ final class ListedRuns {
   }
 
   private @Nullable ListPlan planned(PhysicalPlan plan, double rows, ListPlan.Maker maker) {
-    if (Plans.isClosed(plan) || !Plans.scansStorage(plan) || !ListExpressions.isQuiet(plan)) {
+    boolean isIndexed = plan instanceof TableScan || SearchCosts.needsNoSearch(plan);
+    if (!isIndexed
+        || Plans.isClosed(plan)
+        || !Plans.scansStorage(plan)
+        || !ListExpressions.isQuiet(plan)) {
       return null;
     }
     plannedCount++;

@@ -39,7 +39,7 @@ final class ListedTables {
   private static final int CACHED_ROWS_MAX = 1 << 22;
 
   /**
-   * A joined input without an index is read once for all lists, if its tables have at most so many
+   * A derived table without an index is read once for all lists, if its tables have at most so many
    * rows.
    */
   private static final int WHOLE_ROWS_MAX = 1 << 16;

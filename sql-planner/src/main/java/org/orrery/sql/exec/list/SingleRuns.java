@@ -88,6 +88,7 @@ final class SingleRuns implements Operator {
     context.checkCancelled();
     slice.bind(owner, context);
     int first = all.rowCount();
+    long scannedBefore = context.scannedRows();
     lastRun =
         lastRun != null && context.reruns(plan).mayRewind() && lastRun.rewind()
             ? lastRun
@@ -102,6 +103,9 @@ final class SingleRuns implements Operator {
         slice.holds(all.retainedBytes());
       }
     }
+    // A single run of the whole subquery might have ended such a scan early.
+    slice.searched(
+        plan instanceof PhysicalPlan.TableScan ? context.scannedRows() - scannedBefore : 0);
     owners = owners.length < all.rowCount() ? Arrays.copyOf(owners, 2 * all.rowCount()) : owners;
     Arrays.fill(owners, first, all.rowCount(), owner);
   }

@@ -140,7 +140,7 @@ public final class RepeatedOrder {
     isHopeless =
         keyColumns.size() + edges.size() == 0
             || scan.withRowIds()
-            || isWithinTimes()
+
             // Its branches find a row among many that are equal in the first key.
             || (scan.indexes().asked().branchesReadAround() && isLookup() && rowEdge.isEmpty())
             || factory.context().snapshot().watch() != null
@@ -178,19 +178,6 @@ public final class RepeatedOrder {
         new RepeatedOrder(
             new PhysicalPlan.Limit(sort, null, one, List.of()), sort, scan, factory, onKept);
     return !order.isHopeless && !order.edges.isEmpty() ? order : null;
-  }
-
-  /**
-   * Whether the row around gives both ends of a hypertable's time, which another order would
-   * scatter.
-   */
-  private boolean isWithinTimes() {
-    TableSchema.Partitioning partitioning = scan.table().partitioning();
-    int time =
-        partitioning == null
-            ? -1
-            : scan.columns().indexOf(scan.table().indexOf(partitioning.timeColumnId()));
-    return time >= 0 && time != sortColumn(0) && bounds.edges(time).size() > 1;
   }
 
   private int sortColumn(int key) {
