@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.list;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -19,6 +20,9 @@ final class SliceRuns {
 
   private static final int SLICE_GROWTH = 4;
 
+  /** A slice takes up to so many outer rows for each owner that it may have. */
+  private static final int REPEATS_MAX = 16;
+
   /** A search costs the same for few keys, so the first one asks for about so many rows. */
   private static final int FIRST_SEARCH_ROWS = 8_192;
 
@@ -29,7 +33,7 @@ final class SliceRuns {
   private final boolean readsTables;
   private final @Nullable ExistsTrial trial;
 
-  /** How many outer rows the next slice may have. */
+  /** How many owners the next slice may have. */
   private int sliceRows;
 
   private long listCount;
@@ -69,17 +73,35 @@ final class SliceRuns {
    * @throws GivenUp when they are too long
    */
   RowLists of(Batch outer, int from) {
-    Batch rows = outer.range(from, Math.min(outer.size(), from + sliceRows));
-    int[] owners = readsTables || slice.isNested() ? slice.numberValues(rows) : null;
+    int[] owners =
+        readsTables || slice.isNested()
+            ? ownersOf(outer.range(from, Math.min(outer.size(), from + REPEATS_MAX * sliceRows)))
+            : null;
+    Batch rows =
+        outer.range(
+            from, owners == null ? Math.min(outer.size(), from + sliceRows) : from + owners.length);
     Batch distinct = owners == null ? rows : firstRows(rows, owners);
     listCount += distinct.size();
     RowLists lists = trial == null ? run(distinct) : trial.of(distinct, this::run);
     long fitting =
-        OuterSlice.BYTES_MAX / SLICE_GROWTH * rows.size() / Math.max(1, slice.heldBytes());
+        OuterSlice.BYTES_MAX / SLICE_GROWTH * distinct.size() / Math.max(1, slice.heldBytes());
     sliceRows =
         Math.clamp(
             Math.min(fitting, (long) SLICE_GROWTH * sliceRows), SLICE_GROWTH, Batch.ROWS_MAX);
     return owners == null ? lists : lists.picked(owners);
+  }
+
+  /** The owners of as many first rows as fit a slice; null if rows cannot share owners. */
+  private int @Nullable [] ownersOf(Batch rows) {
+    int[] numbers = slice.numberValues(rows);
+    if (numbers == null) {
+      return null;
+    }
+    int count = 0;
+    while (count < numbers.length && numbers[count] < sliceRows) {
+      count++;
+    }
+    return Arrays.copyOf(numbers, count);
   }
 
   private RowLists run(Batch outer) {
