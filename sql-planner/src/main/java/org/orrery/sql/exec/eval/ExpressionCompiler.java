@@ -265,7 +265,6 @@ public final class ExpressionCompiler {
   }
 
   private Evaluator subquery(Expr.Subquery subquery) {
-
     Expr known = settled.of(subquery);
     if (known != null) {
       return compile(known);

@@ -342,7 +342,6 @@ final class SubqueryEvaluator implements Evaluator {
   /** Whether EXISTS should read its rows for all keys, now that more rows ask. */
   private boolean isWorthAll(
       Expr.Subquery.Membership membership, Vector[] keys, int @Nullable [] selection, int count) {
-
     SubqueryFindings found = findings();
     if (found.members != null) {
       return true;

@@ -62,7 +62,6 @@ final class KeptLists implements Operator {
   }
 
   private void find(Batch values) {
-
     kept.groups().find(values, starts, ends);
     int total = 0;
     for (int i = 0; i < slice.size(); i++) {

@@ -77,7 +77,6 @@ final class ListExpressions {
 
   /** Whether a subquery needs no run for each of many rows. */
   private boolean isCheap(Expr.Subquery subquery) {
-
     return subquery.correlation() < 0
         || subquery.membership() != null
         || planner.of(subquery.plan(), new ListDemand(SubqueryAnswers.need(subquery))) != null;

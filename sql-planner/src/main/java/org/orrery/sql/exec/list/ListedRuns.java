@@ -19,9 +19,6 @@ final class ListedRuns {
   /** So many rows are looked up in the time of one run. */
   static final int ROWS_A_RUN = 24;
 
-  /** A single run with joins or subqueries costs as much as so many runs of a scan. */
-  static final int COMPOUND_RUNS = 6;
-
   private final ListPlanner planner;
   private final Operators factory;
   private int plannedCount;

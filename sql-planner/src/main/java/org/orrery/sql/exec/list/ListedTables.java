@@ -38,6 +38,9 @@ final class ListedTables {
 
   private static final int CACHED_ROWS_MAX = 1 << 22;
 
+  /** A single run with joins or subqueries costs as much as so many runs of a scan. */
+  private static final int COMPOUND_RUNS = 6;
+
   /**
    * A derived table without an index is read once for all lists, if its tables have at most so many
    * rows.
@@ -249,7 +252,7 @@ final class ListedTables {
       return planner.isCompound() ? ListPlanner.COMPOUND_ROWS_MAX : ListPlanner.ROWS_MAX;
     }
     return (tableRows < CACHED_ROWS_MAX ? EARLY_ROWS_MAX : UNCACHED_ROWS_MAX)
-        * (planner.isCompound() ? ListedRuns.COMPOUND_RUNS : 1)
+        * (planner.isCompound() ? COMPOUND_RUNS : 1)
         / Math.max(1, RowWidths.of(scan, planner.factory().context()));
   }
 

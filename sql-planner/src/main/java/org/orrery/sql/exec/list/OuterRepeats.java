@@ -24,7 +24,6 @@ final class OuterRepeats {
 
   private final List<Integer> columns;
   private final KeyTable values;
-  private final int rowsARun;
 
   OuterRepeats(PhysicalPlan plan, int correlation) {
     var read = new TreeMap<Integer, SqlType>();
@@ -38,8 +37,6 @@ final class OuterRepeats {
             read.put(outer.index(), outer.type());
           }
         });
-    this.rowsARun =
-        ListedRuns.ROWS_A_RUN * (ListPlanner.isCompound(plan) ? ListedRuns.COMPOUND_RUNS : 1);
     this.columns = List.copyOf(read.keySet());
     this.values = new KeyTable(List.copyOf(read.values()));
   }
@@ -53,6 +50,6 @@ final class OuterRepeats {
     }
     values.assign(outer.columns(columns), outer.selection(), outer.size(), new int[outer.size()]);
     return (runs.listCount() - values.count()) * (ROWS_A_SEARCH + runs.listLength())
-        > rowsARun * values.count();
+        > ListedRuns.ROWS_A_RUN * values.count();
   }
 }

@@ -140,7 +140,6 @@ public final class RepeatedOrder {
     isHopeless =
         keyColumns.size() + edges.size() == 0
             || scan.withRowIds()
-
             // Its branches find a row among many that are equal in the first key.
             || (scan.indexes().asked().branchesReadAround() && isLookup() && rowEdge.isEmpty())
             || factory.context().snapshot().watch() != null
