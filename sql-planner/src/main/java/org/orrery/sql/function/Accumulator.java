@@ -46,12 +46,12 @@ public interface Accumulator {
   }
 
   /**
-   * Adds the states of another accumulator of the same call.
+   * Adds states of another accumulator of the same call.
    *
-   * @param other the accumulator that is merged in and not used afterwards
+   * @param sources the groups of {@code other} whose states are added, and not used afterwards
    * @param groups for each group of {@code other}, the group here
    */
-  void merge(Accumulator other, int[] groups);
+  void merge(Accumulator other, int[] sources, int[] groups);
 
   /** Writes the results of {@code count} groups from {@code firstGroup} on to rows from 0 on. */
   void results(int firstGroup, int count, Vector target);

@@ -163,7 +163,7 @@ final class RoutineAccumulator implements RowAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     throw Invariant.broken("states of users' aggregates are not merged");
   }
 

@@ -61,7 +61,7 @@ class AggregatesTest {
       Accumulator second = accumulator(function, type);
       addToGroup(first, type, rows.subList(0, split));
       addByGroups(second, type, rows.subList(split, rows.size()));
-      first.merge(second, new int[] {0});
+      first.merge(second, new int[] {0}, new int[] {0});
 
       assertThat(result(function, first)).as("split at %d", split).isEqualTo(expected);
     }

@@ -123,7 +123,7 @@ public final class TypedCalls {
       for (List<Operand> row : share) {
         part.addToGroup(vectors(row.toArray(Operand[]::new)), new int[] {ROW}, 1, 0);
       }
-      all.merge(part, new int[] {0});
+      all.merge(part, new int[] {0}, new int[] {0});
     }
     Vector result = Vector.allocate(type.kind(), 1);
     all.results(0, 1, result);

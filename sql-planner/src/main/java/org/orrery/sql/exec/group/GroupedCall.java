@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -18,7 +18,6 @@ import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Selections;
-import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.StateReader;
 import org.orrery.sql.exec.fragment.StateWriter;
 import org.orrery.sql.exec.plan.AggregateCall;
@@ -38,14 +37,15 @@ public final class GroupedCall implements AutoCloseable {
   private final AggregateCall call;
   private final ExecutionContext context;
   private final Supplier<Accumulator> fresh;
-  private final Accumulator accumulator;
+  private Accumulator accumulator;
+  private int groupCount;
   private final Vector[] arguments;
   private final RunSlices slices = new RunSlices();
   private int[] selection = new int[0];
   private int[] filteredGroups = new int[0];
 
   /** Rows of group, arguments and ORDER BY. */
-  private final @Nullable UniqueRows distinct;
+  private final @Nullable CallValues distinct;
 
   /** Such rows, those kept for ORDER BY. */
   private final @Nullable RowStore buffered;
@@ -89,13 +89,25 @@ public final class GroupedCall implements AutoCloseable {
     rowTypes.add(BuiltinTypes.INT8);
     rowTypes.addAll(types);
     call.order().forEach(key -> rowTypes.add(inputTypes.get(key.column())));
-    List<Integer> groupAndArguments = IntStream.rangeClosed(0, types.size()).boxed().toList();
-    this.distinct =
-        call.isDistinct() ? new UniqueRows(rowTypes, groupAndArguments, context, "DISTINCT") : null;
+
+    this.distinct = call.isDistinct() ? new CallValues(rowTypes, 1 + types.size(), context) : null;
     this.buffered = call.order().isEmpty() ? null : new RowStore(rowTypes);
   }
 
+  /** See {@link Grouping#mayPartition}. */
+  void mayPartitionValues(LongSupplier inputRows) {
+    if (distinct != null && buffered == null) {
+      distinct.mayPartition(
+          inputRows,
+          () -> {
+            accumulator = fresh.get();
+            accumulator.ensureGroups(groupCount);
+          });
+    }
+  }
+
   void ensureGroups(int count) {
+    groupCount = count;
     if (buffered == null) {
       accumulator.ensureGroups(count);
     }
@@ -248,8 +260,10 @@ public final class GroupedCall implements AutoCloseable {
       if (equalRows.findLong(columns, rows, count)) {
         chosen.select(equalRows.firstRows(rows), equalRows.count());
       }
+      distinct.add(chosen, this::deliver);
+    } else {
+      deliver(chosen);
     }
-    deliver(distinct == null ? chosen : distinct.firstOf(chosen));
   }
 
   /** Takes rows of group, arguments and ORDER BY. */
@@ -276,8 +290,8 @@ public final class GroupedCall implements AutoCloseable {
 
   /** Ends the input. The rows of a call with ORDER BY are sorted. */
   void finish() {
-    for (Batch batch = moreDistinct(); batch != null; batch = moreDistinct()) {
-      deliver(batch);
+    if (distinct != null) {
+      distinct.finish(this::deliver);
     }
     if (buffered == null) {
       return;
@@ -292,23 +306,16 @@ public final class GroupedCall implements AutoCloseable {
     ordered = new OrderedGroups(buffered, keys, arguments.length, fresh, context);
   }
 
-  private @Nullable Batch moreDistinct() {
-    return distinct == null ? null : distinct.next();
-  }
-
-  /** Adds another part's states. With DISTINCT its values count instead, as far as they are new. */
-  void merge(GroupedCall other, int[] groups) {
+  /**
+   * Adds another part's states. With DISTINCT all its values count instead, as far as they are new.
+   */
+  void merge(GroupedCall other, int[] sources, int[] groups) {
     if (other.distinct == null) {
-      accumulator.merge(other.accumulator, groups);
-      return;
-    }
-    RowStore.Reader rows =
-        (other.received == null ? other.distinct.keys() : other.received).reader();
-    for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-      mergeDistinct(batch, groups);
-    }
-    for (Batch batch = other.moreDistinct(); batch != null; batch = other.moreDistinct()) {
-      mergeDistinct(batch, groups);
+      accumulator.merge(other.accumulator, sources, groups);
+    } else if (other.received == null) {
+      other.distinct.takeAll(rows -> mergeDistinct(rows, groups));
+    } else {
+      CallValues.drain(other.received.reader()::next, rows -> mergeDistinct(rows, groups));
     }
   }
 
@@ -326,7 +333,7 @@ public final class GroupedCall implements AutoCloseable {
     }
     var values = new Batch(columns, Selections.extent(rows.selection(), rows.size()));
     values.select(rows.selection(), rows.size());
-    deliver(Objects.requireNonNull(distinct).firstOf(values));
+    Objects.requireNonNull(distinct).add(values, this::deliver);
   }
 
   /** The values that DISTINCT holds. */
@@ -338,10 +345,8 @@ public final class GroupedCall implements AutoCloseable {
   void write(StateWriter states) {
     if (distinct == null) {
       ((PortableAccumulator) accumulator).transfer(states);
-    } else if (distinct.hasFiles()) {
-      throw new NotPortable("too many distinct values");
     } else {
-      states.rows(distinct.keys());
+      states.rows(distinct.portable());
     }
   }
 
@@ -350,7 +355,7 @@ public final class GroupedCall implements AutoCloseable {
     if (distinct == null) {
       ((PortableAccumulator) accumulator).transfer(states);
     } else {
-      received = states.rows(distinct.keys().types());
+      received = states.rows(distinct.portable().types());
     }
   }
 

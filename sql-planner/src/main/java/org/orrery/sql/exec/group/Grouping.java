@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.list.Each;
@@ -39,11 +42,15 @@ public final class Grouping {
 
   private static final int SMALL_ROWS = 16;
 
+  /** Groups of so many bytes miss the cache several times, even if their keys index an array. */
+  private static final int LARGE_GROUP_BYTES = 96;
+
   private final PhysicalPlan.HashAggregate plan;
   private final ExecutionContext context;
   private final List<Integer> keyIndexes;
   private final List<SqlType> outputTypes;
   private final int setNumber;
+  private final boolean isExact;
 
   /**
    * Null without keys. Its store also takes keys that nobody will look up: the keys of another
@@ -57,6 +64,8 @@ public final class Grouping {
   private int[] runStarts = new int[0];
   private final List<GroupedCall> calls = new ArrayList<>();
   private @Nullable SpillPartitions overflow;
+  private @Nullable NewKeys newKeys;
+  private boolean wantsPartitions;
 
   /**
    * An empty grouping.
@@ -76,6 +85,7 @@ public final class Grouping {
     this.keyIndexes = keyIndexes;
     this.outputTypes = plan.types();
     this.setNumber = setNumber;
+    this.isExact = isExact;
     List<SqlType> inputTypes = plan.input().types();
     this.table =
         keyIndexes.isEmpty()
@@ -89,7 +99,61 @@ public final class Grouping {
     plan.calls().forEach(call -> calls.add(new GroupedCall(call, inputTypes, isExact, context)));
     if (table == null) {
       calls.forEach(call -> call.ensureGroups(1));
+    } else if (!SharedKeys.maySuit(table.types())) {
+      table.deriveKeys();
     }
+  }
+
+  /** Makes empty groupings of the same set, and does not hold on to this one. */
+  Supplier<Grouping> maker() {
+    return maker(plan, keyIndexes, setNumber, isExact, context);
+  }
+
+  private static Supplier<Grouping> maker(
+      PhysicalPlan.HashAggregate plan,
+      List<Integer> keyIndexes,
+      int setNumber,
+      boolean isExact,
+      ExecutionContext context) {
+    return () -> new Grouping(plan, keyIndexes, setNumber, isExact, context);
+  }
+
+  /**
+   * Has the grouping watch for very many groups, and lets calls with DISTINCT divide very many
+   * values. The states are not portable then.
+   */
+  void mayPartition(LongSupplier inputRows) {
+    calls.forEach(call -> call.mayPartitionValues(inputRows));
+    if (table != null && Each.all(calls, GroupedCall::takesRuns)) {
+      newKeys = new NewKeys(inputRows, this::reads);
+    }
+  }
+
+  /** Whether the groups should move to {@link GroupPartitions}. */
+  boolean wantsPartitions() {
+    return wantsPartitions;
+  }
+
+  /** Whether a column of the input is a key or an argument. */
+  private boolean reads(int column) {
+    return plan.keys().contains(column)
+        || Each.any(plan.calls(), call -> call.arguments().contains(column));
+  }
+
+  /** Makes room at once for about the groups of another grouping of the same set. */
+  void expectLike(Grouping other) {
+    table().expectLike(other.table());
+    int count = Math.max(groupCount(), other.groupCount() + other.groupCount() / 16);
+    calls.forEach(call -> call.ensureGroups(count));
+  }
+
+  /** See {@link KeyTable#deriveKeys}. */
+  void deriveKeys() {
+    table().deriveKeys();
+  }
+
+  private KeyTable table() {
+    return Objects.requireNonNull(table);
   }
 
   /** From now on rows of new groups go to files, partitioned for the {@code level}th time. */
@@ -126,22 +190,25 @@ public final class Grouping {
   public void add(Batch batch) {
     if (table == null) {
       calls.forEach(call -> call.addToGroup(batch, 0));
-      return;
+    } else if (overflow != null) {
+      addKnown(batch, overflow::add);
+    } else if (batch.size() > 0) {
+      takeKeys(batch);
+      aggregate(batch, table);
     }
+  }
+
+  private void takeKeys(Batch batch) {
     for (int i = 0; i < keyColumns.length; i++) {
       keyColumns[i] = batch.column(plan.keys().get(keyIndexes.get(i)));
     }
     ensureRows(batch.size());
-    Batch admitted = overflow == null ? batch : admitted(batch, table, overflow);
-    if (admitted.size() > 0) {
-      aggregate(admitted, table);
-    }
   }
 
   /** Adds groups that are to have results even without rows. The batch has only their keys. */
   public void addEmpty(Batch keys) {
     ensureRows(keys.size());
-    Objects.requireNonNull(table).assign(keys.columns(), keys.selection(), keys.size(), groups);
+    table().assign(keys.columns(), keys.selection(), keys.size(), groups);
     calls.forEach(call -> call.ensureGroups(groupCount()));
   }
 
@@ -150,8 +217,10 @@ public final class Grouping {
     return summaries.add(block, calls);
   }
 
-  /** Rows of known groups; the others go to files. */
-  private Batch admitted(Batch batch, KeyTable known, SpillPartitions others) {
+  /** Adds the rows of known groups, and hands on the others. */
+  void addKnown(Batch batch, Consumer<Batch> others) {
+    KeyTable known = table();
+    takeKeys(batch);
     known.find(keyColumns, batch.selection(), batch.size(), groups);
     var knownRows = new int[batch.size()];
     var otherRows = new int[batch.size()];
@@ -164,13 +233,23 @@ public final class Grouping {
         otherRows[otherCount++] = batch.position(i);
       }
     }
-    others.add(batch.at(otherRows, otherCount));
-    return batch.at(knownRows, knownCount);
+    if (otherCount > 0) {
+      others.accept(batch.at(otherRows, otherCount));
+    }
+    if (knownCount > 0) {
+      aggregate(batch.at(knownRows, knownCount), known);
+    }
   }
 
   private void aggregate(Batch batch, KeyTable table) {
     int runs = table.assignRuns(keyColumns, batch.selection(), batch.size(), runStarts, runGroups);
     int groupCount = table.count();
+    wantsPartitions =
+        newKeys != null
+            && newKeys.areManyAfter(batch, runGroups, runs, groupCount)
+            && overflow == null
+            && (table.isHashed()
+                || (newKeys.comeByChance() && retainedBytes() / groupCount > LARGE_GROUP_BYTES));
     boolean isByRun = runs * RUN_ROWS_MIN <= batch.size();
     runStarts[runs] = batch.size();
     boolean isSpread = false;
@@ -236,22 +315,15 @@ public final class Grouping {
     // With all keys known, the states grow once.
     List<int[]> numbers = others.stream().map(other -> new int[other.groupCount()]).toList();
     if (table != null) {
-      addKeys(
-          table,
-          others.stream().map(Grouping::keys).toList(),
-          isLast && overflows.isEmpty(),
-          numbers);
+      addKeys(table, Each.mapped(others, Grouping::table), isLast && overflows.isEmpty(), numbers);
     }
-    for (int call = 0; call < calls.size(); call++) {
-      calls.get(call).ensureGroups(groupCount());
-      for (int other = 0; other < others.size(); other++) {
-        calls.get(call).merge(others.get(other).calls.get(call), numbers.get(other));
-      }
+    for (int other = 0; other < others.size(); other++) {
+      addStates(others.get(other), others.get(other).allGroups(), numbers.get(other));
     }
     if (!overflows.isEmpty()) {
       try (SpillPartitions _ = overflow) {
         overflow = newOverflow(0);
-        overflows.forEach(each -> each.finish().forEach(this::addAndClose));
+        overflows.forEach(each -> each.finish().forEach(file -> readAndClose(file, this::add)));
       }
     }
   }
@@ -279,20 +351,59 @@ public final class Grouping {
       int count = Math.min(Batch.ROWS_MAX, numbers.length - first);
       ensureRows(count);
       table.assign(
-          new Batch(finer.keys().pageOf(first), count).columns(columns), null, count, groups);
+          new Batch(finer.table().keyPage(first), count).columns(columns), null, count, groups);
       System.arraycopy(groups, 0, numbers, first, count);
     }
+    addStates(finer, finer.allGroups(), numbers);
+  }
+
+  /**
+   * Adds some groups of another grouping of the same set.
+   *
+   * @param numbers has room for a number for each group of {@code other}
+   */
+  void addGroups(Grouping other, int[] sources, int[] numbers) {
+    for (int first = 0; first < sources.length; first += Batch.ROWS_MAX) {
+      int count = Math.min(Batch.ROWS_MAX, sources.length - first);
+      Vector[] key = VectorCopy.allocate(other.keys().types(), count);
+      for (int column = 0; column < key.length; column++) {
+        other.keys().gather(column, sources, first, count, key[column]);
+      }
+      addEmpty(new Batch(key, count));
+      for (int i = 0; i < count; i++) {
+        numbers[sources[first + i]] = groups[i];
+      }
+    }
+    addStates(other, sources, numbers);
+  }
+
+  private int[] allGroups() {
+    var all = new int[groupCount()];
+    for (int group = 0; group < all.length; group++) {
+      all[group] = group;
+    }
+    return all;
+  }
+
+  private void addStates(Grouping other, int[] sources, int[] numbers) {
     for (int call = 0; call < calls.size(); call++) {
       calls.get(call).ensureGroups(groupCount());
-      calls.get(call).merge(finer.calls.get(call), numbers);
+      calls.get(call).merge(other.calls.get(call), sources, numbers);
     }
   }
 
-  private void addAndClose(SpillFile file) {
+  /** Hands on the rows that went to files. */
+  void takeOverflow(Consumer<Batch> taker) {
+    if (overflow != null) {
+      overflow.finish().forEach(file -> readAndClose(file, taker));
+    }
+  }
+
+  private void readAndClose(SpillFile file, Consumer<Batch> taker) {
     try (var rows = new SpillScanOperator(file)) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         context.checkCancelled();
-        add(batch);
+        taker.accept(batch);
       }
     }
   }
@@ -303,24 +414,27 @@ public final class Grouping {
    * @param isLast whether no rows will be added afterwards
    * @param numbers takes the number that each of their groups has here
    */
-  private void addKeys(KeyTable target, List<RowStore> parts, boolean isLast, List<int[]> numbers) {
+  private void addKeys(KeyTable target, List<KeyTable> parts, boolean isLast, List<int[]> numbers) {
     Invariant.check(target.count() == groupCount(), "groups are merged into a whole table");
     ensureRows(Batch.ROWS_MAX);
     var all = new ArrayList<>(parts);
-    all.add(target.keys());
-    SharedKeys shared = isLast ? SharedKeys.of(all) : null;
+    all.add(target);
+    SharedKeys shared =
+        isLast && SharedKeys.maySuit(target.types())
+            ? SharedKeys.of(Each.mapped(all, KeyTable::keys))
+            : null;
     for (int part = 0; part < parts.size(); part++) {
       lookUp(target, parts.get(part), shared, numbers.get(part));
     }
     for (int part = 0; shared != null && part < parts.size(); part++) {
-      appendUnshared(parts.get(part), shared, numbers.get(part));
+      appendUnshared(parts.get(part).keys(), shared, numbers.get(part));
     }
   }
 
-  private void lookUp(KeyTable target, RowStore part, @Nullable SharedKeys shared, int[] numbers) {
-    RowStore.Reader pages = part.reader();
-    int first = 0;
-    for (Batch page = pages.next(); page != null; page = pages.next(), first += Batch.ROWS_MAX) {
+  private void lookUp(KeyTable target, KeyTable part, @Nullable SharedKeys shared, int[] numbers) {
+    for (int first = 0; first < numbers.length; first += Batch.ROWS_MAX) {
+      context.checkCancelled();
+      var page = new Batch(part.keyPage(first), Math.min(Batch.ROWS_MAX, numbers.length - first));
       if (shared != null) {
         shared.select(page, true);
       }
@@ -346,8 +460,8 @@ public final class Grouping {
     }
   }
 
-  private RowStore keys() {
-    return Objects.requireNonNull(table).keys();
+  RowStore keys() {
+    return table().keys();
   }
 
   /** Whether {@link #write} can write the states of all calls. */
@@ -385,7 +499,7 @@ public final class Grouping {
 
   /** The groups in memory. */
   public int groupCount() {
-    return table == null ? 1 : table.keys().rowCount();
+    return table == null ? 1 : table.storedCount();
   }
 
   /** The values that the calls with DISTINCT hold. */
@@ -421,15 +535,15 @@ public final class Grouping {
     if (count <= 0) {
       return null;
     }
-    Vector[] columns = VectorCopy.allocate(outputTypes, count);
+    var columns = new Vector[outputTypes.size()];
+    Vector[] page = table == null ? keyColumns : table.keyPage(firstGroup);
     int keyCount = plan.keys().size();
-    for (int key = 0; key < keyCount; key++) {
-      int inSet = keyIndexes.indexOf(key);
-      if (inSet < 0 || table == null) {
-        columns[key].setAllNull(count);
-      } else {
-        Vector values = table.keys().pageOf(firstGroup)[inSet];
-        VectorCopy.gather(values, null, 0, count, columns[key], 0);
+    for (int column = 0; column < columns.length; column++) {
+      int inSet = keyIndexes.indexOf(column);
+      columns[column] =
+          inSet >= 0 ? page[inSet] : Vector.allocate(outputTypes.get(column).kind(), count);
+      if (inSet < 0 && column < keyCount) {
+        columns[column].setAllNull(count);
       }
     }
     for (int i = 0; i < calls.size(); i++) {

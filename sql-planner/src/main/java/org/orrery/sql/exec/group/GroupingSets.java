@@ -3,8 +3,12 @@ package org.orrery.sql.exec.group;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowScatter;
 import org.orrery.sql.exec.rows.SpillPartitions;
 
 /**
@@ -13,13 +17,18 @@ import org.orrery.sql.exec.rows.SpillPartitions;
  * thread.
  */
 public final class GroupingSets {
-  private final List<Grouping> all;
+  private List<Grouping> all;
 
   /** The sets that get the rows. */
-  private final List<Grouping> direct;
+  private List<Grouping> direct;
 
   /** The sets that have nothing yet, those with the most keys first. */
   private final List<Grouping> waiting = new ArrayList<>(0);
+
+  private @Nullable Supplier<GroupPartitions> partitions;
+
+  /** Takes the rows once the groups have moved to the partitions. */
+  private @Nullable RowScatter scatter;
 
   /**
    * Takes empty groupings.
@@ -44,11 +53,40 @@ public final class GroupingSets {
     return all.getFirst();
   }
 
+  /**
+   * Lets very many groups move to partitions, and very many values of DISTINCT. All calls must be
+   * {@link GroupedCall#isMergeable} and exact.
+   */
+  public void mayPartition(Supplier<GroupPartitions> shared, LongSupplier inputRows) {
+    partitions = all.size() == 1 ? shared : null;
+    all.forEach(set -> set.mayPartition(inputRows));
+  }
+
   /** Adds the selected rows of an input batch. */
   public void add(Batch batch) {
+    if (scatter != null) {
+      scatter.add(batch);
+      return;
+    }
     for (int i = 0; i < direct.size(); i++) {
       direct.get(i).add(batch);
     }
+    if (partitions != null && first().wantsPartitions()) {
+      moveTo(partitions.get());
+    }
+  }
+
+  /** Moves all that the only set has to the partitions. Later rows follow with the next call. */
+  public void moveTo(GroupPartitions target) {
+    if (scatter == null) {
+      scatter = target.scatter();
+      target.add(first());
+      first().takeOverflow(scatter::add);
+      close();
+      all = List.of(first().maker().get());
+      direct = all;
+    }
+    scatter.flush();
   }
 
   /** All sets in the plan's order, each with all rows so far. None waits from now on. */
@@ -89,7 +127,7 @@ public final class GroupingSets {
       bytes = retainedBytes();
     }
     memory.set(bytes);
-    if (memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
+    if (scatter == null && memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
       completed().forEach(set -> set.admitNoMore(level));
     }
   }
@@ -111,10 +149,15 @@ public final class GroupingSets {
 
   /** Bytes of heap held, roughly. */
   public long retainedBytes() {
-    long bytes = 0;
+    long bytes = scatter == null ? 0 : scatter.retainedBytes();
     for (int i = 0; i < direct.size(); i++) {
       bytes += direct.get(i).retainedBytes();
     }
     return bytes;
+  }
+
+  /** Removes the files that are left. */
+  public void close() {
+    all.forEach(Grouping::close);
   }
 }

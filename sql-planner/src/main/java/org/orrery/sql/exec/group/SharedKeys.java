@@ -3,6 +3,7 @@ package org.orrery.sql.exec.group;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -52,6 +53,11 @@ final class SharedKeys {
       }
     }
     return null;
+  }
+
+  /** Whether keys have a time and something else. */
+  static boolean maySuit(List<SqlType> types) {
+    return types.size() > 1 && Each.any(types, SqlType::isPointInTime);
   }
 
   private boolean learn(List<RowStore> parts, long timesMax) {

@@ -104,6 +104,11 @@ final class UniqueRows implements AutoCloseable {
     return known.keys();
   }
 
+  /** Shows a watch the batch that {@link #firstOf} has got last. */
+  boolean hasManyAfter(Batch batch, NewKeys watch) {
+    return others == null && watch.areManyAfter(batch, numbers, batch.size(), known.count());
+  }
+
   /** The known keys, and the rows that went to files unchecked. */
   long heldCount() {
     return known.count() + filedCount;

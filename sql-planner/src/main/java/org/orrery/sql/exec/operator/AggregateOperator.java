@@ -1,12 +1,12 @@
 package org.orrery.sql.exec.operator;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
@@ -16,30 +16,31 @@ import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.group.BlockSummaries;
+import org.orrery.sql.exec.group.GroupPartitions;
+import org.orrery.sql.exec.group.GroupResults;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.group.Grouping;
 import org.orrery.sql.exec.group.GroupingSets;
+import org.orrery.sql.exec.group.PartitionedGroups;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
-import org.orrery.sql.exec.spool.SpillScanOperator;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 
 /**
  * Groups and aggregates by hash tables. Over a large table scan, parts of the input are aggregated
- * on the compute pool and merged; the result does not depend on that. When the tables hold too much
- * memory, rows of further groups go to files by the hash of their keys, which are aggregated one
- * after the other at the end.
+ * on the compute pool and merged; the result does not depend on that. Very many groups go to {@link
+ * GroupPartitions} instead. When the tables hold too much memory, rows of further groups go to
+ * files.
  */
 final class AggregateOperator implements Operator, PartReader<GroupingSets> {
 
@@ -50,6 +51,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   private final OperatorFactory factory;
   private final @Nullable BlockSummaries summaries;
   private final boolean hasDistinct;
+  private final boolean isForNoOuterRow;
 
   /** Whether several grouping sets read a table that is large enough for parts. */
   private final boolean hasLargeSets;
@@ -71,12 +73,21 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   private final List<KeyFilter> filters;
 
   private final Queue<QueryMemory.Share> memories = new ConcurrentLinkedQueue<>();
-  private final Queue<Grouping> created = new ConcurrentLinkedQueue<>();
-  private final Queue<Overflow> overflows = new ArrayDeque<>();
-  private List<Grouping> groupings = List.of();
+  private final Queue<GroupingSets> created = new ConcurrentLinkedQueue<>();
   private boolean isComputed;
-  private int nextGrouping;
-  private int nextGroup;
+
+  /** About how many rows the input reads; any thread may ask. */
+  private LongSupplier inputRows = () -> 0;
+
+  private @Nullable Operator results;
+
+  /**
+   * The operator that gives the results, and owns the partitions; null if they go to another node.
+   */
+  private @Nullable AggregateOperator owner;
+
+  /** Null until a reader has found very many groups. This object's lock guards their making. */
+  private @Nullable GroupPartitions partitions;
 
   /** The input if it reads no table, as the elements of an outer row's array; once it has begun. */
   private @Nullable Operator listed;
@@ -90,14 +101,6 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   /** The groups of all parts of a union so far, and their memory. */
   private record Total(GroupingSets groupings, QueryMemory.Share memory) {}
 
-  /**
-   * Rows of groups that were not in a table.
-   *
-   * @param set which grouping set's
-   * @param level how often the rows have been partitioned
-   */
-  private record Overflow(int set, SpillFile rows, int level) {}
-
   /** An operator that may leave out the groups that fail some filters. */
   AggregateOperator(
       PhysicalPlan.HashAggregate plan, OperatorFactory factory, List<KeyFilter> wanted) {
@@ -107,6 +110,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
             : Each.kept(wanted, each -> KeySources.key(plan, each.column()) >= 0);
     this.plan = plan;
     this.factory = factory;
+    this.isForNoOuterRow = factory.context().isParallelSafe();
     this.hasDistinct = Each.any(plan.calls(), AggregateCall::isDistinct);
     this.hasLargeSets =
         plan.groupingSets().size() > 1 && factory.readsTableOf(EXACT_TABLE_ROWS_MIN, plan.input());
@@ -136,56 +140,24 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
 
   private @Nullable Batch nextGroups() {
     if (!isComputed) {
-      start(compute(), 0);
+      owner = this;
+      GroupingSets groups = compute();
+      GroupPartitions divided = partitions;
+      if (divided == null) {
+        results = new GroupResults(groups, this::release, factory.context());
+      } else {
+        groups.moveTo(divided);
+        release();
+        results = new PartitionedGroups(divided, factory.context());
+      }
       isComputed = true;
     }
-    while (true) {
-      while (nextGrouping < groupings.size()) {
-        Batch batch = groupings.get(nextGrouping).results(nextGroup);
-        if (batch != null) {
-          nextGroup += batch.size();
-          return batch;
-        }
-        nextGrouping++;
-        nextGroup = 0;
-      }
-      Overflow overflow = overflows.poll();
-      if (overflow == null) {
-        return null;
-      }
-      groupings = List.of();
-      created.forEach(Grouping::close);
-      created.clear();
-      memories.forEach(QueryMemory.Share::close);
-      memories.clear();
-      Operator rows = new SpillScanOperator(overflow.rows());
-      start(
-          aggregate(
-              rows,
-              new GroupingSets(List.of(newGrouping(overflow.set())), false),
-              overflow.level()),
-          overflow.level());
-    }
+    return results == null ? null : results.next();
   }
 
-  /** Makes groupings those whose results come next. */
-  private void start(GroupingSets sets, int level) {
-    long before = sets.retainedBytes();
-    List<Grouping> computed = sets.completed();
-    if (computed.size() > 1) {
-      newMemory().set(Math.max(0, sets.retainedBytes() - before));
-    }
-    for (Grouping grouping : computed) {
-      grouping.finish();
-      for (SpillFile file : grouping.finishOverflow()) {
-        if (file.rowCount() > 0) {
-          overflows.add(new Overflow(grouping.setNumber(), file, level + 1));
-        }
-      }
-    }
-    groupings = computed;
-    nextGrouping = 0;
-    nextGroup = 0;
+  private synchronized GroupPartitions partitions() {
+    partitions = partitions == null ? new GroupPartitions(plan, factory.context()) : partitions;
+    return partitions;
   }
 
   @Override
@@ -218,7 +190,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
     Operator edges = EdgeRows.of(plan, factory, summaries != null);
     if (edges != null) {
-      return aggregate(edges, newGroupings(), 0);
+      return aggregate(edges);
     }
     List<TopBound> ends = summaries == null ? List.of() : EdgeRows.ofTime(plan, factory);
     return ends.isEmpty() ? readAll() : merge(ends.stream().map(this::readAll).toList());
@@ -239,6 +211,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
             ? null
             : UnionParts.of(plan.input(), factory);
     if (parts != null) {
+      countTables();
       return readParts(parts);
     }
     try (var input =
@@ -250,18 +223,30 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       if (work != null && hasDistinct) {
         work.shareOnce(() -> !hasManyValues);
       }
-      if (splits != null) {
+      if (splits == null) {
+        countTables();
+      } else {
+        inputRows = splits::rows;
         // Where the time goes into new groups, merging the parts would take it again.
         splits.shareCostlyWhile(
             () ->
                 !ParallelParts.areMany(
-                    created.stream().mapToLong(Grouping::groupCount).sum(), addedRows.get()));
+                    created.stream().mapToLong(GroupingSets::groupCount).sum(), addedRows.get()));
       }
       // Each merge goes through the files again.
       boolean hasFiles = total != null && total.groupings().overflows();
       return isMergeable && !isBySteps && !hasFiles
           ? ParallelParts.read(input, this)
           : read(input.start());
+    }
+  }
+
+  private void countTables() {
+    if (isForNoOuterRow
+        && (hasDistinct || !plan.keys().isEmpty())
+        && factory.context().hasTables()) {
+      long rows = Plans.tableRows(plan.input(), factory.context().access());
+      inputRows = () -> rows;
     }
   }
 
@@ -272,6 +257,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       try (var part = new AggregateOperator(with(input), factory, List.of())) {
         part.isBySteps = false;
         part.total = all;
+        part.owner = owner;
         part.begun.set(all);
         var _ = part.readAll();
       }
@@ -291,7 +277,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
 
   @Override
   public boolean isWorthSharing(long blocksRead) {
-    takesRows = !newGrouping(0).isPortable();
+    takesRows = !newGroupings().first().isPortable();
     // The batch under way counts, lest a scan that has given nothing yet seem sparse.
     return !takesRows
         || factory.context().session(ScanSpread.class).blocksMin() == 0
@@ -302,14 +288,17 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   public GroupingSets read(Operator part) {
     Total earlier = begun.getAndSet(null);
     return earlier == null
-        ? aggregate(part, newGroupings(), 0)
-        : aggregate(part, earlier.groupings(), earlier.memory(), 0);
+        ? aggregate(part)
+        : aggregate(part, earlier.groupings(), earlier.memory());
   }
 
   @Override
   public GroupingSets merge(List<GroupingSets> parts) {
     GroupingSets result = total == null ? parts.getFirst() : total.groupings();
-    if (parts.size() > 1) {
+    GroupPartitions divided = owner == null ? null : owner.partitions;
+    if (divided != null) {
+      parts.forEach(part -> part.moveTo(divided));
+    } else if (parts.size() > 1) {
       var others = new ArrayList<>(parts);
       others.remove(result);
       result.merge(others, total == null);
@@ -331,7 +320,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   public GroupingSets decode(PortableReader source) {
     if (takesRows) {
       RowStore rows = BatchBytes.readAll(plan.input().types(), source.source());
-      return aggregate(new StoredRowsOperator(rows), newGroupings(), 0);
+      return aggregate(new StoredRowsOperator(rows));
     }
     GroupingSets read = newGroupings();
     read.completed().forEach(grouping -> grouping.read(source));
@@ -342,16 +331,15 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   private GroupingSets newGroupings() {
     var fresh = new ArrayList<Grouping>();
     for (int set = 0; set < plan.groupingSets().size(); set++) {
-      fresh.add(newGrouping(set));
+      fresh.add(
+          new Grouping(plan, plan.groupingSets().get(set), set, !isBySteps, factory.context()));
     }
-    return new GroupingSets(fresh, hasLargeSets);
-  }
-
-  private Grouping newGrouping(int set) {
-    var grouping =
-        new Grouping(plan, plan.groupingSets().get(set), set, !isBySteps, factory.context());
-    created.add(grouping);
-    return grouping;
+    var sets = new GroupingSets(fresh, hasLargeSets);
+    created.add(sets);
+    if (owner != null && !isBySteps && isForNoOuterRow && isMergeable()) {
+      sets.mayPartition(owner::partitions, inputRows);
+    }
+    return sets;
   }
 
   /** Tells a scan what the aggregates can do without: the order of rows, or rows themselves. */
@@ -386,12 +374,11 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     return memory;
   }
 
-  private GroupingSets aggregate(Operator input, GroupingSets target, int level) {
-    return aggregate(input, target, newMemory(), level);
+  private GroupingSets aggregate(Operator input) {
+    return aggregate(input, newGroupings(), newMemory());
   }
 
-  private GroupingSets aggregate(
-      Operator input, GroupingSets target, QueryMemory.Share memory, int level) {
+  private GroupingSets aggregate(Operator input, GroupingSets target, QueryMemory.Share memory) {
     if (MeasuredOperator.inner(input) instanceof TableScanOperator scan) {
       prepare(scan, target);
     }
@@ -402,7 +389,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
         target.add(batch);
-        target.count(memory, level);
+        target.count(memory, 0);
         addedRows.addAndGet(batch.size());
         if (hasDistinct) {
           rows += batch.size();
@@ -413,14 +400,24 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     return target;
   }
 
-  @Override
-  public void close() {
-    created.forEach(Grouping::close);
+  /** Frees the readers' groups. */
+  private void release() {
+    created.forEach(GroupingSets::close);
     created.clear();
-    groupings = List.of();
-    overflows.forEach(overflow -> overflow.rows().close());
-    overflows.clear();
     memories.forEach(QueryMemory.Share::close);
     memories.clear();
+  }
+
+  @Override
+  public void close() {
+    release();
+    if (results != null) {
+      results.close();
+      results = null;
+    }
+    if (partitions != null) {
+      partitions.close();
+      partitions = null;
+    }
   }
 }

@@ -1,6 +1,8 @@
 package org.orrery.sql.exec.plan;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 
@@ -26,5 +28,23 @@ public record AggregateCall(
   public AggregateCall {
     arguments = List.copyOf(arguments);
     order = List.copyOf(order);
+  }
+
+  /** The same call over an input whose columns have other places. */
+  public AggregateCall moved(UnaryOperator<Integer> place) {
+    return new AggregateCall(
+        function,
+        Each.mapped(arguments, place),
+        filter < 0 ? -1 : place.apply(filter),
+        isDistinct,
+        Each.mapped(
+            order,
+            key ->
+                new SortKey(
+                    place.apply(key.column()),
+                    key.lessThan(),
+                    key.isDescending(),
+                    key.nullsFirst())),
+        type);
   }
 }

@@ -11,6 +11,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.ByteArrays;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
+import org.orrery.data.LongVector;
 import org.orrery.data.text.CharacterTypes;
 
 /**
@@ -80,6 +81,37 @@ public final class BytesInterner {
         Arrays.copyOf(data, offsets[count]), Arrays.copyOf(offsets, Math.max(1, count) + 1));
   }
 
+  /** The strings with some numbers, and NULL for NULL. */
+  BytesVector strings(LongVector ids, int rowCount) {
+    var shared = new BytesVector(rowCount);
+    var copy = new BytesVector(rowCount);
+    shared.shareData(data);
+    for (int row = 0; row < rowCount; row++) {
+      if (ids.isNull(row)) {
+        shared.setNull(row);
+      } else {
+        int id = (int) ids.getLong(row);
+        shared.offsets()[row] = offsets[id];
+        shared.lengths()[row] = offsets[id + 1] - offsets[id];
+      }
+    }
+    VectorCopy.gather(shared, null, 0, rowCount, copy, 0);
+    return copy;
+  }
+
+  /** Makes room at once for about the strings that another interner has. */
+  void expectLike(BytesInterner other) {
+    int bytes = other.offsets[other.count];
+    if (bytes > data.length) {
+      data = ByteArrays.copy(data, 0, Math.clamp(bytes + bytes / 16L, bytes, ByteArrays.BYTES_MAX));
+    }
+    int expected = other.count + other.count / 16;
+    if (expected > offsets.length) {
+      resize(expected);
+    }
+    makeSlots(expected);
+  }
+
   /**
    * The number of a row's value.
    *
@@ -90,7 +122,7 @@ public final class BytesInterner {
     return id(vector.data(), vector.offsets()[row], length(vector, row, isTrimmed), isAdding);
   }
 
-  private static int length(BytesVector vector, int row, boolean isTrimmed) {
+  static int length(BytesVector vector, int row, boolean isTrimmed) {
     int length = vector.lengths()[row];
     return isTrimmed
         ? CharacterTypes.trimmedLength(vector.data(), vector.offsets()[row], length)
@@ -256,21 +288,28 @@ public final class BytesInterner {
     }
     System.arraycopy(bytes, offset, data, start, length);
     if (count + 2 > offsets.length) {
-      int longer = offsets.length * 2;
-      offsets = HeapGuard.allocate(4L * longer, () -> Arrays.copyOf(offsets, longer));
-      hashesById = HeapGuard.allocate(4L * longer, () -> Arrays.copyOf(hashesById, longer));
+      resize(offsets.length * 2);
     }
     offsets[count + 1] = start + length;
     hashesById[count] = hash;
     slots.add(hash, count++);
-    if (slots.isCrowdedBy(count)) {
-      slots = HashSlots.toGrow(count);
-      slots.addAll(count, id -> hashesById[id]);
-    }
+    makeSlots(count);
     return count - 1;
   }
 
-  private static int hash(byte[] bytes, int offset, int length) {
+  private void resize(int longer) {
+    offsets = HeapGuard.allocate(4L * longer, () -> Arrays.copyOf(offsets, longer));
+    hashesById = HeapGuard.allocate(4L * longer, () -> Arrays.copyOf(hashesById, longer));
+  }
+
+  private void makeSlots(int stringCount) {
+    if (slots.isCrowdedBy(stringCount)) {
+      slots = HashSlots.toGrow(stringCount);
+      slots.addAll(count, id -> hashesById[id]);
+    }
+  }
+
+  static int hash(byte[] bytes, int offset, int length) {
     long hash = (long) length << (Long.SIZE - Byte.SIZE);
     int end = offset + length;
     for (int at = offset; at + Long.BYTES < end; at += Long.BYTES) {

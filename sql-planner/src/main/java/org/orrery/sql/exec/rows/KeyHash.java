@@ -43,7 +43,7 @@ public final class KeyHash {
     return hash;
   }
 
-  private static long value(Vector vector, SqlType type, int row) {
+  static long value(Vector vector, SqlType type, int row) {
     if (vector.isNull(row)) {
       return NULL_HASH;
     }

@@ -15,6 +15,7 @@ import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -83,6 +84,63 @@ final class KeyNormalizer {
     }
     NullKernels.mark(nulls, first, extent, 0, 0, normalized);
     return normalized;
+  }
+
+  /**
+   * Like {@link #normalize}, but with a hash in the place of each interned value's number. So all
+   * normalizers agree, and unequal values may get the same long.
+   */
+  long[] hashes(Vector vector, int @Nullable [] selection, int count) {
+    if (vector instanceof LongVector || vector instanceof DoubleVector) {
+      return normalize(vector, selection, count, false);
+    }
+    ensureRows(Batch.ROWS_MAX);
+    if (vector instanceof BytesVector strings && !isCanonical) {
+      return hashStrings(strings, selection, count);
+    }
+    boolean isString = vector instanceof BytesVector;
+    long[] hashes = isString ? normalized : normalize(vector, selection, count, false);
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      if (isString || hashes[row] == UNKNOWN) {
+        hashes[row] = KeyHash.value(vector, type, row);
+      }
+    }
+    return hashes;
+  }
+
+  private long[] hashStrings(BytesVector strings, int @Nullable [] selection, int count) {
+    byte[] data = strings.data();
+    int[] offsets = strings.offsets();
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      normalized[row] =
+          strings.isNull(row)
+              ? 0
+              : BytesInterner.hash(
+                  data, offsets[row], BytesInterner.length(strings, row, isTrimmed));
+    }
+    return normalized;
+  }
+
+  /** Whether equal values are the same, so that {@link #values} can give them back. */
+  boolean isReversible() {
+    return type.kind() == PhysicalKind.LONG
+        || (type.kind() == PhysicalKind.BYTES && !isTrimmed && !isCanonical);
+  }
+
+  /** The values that have become these longs. */
+  Vector values(LongVector longs, int count) {
+    return type.kind() == PhysicalKind.LONG ? longs : interner.strings(longs, count);
+  }
+
+  void expectLike(KeyNormalizer other) {
+    interner.expectLike(other.interner);
+  }
+
+  /** Whether some values were interned. */
+  boolean hasInterned() {
+    return interner.count() > 0;
   }
 
   private long[] longs(Vector vector, int @Nullable [] selection, int count, boolean isAdding) {

@@ -24,6 +24,11 @@ public final class KeyRuns {
   /** When so many first rows have short runs only, the others are not compared. */
   private static final int SAMPLE_ROWS = 64;
 
+  /**
+   * A few equal neighbours, as frequent values have by chance, do not pay for comparing all rows.
+   */
+  private static final int SAMPLE_RUNS_MAX = SAMPLE_ROWS * 3 / 4;
+
   /** For integers, floats and codes, which are looked up in a few nanoseconds for each column. */
   private static final int CHEAP_RUN_ROWS_MIN = 6;
 
@@ -85,7 +90,7 @@ public final class KeyRuns {
     }
     ensureRuns(differences.length);
     cut(key, selection, Math.min(rowCount, SAMPLE_ROWS));
-    if (rowCount > SAMPLE_ROWS && count * runRowsMin >= SAMPLE_ROWS) {
+    if (rowCount > SAMPLE_ROWS && (count * runRowsMin >= SAMPLE_ROWS || count > SAMPLE_RUNS_MAX)) {
       RangeKernels.select(null, 0, rowCount, starts, 0);
       count = rowCount;
     } else if (rowCount > SAMPLE_ROWS) {

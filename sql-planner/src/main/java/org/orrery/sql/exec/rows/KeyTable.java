@@ -6,7 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
 import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -41,6 +43,9 @@ public final class KeyTable {
   private final int width;
   private final KeyNormalizer[] normalizers;
   private final RowStore keys;
+
+  /** Whether {@link #keys} stays empty, because {@link #rows} tell them. */
+  private boolean derivesKeys;
 
   /** The longs of the rows being looked up, by position; the last column has the NULL bits. */
   private final long[][] current;
@@ -138,9 +143,77 @@ public final class KeyTable {
     return count;
   }
 
-  /** The keys, row {@code n} being key {@code n}. */
+  /** The types of the keys' columns. */
+  public List<SqlType> types() {
+    return keys.types();
+  }
+
+  /** Whether a look-up costs a hash, of the key or of its string. */
+  public boolean isHashed() {
+    return dense == null || normalizers[0].hasInterned();
+  }
+
+  /** Makes room at once for about the keys that another table of the same types has. */
+  public void expectLike(KeyTable other) {
+    int keyCount = other.count + other.count / 16;
+    for (int column = 0; column < columns; column++) {
+      normalizers[column].expectLike(other.normalizers[column]);
+    }
+    int length = Math.multiplyExact(keyCount, width);
+    if (length > rows.length) {
+      rows = HeapGuard.allocate(8L * length, () -> Arrays.copyOf(rows, length));
+    }
+    if (dense == null && other.dense == null && slots.isCrowdedBy(keyCount)) {
+      slots = HashSlots.toGrow(keyCount);
+      slots.addAll(count, this::hashOf);
+    }
+  }
+
+  /** The keys, row {@code n} being key {@code n}. Ends {@link #deriveKeys}. */
   public RowStore keys() {
+    if (derivesKeys) {
+      for (int first = 0; first < count; first += Batch.ROWS_MAX) {
+        keys.append(new Batch(keyPage(first), Math.min(Batch.ROWS_MAX, count - first)));
+      }
+      derivesKeys = false;
+    }
     return keys;
+  }
+
+  /**
+   * Spares an empty table the copy of its keys, if their types allow. {@link #keyPage} makes them.
+   */
+  public void deriveKeys() {
+    derivesKeys =
+        deciding == null && Each.all(Arrays.asList(normalizers), KeyNormalizer::isReversible);
+  }
+
+  /** The numbered keys, and those that were only appended to {@link #keys}. */
+  public int storedCount() {
+    return Math.max(count, keys.rowCount());
+  }
+
+  /** The keys from a multiple of {@link Batch#ROWS_MAX} on, at most so many. Only to be read. */
+  public Vector[] keyPage(int first) {
+    if (!derivesKeys) {
+      return keys.pageOf(first);
+    }
+    int size = Math.min(Batch.ROWS_MAX, count - first);
+    var page = new Vector[columns];
+    for (int column = 0; column < columns; column++) {
+      var longs = new LongVector(size);
+      long[] values = longs.values();
+      for (int i = 0; i < size; i++) {
+        values[i] = rows[(first + i) * width + column];
+      }
+      for (int i = 0; hasMetNulls && i < size; i++) {
+        if ((rows[(first + i) * width + columns] >>> column & 1) != 0) {
+          longs.setNull(i);
+        }
+      }
+      page[column] = normalizers[column].values(longs, size);
+    }
+    return page;
   }
 
   /**
@@ -224,7 +297,7 @@ public final class KeyTable {
     } else if (!isAdding || !assignByGrid(selection, rowCount, numbers)) {
       lookUpHashed(selection, rowCount, numbers, isAdding);
     }
-    if (count > before) {
+    if (count > before && !derivesKeys) {
       var newKeys = new Batch(whole, added[count - before - 1] + 1);
       newKeys.select(added, count - before);
       keys.append(newKeys);

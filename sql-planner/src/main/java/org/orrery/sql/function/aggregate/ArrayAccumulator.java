@@ -64,9 +64,9 @@ final class ArrayAccumulator implements RowAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (ArrayAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.elements.length; i++) {
+    for (int i : sources) {
       List<@Nullable Object> more = from.elements[i];
       if (more != null) {
         list(groups[i]).addAll(more);

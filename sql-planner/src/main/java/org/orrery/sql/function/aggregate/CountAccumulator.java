@@ -78,9 +78,9 @@ final class CountAccumulator implements Counter, PortableAccumulator, RunningAcc
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     long[] more = ((CountAccumulator) other).counts;
-    for (int i = 0; i < groups.length && i < more.length; i++) {
+    for (int i : sources) {
       counts[groups[i]] += more[i];
     }
   }

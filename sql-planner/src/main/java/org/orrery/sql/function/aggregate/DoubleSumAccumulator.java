@@ -93,9 +93,9 @@ final class DoubleSumAccumulator extends ColumnAccumulator
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (DoubleSumAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+    for (int i : sources) {
       sums.merge(from.sums, i, groups[i]);
       counts[groups[i]] += from.counts[i];
     }

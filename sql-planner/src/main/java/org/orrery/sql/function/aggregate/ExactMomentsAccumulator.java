@@ -123,9 +123,9 @@ final class ExactMomentsAccumulator extends ColumnAccumulator implements Portabl
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (ExactMomentsAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+    for (int i : sources) {
       counts[groups[i]] += from.counts[i];
       xs.beside().merge(from.xs.settled(), i, groups[i]);
       ys.beside().merge(from.ys.settled(), i, groups[i]);

@@ -87,9 +87,9 @@ public final class ExtremeAccumulator {
     }
 
     @Override
-    public void merge(Accumulator other, int[] groups) {
+    public void merge(Accumulator other, int[] sources, int[] groups) {
       var from = (OfLongs) other;
-      for (int i = 0; i < groups.length && i < from.values.length; i++) {
+      for (int i : sources) {
         int group = groups[i];
         if (from.isSet[i]) {
           long value = from.values[i];
@@ -260,9 +260,9 @@ public final class ExtremeAccumulator {
     }
 
     @Override
-    public void merge(Accumulator other, int[] groups) {
+    public void merge(Accumulator other, int[] sources, int[] groups) {
       var from = (OfDoubles) other;
-      for (int i = 0; i < groups.length && i < from.values.length; i++) {
+      for (int i : sources) {
         if (from.isSet[i]) {
           values[groups[i]] = better(values[groups[i]], from.values[i]);
           isSet[groups[i]] = true;
@@ -399,9 +399,9 @@ public final class ExtremeAccumulator {
     }
 
     @Override
-    public void merge(Accumulator other, int[] groups) {
+    public void merge(Accumulator other, int[] sources, int[] groups) {
       var from = (OfRows) other;
-      for (int i = 0; i < groups.length && i < from.best.length; i++) {
+      for (int i : sources) {
         Vector value = from.best[i];
         if (value != null) {
           offer(value, 0, groups[i]);

@@ -52,9 +52,9 @@ final class FoldAccumulator extends ColumnAccumulator implements PortableAccumul
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (FoldAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.values.length; i++) {
+    for (int i : sources) {
       if (from.isSet[i]) {
         fold(groups[i], from.values[i]);
       }

@@ -75,9 +75,9 @@ final class IntegerSumAccumulator extends ColumnAccumulator
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (IntegerSumAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+    for (int i : sources) {
       sums.add(groups[i], from.sums, i);
       counts[groups[i]] += from.counts[i];
     }

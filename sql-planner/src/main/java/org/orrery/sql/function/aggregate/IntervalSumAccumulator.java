@@ -60,9 +60,9 @@ final class IntervalSumAccumulator extends ColumnAccumulator implements Portable
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (IntervalSumAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+    for (int i : sources) {
       addValue(groups[i], from.sums[i], from.counts[i]);
     }
   }

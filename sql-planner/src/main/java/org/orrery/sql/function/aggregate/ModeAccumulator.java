@@ -64,7 +64,7 @@ final class ModeAccumulator implements RowAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     throw Invariant.broken("sorted rows are not aggregated in parts");
   }
 

@@ -117,7 +117,7 @@ final class MovingNumericSum extends ColumnAccumulator implements RunningAccumul
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     throw Invariant.broken("a merge of moving frames");
   }
 

@@ -202,9 +202,9 @@ final class NumericSumAccumulator extends ColumnAccumulator
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (NumericSumAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+    for (int i : sources) {
       int group = groups[i];
       counts[group] += from.counts[i];
       if (from.scales[i] != NO_SCALE) {

@@ -149,9 +149,9 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (NumericVarianceAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+    for (int i : sources) {
       int group = groups[i];
       counts[group] += from.counts[i];
       sums.add(group, from.sums, i);

@@ -87,9 +87,9 @@ final class PercentileAccumulator implements RowAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (PercentileAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+    for (int i : sources) {
       int group = groups[i];
       int more = from.counts[i];
       if (more > 0) {

@@ -175,7 +175,7 @@ final class RegressionAccumulator extends ColumnAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     throw Invariant.broken("regressions are merged in their exact form");
   }
 

@@ -60,9 +60,9 @@ final class StateAccumulator implements RowAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (StateAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.states.length; i++) {
+    for (int i : sources) {
       State more = from.states[i];
       if (more != null) {
         State state = state(groups[i]);

@@ -62,9 +62,9 @@ final class StringAccumulator extends ColumnAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (StringAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.texts.length; i++) {
+    for (int i : sources) {
       ByteSink more = from.texts[i];
       if (more == null) {
         continue;

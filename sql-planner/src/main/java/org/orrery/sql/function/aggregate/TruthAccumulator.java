@@ -56,9 +56,9 @@ final class TruthAccumulator extends ColumnAccumulator implements PortableAccumu
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (TruthAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
+    for (int i : sources) {
       counts[groups[i]] += from.counts[i];
       trueCounts[groups[i]] += from.trueCounts[i];
     }

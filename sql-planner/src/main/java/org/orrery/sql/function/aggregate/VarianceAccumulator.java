@@ -121,7 +121,7 @@ final class VarianceAccumulator extends ColumnAccumulator implements RunningAccu
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     throw Invariant.broken("variances are merged in their exact form");
   }
 

@@ -69,7 +69,7 @@ record DistinctByKeys(AggregateFunction aggregate) implements AggregateFunction 
     }
 
     @Override
-    public void merge(Accumulator other, int[] groups) {
+    public void merge(Accumulator other, int[] sources, int[] groups) {
       throw Invariant.broken("sorted rows are not aggregated in parts");
     }
 

@@ -71,9 +71,9 @@ final class JsonAccumulator implements RowAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (JsonAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.texts.length; i++) {
+    for (int i : sources) {
       ByteSink more = from.texts[i];
       if (more == null) {
         continue;

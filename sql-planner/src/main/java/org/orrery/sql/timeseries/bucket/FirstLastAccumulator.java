@@ -124,9 +124,9 @@ public final class FirstLastAccumulator implements PortableAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (FirstLastAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.isSet.length; i++) {
+    for (int i : sources) {
       int group = groups[i];
       if (!from.isSet[i] || (isSet[group] && from.times.isNull(i))) {
         continue;

@@ -128,9 +128,9 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
   }
 
   @Override
-  public void merge(Accumulator other, int[] groups) {
+  public void merge(Accumulator other, int[] sources, int[] groups) {
     int[][] more = ((HistogramAccumulator) other).counts;
-    for (int i = 0; i < groups.length && i < more.length; i++) {
+    for (int i : sources) {
       int[] source = more[i];
       int[] target = counts[groups[i]];
       if (source.length == 0) {

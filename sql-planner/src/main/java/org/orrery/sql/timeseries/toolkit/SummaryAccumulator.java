@@ -85,10 +85,10 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
   }
 
   @Override
-  public void merge(Accumulator other, int[] groupOfOther) {
+  public void merge(Accumulator other, int[] sources, int[] groupOfOther) {
     @SuppressWarnings("unchecked") // Of the same call.
     var from = (SummaryAccumulator<S>) other;
-    for (int i = 0; i < groupOfOther.length && i < from.groups.size(); i++) {
+    for (int i : sources) {
       S more = from.groups.get(i);
       S known = groups.get(groupOfOther[i]);
       if (more != null && known == null) {

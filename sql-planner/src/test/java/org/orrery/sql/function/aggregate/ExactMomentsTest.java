@@ -125,7 +125,7 @@ class ExactMomentsTest {
     Accumulator all = filled(new ExactMomentsAccumulator(result), List.of());
     for (List<Pair> share : draws.runs(draws.shuffled(pairs))) {
       ExactMomentsAccumulator part = filled(new ExactMomentsAccumulator(result), share);
-      all.merge(draws.oneIn(2) ? part : sent(result, part), new int[] {0});
+      all.merge(draws.oneIn(2) ? part : sent(result, part), new int[] {0}, new int[] {0});
     }
     return result(result, all);
   }

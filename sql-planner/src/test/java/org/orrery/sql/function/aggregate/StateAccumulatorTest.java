@@ -48,7 +48,7 @@ class StateAccumulatorTest {
       all.addRow(new Vector[0], 0, group);
     }
     part.addRow(new Vector[0], 0, 0);
-    all.merge(part, new int[] {7});
+    all.merge(part, new int[] {0}, new int[] {7});
     measurements = 0;
 
     long bytes = all.retainedBytes();
