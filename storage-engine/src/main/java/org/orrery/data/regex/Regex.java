@@ -83,6 +83,15 @@ public final class Regex {
     return new RegexMatcher(this, checkCancelled);
   }
 
+  /**
+   * ASCII words of which each match contains one, in some case; none if an end of a text decides.
+   */
+  public List<String> neededWords() {
+    return isTiedToStart || test.isBackward()
+        ? List.of()
+        : NeededWords.of(parsed.root(), parsed.sets());
+  }
+
   int groupCount() {
     return parsed.groupCount();
   }

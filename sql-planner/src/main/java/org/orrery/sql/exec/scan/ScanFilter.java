@@ -39,6 +39,8 @@ final class ScanFilter {
   private final @Nullable KeyTests keys;
   private final List<Condition> rest;
   private final LateError late;
+  private final ConditionOrder order;
+  private boolean isWeighed;
 
   /** Values from {@code low} to {@code high}, both included, of a column of the output. */
   private record Range(int column, long low, long high) {}
@@ -51,8 +53,9 @@ final class ScanFilter {
   private record Condition(Evaluator test, int[] columns, boolean wantsNull) {}
 
   private ScanFilter(
-      List<Range> ranges, @Nullable KeyTests keys, List<Condition> rest, LateError late) {
-    this.late = late;
+      List<Range> ranges, @Nullable KeyTests keys, List<Condition> rest, List<Expr> conjuncts) {
+    this.late = new LateError(conjuncts);
+    this.order = new ConditionOrder(conjuncts);
     this.ranges = ranges;
     this.rest = rest;
     this.keys = keys;
@@ -76,9 +79,7 @@ final class ScanFilter {
       ExpressionCompiler expressions) {
     KeyTests keys = KeyTests.of(ofJoins, scan.columnTypes());
     if (scan.filter() == null) {
-      return keys == null
-          ? null
-          : new ScanFilter(List.of(), keys, List.of(), new LateError(List.of()));
+      return keys == null ? null : new ScanFilter(List.of(), keys, List.of(), List.of());
     }
     var isRanged = new boolean[scan.columns().size()];
     List<Expr> rest = new ArrayList<>();
@@ -118,7 +119,7 @@ final class ScanFilter {
       conditions.add(
           new Condition(expressions.forScan(conjunct).compile(conjunct), inputs, wantsNull));
     }
-    return new ScanFilter(ranges, keys, conditions, new LateError(rest));
+    return new ScanFilter(ranges, keys, conditions, rest);
   }
 
   private static int[] inputs(Expr expression, int columnCount) {
@@ -176,6 +177,7 @@ final class ScanFilter {
    * @return how many rows pass; when that is all of them, {@code target} is not written
    */
   int filter(ScanCursor block, Batch batch, Columns columns, int[] target) {
+    isWeighed = order.beginBlock();
     try {
       return select(block, batch, columns, target);
     } catch (OrreryException e) {
@@ -226,9 +228,13 @@ final class ScanFilter {
       selection = kept < count ? target : selection;
       count = kept;
     }
-    for (int i = 0; i < rest.size() && count > 0; i++) {
+    for (int place = 0; place < rest.size() && count > 0; place++) {
+      int i = order.at(place);
       for (int column : rest.get(i).columns()) {
         columns.load(column);
+      }
+      if (isWeighed) {
+        order.weigh(i, batch, rest.get(i).columns());
       }
       int kept = rest.get(i).test().filter(batch, selection, count, target);
       selection = kept < count ? target : selection;

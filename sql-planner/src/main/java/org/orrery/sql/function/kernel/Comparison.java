@@ -202,8 +202,8 @@ public enum Comparison {
       boolean isSame =
           lengths[row] == rightLengths[row]
               && (last < 0
-                  || a.data()[a.offsets()[row] + last] == b.data()[b.offsets()[row] + last])
-              && BytesVector.compare(a, row, b, row) == 0;
+                  || (a.data()[a.offsets()[row] + last] == b.data()[b.offsets()[row] + last]
+                      && BytesVector.compare(a, row, b, row) == 0));
       target[row] = isSame ? ifSame : 1 - ifSame;
     }
   }

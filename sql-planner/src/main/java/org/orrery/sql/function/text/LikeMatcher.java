@@ -1,5 +1,7 @@
 package org.orrery.sql.function.text;
 
+import java.util.Arrays;
+import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -37,6 +39,32 @@ public final class LikeMatcher {
   }
 
   static ScalarKernel kernel(boolean expected, boolean isBinary) {
+    return WordSieve.before(
+        matching(expected, isBinary),
+        (arguments, row) -> longestWord(((BytesVector) arguments[1]).getBytes(row), false),
+        !expected);
+  }
+
+  /** The longest plain part of a pattern, unless the ends of a text decide sooner. */
+  private static WordSieve.Words longestWord(byte[] pattern, boolean ignoresCase) {
+    int end = pattern.length;
+    boolean isWorth =
+        end > 0
+            && (ignoresCase
+                ? pattern[end - 1] != '\\'
+                : pattern[0] == '%' && pattern[end - 1] == '%');
+    var word = new byte[0];
+    for (int at = 0, start = 0; isWorth && at <= end; at++) {
+      if (at == end || "%_\\".indexOf(pattern[at]) >= 0 || (ignoresCase && pattern[at] < 0)) {
+        word = at - start > word.length ? Arrays.copyOfRange(pattern, start, at) : word;
+        start = at + 1;
+      }
+    }
+    return new WordSieve.Words(
+        word.length < WordSieve.WORD_BYTES_MIN ? List.of() : List.of(word), ignoresCase);
+  }
+
+  private static ScalarKernel matching(boolean expected, boolean isBinary) {
     return (context, arguments, selection, count, result) -> {
       var texts = (BytesVector) arguments[0];
       var patterns = (BytesVector) arguments[1];
@@ -62,6 +90,13 @@ public final class LikeMatcher {
 
   /** The kernel of ILIKE, which compares text and pattern in lower case. */
   static ScalarKernel ignoringCase(boolean expected) {
+    return WordSieve.before(
+        matchingLowerCase(expected),
+        (arguments, row) -> longestWord(((BytesVector) arguments[1]).getBytes(row), true),
+        !expected);
+  }
+
+  private static ScalarKernel matchingLowerCase(boolean expected) {
     return (context, arguments, selection, count, result) -> {
       long[] target = ((LongVector) result).values();
       var matcher = new LikeMatcher(context, false);

@@ -118,12 +118,7 @@ public final class RegexFunctions {
   }
 
   private static RegexKernel test(@Nullable String name, boolean expected) {
-    return new RegexKernel(
-        name,
-        2,
-        Letters.PLAIN,
-        (matcher, _, row, result) ->
-            ((LongVector) result).values()[row] = matcher.occurs() == expected ? 1 : 0);
+    return new RegexKernel(name, 2, Letters.PLAIN, new RegexKernel.Occurs(expected));
   }
 
   /** One of these functions for a collation in which only ASCII has letters; null for others. */

@@ -2,8 +2,12 @@ package org.orrery.sql.function.text;
 
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.regex.Regex;
 import org.orrery.data.regex.RegexMatcher;
@@ -42,8 +46,11 @@ public record RegexKernel(@Nullable String name, int flagsAt, Letters letters, R
     }
 
     RegexMatcher matcher(EvaluationContext context, String expression, String flags) {
-      return Regex.of(expression, ignoresCase ? "i" + flags : flags, isAsciiOnly)
-          .matcher(context::checkCancelled);
+      return regex(expression, flags).matcher(context::checkCancelled);
+    }
+
+    private Regex regex(String expression, String flags) {
+      return Regex.of(expression, ignoresCase ? "i" + flags : flags, isAsciiOnly);
     }
   }
 
@@ -51,6 +58,14 @@ public record RegexKernel(@Nullable String name, int flagsAt, Letters letters, R
   @FunctionalInterface
   public interface Row {
     void evaluate(RegexMatcher matcher, Vector[] arguments, int row, Vector result);
+  }
+
+  /** Tests whether the expression occurs; true where that is as {@code expected}. */
+  record Occurs(boolean expected) implements Row {
+    @Override
+    public void evaluate(RegexMatcher matcher, Vector[] arguments, int row, Vector result) {
+      ((LongVector) result).values()[row] = matcher.occurs() == expected ? 1 : 0;
+    }
   }
 
   /** The same function without regard to case. */
@@ -64,6 +79,31 @@ public record RegexKernel(@Nullable String name, int flagsAt, Letters letters, R
 
   @Override
   public void evaluate(
+      EvaluationContext context,
+      Vector[] arguments,
+      int @Nullable [] selection,
+      int count,
+      Vector result) {
+    ScalarKernel kernel =
+        function instanceof Occurs(boolean expected)
+            ? WordSieve.before(this::match, this::neededWords, !expected)
+            : this::match;
+    kernel.evaluate(context, arguments, selection, count, result);
+  }
+
+  private WordSieve.Words neededWords(Vector[] arguments, int row) {
+    String flags = flagsAt < arguments.length ? textAt(arguments, flagsAt, row) : "";
+    refuseGlobal(name, flags);
+    List<byte[]> words =
+        Each.mapped(
+            letters.regex(textAt(arguments, 1, row), flags).neededWords(),
+            word -> word.getBytes(StandardCharsets.US_ASCII));
+    return new WordSieve.Words(
+        Each.all(words, word -> word.length >= WordSieve.WORD_BYTES_MIN) ? words : List.of(),
+        false);
+  }
+
+  private void match(
       EvaluationContext context,
       Vector[] arguments,
       int @Nullable [] selection,
