@@ -3,7 +3,6 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.sql.SqlKind;
@@ -25,7 +24,6 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
-import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.top.TopOfParts;
@@ -49,9 +47,6 @@ final class AggregateLowering {
 
   /** Aggregates that one end of an index may answer. */
   private static final Set<String> OF_EDGES = Set.of("min", "max");
-
-  /** Aggregates of one argument to which the order of the values means nothing. */
-  private static final Set<String> IN_ANY_ORDER = Set.of("count", "sum", "avg");
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -104,7 +99,7 @@ final class AggregateLowering {
       return withGroupings(aggregate, lowered);
     }
     PhysicalPlan keyed = keyed(aggregate, lowered);
-    return keyed == null ? distinctFirst(overFoldedEdges(lowered)) : keyed;
+    return keyed == null ? DistinctCalls.of(overFoldedEdges(lowered)) : keyed;
   }
 
   /**
@@ -167,39 +162,6 @@ final class AggregateLowering {
       }
     }
     return null;
-  }
-
-  /**
-   * Aggregates of the distinct values of one column, as two groupings. Threads and nodes can share
-   * the first grouping, which finds the values of each group.
-   */
-  private static PhysicalPlan distinctFirst(PhysicalPlan.HashAggregate plan) {
-    int width = plan.keys().size();
-    var calls = new ArrayList<org.orrery.sql.exec.plan.AggregateCall>();
-    for (var call : plan.calls()) {
-      if (!call.isDistinct()
-          || call.filter() >= 0
-          || !call.order().isEmpty()
-          || !Oids.isBuiltIn(call.function().oid())
-          || !IN_ANY_ORDER.contains(call.function().name())
-          || !call.arguments().equals(plan.calls().getFirst().arguments())) {
-        return plan;
-      }
-      calls.add(
-          new org.orrery.sql.exec.plan.AggregateCall(
-              call.function(), List.of(width), -1, false, List.of(), call.type()));
-    }
-    if (calls.isEmpty() || width >= KeyTable.COLUMNS_MAX) {
-      return plan;
-    }
-    var keys = new ArrayList<>(plan.keys());
-    keys.add(plan.calls().getFirst().arguments().getFirst());
-    List<Integer> all = IntStream.rangeClosed(0, width).boxed().toList();
-    return new PhysicalPlan.HashAggregate(
-        new PhysicalPlan.HashAggregate(plan.input(), keys, List.of(all), List.of()),
-        all.subList(0, width),
-        plan.groupingSets(),
-        calls);
   }
 
   /** Groups for all rows around at once; null when they cannot be found by keys. */

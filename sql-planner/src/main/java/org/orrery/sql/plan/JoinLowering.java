@@ -130,6 +130,16 @@ final class JoinLowering {
   }
 
   private Lowered byKeys(JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
+    if (!kind.givesPairs() && ExtremePartners.maySuit(condition, rows(left), rows(right))) {
+      Lowered plain = join(kind, left, right, condition, false);
+      PhysicalPlan grouped =
+          plain.plan() instanceof PhysicalPlan.HashJoin join
+              ? ExtremePartners.of(join, context)
+              : null;
+      if (grouped != null) {
+        return plain.over(grouped);
+      }
+    }
     return join(kind, left, right, condition, condition.hasKeys() && rows(left) < rows(right));
   }
 
@@ -336,6 +346,7 @@ final class JoinLowering {
       if (plan instanceof PhysicalPlan.HashJoin join && isByFrequentKey(join)) {
         plan = join.with(new FewOuterRows.Frequent());
       }
+
     } else {
       var all = new PhysicalPlan.NestedLoop(kind, leftPlan, rightPlan, -1, residual);
       plan = isClueBest(all) ? all : loops.of(all, condition.isUnguarded());
