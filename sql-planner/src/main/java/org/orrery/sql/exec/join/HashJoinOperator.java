@@ -265,6 +265,24 @@ public final class HashJoinOperator implements Operator {
 
   /** Collects pairs until they fill a batch or the left batch ends; true at the end. */
   private boolean collect(Batch batch) {
+    return tables.size() == 1 && build.join().kind().givesPairs()
+        ? collectAll(batch)
+        : collectUndecided(batch);
+  }
+
+  private boolean collectAll(Batch batch) {
+    JoinTable of = tables.getFirst();
+    while (chain != JoinTable.NONE || index + 1 < foundCounts[0]) {
+      if (pairs.isFull()) {
+        return false;
+      }
+      chain = chain == JoinTable.NONE ? finders[0].first(++index) : chain;
+      chain = pairs.addChain(batch, finders[0].positions()[index], build.rows(), of, chain);
+    }
+    return true;
+  }
+
+  private boolean collectUndecided(Batch batch) {
     while (table < firstTable + tablesAReading) {
       JoinTable of = tables.get(table);
       JoinTable.Finder finder = finders[table];

@@ -142,6 +142,26 @@ public final class JoinPairs {
     }
   }
 
+  /**
+   * Adds a left row with the right rows of a chain, up to a full batch, for a join that gives pairs
+   * with the rows of one store.
+   *
+   * @return the rest of the chain
+   */
+  int addChain(Batch left, int leftPosition, RowStore right, JoinTable table, int chain) {
+    leftRows = left;
+    rightRowStore = right;
+    makeRoom(count + 1);
+    int row = chain;
+    int at = count;
+    for (; row != JoinTable.NONE && at < rightRows.length; row = table.next(row)) {
+      leftPositions[at] = leftPosition;
+      rightRows[at++] = row;
+    }
+    count = at;
+    return row;
+  }
+
   /** Adds a candidate pair. */
   public void add(Batch left, int leftPosition, RowStore right, int rightRow) {
     leftRows = left;

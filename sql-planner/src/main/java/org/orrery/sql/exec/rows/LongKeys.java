@@ -3,6 +3,8 @@ package org.orrery.sql.exec.rows;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.Batch;
+import org.orrery.storage.kernel.RangeKernels;
 
 /**
  * An immutable set of longs, each with a number from 0: the keys of a hash join. Any thread may
@@ -198,6 +200,12 @@ public abstract sealed class LongKeys {
     /** With half of the slots free, a value has 16 bits or more of the Bloom filter. */
     private static final int SLOTS_A_WORD = 8;
 
+    /** The table of so many values stays in the processor's cache. */
+    private static final int CACHED_VALUES_MAX = 1 << 14;
+
+    /** If most of so many first rows pass the Bloom filter, the others skip it. */
+    private static final int SAMPLE_ROWS = 32;
+
     private final long[] bloom;
 
     private final HashSlots slots;
@@ -262,19 +270,10 @@ public abstract sealed class LongKeys {
         int rowCount,
         int[] target,
         int @Nullable [] numbers) {
-      int candidates = 0;
-      for (int i = 0; i < rowCount; i++) {
-        int row = selection == null ? i : selection[i];
-        long hash = hash(values[row]);
-        target[candidates] = row;
-        candidates += (Long.bitCount(bits(hash) & ~bloom[word(hash)]) - 1) >>> 31;
+      if (count > CACHED_VALUES_MAX && rowCount > SAMPLE_ROWS && rowCount <= Batch.ROWS_MAX) {
+        return findFar(values, selection, rowCount, target, numbers);
       }
-      if (numbers != null) {
-        for (int i = 0; i < candidates; i++) {
-          numbers[i] = (int) (hash(values[target[i]]) >>> 32);
-        }
-        slots.fetch(numbers, candidates, numbers);
-      }
+      int candidates = sift(values, selection, 0, rowCount, target, 0);
       int kept = 0;
       for (int i = 0; i < candidates; i++) {
         int row = target[i];
@@ -285,6 +284,58 @@ public abstract sealed class LongKeys {
           }
           target[kept++] = row;
         }
+      }
+      return kept;
+    }
+
+    /**
+     * Adds the rows that pass the Bloom filter to so many earlier ones; returns their new number.
+     */
+    private int sift(
+        long[] values, int @Nullable [] selection, int from, int to, int[] target, int before) {
+      int candidates = before;
+      for (int i = from; i < to; i++) {
+        int row = selection == null ? i : selection[i];
+        long hash = hash(values[row]);
+        target[candidates] = row;
+        candidates += (Long.bitCount(bits(hash) & ~bloom[word(hash)]) - 1) >>> 31;
+      }
+      return candidates;
+    }
+
+    /** Takes all rows through one step after the other, so that their cache misses overlap. */
+    private int findFar(
+        long[] values,
+        int @Nullable [] selection,
+        int rowCount,
+        int[] target,
+        int @Nullable [] numbers) {
+      int candidates = sift(values, selection, 0, SAMPLE_ROWS, target, 0);
+      if (candidates > SAMPLE_ROWS / 2) {
+        RangeKernels.select(selection, SAMPLE_ROWS, rowCount, target, candidates);
+        candidates += rowCount - SAMPLE_ROWS;
+      } else {
+        candidates = sift(values, selection, SAMPLE_ROWS, rowCount, target, candidates);
+      }
+      var work = new int[candidates];
+      int[] found = numbers == null ? new int[candidates] : numbers;
+      for (int i = 0; i < candidates; i++) {
+        work[i] = (int) (hash(values[target[i]]) >>> 32);
+      }
+      slots.guess(work, candidates, found);
+      for (int i = 0; i < candidates; i++) {
+        work[i] = Long.bitCount(byNumber[Math.max(0, found[i])] ^ values[target[i]]);
+      }
+      int kept = 0;
+      for (int i = 0; i < candidates; i++) {
+        int row = target[i];
+        int number =
+            work[i] == 0 || found[i] < 0
+                ? found[i]
+                : search(values[row], (int) (hash(values[row]) >>> 32));
+        found[kept] = number;
+        target[kept] = row;
+        kept += number < 0 ? 0 : 1;
       }
       return kept;
     }
