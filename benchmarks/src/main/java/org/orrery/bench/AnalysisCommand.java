@@ -1,7 +1,6 @@
 package org.orrery.bench;
 
 import java.io.PrintWriter;
-import java.util.List;
 import org.orrery.bench.target.Targets;
 import org.orrery.bench.tsbs.CpuWorkload;
 import picocli.CommandLine.Command;
@@ -21,8 +20,7 @@ final class AnalysisCommand extends BenchCommand {
 
   @Override
   void run(PrintWriter out) throws Exception {
-    List<String> names = options.targets.stream().filter(name -> !name.equals("questdb")).toList();
-    try (Targets targets = Targets.open(names, options.heap.size, out)) {
+    try (Targets targets = options.openWithoutQuestDb(out)) {
       options.print(
           new CpuWorkload(cpu.data(), options.repetition(), out).analyse(targets.all()), out);
     }

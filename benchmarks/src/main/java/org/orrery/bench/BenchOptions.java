@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.bench.report.Repetition;
 import org.orrery.bench.report.Report;
+import org.orrery.bench.target.Targets;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -45,6 +47,12 @@ final class BenchOptions {
 
   @Option(names = "--json", paramLabel = "file", description = "Writes the figures there too.")
   @Nullable Path json;
+
+  /** Starts the targets, for a workload whose SQL QuestDB lacks. */
+  Targets openWithoutQuestDb(PrintWriter out) throws SQLException {
+    return Targets.open(
+        targets.stream().filter(name -> !name.equals("questdb")).toList(), heap.size, out);
+  }
 
   Repetition repetition() {
     return new Repetition(runs, Duration.ofSeconds(seconds));

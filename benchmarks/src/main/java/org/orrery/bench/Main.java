@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
       TsbsCommand.class,
       AnalysisCommand.class,
       PanelsCommand.class,
+      EventsCommand.class,
       LiveCommand.class,
       FlightsCommand.class,
       TpchCommand.class,

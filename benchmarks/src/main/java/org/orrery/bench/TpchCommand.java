@@ -1,7 +1,6 @@
 package org.orrery.bench;
 
 import java.io.PrintWriter;
-import java.util.List;
 import org.orrery.bench.target.Targets;
 import org.orrery.bench.tpch.TpchData;
 import org.orrery.bench.tpch.TpchWorkload;
@@ -23,8 +22,7 @@ final class TpchCommand extends BenchCommand {
 
   @Override
   void run(PrintWriter out) throws Exception {
-    List<String> names = options.targets.stream().filter(name -> !name.equals("questdb")).toList();
-    try (Targets targets = Targets.open(names, options.heap.size, out)) {
+    try (Targets targets = options.openWithoutQuestDb(out)) {
       var workload = new TpchWorkload(new TpchData(scale), options.repetition(), out);
       options.print(workload.run(targets.all()), out);
     }
