@@ -16,6 +16,7 @@ public final class ArrayElementWriter {
   private static final int TYPE_AT = 8;
   private static final int SIZE_AT = 12;
   private static final int LOWER_BOUND_AT = 16;
+  private static final int ELEMENTS_AT = 20;
 
   private ArrayElementWriter() {}
 
@@ -86,10 +87,7 @@ public final class ArrayElementWriter {
     int at = place == size ? end : ArrayElementReader.start(stored, bytes, start, (int) place);
     var sink = new ByteSink(length + 32);
     sink.writeBytes(bytes, start, at - start);
-    int lengthAt = sink.length();
-    sink.writeInt(0);
-    RecordValue.writeStored(stored, value, row, sink);
-    sink.putInt(lengthAt, sink.length() - lengthAt - 4);
+    write(stored, value, row, sink);
     if (place == size) {
       sink.putInt(SIZE_AT, size + 1);
     } else {
@@ -107,5 +105,43 @@ public final class ArrayElementWriter {
         ? 1
         : (long) Ascii.readInt(bytes, start + SIZE_AT)
             + Ascii.readInt(bytes, start + LOWER_BOUND_AT);
+  }
+
+  /** Begins an array from index 1, which is valid once it has got an element by {@link #append}. */
+  public static ByteSink begin(SqlType elementType) {
+    var array = new ByteSink(48);
+    array.writeInt(1);
+    array.writeInt(0);
+    array.writeInt(elementType.stored().oid());
+    array.writeInt(0);
+    array.writeInt(1);
+    return array;
+  }
+
+  /** Adds an element or a NULL to an array from {@link #begin}. */
+  public static void append(SqlType elementType, Vector value, int row, ByteSink array) {
+    if (value.isNull(row)) {
+      array.putInt(FLAGS_AT, 1);
+      array.writeInt(-1);
+    } else {
+      write(elementType.stored(), value, row, array);
+    }
+    array.putInt(SIZE_AT, Ascii.readInt(array.array(), SIZE_AT) + 1);
+  }
+
+  /** Adds the elements of another such array. */
+  public static void appendAll(ByteSink more, ByteSink array) {
+    array.writeBytes(more.array(), ELEMENTS_AT, more.length() - ELEMENTS_AT);
+    array.putInt(
+        FLAGS_AT, Ascii.readInt(array.array(), FLAGS_AT) | Ascii.readInt(more.array(), FLAGS_AT));
+    array.putInt(
+        SIZE_AT, Ascii.readInt(array.array(), SIZE_AT) + Ascii.readInt(more.array(), SIZE_AT));
+  }
+
+  private static void write(SqlType stored, Vector value, int row, ByteSink sink) {
+    int lengthAt = sink.length();
+    sink.writeInt(0);
+    RecordValue.writeStored(stored, value, row, sink);
+    sink.putInt(lengthAt, sink.length() - lengthAt - 4);
   }
 }

@@ -60,7 +60,7 @@ public final class GroupPartitions implements AutoCloseable {
   private long rowBytes;
   private @Nullable SpillFile file;
 
-  /** Empty partitions for a plan with one grouping set, whose calls can be merged. */
+  /** Empty partitions for a plan with one grouping set, whose calls run on any thread. */
   public GroupPartitions(PhysicalPlan.HashAggregate whole, ExecutionContext context) {
     this.columns = new ArrayList<>();
     this.plan = narrowed(whole, columns);
@@ -164,10 +164,13 @@ public final class GroupPartitions implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
-    memory.close();
-    if (file != null) {
-      file.close();
+  public void close() {
+    partitions.forEach(Partition::close);
+    synchronized (this) {
+      memory.close();
+      if (file != null) {
+        file.close();
+      }
     }
   }
 
@@ -231,6 +234,12 @@ public final class GroupPartitions implements AutoCloseable {
     synchronized void lendSize(Grouping other) {
       if (table != null) {
         other.expectLike(table);
+      }
+    }
+
+    synchronized void close() {
+      if (table != null) {
+        table.close();
       }
     }
 

@@ -94,7 +94,7 @@ public final class GroupedCall implements AutoCloseable {
     this.buffered = call.order().isEmpty() ? null : new RowStore(rowTypes);
   }
 
-  /** See {@link Grouping#mayPartition}. */
+  /** See {@link Grouping#mayPartitionValues}. */
   void mayPartitionValues(LongSupplier inputRows) {
     if (distinct != null && buffered == null) {
       distinct.mayPartition(

@@ -118,15 +118,19 @@ public final class Grouping {
     return () -> new Grouping(plan, keyIndexes, setNumber, isExact, context);
   }
 
-  /**
-   * Has the grouping watch for very many groups, and lets calls with DISTINCT divide very many
-   * values. The states are not portable then.
-   */
-  void mayPartition(LongSupplier inputRows) {
+  /** Lets calls with DISTINCT divide very many values. The states are not portable then. */
+  void mayPartitionValues(LongSupplier inputRows) {
     calls.forEach(call -> call.mayPartitionValues(inputRows));
-    if (table != null && Each.all(calls, GroupedCall::takesRuns)) {
-      newKeys = new NewKeys(inputRows, this::reads);
-    }
+  }
+
+  /** Begins to watch for {@link #wantsPartitions}. */
+  void watchKeys(LongSupplier inputRows) {
+    newKeys = new NewKeys(inputRows, this::reads);
+  }
+
+  /** Whether no call holds rows beside its states. */
+  boolean hasOnlyStates() {
+    return Each.all(calls, GroupedCall::takesRuns);
   }
 
   /** Whether the groups should move to {@link GroupPartitions}. */

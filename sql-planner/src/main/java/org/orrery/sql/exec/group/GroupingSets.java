@@ -27,7 +27,9 @@ public final class GroupingSets {
 
   private @Nullable Supplier<GroupPartitions> partitions;
 
-  /** Takes the rows once the groups have moved to the partitions. */
+  private boolean keepsGroups;
+
+  /** Takes the rows of new groups, once there are partitions. */
   private @Nullable RowScatter scatter;
 
   /**
@@ -54,18 +56,32 @@ public final class GroupingSets {
   }
 
   /**
-   * Lets very many groups move to partitions, and very many values of DISTINCT. All calls must be
-   * {@link GroupedCall#isMergeable} and exact.
+   * Lets very many groups, and very many values of DISTINCT, go to partitions. All calls must be
+   * exact, and run on any thread.
+   *
+   * @param isMergeable whether the groups so far move there too. Else they stay and get their
+   *     further rows, and there must be no other reader.
    */
-  public void mayPartition(Supplier<GroupPartitions> shared, LongSupplier inputRows) {
-    partitions = all.size() == 1 ? shared : null;
-    all.forEach(set -> set.mayPartition(inputRows));
+  public void mayPartition(
+      Supplier<GroupPartitions> shared, LongSupplier inputRows, boolean isMergeable) {
+    keepsGroups = !isMergeable;
+    if (isMergeable) {
+      all.forEach(set -> set.mayPartitionValues(inputRows));
+    }
+    if (all.size() == 1 && (keepsGroups || first().hasOnlyStates())) {
+      partitions = shared;
+      first().watchKeys(inputRows);
+    }
   }
 
   /** Adds the selected rows of an input batch. */
   public void add(Batch batch) {
     if (scatter != null) {
-      scatter.add(batch);
+      if (keepsGroups) {
+        first().addKnown(batch, scatter::add);
+      } else {
+        scatter.add(batch);
+      }
       return;
     }
     for (int i = 0; i < direct.size(); i++) {
@@ -76,9 +92,13 @@ public final class GroupingSets {
     }
   }
 
-  /** Moves all that the only set has to the partitions. Later rows follow with the next call. */
+  /**
+   * Moves all that the only set can give to the partitions. Later rows follow with the next call.
+   */
   public void moveTo(GroupPartitions target) {
-    if (scatter == null) {
+    if (scatter == null && keepsGroups) {
+      scatter = target.scatter();
+    } else if (scatter == null) {
       scatter = target.scatter();
       target.add(first());
       first().takeOverflow(scatter::add);

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -7,9 +8,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.type.Oids;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.exec.fragment.PortableReader;
@@ -79,7 +83,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   /** About how many rows the input reads; any thread may ask. */
   private LongSupplier inputRows = () -> 0;
 
-  private @Nullable Operator results;
+  private final Queue<Operator> results = new ArrayDeque<>(2);
 
   /**
    * The operator that gives the results, and owns the partitions; null if they go to another node.
@@ -142,17 +146,22 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     if (!isComputed) {
       owner = this;
       GroupingSets groups = compute();
-      GroupPartitions divided = partitions;
-      if (divided == null) {
-        results = new GroupResults(groups, this::release, factory.context());
-      } else {
-        groups.moveTo(divided);
-        release();
-        results = new PartitionedGroups(divided, factory.context());
+      results.add(new GroupResults(groups, this::release, factory.context()));
+      if (partitions != null) {
+        groups.moveTo(partitions);
+        results.add(new PartitionedGroups(partitions, factory.context()));
       }
       isComputed = true;
     }
-    return results == null ? null : results.next();
+    while (!results.isEmpty()) {
+      Batch batch = results.element().next();
+      if (batch != null) {
+        return batch;
+      }
+      results.remove().close();
+      release();
+    }
+    return null;
   }
 
   private synchronized GroupPartitions partitions() {
@@ -204,6 +213,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   private GroupingSets readAll(@Nullable TopBound bound) {
     boolean isMergeable = isMergeable();
     if (!isMergeable && filters.isEmpty() && bound == null) {
+      countTables();
       return read(factory.create(plan.input()));
     }
     UnionParts parts =
@@ -336,8 +346,11 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
     var sets = new GroupingSets(fresh, hasLargeSets);
     created.add(sets);
-    if (owner != null && !isBySteps && isForNoOuterRow && isMergeable()) {
-      sets.mayPartition(owner::partitions, inputRows);
+    if (owner != null
+        && !isBySteps
+        && isForNoOuterRow
+        && (isMergeable() || Each.all(plan.calls(), this::runsOnAnyThread))) {
+      sets.mayPartition(owner::partitions, inputRows, isMergeable());
     }
     return sets;
   }
@@ -357,6 +370,19 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     return Each.all(
         plan.calls(),
         call -> GroupedCall.isFolding(call) || GroupedCall.isMergeable(call, plan.input().types()));
+  }
+
+  /** Rows and users' types may have casts and orders that only the session can run. */
+  private boolean runsOnAnyThread(AggregateCall call) {
+    List<SqlType> types = plan.input().types();
+    Predicate<Integer> isPlain =
+        column ->
+            Oids.isBuiltIn(types.get(column).oid())
+                && types.get(column).variety() == SqlType.Variety.BASE
+                && !types.get(column).isArray();
+    return Oids.isBuiltIn(call.function().oid())
+        && Each.all(call.arguments(), isPlain)
+        && Each.all(call.order(), key -> isPlain.test(key.column()));
   }
 
   private Needs needs() {
@@ -411,10 +437,8 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   @Override
   public void close() {
     release();
-    if (results != null) {
-      results.close();
-      results = null;
-    }
+    results.forEach(Operator::close);
+    results.clear();
     if (partitions != null) {
       partitions.close();
       partitions = null;

@@ -1,111 +1,90 @@
 package org.orrery.sql.function.aggregate;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
-import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.ArrayElementWriter;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.RowAccumulator;
 
-/** {@code array_agg} of plain values, NULLs included, in the order they come. */
+/**
+ * {@code array_agg} of plain values, NULLs included, in the order they come. Each group's array
+ * grows in the form that its result has.
+ */
 final class ArrayAccumulator implements RowAccumulator {
-
-  /** The values as a vector, as an array, and that in the vector of results. */
-  private static final int RESULT_COPIES = 3;
+  private static final int SINK_BYTES = 32;
 
   private final SqlType elementType;
-  private @Nullable List<@Nullable Object>[] elements;
+  private @Nullable ByteSink[] arrays = new ByteSink[0];
   private long retained;
-
-  /** The bytes retained when the heap was last asked for more. */
-  private long checked;
 
   ArrayAccumulator(SqlType elementType) {
     this.elementType = elementType;
-    this.elements = lists(0);
-  }
-
-  @SuppressWarnings({"unchecked", "rawtypes"})
-  private static @Nullable List<@Nullable Object>[] lists(int count) {
-    return (@Nullable List<@Nullable Object>[]) new List[count];
   }
 
   @Override
   public void ensureGroups(int count) {
-    if (count > elements.length) {
-      elements = Arrays.copyOf(elements, Accumulator.grown(elements.length, count));
+    if (count > arrays.length) {
+      arrays = Arrays.copyOf(arrays, Accumulator.grown(arrays.length, count));
     }
   }
 
   @Override
   public void addRow(Vector[] arguments, int row, int group) {
-    Vector input = arguments[0];
-    Object value = input.get(row);
-    list(group).add(value);
-    retained += 24 + (value instanceof byte[] bytes ? bytes.length : 0);
-    if (retained - checked > HeapGuard.REQUEST_BYTES_MIN) {
-      checked = retained;
+    ByteSink array = array(group);
+    int before = array.array().length;
+    ArrayElementWriter.append(elementType, arguments[0], row, array);
+    count(array.array().length - before);
+  }
+
+  private ByteSink array(int group) {
+    ByteSink array = arrays[group];
+    if (array == null) {
+      array = ArrayElementWriter.begin(elementType);
+      arrays[group] = array;
+      count(SINK_BYTES + array.array().length);
+    }
+    return array;
+  }
+
+  /** One batch may bring many long values, of which none asks the heap by itself. */
+  private void count(int bytes) {
+    retained += bytes;
+    if (retained / HeapGuard.REQUEST_BYTES_MIN > (retained - bytes) / HeapGuard.REQUEST_BYTES_MIN) {
       HeapGuard.require(HeapGuard.REQUEST_BYTES_MIN);
     }
   }
 
-  private List<@Nullable Object> list(int group) {
-    List<@Nullable Object> list = elements[group];
-    if (list == null) {
-      list = new ArrayList<>();
-      elements[group] = list;
-    }
-    return list;
-  }
-
   @Override
   public void merge(Accumulator other, int[] sources, int[] groups) {
-    var from = (ArrayAccumulator) other;
     for (int i : sources) {
-      List<@Nullable Object> more = from.elements[i];
+      ByteSink more = ((ArrayAccumulator) other).arrays[i];
       if (more != null) {
-        list(groups[i]).addAll(more);
+        ArrayElementWriter.appendAll(more, array(groups[i]));
+        count(more.length());
       }
     }
-    retained += from.retained;
   }
 
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      List<@Nullable Object> list = elements[firstGroup + row];
-      if (list == null) {
+      ByteSink array = arrays[firstGroup + row];
+      if (array == null) {
         target.setNull(row);
-        continue;
+      } else {
+        target.setNotNull(row);
+        ((BytesVector) target).setBytes(row, array.array(), 0, array.length());
       }
-      long bytes = bytes(list);
-      HeapGuard.require(RESULT_COPIES * bytes);
-      Vector values = Vector.allocate(elementType.kind(), list.size());
-      if (values instanceof BytesVector strings) {
-        strings.expect(bytes);
-      }
-      for (int i = 0; i < list.size(); i++) {
-        values.set(i, list.get(i));
-      }
-      ArrayValue.of(elementType, values, list.size()).store((BytesVector) target, row);
     }
-  }
-
-  private static long bytes(List<@Nullable Object> list) {
-    long bytes = 8L * list.size();
-    for (Object value : list) {
-      bytes += value instanceof byte[] text ? text.length : 0;
-    }
-    return bytes;
   }
 
   @Override
   public long retainedBytes() {
-    return 8L * elements.length + retained;
+    return 8L * arrays.length + retained;
   }
 }
