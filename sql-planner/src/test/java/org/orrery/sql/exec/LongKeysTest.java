@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.orrery.data.Batch;
 import org.orrery.sql.exec.rows.LongKeys;
 
 class LongKeysTest {
@@ -35,6 +36,32 @@ class LongKeysTest {
     var random = new SplittableRandom(Long.getLong("orrery.seed", 1));
 
     check(random.longs(60_000, 0, 50_000).map(each -> each << 30).toArray(), 40_000);
+  }
+
+  @Test
+  void aLargeSetFindsABatchWithFewOrManyStrangers() {
+    var random = new SplittableRandom(Long.getLong("orrery.seed", 1));
+    int count = 500_000;
+    long[] all = random.longs(4L * count).toArray();
+    LongKeys keys = LongKeys.of(all, count);
+    for (int round = 0; round < 200; round++) {
+      int[] drawn = random.ints(Batch.ROWS_MAX, 0, random.nextInt(count, all.length)).toArray();
+      int[] rows = IntStream.range(0, drawn.length).filter(row -> row % 7 > 0).toArray();
+      int[] expected = Arrays.stream(rows).filter(row -> drawn[row] < count).toArray();
+      var numbers = new int[rows.length];
+
+      int found =
+          keys.find(
+              Arrays.stream(drawn).mapToLong(i -> all[i]).toArray(),
+              rows,
+              rows.length,
+              rows,
+              numbers);
+
+      assertThat(Arrays.copyOf(rows, found)).isEqualTo(expected);
+      assertThat(Arrays.copyOf(numbers, found))
+          .isEqualTo(Arrays.stream(expected).map(row -> drawn[row]).toArray());
+    }
   }
 
   private static void check(long[] asked, int count) {
