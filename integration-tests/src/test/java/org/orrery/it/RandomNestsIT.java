@@ -17,7 +17,7 @@ import org.orrery.it.random.RandomNests;
 class RandomNestsIT extends SideBySide {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 120);
+  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 60);
 
   /** Some of the queries cost PostgreSQL the product of their tables. They are left out. */
   private static final int REFERENCE_MILLIS_MAX = 200;

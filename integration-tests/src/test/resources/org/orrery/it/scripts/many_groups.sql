@@ -56,3 +56,9 @@ SELECT count(*), sum(id) FROM readings a WHERE EXISTS (SELECT FROM readings b WH
 SELECT count(*), sum(a.id) FROM readings a LEFT JOIN readings b ON b.device = a.device AND a.seconds < b.seconds WHERE b.device IS NULL;
 --> (count int8, sum int8)
 --> 5053 | 68293334
+SELECT count(*), sum(id) FROM readings a WHERE EXISTS (SELECT FROM readings b WHERE b.device = a.device AND b.seconds <> a.seconds);
+--> (count int8, sum int8)
+--> 119946 | 7196939163
+SELECT count(*), sum(id) FROM readings a WHERE NOT EXISTS (SELECT FROM readings b WHERE b.id < a.id);
+--> (count int8, sum int8)
+--> 1 | 1

@@ -99,7 +99,9 @@ final class AggregateLowering {
       return withGroupings(aggregate, lowered);
     }
     PhysicalPlan keyed = keyed(aggregate, lowered);
-    return keyed == null ? DistinctCalls.of(overFoldedEdges(lowered)) : keyed;
+    return keyed == null
+        ? DistinctCalls.of(new FewerPartners(context).ofGroups(overFoldedEdges(lowered)))
+        : keyed;
   }
 
   /**

@@ -20,7 +20,8 @@ final class DistinctCalls {
   /** Aggregates of one argument to which the order of the values means nothing. */
   private static final Set<String> IN_ANY_ORDER = Set.of("count", "sum", "avg");
 
-  private static final Set<SqlType> PLAIN_STRINGS =
+  /** Equal values of these types have the same bytes. */
+  static final Set<SqlType> PLAIN_STRINGS =
       Set.of(BuiltinTypes.TEXT, BuiltinTypes.VARCHAR, BuiltinTypes.UUID);
 
   private DistinctCalls() {}

@@ -130,11 +130,11 @@ final class JoinLowering {
   }
 
   private Lowered byKeys(JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
-    if (!kind.givesPairs() && ExtremePartners.maySuit(condition, rows(left), rows(right))) {
+    if (!kind.givesPairs() && FewerPartners.maySuit(condition, rows(left), rows(right))) {
       Lowered plain = join(kind, left, right, condition, false);
       PhysicalPlan grouped =
           plain.plan() instanceof PhysicalPlan.HashJoin join
-              ? ExtremePartners.of(join, context)
+              ? new FewerPartners(context).ofExists(join)
               : null;
       if (grouped != null) {
         return plain.over(grouped);
