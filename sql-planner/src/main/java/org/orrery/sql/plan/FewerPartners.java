@@ -2,6 +2,7 @@ package org.orrery.sql.plan;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
@@ -32,6 +33,9 @@ final class FewerPartners {
   /** Fewer left rows of a semi join are kept instead, and their keys narrow the right ones. */
   private static final double RIGHT_ROWS_A_LEFT_ROW_MAX = 16;
 
+  /** So are left rows with fewer keys. */
+  private static final double GROUPS_AN_ASKED_KEY_MAX = 4;
+
   /** So many pairs are made in the time in which a row is grouped. */
   private static final double PAIRS_A_ROW_MIN = 4;
 
@@ -59,13 +63,28 @@ final class FewerPartners {
     ColumnNeeds needs = pair.range(width, width + join.right().types().size());
     PhysicalPlan grouped =
         needs.hasExtremes() && isPlain(join) ? needs.grouped(join.right(), context) : null;
-    double left = rows(join.left());
-    return grouped != null
-            && (left >= rows(join.right())
-                ? shrinks(join.right(), grouped, needs)
-                : rows(grouped) * ROWS_A_KEY_MIN <= left)
-        ? join.with(join.left(), grouped)
-        : null;
+    if (grouped == null
+        || !(rows(join.left()) >= rows(join.right())
+            ? shrinks(join.right(), grouped, needs)
+            : areAsked(grouped, join))) {
+      return null;
+    }
+    PhysicalPlan result = join.with(join.left(), grouped);
+    context.estimates().assume(result, rows(join));
+    return result;
+  }
+
+  /** Whether the left rows ask for many of some groups, and each of them several times. */
+  private boolean areAsked(PhysicalPlan groups, HashJoin join) {
+    List<Integer> keys = join.alternatives().getFirst().left();
+    var asked =
+        new PhysicalPlan.HashAggregate(
+            join.left(),
+            keys,
+            List.of(IntStream.range(0, keys.size()).boxed().toList()),
+            List.of());
+    return rows(groups)
+        <= Math.min(rows(join.left()) / ROWS_A_KEY_MIN, rows(asked) * GROUPS_AN_ASKED_KEY_MAX);
   }
 
   /** The same groups, from fewer pairs where it can be. */

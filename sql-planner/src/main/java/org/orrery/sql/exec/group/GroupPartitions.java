@@ -41,6 +41,9 @@ public final class GroupPartitions implements AutoCloseable {
   /** The waiting rows may take so many times the memory of the sample's groups. */
   private static final int WAITING_FACTOR = 2;
 
+  /** The buffers of a table, which it does not count itself. */
+  private static final long BUFFER_BYTES = 48 << 10;
+
   private final PhysicalPlan.HashAggregate plan;
   private final ExecutionContext context;
 
@@ -70,6 +73,16 @@ public final class GroupPartitions implements AutoCloseable {
     this.deciding = few == null ? plan.groupingSets().getFirst() : few;
     this.memory = context.memory().hashShare("Grouping");
     this.partitions = Stream.generate(Partition::new).limit(HashOrder.PARTITIONS).toList();
+  }
+
+  /**
+   * Whether there is memory to divide a table of so many bytes, and one like it of each other
+   * thread.
+   */
+  static boolean fit(long tableBytes, QueryMemory.Share share, ExecutionContext context) {
+    return !share.isTightWith(
+        (2L + context.scheduler().computeThreads()) * tableBytes
+            + HashOrder.PARTITIONS * BUFFER_BYTES);
   }
 
   /** The plan over only the columns that it reads, which are added to a list. */
@@ -215,7 +228,7 @@ public final class GroupPartitions implements AutoCloseable {
 
     private void countTable() {
       long before = countedBytes;
-      countedBytes = table().retainedBytes();
+      countedBytes = BUFFER_BYTES + table().retainedBytes();
       if (isSample()) {
         sampleBytes = countedBytes;
       }

@@ -24,6 +24,7 @@ import org.orrery.sql.exec.fragment.StateWriter;
 import org.orrery.sql.exec.plan.DecidingKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillPartitions;
@@ -134,8 +135,8 @@ public final class Grouping {
   }
 
   /** Whether the groups should move to {@link GroupPartitions}. */
-  boolean wantsPartitions() {
-    return wantsPartitions;
+  boolean wantsPartitions(QueryMemory.Share memory) {
+    return wantsPartitions && GroupPartitions.fit(retainedBytes(), memory, context);
   }
 
   /** Whether a column of the input is a key or an argument. */

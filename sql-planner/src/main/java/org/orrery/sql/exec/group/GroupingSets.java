@@ -29,6 +29,9 @@ public final class GroupingSets {
 
   private boolean keepsGroups;
 
+  /** What was told of these sets last. */
+  private QueryMemory.@Nullable Share share;
+
   /** Takes the rows of new groups, once there are partitions. */
   private @Nullable RowScatter scatter;
 
@@ -87,7 +90,7 @@ public final class GroupingSets {
     for (int i = 0; i < direct.size(); i++) {
       direct.get(i).add(batch);
     }
-    if (partitions != null && first().wantsPartitions()) {
+    if (partitions != null && share != null && first().wantsPartitions(share)) {
       moveTo(partitions.get());
     }
   }
@@ -100,6 +103,10 @@ public final class GroupingSets {
       scatter = target.scatter();
     } else if (scatter == null) {
       scatter = target.scatter();
+      // The partitions count the groups as they come.
+      if (share != null) {
+        share.set(0);
+      }
       target.add(first());
       first().takeOverflow(scatter::add);
       close();
@@ -146,6 +153,7 @@ public final class GroupingSets {
       var _ = completed();
       bytes = retainedBytes();
     }
+    share = memory;
     memory.set(bytes);
     if (scatter == null && memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
       completed().forEach(set -> set.admitNoMore(level));

@@ -106,7 +106,9 @@ final class UniqueRows implements AutoCloseable {
 
   /** Shows a watch the batch that {@link #firstOf} has got last. */
   boolean hasManyAfter(Batch batch, NewKeys watch) {
-    return others == null && watch.areManyAfter(batch, numbers, batch.size(), known.count());
+    return others == null
+        && watch.areManyAfter(batch, numbers, batch.size(), known.count())
+        && GroupPartitions.fit(known.retainedBytes(), memory, context);
   }
 
   /** The known keys, and the rows that went to files unchecked. */

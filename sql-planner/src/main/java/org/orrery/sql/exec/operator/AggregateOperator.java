@@ -32,6 +32,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.SpillPartitions;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -334,7 +335,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
     GroupingSets read = newGroupings();
     read.completed().forEach(grouping -> grouping.read(source));
-    newMemory().set(read.retainedBytes());
+    read.count(newMemory(), SpillPartitions.LEVELS_MAX);
     return read;
   }
 
@@ -346,10 +347,11 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
     var sets = new GroupingSets(fresh, hasLargeSets);
     created.add(sets);
+    // The values of DISTINCT would be in too many small tables for any of them to go to a file.
     if (owner != null
         && !isBySteps
         && isForNoOuterRow
-        && (isMergeable() || Each.all(plan.calls(), this::runsOnAnyThread))) {
+        && (isMergeable() || (!hasDistinct && Each.all(plan.calls(), this::runsOnAnyThread)))) {
       sets.mayPartition(owner::partitions, inputRows, isMergeable());
     }
     return sets;

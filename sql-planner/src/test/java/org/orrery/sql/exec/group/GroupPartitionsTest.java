@@ -68,7 +68,7 @@ class GroupPartitionsTest {
   void rowsWaitInAFileWhenMemoryIsShort(int readers) {
     var plan = plan(List.of(0, VALUE), FOLDING);
     List<String> expected = whole(plan);
-    MemoryPool little = Lab.pool(4_000_000);
+    MemoryPool little = Lab.pool(12_000_000);
     lab.memory = little.query();
 
     assertThat(partitioned(plan, readers)).isEqualTo(expected);
@@ -79,7 +79,7 @@ class GroupPartitionsTest {
 
   @Test
   void aFileThatFailsLeavesNothing() {
-    MemoryPool little = Lab.pool(2_000_000);
+    MemoryPool little = Lab.pool(12_000_000);
     lab.memory = little.query();
     lab.memory.files().limit(1_000);
 
@@ -90,7 +90,7 @@ class GroupPartitionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1_500_000, Long.MAX_VALUE})
+  @ValueSource(longs = {12_000_000, Long.MAX_VALUE})
   void theRowsOfOneReaderKeepTheirOrderInEachGroup(long bytesMax) {
     var plan =
         plan(List.of(0), agg("array_agg(anynonarray)", Objects.requireNonNull(INT.array()), VALUE));
@@ -98,6 +98,20 @@ class GroupPartitionsTest {
     lab.memory = Lab.pool(bytesMax).query();
 
     assertThat(partitioned(plan, 1)).isEqualTo(expected);
+  }
+
+  @Test
+  void groupsThatMoveAreCountedOnce() {
+    var plan = plan(List.of(0, VALUE), FOLDING);
+    GroupingSets groups = groups(plan);
+    batches.forEach(groups::add);
+    groups.count(lab.memory.hashShare("Grouping"), 0);
+
+    try (var partitions = new GroupPartitions(plan, lab.context())) {
+      groups.moveTo(partitions);
+    }
+
+    assertThat(lab.memory.bytes()).isZero();
   }
 
   private Batch batch() {
