@@ -81,6 +81,9 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   private final Queue<GroupingSets> created = new ConcurrentLinkedQueue<>();
   private boolean isComputed;
 
+  /** Whether rows reach the partitions only by a {@link #merge}. */
+  private boolean arePartsApart;
+
   /** About how many rows the input reads; any thread may ask. */
   private LongSupplier inputRows = () -> 0;
 
@@ -304,6 +307,11 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   }
 
   @Override
+  public void keepPartsApart() {
+    arePartsApart = true;
+  }
+
+  @Override
   public GroupingSets merge(List<GroupingSets> parts) {
     GroupingSets result = total == null ? parts.getFirst() : total.groupings();
     GroupPartitions divided = owner == null ? null : owner.partitions;
@@ -347,11 +355,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
     var sets = new GroupingSets(fresh, hasLargeSets);
     created.add(sets);
-    // The values of DISTINCT would be in too many small tables for any of them to go to a file.
-    if (owner != null
-        && !isBySteps
-        && isForNoOuterRow
-        && (isMergeable() || (!hasDistinct && Each.all(plan.calls(), this::runsOnAnyThread)))) {
+    if (owner != null && mayPartition()) {
       sets.mayPartition(owner::partitions, inputRows, isMergeable());
     }
     return sets;
@@ -372,6 +376,14 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     return Each.all(
         plan.calls(),
         call -> GroupedCall.isFolding(call) || GroupedCall.isMergeable(call, plan.input().types()));
+  }
+
+  private boolean mayPartition() {
+    // The values of DISTINCT would be in too many small tables for any of them to go to a file.
+    return !isBySteps
+        && !arePartsApart
+        && isForNoOuterRow
+        && (isMergeable() || (!hasDistinct && Each.all(plan.calls(), this::runsOnAnyThread)));
   }
 
   /** Rows and users' types may have casts and orders that only the session can run. */

@@ -26,6 +26,11 @@ interface PartReader<T> {
   /** Reads a part to its end, and closes it. Called by several threads. */
   T read(Operator part);
 
+  /**
+   * Says that the results of further {@link #read}s may be dropped, so these must share nothing.
+   */
+  default void keepPartsApart() {}
+
   /** Puts the results of parts together, at least one; they are not used afterwards. */
   T merge(List<T> parts);
 

@@ -277,6 +277,7 @@ final class RemoteParts<T> implements AutoCloseable {
     if (part.answer().state() != Future.State.SUCCESS) {
       // A late node races with this one. Its answer ends the reading here, and no later one.
       splits.reopen(part.share().openers());
+      reader.keepPartsApart();
       CompletableFuture<Void> ending = part.answer().thenRun(splits::close);
       List<T> own = readHere();
       if (isGivenUp(part)) {
