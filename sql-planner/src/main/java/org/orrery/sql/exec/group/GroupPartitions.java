@@ -147,7 +147,7 @@ public final class GroupPartitions implements AutoCloseable {
 
   /** Whether memory suffices for the groups and the results of so many partitions at once. */
   synchronized boolean hasRoomFor(int count) {
-    return file == null && !memory.isNearlyFull(tableBytes + rowBytes + 2 * count * sampleBytes);
+    return file == null && !memory.isNearlyFull(tableBytes + rowBytes + 2L * count * sampleBytes);
   }
 
   private synchronized void count(long moreOfTables, long moreOfRows) {

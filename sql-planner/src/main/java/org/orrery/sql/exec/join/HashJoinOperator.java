@@ -265,9 +265,8 @@ public final class HashJoinOperator implements Operator {
 
   /** Collects pairs until they fill a batch or the left batch ends; true at the end. */
   private boolean collect(Batch batch) {
-    return tables.size() == 1 && build.join().kind().givesPairs()
-        ? collectAll(batch)
-        : collectUndecided(batch);
+    boolean isEachAPair = tables.size() == 1 && build.join().kind().givesPairs();
+    return isEachAPair ? collectAll(batch) : collectUndecided(batch);
   }
 
   private boolean collectAll(Batch batch) {

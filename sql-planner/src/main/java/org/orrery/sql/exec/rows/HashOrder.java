@@ -62,7 +62,7 @@ public final class HashOrder {
           size);
     }
     for (int i = 0; i < size; i++) {
-      partitions[count + i] = (byte) (hashes[i] * FACTOR >>> SHIFT);
+      partitions[count + i] = (byte) ((hashes[i] * FACTOR) >>> SHIFT);
     }
     count += size;
   }

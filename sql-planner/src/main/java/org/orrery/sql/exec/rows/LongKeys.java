@@ -241,6 +241,10 @@ public abstract sealed class LongKeys {
       return (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
     }
 
+    private static int slotHash(long value) {
+      return (int) (hash(value) >>> 32);
+    }
+
     private int word(long hash) {
       return (int) (hash >>> 32) & (bloom.length - 1);
     }
@@ -270,14 +274,17 @@ public abstract sealed class LongKeys {
         int rowCount,
         int[] target,
         int @Nullable [] numbers) {
-      if (count > CACHED_VALUES_MAX && rowCount > SAMPLE_ROWS && rowCount <= Batch.ROWS_MAX) {
+      if (numbers != null
+          && count > CACHED_VALUES_MAX
+          && rowCount > SAMPLE_ROWS
+          && rowCount <= Batch.ROWS_MAX) {
         return findFar(values, selection, rowCount, target, numbers);
       }
       int candidates = sift(values, selection, 0, rowCount, target, 0);
       int kept = 0;
       for (int i = 0; i < candidates; i++) {
         int row = target[i];
-        int number = search(values[row], (int) (hash(values[row]) >>> 32));
+        int number = search(values[row], slotHash(values[row]));
         if (number >= 0) {
           if (numbers != null) {
             numbers[kept] = number;
@@ -305,11 +312,7 @@ public abstract sealed class LongKeys {
 
     /** Takes all rows through one step after the other, so that their cache misses overlap. */
     private int findFar(
-        long[] values,
-        int @Nullable [] selection,
-        int rowCount,
-        int[] target,
-        int @Nullable [] numbers) {
+        long[] values, int @Nullable [] selection, int rowCount, int[] target, int[] numbers) {
       int candidates = sift(values, selection, 0, SAMPLE_ROWS, target, 0);
       if (candidates > SAMPLE_ROWS / 2) {
         RangeKernels.select(selection, SAMPLE_ROWS, rowCount, target, candidates);
@@ -317,23 +320,22 @@ public abstract sealed class LongKeys {
       } else {
         candidates = sift(values, selection, SAMPLE_ROWS, rowCount, target, candidates);
       }
-      var work = new int[candidates];
-      int[] found = numbers == null ? new int[candidates] : numbers;
       for (int i = 0; i < candidates; i++) {
-        work[i] = (int) (hash(values[target[i]]) >>> 32);
+        numbers[i] = slotHash(values[target[i]]);
       }
-      slots.guess(work, candidates, found);
+      slots.fetch(numbers, candidates, numbers);
       for (int i = 0; i < candidates; i++) {
-        work[i] = Long.bitCount(byNumber[Math.max(0, found[i])] ^ values[target[i]]);
+        numbers[i] = slots.number(slots.first(slotHash(values[target[i]])));
+      }
+      // A wrong guess becomes negative.
+      for (int i = 0; i < candidates; i++) {
+        numbers[i] |= -Long.bitCount(byNumber[Math.max(0, numbers[i])] ^ values[target[i]]);
       }
       int kept = 0;
       for (int i = 0; i < candidates; i++) {
         int row = target[i];
-        int number =
-            work[i] == 0 || found[i] < 0
-                ? found[i]
-                : search(values[row], (int) (hash(values[row]) >>> 32));
-        found[kept] = number;
+        int number = numbers[i] >= 0 ? numbers[i] : search(values[row], slotHash(values[row]));
+        numbers[kept] = number;
         target[kept] = row;
         kept += number < 0 ? 0 : 1;
       }

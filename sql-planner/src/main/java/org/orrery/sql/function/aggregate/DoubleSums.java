@@ -497,6 +497,9 @@ final class DoubleSums {
   }
 
   long retainedBytes() {
-    return mantissas.retainedBytes() + others.retainedBytes() + 8L * negativeZeros.length;
+    return mantissas.retainedBytes()
+        + others.retainedBytes()
+        + 8L * negativeZeros.length
+        + 16L * decimalValues.length;
   }
 }
