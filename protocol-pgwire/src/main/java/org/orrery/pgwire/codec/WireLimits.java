@@ -15,6 +15,12 @@ public final class WireLimits {
   /** First allocation for a message's body, whatever length it claims; grows as bytes arrive. */
   public static final int BODY_BYTES_FIRST = 16 << 10;
 
+  /** Messages that wait for a bundle are served once they have so many bytes. */
+  public static final int HELD_BYTES_MAX = 256 << 10;
+
+  /** A longer message does not wait for a bundle. */
+  public static final int HELD_MESSAGE_BYTES_MAX = 16 << 10;
+
   /** Received bytes waiting for an authenticated session before its socket is no longer read. */
   public static final int INBOUND_BYTES_MAX = 1 << 20;
 

@@ -109,6 +109,12 @@ final class InboundBytes implements ByteSource {
     }
   }
 
+  /** Whether bytes were received that the session has not read. The session's thread. */
+  boolean hasBytes() {
+    OwnSocket socket = own;
+    return (socket != null && socket.hasBytes()) || !isEmpty();
+  }
+
   /** No more bytes will come. Any thread. */
   void end() {
     lock.lock();

@@ -11,6 +11,7 @@ import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.FrameReader.Frame;
 import org.orrery.pgwire.codec.FrontendDecoder;
 import org.orrery.pgwire.codec.FrontendMessage;
+import org.orrery.pgwire.codec.MessageKind;
 import org.orrery.pgwire.codec.WireLimits;
 import org.orrery.pgwire.relay.Resumption;
 import org.orrery.pgwire.session.TransitionTable.Transition;
@@ -30,6 +31,7 @@ final class RequestLoop {
   private final int processId;
   private final BackendEncoder encoder;
   private final StatementTexts texts = new StatementTexts();
+  private final HeldExecutions held;
   private SessionState state = SessionState.READY;
 
   /** Whether a former leader may have served the present message. */
@@ -43,6 +45,7 @@ final class RequestLoop {
     this.session = session;
     this.processId = processId;
     this.encoder = connection.encoder();
+    this.held = new HeldExecutions(connection, session);
   }
 
   /** Serves until the client leaves (null) or the session has to end (the reason). */
@@ -56,6 +59,14 @@ final class RequestLoop {
         isRepeating = !isRepeating;
         session.carried().setRepeating(isRepeating);
       }
+      boolean isHeld = state == SessionState.EXTENDED && !isRepeating && held.take(frame);
+      OrreryException end = held.isEmpty() || (isHeld && !held.areDue()) ? null : serveHeld();
+      if (end != null) {
+        return end;
+      }
+      if (isHeld) {
+        continue;
+      }
       Transition transition = TransitionTable.of(state, frame.kind());
       switch (transition.action()) {
         case IGNORE -> state = transition.next();
@@ -66,7 +77,7 @@ final class RequestLoop {
           return violation(frame);
         }
         default -> {
-          OrreryException end = serve(frame, transition);
+          end = serve(frame, transition);
           if (end != null) {
             return end;
           }
@@ -120,6 +131,7 @@ final class RequestLoop {
       FrontendMessage message =
           FrontendDecoder.decode(frame.kind(), frame.body(), connection.text());
       state = SessionState.RUNNING;
+      held.pass(message);
       perform(message);
       state = transition.next();
       if (endsRequest(transition.action())) {
@@ -127,6 +139,18 @@ final class RequestLoop {
       } else {
         connection.outbound().flushIfLarge();
       }
+      return null;
+    } catch (Throwable failure) {
+      return fail(failure, transition);
+    }
+  }
+
+  private @Nullable OrreryException serveHeld() {
+    Transition transition = TransitionTable.of(state, MessageKind.EXECUTE);
+    try {
+      state = SessionState.RUNNING;
+      held.serve(this::perform, new ClientResultSink(this, connection, false));
+      state = transition.next();
       return null;
     } catch (Throwable failure) {
       return fail(failure, transition);
@@ -158,7 +182,7 @@ final class RequestLoop {
             bind.portal(),
             bind.statement(),
             bind.parameterFormats(),
-            values(bind.parameterFormats(), bind.values()),
+            inUtf8(connection.text(), bind.parameterFormats(), bind.values()),
             bind.resultFormats());
         encoder.bindComplete();
       }
@@ -186,7 +210,7 @@ final class RequestLoop {
             session.callFunction(
                 call.function(),
                 call.formats(),
-                values(call.formats(), call.arguments()),
+                inUtf8(connection.text(), call.formats(), call.arguments()),
                 call.resultFormat()));
         session.sync();
       }
@@ -195,8 +219,8 @@ final class RequestLoop {
   }
 
   /** The parameters, with text converted to UTF-8. */
-  private List<byte @Nullable []> values(short[] formats, List<byte @Nullable []> given) {
-    ClientText text = connection.text();
+  static List<byte @Nullable []> inUtf8(
+      @Nullable ClientText text, short[] formats, List<byte @Nullable []> given) {
     if (text == null) {
       return given;
     }

@@ -2,6 +2,7 @@ package org.orrery.pgwire.spi;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 
@@ -54,6 +55,15 @@ public interface BackendSession extends AutoCloseable {
    * @param rowsMax rows after which to suspend; 0 for all
    */
   void execute(String portal, int rowsMax, ResultSink sink);
+
+  /**
+   * What makes bundles of further executions of the unnamed portal's statement, with the same
+   * formats of results; null if they must run alone. Asked right after that portal's Execute, and
+   * good while only such executions follow. Throws nothing.
+   */
+  default @Nullable Function<List<Bundle.Binding>, Bundle> bundling(int rowsMax) {
+    return null;
+  }
 
   /**
    * FunctionCall; the result in the format asked for, null for NULL.

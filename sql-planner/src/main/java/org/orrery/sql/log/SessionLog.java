@@ -147,6 +147,15 @@ public final class SessionLog {
     }
   }
 
+  /** Whether each execution of a statement gets a line, however short it is. */
+  public boolean showsEach(Statement statement) {
+    LogSettings now = wanted();
+    return !isSilent
+        && (now.hasDuration()
+            || now.slowNanosMin() == 0
+            || (now.group() != StatementGroup.NONE && isWanted(statement)));
+  }
+
   private boolean isWanted(Statement statement) {
     return StatementGroup.of(statement, source::prepared).compareTo(wanted().group()) <= 0;
   }

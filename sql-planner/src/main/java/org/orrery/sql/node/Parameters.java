@@ -5,11 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
+import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.pgwire.spi.Bundle;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.sql.exec.rows.VectorCopy;
 
 /** Reads the parameters of a Bind message and spreads its format codes. */
 final class Parameters {
@@ -48,7 +52,7 @@ final class Parameters {
     var result = new ArrayList<@Nullable Object>(values.size());
     for (int i = 0; i < values.size(); i++) {
       byte[] value = values.get(i);
-      short format = formats.length == 0 ? 0 : formats.length == 1 ? formats[0] : formats[i];
+      short format = format(formats, i);
       try {
         result.add(value == null ? null : value(types.get(i), value, format, settings));
       } catch (OrreryException e) {
@@ -67,17 +71,42 @@ final class Parameters {
   private static @Nullable Object value(
       SqlType type, byte[] bytes, short format, FormatSettings settings) {
     Vector vector = Vector.allocate(type.kind(), 1);
+    read(type, bytes, format, settings, vector, 0);
+    return vector.get(0);
+  }
+
+  /** A row for each execution of a bundle. An error does not tell which of them is wrong. */
+  static Batch rows(List<SqlType> types, List<Bundle.Binding> bindings, FormatSettings settings) {
+    if (Each.any(bindings, each -> each.values().size() != types.size())) {
+      throw OrreryException.of(SqlState.PROTOCOL_VIOLATION, "wrong number of parameters");
+    }
+    Vector[] columns = VectorCopy.allocate(types, bindings.size());
+    for (int i = 0; i < columns.length; i++) {
+      for (int row = 0; row < bindings.size(); row++) {
+        Bundle.Binding binding = bindings.get(row);
+        byte[] value = binding.values().get(i);
+        if (value == null) {
+          columns[i].setNull(row);
+        } else {
+          read(types.get(i), value, format(binding.formats(), i), settings, columns[i], row);
+        }
+      }
+    }
+    return new Batch(columns, bindings.size());
+  }
+
+  private static void read(
+      SqlType type, byte[] bytes, short format, FormatSettings settings, Vector vector, int row) {
     switch (format) {
       case 0 -> {
         CharacterTypes.checkUtf8(bytes, 0, bytes.length);
-        type.codec().parseText(bytes, 0, bytes.length, -1, settings, vector, 0);
+        type.codec().parseText(bytes, 0, bytes.length, -1, settings, vector, row);
       }
-      case BINARY -> type.codec().parseBinary(bytes, 0, bytes.length, -1, vector, 0);
+      case BINARY -> type.codec().parseBinary(bytes, 0, bytes.length, -1, vector, row);
       default ->
           throw OrreryException.of(
               SqlState.INVALID_PARAMETER_VALUE, "unsupported format code: %d", format);
     }
-    return vector.get(0);
   }
 
   private static short format(short[] formats, int column) {

@@ -1,5 +1,6 @@
 package org.orrery.sql.node;
 
+import java.util.function.BooleanSupplier;
 import org.orrery.base.error.Notice;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.pgwire.spi.ClientChannel;
@@ -17,6 +18,7 @@ final class SessionNotices {
   private final SessionLog log;
   private final ClientChannel client;
   private boolean isQuiet;
+  private boolean hasDropped;
 
   SessionNotices(
       SessionSettings settings, Routines routines, SessionLog log, ClientChannel client) {
@@ -29,6 +31,7 @@ final class SessionNotices {
   /** Sends a notice, with the running routines as its context. */
   void send(Notice notice) {
     if (isQuiet) {
+      hasDropped = true;
       return;
     }
     Notice placed = routines.placed(notice);
@@ -40,9 +43,20 @@ final class SessionNotices {
 
   /** Drops the notices of work that the statement's execution will do again. */
   void dropDuring(Runnable work) {
+    boolean _ =
+        succeedsSilently(
+            () -> {
+              work.run();
+              return true;
+            });
+  }
+
+  /** Whether work gives true and no notice. Its notices are dropped. */
+  boolean succeedsSilently(BooleanSupplier work) {
     isQuiet = true;
+    hasDropped = false;
     try {
-      work.run();
+      return work.getAsBoolean() && !hasDropped;
     } finally {
       isQuiet = false;
     }

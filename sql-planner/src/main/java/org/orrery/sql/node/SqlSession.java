@@ -4,17 +4,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.base.setting.SettingSource;
 import org.orrery.data.json.ListedJson;
-import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.BackendSession.StatementDescription;
 import org.orrery.pgwire.spi.BackendSession.TransactionStatus;
+import org.orrery.pgwire.spi.Bundle;
 import org.orrery.pgwire.spi.CarriedSession;
 import org.orrery.pgwire.spi.ClientChannel;
 import org.orrery.pgwire.spi.IdleLimit;
@@ -27,7 +29,6 @@ import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.log.SessionLog;
-import org.orrery.sql.node.literal.SharedStatement;
 import org.orrery.sql.node.portal.Execution;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.transaction.Cancellation;
@@ -35,7 +36,6 @@ import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.node.transaction.SessionTransaction.State;
 import org.orrery.sql.node.transaction.SessionWaits;
 import org.orrery.sql.notify.SessionChannels;
-import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.pgcatalog.SequenceValues;
 import org.orrery.sql.pgcatalog.SessionActivity;
@@ -75,6 +75,8 @@ public final class SqlSession implements BackendSession {
   private final SessionLog log;
   private final SessionNotices notices;
   private final Repetition repetition;
+  private final Preparations preparations;
+  private final Bundles bundles;
   private long statementMicros;
 
   /** Null unless a node relays the client. */
@@ -119,6 +121,8 @@ public final class SqlSession implements BackendSession {
     this.portals = new Portals(access);
     this.cursorPlaces = new CursorPlaces(portals, transaction);
     this.router = new StatementRouter(this, statements, portals, transaction);
+    this.preparations = new Preparations(this, statements, transaction);
+    this.bundles = new Bundles(this, transaction);
     this.timer = new StatementTimer(node, client);
     this.meter = new StatementMeter(this, statements);
     this.statementMicros = node.clock().wallMicros();
@@ -193,6 +197,7 @@ public final class SqlSession implements BackendSession {
   /** The request is served. */
   private void rest() {
     listedJson.clear();
+    sequenceValues.dropUnused();
     timer.end();
     log.rest();
     report();
@@ -259,46 +264,7 @@ public final class SqlSession implements BackendSession {
   @Override
   public void parse(String name, String sql, int[] parameterTypes) {
     arrived(sql);
-    cancellation.begin(settings.number("statement_timeout"));
-    try {
-      prepare(name, sql, parameterTypes);
-      try {
-        cancellation.checkRequest();
-      } catch (OrreryException e) {
-        statements.close(name);
-        throw e;
-      }
-    } finally {
-      cancellation.end();
-    }
-  }
-
-  private void prepare(String name, String sql, int[] parameterTypes) {
-    SharedStatement recognized = statements.recognize(name, sql, parameterTypes);
-    if (recognized != null) {
-      beginParsed(recognized.statement());
-      if (statements.prepareRecognized(sql, recognized)) {
-        return;
-      }
-    }
-    List<ParsedStatement> parsed = statements.parse(sql);
-    if (parsed.size() > 1) {
-      throw OrreryException.of(
-          SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
-    }
-    Statement statement = parsed.isEmpty() ? null : parsed.getFirst().statement();
-    beginParsed(statement);
-    parsed.forEach(each -> each.notices().forEach(notices::send));
-    statements.prepare(name, sql, statement, statements.types(parameterTypes), false);
-    if (name.isEmpty() && statement != null) {
-      statements.rememberUnnamed(parsed.getFirst());
-    }
-  }
-
-  private void beginParsed(@Nullable Statement statement) {
-    TransactionCommands.checkNotFailed(transaction, statement);
-    transaction.ensure(statementMicros);
-    access.newStatement(statementMicros);
+    preparations.parse(name, sql, parameterTypes);
   }
 
   @Override
@@ -308,63 +274,12 @@ public final class SqlSession implements BackendSession {
       short[] parameterFormats,
       List<byte @Nullable []> values,
       short[] resultFormats) {
-    PreparedStatement prepared = statements.get(statement);
-    log.arrived(prepared.sql());
-    TransactionCommands.checkNotFailed(transaction, prepared.statement());
-    transaction.ensure(node.clock().wallMicros());
-    access.newStatement(statementMicros);
-    // The plan may be made anew here.
-    cancellation.begin(settings.number("statement_timeout"));
-    List<@Nullable Object> parameters;
-    List<ResultColumn> columns;
-    try {
-      parameters =
-          Parameters.read(
-              portal,
-              prepared,
-              statements.parameterTypes(prepared),
-              parameterFormats,
-              values,
-              access.statement().format());
-      if (prepared.latest().hasUncheckedConstants) {
-        notices.dropDuring(() -> statements.checkConstants(prepared));
-      }
-      columns = router.columns(prepared);
-      cancellation.checkRequest();
-    } finally {
-      cancellation.end();
-    }
-    List<ResultColumn> formatted =
-        columns == null ? null : Parameters.formats(columns, resultFormats);
-    portals.put(
-        new Portal(
-            portal,
-            prepared.sql(),
-            prepared.statement(),
-            formatted,
-            null,
-            statementMicros,
-            false,
-            false),
-        prepared,
-        parameters);
+    preparations.bind(portal, statement, parameterFormats, values, resultFormats);
   }
 
   @Override
   public StatementDescription describeStatement(String name) {
-    PreparedStatement prepared = statements.get(name);
-    if (transaction.state() == State.FAILED && prepared.columns() != null) {
-      TransactionCommands.checkNotFailed(transaction, prepared.statement());
-    }
-    cancellation.begin(settings.number("statement_timeout"));
-    try {
-      List<ResultColumn> columns = router.columns(prepared);
-      cancellation.checkRequest();
-      return new StatementDescription(
-          prepared.parameterTypes().stream().mapToInt(SqlType::oid).toArray(), columns);
-    } finally {
-      cancellation.end();
-    }
+    return preparations.describeStatement(name);
   }
 
   @Override
@@ -430,6 +345,27 @@ public final class SqlSession implements BackendSession {
       log.end(name);
       endStatement();
       sink.commandComplete(tag);
+    } finally {
+      cancellation.end();
+    }
+  }
+
+  @Override
+  public @Nullable Function<List<Bundle.Binding>, Bundle> bundling(int rowsMax) {
+    return bundles.ofPortal(rowsMax);
+  }
+
+  /** Runs a trial of executions like a portal's. Both return how many of these have run. */
+  int runBundle(Portal model, IntSupplier trial) {
+    arrived(model.sql());
+    beginStatement(Objects.requireNonNull(model.statement()));
+    timer.begin();
+    meter.begin();
+    try {
+      int count = trial.getAsInt();
+      timer.standsFor(count);
+      log.end(null);
+      return count;
     } finally {
       cancellation.end();
     }
@@ -600,6 +536,14 @@ public final class SqlSession implements BackendSession {
   private void report() {
     access.identity().updateSuperuser();
     settings.drainReports().forEach(client::parameterStatus);
+  }
+
+  SessionLog log() {
+    return log;
+  }
+
+  StatementMeter meter() {
+    return meter;
   }
 
   SessionNotices notices() {

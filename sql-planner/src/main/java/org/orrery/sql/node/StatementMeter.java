@@ -82,6 +82,22 @@ final class StatementMeter {
             rows(tag) + portal.spentRows());
   }
 
+  /** Executions like a portal's have ended well together. Each has written at most one row. */
+  void end(Portal model, int count, int rows) {
+    if (user == null) {
+      return;
+    }
+    double millis = (session.node().clock().nanos() - begunNanos) / NANOS_PER_MILLI / count;
+    QueryShape shape = query(model.sql());
+    for (int i = 0; i < count; i++) {
+      session
+          .node()
+          .statistics()
+          .statements()
+          .add(user.oid(), database, shape, millis, i < rows ? 1 : 0);
+    }
+  }
+
   private QueryShape shape(@Nullable Statement statement, String sql) {
     if (statement instanceof UtilityStatement.Execute execute) {
       return query(statements.get(execute.name()).sql());

@@ -14,7 +14,10 @@ final class StatementTimer {
   private final Clock clock;
   private final StatementLatencies latencies;
   private final boolean isOfClient;
-  private boolean isRunning;
+
+  /** How many statements share the time since {@link #begunNanos}. */
+  private int running;
+
   private long begunNanos;
 
   StatementTimer(SqlNode node, ClientChannel client) {
@@ -27,19 +30,28 @@ final class StatementTimer {
   void begin() {
     if (isOfClient) {
       long now = clock.nanos();
-      if (isRunning) {
-        latencies.add(now - begunNanos);
-      }
-      isRunning = true;
+      count(now);
+      running = 1;
       begunNanos = now;
     }
   }
 
   /** The request is served. */
   void end() {
-    if (isRunning) {
-      isRunning = false;
-      latencies.add(clock.nanos() - begunNanos);
+    if (running > 0) {
+      count(clock.nanos());
+      running = 0;
+    }
+  }
+
+  /** What has begun last stands for so many statements. */
+  void standsFor(int count) {
+    running *= count;
+  }
+
+  private void count(long now) {
+    for (int i = 0; i < running; i++) {
+      latencies.add((now - begunNanos) / running);
     }
   }
 

@@ -4,6 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.PrimitiveIterator;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Wire;
@@ -23,6 +26,12 @@ public final class SequenceValues {
   private final Map<Integer, Long> values = new HashMap<>();
   private int lastSequence;
   private long changeCount;
+
+  /** The values that the running trial has drawn, by their sequences; null without one. */
+  private @Nullable Map<Integer, LongStream.Builder> tried;
+
+  /** The values of a failed trial, for the work that is done in its place. */
+  private final Map<Integer, PrimitiveIterator.OfLong> unused = new HashMap<>();
 
   /** Values that the session has taken ahead; they hold while the sequence is not altered. */
   private static final class Cached {
@@ -45,6 +54,36 @@ public final class SequenceValues {
 
   /** The next value of a sequence, from the session's cache if it has one; empty at its end. */
   public OptionalLong next(SequenceEntry sequence, SequenceStore store) {
+    PrimitiveIterator.OfLong left = unused.isEmpty() ? null : unused.get(sequence.oid());
+    OptionalLong value =
+        left != null && left.hasNext() ? OptionalLong.of(left.nextLong()) : draw(sequence, store);
+    if (tried != null) {
+      value.ifPresent(tried.computeIfAbsent(sequence.oid(), _ -> LongStream.builder()));
+    }
+    return value;
+  }
+
+  /** Runs work. If that gives false, its values are given once more, until {@link #dropUnused}. */
+  public boolean onTrial(BooleanSupplier work) {
+    var drawn = new HashMap<Integer, LongStream.Builder>();
+    tried = drawn;
+    try {
+      boolean isDone = work.getAsBoolean();
+      if (!isDone) {
+        drawn.forEach((oid, each) -> unused.put(oid, each.build().iterator()));
+      }
+      return isDone;
+    } finally {
+      tried = null;
+    }
+  }
+
+  /** Forgets the values that a trial has left. */
+  public void dropUnused() {
+    unused.clear();
+  }
+
+  private OptionalLong draw(SequenceEntry sequence, SequenceStore store) {
     if (sequence.cache() == 1) {
       return store.next(sequence.storageId(), sequence.range());
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
@@ -71,6 +72,24 @@ public record PlannedStatement(
             each ->
                 each.mode() == LockMode.ACCESS_SHARE
                     || TemporaryObjects.isTemporary(catalog, each.relation().schemaOid()));
+  }
+
+  /** The same statement with another write of its table, which has RETURNING and no parameters. */
+  public PlannedStatement returning(Modify write) {
+    return new PlannedStatement(
+        kind,
+        write,
+        Each.mapped(write.types(), type -> ResultColumn.of("", type)),
+        List.of(),
+        dependencies,
+        choices,
+        privileges,
+        rowIds,
+        namesPresent,
+        callsWriter,
+        null,
+        grounds,
+        null);
   }
 
   /** Whether it appends one listed row, and neither it nor anything that it sets off reads rows. */

@@ -47,6 +47,18 @@ public final class RowCounters {
     }
   }
 
+  /** Returns what takes back all that is counted from now on. */
+  public Runnable mark() {
+    long insertedBefore = inserted();
+    long updatedBefore = updated();
+    long deletedBefore = deleted();
+    return () -> {
+      addInserted(insertedBefore - inserted());
+      addUpdated(updatedBefore - updated());
+      addDeleted(deletedBefore - deleted());
+    };
+  }
+
   /** Begins anew, without a word to the total. */
   void reset() {
     inserted.reset();

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.plan;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.storage.api.schema.UniqueKey;
@@ -79,6 +80,12 @@ public record Modify(
   public static final int UPDATER_AT = 3;
 
   /**
+   * Behind the columns of an INSERT's row: where further columns begin that RETURNING reads. ON
+   * CONFLICT finds them as far behind its two rows, if it has no further values of its own.
+   */
+  public static final int FURTHER_AT = 4;
+
+  /**
    * What becomes of a row of INSERT whose key another has.
    *
    * @param arbiters the keys that decide
@@ -96,6 +103,19 @@ public record Modify(
     public OnConflict {
       arbiters = List.copyOf(arbiters);
       assignments = List.copyOf(assignments);
+    }
+
+    /**
+     * Whether a column gets its own value, or the value of {@code excluded} where the two are
+     * equal.
+     *
+     * @param column its place among the {@code width} columns of the named table
+     */
+    public boolean keeps(int columnId, int column, int width) {
+      return assignments.get(column) instanceof Expr.Input(int index, var _)
+          && (index == column
+              || (index == column + width
+                  && Each.all(arbiters, each -> each.columnIds().contains(columnId))));
     }
   }
 }

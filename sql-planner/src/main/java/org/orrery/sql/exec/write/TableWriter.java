@@ -158,7 +158,7 @@ final class TableWriter implements AutoCloseable {
       throw write.refusal(rows, violation);
     }
     if (upsert != null) {
-      upsert.insert(stored);
+      upsert.insert(stored, rows.columns());
     } else {
       appendNew(stored);
       inserted(rows, namesOf(stored), event);

@@ -108,6 +108,9 @@ final class Upsert implements AutoCloseable {
   private RowStore successors;
   private int parts;
 
+  /** The columns of the present batch as it was given; see {@link Modify#FURTHER_AT}. */
+  private Vector[] given = {};
+
   /** Whether the command has written rows whose keys are no longer among {@link #keys}. */
   private boolean hasForgotten;
 
@@ -201,29 +204,23 @@ final class Upsert implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Whether a column gets its own value, or the value of {@code excluded} where the two are equal.
-   */
   private boolean keeps(int columnId) {
     int column = target.schema().indexOf(columnId);
-    if (target.isComputed(column)) {
-      return false;
-    }
-    int named = table.layout().namedColumn(column);
-    if (!(conflict.assignments().get(named) instanceof Expr.Input(int index, var _))) {
-      return false;
-    }
-    return index == named
-        || (index == named + width
-            && conflict.arbiters().stream().allMatch(each -> each.columnIds().contains(columnId)));
+    return !target.isComputed(column)
+        && conflict.keeps(columnId, table.layout().namedColumn(column), width);
   }
 
   private boolean isUpdate() {
     return !conflict.assignments().isEmpty();
   }
 
-  /** Writes rows that have passed their checks, as storage takes them, or keeps them for later. */
-  void insert(Batch rows) {
+  /**
+   * Writes rows that have passed their checks, as storage takes them, or keeps them for later.
+   *
+   * @param columns of the same rows in the statement's input
+   */
+  void insert(Batch rows, Vector[] columns) {
+    given = columns;
     if (!conflict.exclusions().isEmpty()) {
       for (int i = 0; i < rows.size(); i++) {
         Batch row = BatchViews.range(rows, i, i + 1);
@@ -479,7 +476,8 @@ final class Upsert implements AutoCloseable {
       }
     }
     NewRowIds names = table.namesOf(BatchViews.where(rows, position -> ids.getLong(position) < 0));
-    Vector[] columns = Arrays.copyOf(rows.columns(), width + 2);
+    Vector[] columns = Arrays.copyOf(given, Math.max(given.length, width + 2));
+    System.arraycopy(rows.columns(), 0, columns, 0, width);
     columns[width + Modify.CHUNK_AT] = chunks;
     columns[width + Modify.ROW_AT] = ids;
     BatchViews.split(
@@ -512,8 +510,8 @@ final class Upsert implements AutoCloseable {
     if (both.size() == 0) {
       return;
     }
-    Vector[] columns = new Vector[width + 2];
-    System.arraycopy(both.columns(), 2 * width, columns, width, 2);
+    Vector[] columns = new Vector[proposed.columns().length];
+    System.arraycopy(both.columns(), 2 * width, columns, width, columns.length - width);
     table.requirePolicies(Rows.TO_UPDATE, BatchViews.withColumns(both, columns));
     System.arraycopy(assignments.evaluate(withShared(both)), 0, columns, 0, width);
     Batch assigned = BatchViews.withColumns(both, columns);
@@ -582,13 +580,13 @@ final class Upsert implements AutoCloseable {
     Batch former =
         table.layout().named(FormerRows.of(target, context.transaction(), rows, width, read));
     Batch proposed = table.layout().named(rows);
-    Vector[] columns = Arrays.copyOf(former.columns(), 2 * width + 3);
+    int count = proposed.columns().length;
+    Vector[] columns = Arrays.copyOf(former.columns(), width + Math.max(count, width + 3));
     var tables = new LongVector(proposed.size());
     for (int i = 0; i < proposed.size(); i++) {
       tables.setLong(i, Integer.toUnsignedLong(target.schema().tableOid()));
     }
-    columns[2 * width + Modify.TABLE_AT] = tables;
-    for (int i = 0; i < width + 2; i++) {
+    for (int i = 0; i < count; i++) {
       Vector values = proposed.column(i);
       if (proposed.size() < proposed.rowCount()) {
         values = Vector.allocate(values.kind(), proposed.size());
@@ -596,6 +594,7 @@ final class Upsert implements AutoCloseable {
       }
       columns[width + i] = values;
     }
+    columns[2 * width + Modify.TABLE_AT] = tables;
     return new Batch(columns, proposed.size());
   }
 

@@ -43,7 +43,7 @@ public final class QueryExecution implements Execution {
     this.context = context;
   }
 
-  PlannedStatement planned() {
+  public PlannedStatement planned() {
     return planned;
   }
 

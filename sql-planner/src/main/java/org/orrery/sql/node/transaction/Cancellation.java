@@ -18,6 +18,7 @@ public final class Cancellation {
   private volatile boolean isInsisted;
   private volatile long deadlineNanos;
   private volatile boolean hasDeadline;
+  private volatile boolean isImpatient;
 
   public Cancellation(Clock clock) {
     this.clock = clock;
@@ -59,6 +60,15 @@ public final class Cancellation {
     if (isRunning) {
       isRequested = true;
     }
+  }
+
+  /** Says whether each wait for a lock is to fail at once. */
+  public void setImpatient(boolean newValue) {
+    isImpatient = newValue;
+  }
+
+  boolean isImpatient() {
+    return isImpatient;
   }
 
   /** Nanoseconds to the statement's deadline; {@code Long.MAX_VALUE} when it has none. */

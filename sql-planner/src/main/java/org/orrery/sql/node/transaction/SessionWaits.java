@@ -12,7 +12,7 @@ public record SessionWaits(
 
   @Override
   public long lockTimeoutNanos() {
-    return settings.number("lock_timeout") * NANOS_PER_MILLI;
+    return cancellation.isImpatient() ? 1 : settings.number("lock_timeout") * NANOS_PER_MILLI;
   }
 
   @Override
