@@ -75,10 +75,11 @@ final class Parameters {
     return vector.get(0);
   }
 
-  /** A row for each execution of a bundle. An error does not tell which of them is wrong. */
-  static Batch rows(List<SqlType> types, List<Bundle.Binding> bindings, FormatSettings settings) {
+  /** A row for each execution of a bundle; null if one has too many values or too few. */
+  static @Nullable Batch rows(
+      List<SqlType> types, List<Bundle.Binding> bindings, FormatSettings settings) {
     if (Each.any(bindings, each -> each.values().size() != types.size())) {
-      throw OrreryException.of(SqlState.PROTOCOL_VIOLATION, "wrong number of parameters");
+      return null;
     }
     Vector[] columns = VectorCopy.allocate(types, bindings.size());
     for (int i = 0; i < columns.length; i++) {

@@ -158,10 +158,7 @@ public final class SqlSession implements BackendSession {
       }
       log.begin(parts, SimpleQueries.Part::like);
       transaction.shareAmongStatements(parts.size() > 1);
-      for (int i = 0; i < parts.size(); i++) {
-        parts.get(i).notices().forEach(notices::send);
-        simpleStatement(parts.get(i), i == parts.size() - 1, sink);
-      }
+      bundles.runQuery(parts, sink);
       finishImplicit();
       log.end(null);
     } finally {
@@ -204,13 +201,16 @@ public final class SqlSession implements BackendSession {
     activity.resting(status(), transaction.startMicros());
   }
 
-  private void simpleStatement(SimpleQueries.Part part, boolean isLast, ResultSink sink) {
+  /** Runs one statement of a simple query; returns its portal, which has ended. */
+  Portal simpleStatement(SimpleQueries.Part part, boolean isLast, ResultSink sink) {
+    part.notices().forEach(notices::send);
     Statement statement = part.like();
     beginStatement(statement);
     portals.close("");
     timer.begin();
     meter.begin();
     String tag;
+    Portal portal;
     try (Execution execution = router.start(part, sink)) {
       List<ResultColumn> columns = execution.columns();
       if (columns != null) {
@@ -219,7 +219,7 @@ public final class SqlSession implements BackendSession {
       } else {
         execution.showRuleRows(sink);
       }
-      var portal =
+      portal =
           new Portal("", part.text(), statement, columns, execution, statementMicros, false, false);
       var format = access.statement().format();
       long rows = portal.run(Long.MAX_VALUE, batch -> sink.rows(portal.shown(batch), format));
@@ -231,6 +231,7 @@ public final class SqlSession implements BackendSession {
       finishImplicit();
     }
     sink.commandComplete(tag);
+    return portal;
   }
 
   /** Checks and starts what every statement needs before it runs. */
@@ -355,20 +356,26 @@ public final class SqlSession implements BackendSession {
     return bundles.ofPortal(rowsMax);
   }
 
-  /** Runs a trial of executions like a portal's. Both return how many of these have run. */
-  int runBundle(Portal model, IntSupplier trial) {
+  /** Does what {@link #runBundle} does, as a request of its own. */
+  int executeBundle(Portal model, IntSupplier trial) {
     arrived(model.sql());
-    beginStatement(Objects.requireNonNull(model.statement()));
-    timer.begin();
-    meter.begin();
     try {
-      int count = trial.getAsInt();
-      timer.standsFor(count);
+      int count = runBundle(model, trial);
       log.end(null);
       return count;
     } finally {
       cancellation.end();
     }
+  }
+
+  /** Runs a trial of executions like a portal's. Both return how many of these have run. */
+  int runBundle(Portal model, IntSupplier trial) {
+    beginStatement(Objects.requireNonNull(model.statement()));
+    timer.begin();
+    meter.begin();
+    int count = trial.getAsInt();
+    timer.standsFor(count);
+    return count;
   }
 
   @Override

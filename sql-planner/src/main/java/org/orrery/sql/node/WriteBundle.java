@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -40,10 +42,15 @@ final class WriteBundle implements Bundle {
   /**
    * The executions that wait.
    *
-   * @param parameters gives a row for each, or throws
+   * @param parameters gives a row for each; null or an error if one does not fit
    * @param plan gives their statement's plan as it is now, with its relations locked
+   * @param runner runs a trial as a statement of the session
    */
-  record Executions(int count, Supplier<Batch> parameters, Supplier<PlannedStatement> plan) {}
+  record Executions(
+      int count,
+      Supplier<@Nullable Batch> parameters,
+      Supplier<@Nullable PlannedStatement> plan,
+      ToIntBiFunction<Portal, IntSupplier> runner) {}
 
   /** An execution that has run alone, with its plan and that plan for bundles. */
   record Model(Portal portal, PlannedStatement single, BundledWrite write) {}
@@ -84,7 +91,7 @@ final class WriteBundle implements Bundle {
       end = given == null ? rows.length : endOfIndependent(execution);
       hasRun =
           end - execution >= EXECUTIONS_MIN
-              && session.runBundle(model, () -> tryFrom(execution)) > 0;
+              && executions.runner.applyAsInt(model, () -> tryFrom(execution)) > 0;
     }
     return hasRun;
   }
@@ -143,9 +150,12 @@ final class WriteBundle implements Bundle {
   }
 
   private boolean computeGiven() {
+    Batch parameters = executions.parameters.get();
+    if (parameters == null) {
+      return false;
+    }
     try (ExecutionContext values = session.access().executionOfValues(List.of())) {
-      Batch computed =
-          write.given(executions.parameters.get(), new OperatorFactory(values).expressions());
+      Batch computed = write.given(parameters, new OperatorFactory(values).expressions());
       forerunners = write.forerunners(computed);
       given = computed;
       return true;
