@@ -80,7 +80,7 @@ final class SharedPlans {
           ? new SharedPlan(shared, plan, values)
           : null;
     } catch (OrreryException e) {
-      if (Statements.isOfStatement(e)) {
+      if (e.state().isOfStatement()) {
         return null;
       }
       throw e;

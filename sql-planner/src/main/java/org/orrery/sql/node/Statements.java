@@ -54,9 +54,6 @@ final class Statements {
   /** Longest text whose plan is remembered: long ones are inserts that never come again. */
   static final int PLAN_CHARACTERS_MAX = 8192;
 
-  /** Classes of errors that are about what a statement says. */
-  private static final Set<String> STATEMENT_ERRORS = Set.of("0A", "22", "42");
-
   /** Syntax trees that a session remembers. */
   private static final int TREES_MAX = 64;
 
@@ -284,10 +281,6 @@ final class Statements {
     return sharedPlans.of(part.shared().get(), part.written(), part.text(), this::plan);
   }
 
-  static boolean isOfStatement(OrreryException error) {
-    return STATEMENT_ERRORS.contains(error.state().code().substring(0, 2));
-  }
-
   private boolean isUnchecked(PlannedStatement plan) {
     if (checked.contains(plan)) {
       return false;
@@ -477,7 +470,8 @@ final class Statements {
         return plan;
       }
     } catch (OrreryException e) {
-      if (!isOfStatement(e) || prepared.declaredTypes().equals(prepared.parameterTypes())) {
+      if (!e.state().isOfStatement()
+          || prepared.declaredTypes().equals(prepared.parameterTypes())) {
         throw e;
       }
     }

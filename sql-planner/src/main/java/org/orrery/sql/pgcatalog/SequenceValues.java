@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -36,12 +37,12 @@ public final class SequenceValues {
   /** Values that the session has taken ahead; they hold while the sequence is not altered. */
   private static final class Cached {
     final SequenceEntry sequence;
-    long last;
+    long next;
     int left;
 
-    Cached(SequenceEntry sequence, long last, int left) {
+    Cached(SequenceEntry sequence, long next, int left) {
       this.sequence = sequence;
-      this.last = last;
+      this.next = next;
       this.left = left;
     }
 
@@ -52,15 +53,30 @@ public final class SequenceValues {
     }
   }
 
-  /** The next value of a sequence, from the session's cache if it has one; empty at its end. */
-  public OptionalLong next(SequenceEntry sequence, SequenceStore store) {
+  /** The next {@code wanted} values of a sequence; fewer if it ends before. */
+  public long[] next(SequenceEntry sequence, SequenceStore store, int wanted) {
+    var drawn = new long[wanted];
+    int count = 0;
     PrimitiveIterator.OfLong left = unused.isEmpty() ? null : unused.get(sequence.oid());
-    OptionalLong value =
-        left != null && left.hasNext() ? OptionalLong.of(left.nextLong()) : draw(sequence, store);
-    if (tried != null) {
-      value.ifPresent(tried.computeIfAbsent(sequence.oid(), _ -> LongStream.builder()));
+    while (left != null && left.hasNext() && count < wanted) {
+      drawn[count++] = left.nextLong();
     }
-    return value;
+    Cached own = cached.get(sequence.oid());
+    own = own != null && own.isOf(sequence) ? own : null;
+    while (count < wanted) {
+      own = own != null && own.left > 0 ? own : take(sequence, store, wanted - count);
+      if (own == null) {
+        break;
+      }
+      drawn[count++] = own.next;
+      own.next += sequence.increment();
+      own.left--;
+    }
+    if (tried != null) {
+      Arrays.stream(drawn, 0, count)
+          .forEach(tried.computeIfAbsent(sequence.oid(), _ -> LongStream.builder()));
+    }
+    return count == wanted ? drawn : Arrays.copyOf(drawn, count);
   }
 
   /** Runs work. If that gives false, its values are given once more, until {@link #dropUnused}. */
@@ -83,24 +99,20 @@ public final class SequenceValues {
     unused.clear();
   }
 
-  private OptionalLong draw(SequenceEntry sequence, SequenceStore store) {
-    if (sequence.cache() == 1) {
-      return store.next(sequence.storageId(), sequence.range());
-    }
-    Cached own = cached.get(sequence.oid());
-    if (own != null && own.left > 0 && own.isOf(sequence)) {
-      own.left--;
-      own.last += sequence.increment();
-      return OptionalLong.of(own.last);
-    }
-    int wanted = (int) Math.min(sequence.cache(), CACHED_MAX);
+  /** Takes as many values as CACHE says, or else as are needed now; null at the sequence's end. */
+  private @Nullable Cached take(SequenceEntry sequence, SequenceStore store, int needed) {
+    int wanted = sequence.cache() == 1 ? needed : (int) Math.min(sequence.cache(), CACHED_MAX);
     OptionalLong first = store.next(sequence.storageId(), sequence.range(), wanted);
-    first.ifPresent(
-        value ->
-            cached.put(
-                sequence.oid(),
-                new Cached(sequence, value, sequence.range().countFrom(value, wanted) - 1)));
-    return first;
+    if (first.isEmpty()) {
+      return null;
+    }
+    var taken =
+        new Cached(
+            sequence, first.getAsLong(), sequence.range().countFrom(first.getAsLong(), wanted));
+    if (sequence.cache() > 1) {
+      cached.put(sequence.oid(), taken);
+    }
+    return taken;
   }
 
   /** Forgets the values that were taken ahead from a sequence. */

@@ -314,4 +314,9 @@ public enum SqlState {
       default -> false;
     };
   }
+
+  /** Whether the error is about what a statement says: its syntax, names, values or features. */
+  public boolean isOfStatement() {
+    return code().startsWith("0A") || code().startsWith("22") || code().startsWith("42");
+  }
 }

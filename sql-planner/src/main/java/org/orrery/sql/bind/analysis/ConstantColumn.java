@@ -123,7 +123,7 @@ public final class ConstantColumn {
   }
 
   /** A number as it is written; null for other expressions. */
-  private static @Nullable String number(Expression value) {
+  public static @Nullable String number(Expression value) {
     return switch (value) {
       case Expression.IntegerLiteral(int number, int _) -> Integer.toString(number);
       case Expression.NumericLiteral(String text, int _) -> text;

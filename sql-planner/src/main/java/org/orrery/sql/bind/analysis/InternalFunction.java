@@ -21,6 +21,8 @@ public enum InternalFunction {
   COMPUTED_SIZE(6),
   /** Fails unless the parameters of ON CONFLICT lead to the index that was bound. */
   CONFIRMS_INDEX(7),
+  /** The statement's parameter at a place, counted from 0. */
+  PARAMETER(8),
   XMLCONCAT(20),
   XMLELEMENT(21),
   XMLFOREST(22),

@@ -2,6 +2,7 @@ package org.orrery.sql.bind.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ public final class ParameterTypes {
 
   private static final int NUMBER_MAX = 65535;
 
-  private final List<@Nullable SqlType> types;
+  private List<@Nullable SqlType> types;
   private final boolean infers;
   private final PgTypeFactory factory;
 
@@ -30,20 +31,49 @@ public final class ParameterTypes {
 
   /** {@code $number} where it stands. */
   public Bound reference(int number, int position) {
-    if (number < 1 || number > NUMBER_MAX || (!infers && number > types.size())) {
+    if (!exists(number)) {
       throw OrreryException.of(SqlState.UNDEFINED_PARAMETER, "there is no parameter $%d", number)
           .at(position);
     }
-    while (types.size() < number) {
-      types.add(null);
-    }
-    SqlType declared = types.get(number - 1);
+    SqlType declared = typeOf(number);
+    set(number, declared);
     if (declared == null) {
       return new Bound.Parameter(number - 1, position);
     }
     // Values of a domain are used as what it is over.
     SqlType type = declared.base();
     return new Bound.Value(rex(number - 1, type), type, -1, position).as(declared);
+  }
+
+  /** Whether the statement may name {@code $number}. */
+  public boolean exists(int number) {
+    return number >= 1 && number <= NUMBER_MAX && (infers || number <= types.size());
+  }
+
+  /** The type of {@code $number}; null while it has none. */
+  public @Nullable SqlType typeOf(int number) {
+    return number <= types.size() ? types.get(number - 1) : null;
+  }
+
+  /** Notes that {@code $number} is used, and its type if that is known. */
+  public void set(int number, @Nullable SqlType type) {
+    while (types.size() < number) {
+      types.add(null);
+    }
+    types.set(number - 1, type);
+  }
+
+  /**
+   * Binds an expression whose parameters are not the statement's; their types go to {@code own}.
+   */
+  public Bound.Value apart(List<@Nullable SqlType> own, Supplier<Bound.Value> binding) {
+    List<@Nullable SqlType> ofStatement = types;
+    types = own;
+    try {
+      return binding.get();
+    } finally {
+      types = ofStatement;
+    }
   }
 
   /** An operand that is used once more: a parameter has the type that its first use gave it. */
@@ -60,11 +90,9 @@ public final class ParameterTypes {
 
   /** A variable of a routine, whose parameter is known by now. */
   public Bound.Value variable(Variable.Value variable, int position) {
-    while (types.size() <= variable.parameter()) {
-      types.add(null);
-    }
+
     SqlType type = variable.type().base();
-    types.set(variable.parameter(), type);
+    set(variable.parameter() + 1, type);
     return new Bound.Value(rex(variable.parameter(), type), type, variable.typmod(), position)
         .as(variable.type());
   }

@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -84,8 +85,13 @@ public final class ValuesBinder {
     int width = VariableBinder.expanded(binder, rows.getFirst()).size();
 
     var types = new ArrayList<UnionTypes>();
+    var patterns = new PatternedValues(binder, rows, width);
     for (int column = 0; column < width; column++) {
       types.add(new UnionTypes(analysis.coercion, CONSTRUCT));
+      patterns.bind(column, column, this::typed);
+      if (patterns.of(column) instanceof Bound.Value all) {
+        types.getLast().add(all.type(), all.typmod(), all.position());
+      }
     }
     for (int row = 0; row < rows.size(); row++) {
       List<Expression> given = rows.get(row);
@@ -98,6 +104,9 @@ public final class ValuesBinder {
         starless.put(row, written);
       }
       for (int column = 0; column < width; column++) {
+        if (patterns.of(column) != null) {
+          continue;
+        }
         Expression expression = written.get(column);
         SqlType type = typeOf(expression);
         if (type != null) {
@@ -112,7 +121,17 @@ public final class ValuesBinder {
       }
     }
     Set<CorrelationId> _ = scope.takeCorrelations();
-    return converted(types.stream().map(UnionTypes::common).toList());
+    return converted(types.stream().map(UnionTypes::common).toList(), patterns);
+  }
+
+  private Bound.Value typed(Bound value) {
+    return value.isUnknown()
+        ? new Bound.Value(
+            analysis.coercion.implicit(value, BuiltinTypes.TEXT),
+            BuiltinTypes.TEXT,
+            -1,
+            value.position())
+        : analysis.coercion.value(value);
   }
 
   public static OrreryException differentLengths(List<Expression> row) {
@@ -134,11 +153,15 @@ public final class ValuesBinder {
         analysis, Relations.oneRow(analysis), columns, row.size(), scope.takeCorrelations());
   }
 
-  private QueryDraft converted(List<UnionTypes.Common> types) {
+  private QueryDraft converted(List<UnionTypes.Common> types, PatternedValues patterns) {
     var collected =
         new Rows(analysis, types.stream().map(UnionTypes.Common::type).toList(), rows.size());
     var columns = new ArrayList<Target>();
     for (int column = 0; column < types.size(); column++) {
+      if (patterns.of(column) instanceof Bound.Value all) {
+        columns.add(analysis.collations.noted(Target.of("column" + (column + 1), all)));
+        continue;
+      }
       UnionTypes.Common common = types.get(column);
       DerivedCollation collation = null;
       for (int row = 0; row < rows.size(); row++) {
@@ -166,7 +189,7 @@ public final class ValuesBinder {
       }
       columns.set(column, columns.get(column).withCollation(collation));
     }
-    return QueryDraft.of(analysis, collected.build(columns), columns);
+    return QueryDraft.of(analysis, patterns.build(collected, columns), columns);
   }
 
   /** The domain that all values of a column have; null when there is none. */
@@ -266,6 +289,12 @@ public final class ValuesBinder {
       }
     }
 
+    void setNull(int column) {
+      for (int row = 0; row < rowCount; row++) {
+        values.constants(column).setNull(row);
+      }
+    }
+
     /** A row for each value of the set-returning calls in the only row. */
     public RelNode expanded(SetCalls sets, List<String> names) {
       var expansion = new SetExpansion(analysis, sets, Set.of());
@@ -301,7 +330,16 @@ public final class ValuesBinder {
 
     /** The rows. Rows with subqueries become a union of projections, whose rules then apply. */
     public RelNode build(List<Target> columns) {
-      ValueRows<RexNode> rows = values.build();
+      return build(columns, values.build());
+    }
+
+    /** The rows with further constants, which are the last of the columns. */
+    RelNode build(List<Target> columns, List<Vector> further) {
+      return build(
+          columns, values.build().with(Each.mapped(columns, each -> each.value().type()), further));
+    }
+
+    private RelNode build(List<Target> columns, ValueRows<RexNode> rows) {
       if (!hasSubquery) {
         return new ValuesRel(analysis.cluster, rows, Relations.rowType(analysis, columns));
       }

@@ -27,6 +27,7 @@ import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.bind.expression.Positions;
 import org.orrery.sql.bind.expression.SetCalls;
 import org.orrery.sql.bind.expression.VariableBinder;
+import org.orrery.sql.bind.query.PatternedValues;
 import org.orrery.sql.bind.query.QueryBinder;
 import org.orrery.sql.bind.query.QueryDraft;
 import org.orrery.sql.bind.query.RelationBinder;
@@ -220,6 +221,7 @@ final class InsertBinder {
 
     var plain = new BitSet();
     given.forEach(column -> plain.set(column, takesAnyValue(target, column)));
+    var patterns = new PatternedValues(binder, values.rows(), target.columns().size());
     RelayedRows relayed = values.rows() instanceof RelayedRows some ? some : null;
     // Another node can read rows only if all their values are constants of the first row's shapes.
     List<ConstantColumn.Shape> shapes = null;
@@ -241,8 +243,15 @@ final class InsertBinder {
           int column = given.get(i);
           Expression value = expressions.get(i);
           int typmod = target.columns().get(column).typmod();
-          if (!plain.get(column) || !rows.read(row, column, value, typmod)) {
-            relayed = null;
+          if (patterns.of(column) != null
+              || (plain.get(column) && rows.read(row, column, value, typmod))) {
+            continue;
+          }
+          relayed = null;
+          if (row == 0 && !meetsRules) {
+            patterns.bind(i, column, each -> Bound.Value.of(given(target, column, each)));
+          }
+          if (patterns.of(column) == null) {
             rows.set(
                 row, column, value(target, insert.columns(), given, i, List.of(), value, binder));
           }
@@ -263,9 +272,12 @@ final class InsertBinder {
         && shapes.equals(shapes(rows, target, given))) {
       relayed.wereConstants(shapes, analysis.format);
     }
-    return sets.isEmpty()
+    if (!sets.isEmpty()) {
+      return rows.expanded(sets, names(target));
+    }
+    return meetsRules
         ? build(rows, target, column -> values.rows().size() == 1 || others.contains(column))
-        : rows.expanded(sets, names(target));
+        : patterns.build(rows, targets(target));
   }
 
   private static List<ConstantColumn.Shape> shapes(

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
@@ -160,6 +161,13 @@ public final class ValueRows<E> {
               : expression);
     }
     return values;
+  }
+
+  /** The same rows with further columns of constants; {@code allTypes} has their types last. */
+  public ValueRows<E> with(List<SqlType> allTypes, List<Vector> further) {
+    Vector[] all = Stream.concat(Arrays.stream(constants), further.stream()).toArray(Vector[]::new);
+    return new ValueRows<>(
+        rowCount, allTypes, all, Arrays.copyOf(places, all.length), expressions, blocks);
   }
 
   /** The same rows with other expressions. */

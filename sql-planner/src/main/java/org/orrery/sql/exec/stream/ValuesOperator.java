@@ -57,7 +57,10 @@ public final class ValuesOperator implements Operator {
         }
       }
     }
-    for (int row = 0; rows.expressions().size() > 0 && row < rowCount; row++) {
+    boolean isDone =
+        rows.expressions().isEmpty()
+            || (rowCount > 1 && rows.expressions().size() == 1 && computesWhole(columns, rowCount));
+    for (int row = 0; !isDone && row < rowCount; row++) {
       for (int column = 0; column < columns.length; column++) {
         if (!rows.isConstant(column)) {
           set(columns[column], row, column);
@@ -66,6 +69,39 @@ public final class ValuesOperator implements Operator {
     }
     nextRow += rowCount;
     return new Batch(columns, rowCount);
+  }
+
+  /**
+   * Computes the only expression at once if it is a draw for all these rows, as a serial column
+   * has.
+   */
+  private boolean computesWhole(Vector[] columns, int rowCount) {
+    Expr only = rows.expressions().getFirst();
+    int column = 0;
+    while (rows.isConstant(column)) {
+      column++;
+    }
+    // The rows that have it follow each other.
+    if (rows.expression(nextRow, column) == null
+        || rows.expression(nextRow + rowCount - 1, column) == null
+        || !isCastDraw(only)) {
+      return false;
+    }
+    columns[column] =
+        evaluator(column, only).evaluate(Batch.withoutColumns(rowCount), null, rowCount);
+    return true;
+  }
+
+  /**
+   * Whether an expression is {@code nextval} of a constant, perhaps with a built-in function of it.
+   */
+  private static boolean isCastDraw(Expr expression) {
+    return expression instanceof Expr.Call(var function, var arguments, var _)
+        && arguments.size() == 1
+        && !function.runsStatements()
+        && (function.name().equals("nextval")
+            ? arguments.getFirst() instanceof Expr.Constant
+            : !function.isVolatile() && isCastDraw(arguments.getFirst()));
   }
 
   private void set(Vector target, int row, int column) {

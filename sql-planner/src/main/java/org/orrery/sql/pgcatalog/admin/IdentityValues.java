@@ -1,12 +1,8 @@
 package org.orrery.sql.pgcatalog.admin;
 
-import static org.orrery.sql.function.kernel.Kernels.longAt;
-
 import java.util.List;
-import org.orrery.data.LongVector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.kernel.Kernels;
 
 /**
  * The next value of an identity column. A role that may insert rows gets it, also without a right
@@ -23,13 +19,7 @@ public final class IdentityValues {
           BuiltinTypes.INT8,
           true,
           FunctionDef.Volatility.VOLATILE,
-          Kernels.rows(
-              (context, arguments, row, result) ->
-                  ((LongVector) result)
-                      .setLong(
-                          row,
-                          SequenceFunctions.nextOfIdentity(
-                              context, (int) longAt(arguments, 0, row)))));
+          SequenceFunctions.drawing(false));
 
   private IdentityValues() {}
 }

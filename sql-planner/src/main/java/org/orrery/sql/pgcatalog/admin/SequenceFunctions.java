@@ -8,14 +8,17 @@ import static org.orrery.sql.function.kernel.Kernels.longAt;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.RowsOf;
@@ -35,7 +38,7 @@ public final class SequenceFunctions {
   private SequenceFunctions() {}
 
   public static void addTo(Contributions to) {
-    to.count("nextval(regclass)", (context, a, row) -> next(context, (int) longAt(a, 0, row)));
+    to.scalar("nextval(regclass)", drawing(true));
     to.count("currval(regclass)", (context, a, row) -> current(context, (int) longAt(a, 0, row)));
     to.count("lastval()", (context, _, _) -> last(context));
     to.count(
@@ -120,21 +123,41 @@ public final class SequenceFunctions {
     }
   }
 
-  private static Long next(EvaluationContext context, int oid) {
-    SequenceEntry sequence = locked(context, oid);
-    requireAny(context, sequence, Privilege.set(Privilege.USAGE, Privilege.UPDATE));
-    return next(context, sequence);
+  /**
+   * {@code nextval}. Rows that follow each other with one sequence draw together.
+   *
+   * @param needsRight false for an identity column, whatever the role may do with its sequence
+   */
+  static ScalarKernel drawing(boolean needsRight) {
+    return (context, arguments, selection, count, result) -> {
+      int next = 0;
+      while (next < count) {
+        int oid = oidAt(arguments, selection, next);
+        int end = next + 1;
+        while (end < count && oidAt(arguments, selection, end) == oid) {
+          end++;
+        }
+        SequenceEntry sequence = locked(context, oid);
+        if (needsRight) {
+          requireAny(context, sequence, Privilege.set(Privilege.USAGE, Privilege.UPDATE));
+        }
+        for (long value : draw(context, sequence, end - next)) {
+          ((LongVector) result).setLong(selection == null ? next : selection[next], value);
+          next++;
+        }
+      }
+    };
   }
 
-  /** The next value of an identity column, whatever the role may do with its sequence. */
-  static long nextOfIdentity(EvaluationContext context, int oid) {
-    return next(context, locked(context, oid));
+  private static int oidAt(Vector[] arguments, int @Nullable [] selection, int index) {
+    return (int) longAt(arguments, 0, selection == null ? index : selection[index]);
   }
 
-  private static long next(EvaluationContext context, SequenceEntry sequence) {
+  /** At least one of the next values, and at most {@code wanted}. */
+  private static long[] draw(EvaluationContext context, SequenceEntry sequence, int wanted) {
     checkWritable(context, sequence, "nextval()");
-    OptionalLong value = values(context).next(sequence, store(context));
-    if (value.isEmpty()) {
+    long[] drawn = values(context).next(sequence, store(context), wanted);
+    if (drawn.length == 0) {
       boolean isUp = sequence.increment() > 0;
       throw OrreryException.of(
           SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED,
@@ -143,8 +166,8 @@ public final class SequenceFunctions {
           sequence.name(),
           isUp ? sequence.max() : sequence.min());
     }
-    values(context).put(sequence.oid(), value.getAsLong(), true);
-    return value.getAsLong();
+    values(context).put(sequence.oid(), drawn[drawn.length - 1], true);
+    return drawn;
   }
 
   private static void checkWritable(
