@@ -164,7 +164,11 @@ final class Bundles {
     if (write != asked) {
       asked = write;
       answer =
-          Each.all(write.target().watched(), this::isIndependent) ? BundledWrite.of(write) : null;
+          Each.all(
+                  write.target().withParts(),
+                  table -> Each.all(table.watched(), this::isIndependent))
+              ? BundledWrite.of(write)
+              : null;
     }
     return answer == null || countsEach(Objects.requireNonNull(portal.statement()))
         ? null

@@ -13,6 +13,7 @@ import org.orrery.sql.node.transaction.Cancellation;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.node.transaction.SessionTransaction.State;
 import org.orrery.sql.parser.ParsedStatement;
+import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
 
 /**
@@ -58,6 +59,13 @@ final class Preparations {
         return;
       }
     }
+    PreparedStatement known = statements.recall(sql);
+    if (known != null) {
+      beginParsed(known.statement());
+      if (statements.prepareRecalled(name, known, parameterTypes)) {
+        return;
+      }
+    }
     List<ParsedStatement> parsed = statements.parse(sql);
     if (parsed.size() > 1) {
       throw OrreryException.of(
@@ -69,6 +77,9 @@ final class Preparations {
     statements.prepare(name, sql, statement, statements.types(parameterTypes), false);
     if (name.isEmpty() && statement != null) {
       statements.rememberUnnamed(parsed.getFirst());
+    }
+    if (statement instanceof PreparableStatement && parsed.getFirst().notices().isEmpty()) {
+      statements.rememberIfLong(statements.get(name));
     }
   }
 

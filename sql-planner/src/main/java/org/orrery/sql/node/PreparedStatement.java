@@ -50,6 +50,21 @@ record PreparedStatement(
     return shared == null ? given : shared.values();
   }
 
+  /** The same statement, prepared once more. */
+  PreparedStatement as(String newName, long nowMicros) {
+    return new PreparedStatement(
+        newName,
+        sql,
+        dialect,
+        statement,
+        declaredTypes,
+        columns,
+        parameterTypes,
+        isFromSql,
+        nowMicros,
+        latest);
+  }
+
   /** Whether a plan takes the parameters that the client was told of. */
   boolean hasParametersOf(PlannedStatement plan) {
     List<SqlType> now = plan.parameterTypes();
@@ -143,6 +158,7 @@ record PreparedStatement(
     private @Nullable PlannedStatement plan;
     private @Nullable Object catalog;
     private @Nullable Object basis;
+    private boolean isRenewed;
 
     /** Whether the statement has {@link ConstantCalls} that no Bind has computed yet. */
     boolean hasUncheckedConstants;
@@ -159,11 +175,17 @@ record PreparedStatement(
       return newCatalog == catalog && newBasis == basis ? plan : null;
     }
 
+    /** The same, unless it was made anew: then it kept types that may no longer be inferred. */
+    @Nullable PlannedStatement firstIn(Object newCatalog, Object newBasis) {
+      return isRenewed ? null : in(newCatalog, newBasis);
+    }
+
     void forget() {
       plan = null;
     }
 
     void set(PlannedStatement newPlan, Object newCatalog, Object newBasis) {
+      isRenewed = catalog != null;
       plan = newPlan;
       catalog = newCatalog;
       basis = newBasis;

@@ -1,8 +1,10 @@
 package org.orrery.sql.node;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,8 +53,11 @@ final class Statements {
   /** Plans a session remembers. */
   static final int PLANS_MAX = 256;
 
-  /** Longest text whose plan is remembered: long ones are inserts that never come again. */
+  /** Longest text whose plan is remembered in general: most longer ones never come again. */
   static final int PLAN_CHARACTERS_MAX = 8192;
+
+  /** The most characters of the {@link #longOnes} together. */
+  private static final int LONG_CHARACTERS_MAX = 128 << 10;
 
   /** Syntax trees that a session remembers. */
   private static final int TREES_MAX = 64;
@@ -84,6 +89,12 @@ final class Statements {
           return size() > TREES_MAX;
         }
       };
+
+  /**
+   * Recent long statements with parameters, the latest first. A client's pages of rows are often
+   * alike.
+   */
+  private final Deque<PreparedStatement> longOnes = new ArrayDeque<>(0);
 
   /** Texts of unnamed statements whose literals have become parameters. */
   private final SimpleQueries unnamed;
@@ -205,6 +216,51 @@ final class Statements {
     }
   }
 
+  /** Lets {@link #recall} know a statement that was just prepared without notices. */
+  void rememberIfLong(PreparedStatement prepared) {
+    int length = prepared.sql().length();
+    if (length > PLAN_CHARACTERS_MAX
+        && length <= LONG_CHARACTERS_MAX
+        && !prepared.parameterTypes().isEmpty()) {
+      longOnes.addFirst(prepared);
+      while (longOnes.stream().mapToInt(each -> each.sql().length()).sum() > LONG_CHARACTERS_MAX) {
+        longOnes.removeLast();
+      }
+    }
+  }
+
+  /** A recent long statement with this text; else null. */
+  @Nullable PreparedStatement recall(String sql) {
+    for (PreparedStatement each : longOnes) {
+      if (each.sql().equals(sql) && each.dialect().equals(session.access().dialect())) {
+        return each;
+      }
+    }
+    return null;
+  }
+
+  /** Prepares what {@link #recall} gave; false when it must be planned anew. */
+  boolean prepareRecalled(String name, PreparedStatement known, int[] types) {
+    requireFree(name);
+    RunningSession access = session.access();
+    CatalogValue catalog = access.catalog();
+    PlannedStatement plan = known.latest().firstIn(catalog, access.planBasis());
+    if (plan == null
+        || plan.namesPresent()
+        || !known.declaredTypes().equals(types(types))
+        || !access.planLocks().lockAgain(plan, Run.NOT_YET, catalog)) {
+      longOnes.removeIf(each -> each.sql().equals(known.sql()));
+      return false;
+    }
+    put(known.as(name, session.statementMicros()));
+    return true;
+  }
+
+  private void put(PreparedStatement prepared) {
+    byName.put(prepared.name(), prepared);
+    watcher.accept(prepared.name(), prepared);
+  }
+
   private void requireFree(String name) {
     if (!name.isEmpty() && byName.containsKey(name)) {
       throw OrreryException.of(
@@ -259,8 +315,7 @@ final class Statements {
             isFromSql,
             session.statementMicros(),
             latest);
-    byName.put(name, prepared);
-    watcher.accept(name, prepared);
+    put(prepared);
   }
 
   /** Tells a watcher now and from now on what each name stands for; null once it is closed. */
@@ -561,6 +616,7 @@ final class Statements {
   /** Forgets remembered plans. */
   void forgetPlans() {
     plans.clear();
+    longOnes.clear();
     sharedPlans.forget();
     checked.clear();
   }

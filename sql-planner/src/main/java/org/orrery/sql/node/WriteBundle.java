@@ -117,7 +117,7 @@ final class WriteBundle implements Bundle {
       return 0;
     }
     Modify plan = write.of(Objects.requireNonNull(given), first, end);
-    Runnable uncount = transaction.counters().table(plan.target().schema().tableOid()).mark();
+    Runnable uncount = transaction.counters().markWrites();
     RerunPoint point = transaction.rerunPoint();
     Transaction storage = transaction.storage();
     int savepoint = storage.savepoint();

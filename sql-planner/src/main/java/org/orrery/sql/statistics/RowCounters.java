@@ -47,16 +47,18 @@ public final class RowCounters {
     }
   }
 
-  /** Returns what takes back all that is counted from now on. */
-  public Runnable mark() {
-    long insertedBefore = inserted();
-    long updatedBefore = updated();
-    long deletedBefore = deleted();
-    return () -> {
-      addInserted(insertedBefore - inserted());
-      addUpdated(updatedBefore - updated());
-      addDeleted(deletedBefore - deleted());
-    };
+  /** Takes the counts of {@code earlier}; the total changes by as much. */
+  void returnTo(RowCounters earlier) {
+    addInserted(earlier.inserted() - inserted());
+    addUpdated(earlier.updated() - updated());
+    addDeleted(earlier.deleted() - deleted());
+  }
+
+  /** The counts as they are now. */
+  RowCounters copy() {
+    var copy = new RowCounters(null);
+    copy.returnTo(this);
+    return copy;
   }
 
   /** Begins anew, without a word to the total. */

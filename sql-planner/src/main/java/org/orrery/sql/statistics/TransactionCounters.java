@@ -1,6 +1,7 @@
 package org.orrery.sql.statistics;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -46,6 +47,15 @@ public final class TransactionCounters {
   /** Rows written of one table, by its OID. */
   public RowCounters table(int tableOid) {
     return tables.computeIfAbsent(tableOid, oid -> new RowCounters(database.table(oid)));
+  }
+
+  /** Returns what takes back the written rows that are counted from now on. */
+  public Runnable markWrites() {
+    var before = new HashMap<Integer, RowCounters>();
+    tables.forEach((oid, rows) -> before.put(oid, rows.copy()));
+    return () ->
+        tables.forEach(
+            (oid, rows) -> rows.returnTo(before.getOrDefault(oid, new RowCounters(null))));
   }
 
   /** Whether statements have written rows of a table, by its OID. */

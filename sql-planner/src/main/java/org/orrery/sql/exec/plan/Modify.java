@@ -105,6 +105,11 @@ public record Modify(
       assignments = List.copyOf(assignments);
     }
 
+    /** The same rule with the keys of a partition. */
+    public OnConflict in(TreeTarget.Part part) {
+      return new OnConflict(part.arbiters(), assignments, where, part.exclusions());
+    }
+
     /**
      * Whether a column gets its own value, or the value of {@code excluded} where the two are
      * equal.

@@ -114,6 +114,15 @@ public record TableTarget(
         shown);
   }
 
+  /** This table, and those that rows are written to instead. */
+  public List<TableTarget> withParts() {
+    var all = new ArrayList<>(List.of(this));
+    if (tree != null) {
+      tree.parts().forEach(part -> all.add(part.target()));
+    }
+    return all;
+  }
+
   /** Whether it is a view whose triggers write instead of the statement. */
   public boolean isWrittenByTriggers() {
     return triggered != null && triggered.isInstead();

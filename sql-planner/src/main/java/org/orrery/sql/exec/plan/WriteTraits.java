@@ -113,6 +113,22 @@ public record WriteTraits(
         Plans.hasExpression(later, WriteTraits::isBuiltInWithEffects));
   }
 
+  /** The traits of the same write for a list of different keys, or of new rows. */
+  public WriteTraits ofManyRows() {
+    return new WriteTraits(
+        readsTarget,
+        givesRowsOnce,
+        readsLate,
+        volatileRoutines,
+        callsOnlySets,
+        false,
+        false,
+        hasSubquery,
+        draws,
+        sharesState,
+        hasLateEffects);
+  }
+
   /** What a write computes for the rows of its input, also in partitions and children. */
   private static PhysicalPlan afterInput(Modify write) {
     var expressions = new ArrayList<>(Plans.expressions(write));

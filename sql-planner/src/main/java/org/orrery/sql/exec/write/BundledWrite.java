@@ -71,7 +71,7 @@ public final class BundledWrite {
   /** The given parts of the key by which DO UPDATE finds its row; null if it is drawn, or none. */
   private static @Nullable List<Expr> updatedKey(Modify write) {
     Modify.OnConflict conflict = write.onConflict();
-    if (conflict == null || conflict.assignments().isEmpty()) {
+    if (conflict == null || conflict.assignments().isEmpty() || conflict.arbiters().isEmpty()) {
       return null;
     }
     List<Expr> parts =
@@ -188,7 +188,12 @@ public final class BundledWrite {
         reading(Objects.requireNonNullElse(single.returning(), List.of()), listAt);
     returning.add(new Expr.Input(listAt + given.size(), BuiltinTypes.INT4));
     return new Modify(
-        single.kind(), single.target(), withList(input, list), conflict(width + listAt), returning);
+        single.kind(),
+        single.target(),
+        withList(input, list),
+        conflict(width + listAt),
+        returning,
+        single.traits().ofManyRows());
   }
 
   private Values list(Batch rows, int from, int to) {

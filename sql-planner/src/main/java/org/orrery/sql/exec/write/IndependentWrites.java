@@ -1,12 +1,15 @@
 package org.orrery.sql.exec.write;
 
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.exec.plan.TreeTarget;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.storage.api.schema.UniqueKey;
 
@@ -22,28 +25,33 @@ final class IndependentWrites {
   private IndependentWrites() {}
 
   static boolean suits(Modify write) {
-    TableTarget target = write.target();
+    TreeTarget tree = write.target().tree();
     boolean isOfOneRow =
         switch (write.kind()) {
           case INSERT -> write.traits().listsOneRow();
-          case UPDATE, DELETE -> write.traits().readsByKey();
+          case UPDATE, DELETE -> write.traits().readsByKey() && tree == null;
           case MERGE -> false;
         };
     return isOfOneRow
-        && target.triggered() == null
-        && target.tree() == null
         && !write.traits().hasSubquery()
         && callsAreBlind(write)
-        && keepsKeys(write);
+        && Each.all(write.target().withParts(), IndependentWrites::isPlain)
+        && (tree == null
+            ? keepsKeys(write, write.target(), write.onConflict(), IntUnaryOperator.identity())
+            : Each.all(tree.parts(), part -> keepsKeys(write, part)));
+  }
+
+  private static boolean isPlain(TableTarget table) {
+    return table.triggered() == null
+        && Each.none(table.checks(), each -> Exprs.has(each.condition(), IndependentWrites::sees))
+        && Each.none(table.computed(), each -> Exprs.has(each.value(), Exprs::runsStatements));
   }
 
   /** Only the row of an INSERT may draw numbers: other steps take their rows in any order. */
   private static boolean callsAreBlind(Modify write) {
     boolean mayDraw = write.kind() == Modify.Kind.INSERT;
     return !Plans.hasExpression(write.input(), node -> sees(node) && !(mayDraw && isDraw(node)))
-        && Each.none(Plans.expressions(write), each -> Exprs.has(each, IndependentWrites::sees))
-        && Each.none(
-            write.target().computed(), each -> Exprs.has(each.value(), Exprs::runsStatements));
+        && Each.none(Plans.expressions(write), each -> Exprs.has(each, IndependentWrites::sees));
   }
 
   /** Whether a call may give another result after an earlier execution. */
@@ -61,10 +69,18 @@ final class IndependentWrites {
         && DRAWS.contains(call.function().name());
   }
 
-  /** Rows that are updated together may exchange their keys, which one alone may not. */
-  private static boolean keepsKeys(Modify write) {
-    TableTarget target = write.target();
+  private static boolean keepsKeys(Modify write, TreeTarget.Part part) {
     Modify.OnConflict conflict = write.onConflict();
+    return conflict == null
+        || keepsKeys(write, part.target(), conflict.in(part), part.columns()::get);
+  }
+
+  /** Rows that are updated together may exchange their keys, which one alone may not. */
+  private static boolean keepsKeys(
+      Modify write,
+      TableTarget target,
+      Modify.@Nullable OnConflict conflict,
+      IntUnaryOperator namedColumn) {
     if (conflict == null ? write.kind() != Modify.Kind.UPDATE : conflict.assignments().isEmpty()) {
       return true;
     }
@@ -75,7 +91,8 @@ final class IndependentWrites {
             !target.isComputed(column)
                 && (conflict == null
                     ? target.keepsKeys()
-                    : conflict.keeps(id, column, target.columnTypes().size()));
+                    : conflict.keeps(
+                        id, namedColumn.applyAsInt(column), target.columnTypes().size()));
         if (!isKept) {
           return false;
         }

@@ -424,10 +424,7 @@ public final class Write implements AutoCloseable {
         this,
         part.target(),
         new RowLayout(part.target(), width, part.columns()),
-        conflict == null
-            ? null
-            : new Modify.OnConflict(
-                part.arbiters(), conflict.assignments(), conflict.where(), part.exclusions()));
+        conflict == null ? null : conflict.in(part));
   }
 
   /** Passes stored rows on with the writer of the table that they are in. */
