@@ -106,7 +106,10 @@ final class ExpressionParser {
     } while (cursor.accept(','));
   }
 
-  /** A constant that is an element of a list by itself; null when something else is here. */
+  /**
+   * A constant or parameter that is an element of a list by itself; null when something else is
+   * here.
+   */
   private @Nullable Expression constant() {
     int length = cursor.is('-') ? 2 : 1;
     if (!cursor.isAhead(length, ',') && !cursor.isAhead(length, ')')) {
@@ -125,6 +128,7 @@ final class ExpressionParser {
     boolean isConstant =
         isNumber
             || kind == TokenBuffer.STRING
+            || kind == TokenBuffer.PARAMETER
             || cursor.is(PgKeyword.NULL)
             || cursor.is(PgKeyword.TRUE)
             || cursor.is(PgKeyword.FALSE)

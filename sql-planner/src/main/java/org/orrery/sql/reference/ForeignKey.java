@@ -1,5 +1,6 @@
 package org.orrery.sql.reference;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +8,7 @@ import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -37,7 +39,7 @@ record ForeignKey(
 
   /** The columns that reference. */
   List<ColumnEntry> columns() {
-    return entry.columns().stream().map(table::column).toList();
+    return Each.mapped(entry.columns(), table::column);
   }
 
   /** The columns that a DELETE sets. */
@@ -47,7 +49,7 @@ record ForeignKey(
 
   /** The columns referenced, in the same order. */
   List<ColumnEntry> referencedColumns() {
-    return entry.referencedColumns().stream().map(referenced::column).toList();
+    return Each.mapped(entry.referencedColumns(), referenced::column);
   }
 
   /** The referenced table for storage. */
@@ -67,9 +69,10 @@ record ForeignKey(
 
   /** For each column of {@link #key} its position among the foreign key's columns. */
   int[] keyOrder() {
-    return index().keys().stream()
-        .mapToInt(each -> entry.referencedColumns().indexOf(each.column()))
-        .toArray();
+    List<IndexEntry.Key> keys = index().keys();
+    var order = new int[keys.size()];
+    Arrays.setAll(order, i -> entry.referencedColumns().indexOf(keys.get(i).column()));
+    return order;
   }
 
   /** The referenced index. */

@@ -3,6 +3,7 @@ package org.orrery.sql.routine;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
@@ -104,7 +105,7 @@ public record Row(
     for (int i = 0; columns != null && i < names.length; i++) {
       names[i] = columns.get(i).name();
       if (details.isEmpty() && !Details.of(columns.get(i)).equals(Details.NONE)) {
-        details = columns.stream().map(Details::of).toList();
+        details = Each.mapped(columns, Details::of);
       }
     }
     return new Row(

@@ -50,6 +50,8 @@ public record TriggerCall(
     Map<String, RowStore> tables,
     @Nullable Snapshot snapshot) {
 
+  private static final long NO_CHUNK = -1;
+
   /** The statement's rows as a relation, or null when the trigger gives them no such name. */
   public @Nullable Relation rows(String name) {
     return tables.containsKey(name)
@@ -109,9 +111,21 @@ public record TriggerCall(
 
   /** The table that the row is in: of a hypertable the chunk. */
   public Relation tableOfRow() {
+    long chunkId = chunkOfRow();
+    return chunkId == NO_CHUNK ? table : ChunkRelation.of(session.catalog(), chunkId);
+  }
+
+  /** Makes the chunk of a new row, which stays if the trigger leaves the row out. */
+  public void makeChunk() {
+    if (former == null && trigger.timing() == TriggerEntry.Timing.BEFORE) {
+      long _ = chunkOfRow();
+    }
+  }
+
+  private long chunkOfRow() {
     Row row = former == null ? written : former;
     if (row == null || !(table instanceof TableEntry entry) || entry.hypertable() == null) {
-      return table;
+      return NO_CHUNK;
     }
     TableSchema stored = session.catalog().storageSchema(entry);
     TableSchema.Partitioning partitioning = Objects.requireNonNull(stored.partitioning());
@@ -124,10 +138,9 @@ public record TriggerCall(
     Batch values = last < entry.columns().size() ? visible : stored(entry, visible);
     if (values.column(time).isNull(0)) {
       // No chunk takes it, unless a trigger gives it a time.
-      return table;
+      return NO_CHUNK;
     }
-    long[] chunkIds = session.transaction().chunkIds(stored, values);
-    return ChunkRelation.of(session.catalog(), chunkIds[0]);
+    return session.transaction().chunkIds(stored, values)[0];
   }
 
   /**

@@ -469,8 +469,18 @@ public final class SessionSettings implements SettingView {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
   public SettingValue value(String name) {
+    SettingValue known = valueIfSet(name);
+    SettingValue value = known == null ? find(name) : known;
+    if (value == null) {
+      throw SettingsRegistry.unrecognized(name);
+    }
+    return value;
+  }
+
+  /** A fast {@link #find}, which may give null for a made-up name that has no value now. */
+  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
+  public @Nullable SettingValue valueIfSet(String name) {
     Object serverVersion = server.version();
     if (askedServerVersion != serverVersion) {
       asked.clear();
@@ -481,9 +491,6 @@ public final class SessionSettings implements SettingView {
       return known.value;
     }
     SettingValue value = find(name);
-    if (value == null) {
-      throw SettingsRegistry.unrecognized(name);
-    }
     if (asked.size() < ASKED_MAX) {
       asked.put(name, new Answer(keyOf(name), value));
     }
@@ -543,7 +550,7 @@ public final class SessionSettings implements SettingView {
   }
 
   /** A value, and the key of its setting, which may be asked for in several spellings. */
-  private record Answer(String key, SettingValue value) {}
+  private record Answer(String key, @Nullable SettingValue value) {}
 
   /** What SET changed; both maps are never changed themselves. */
   private record State(Map<String, SettingValue> session, Map<String, SettingValue> local) {}

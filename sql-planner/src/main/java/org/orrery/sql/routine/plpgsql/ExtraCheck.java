@@ -19,7 +19,7 @@ enum ExtraCheck {
   }
 
   private boolean isIn(PlanningAccess session, String setting) {
-    SettingValue value = session.settings().find(setting);
+    SettingValue value = session.settings().valueIfSet(setting);
     return value != null
         && Stream.of(value.text().split(",", -1))
             .map(String::strip)

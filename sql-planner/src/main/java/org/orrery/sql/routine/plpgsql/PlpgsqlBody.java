@@ -177,6 +177,7 @@ public final class PlpgsqlBody implements RoutineBody {
 
   @Override
   public @Nullable Row trigger(RoutineCall call, TriggerCall trigger) {
+    trigger.makeChunk();
     var frame = new Frame(program, call, trigger, null);
     SqlType type = call.session().catalog().type(RowTypes.oid(trigger.table()));
     if (type == null || type.attributes().size() != trigger.shape().names().size()) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +111,12 @@ final class PlpgsqlParser {
                     + " instead.");
       }
       scope = withTriggerVariables(scope, special);
+      // Each call would compute them. Only a name with Unicode escapes can be written otherwise.
+      String source = routine.source().toLowerCase(Locale.ROOT);
+      special
+          .keySet()
+          .removeIf(
+              each -> each.startsWith("tg_") && !source.contains(each) && !source.contains("u&"));
     }
     return program(name, scope, arguments, outputs, special);
   }

@@ -78,8 +78,14 @@ final class Queries {
    *
    * @param columns null when it gives none
    * @param command what the statement is called, such as {@code INSERT}
+   * @param source the query, if the routine has it written out
    */
-  record Result(@Nullable List<ResultColumn> columns, RowStore rows, long rowCount, String command)
+  record Result(
+      @Nullable List<ResultColumn> columns,
+      RowStore rows,
+      long rowCount,
+      String command,
+      @Nullable SqlFragment source)
       implements AutoCloseable {
 
     /** Whether the statement writes rows, as INSERT does. */
@@ -94,7 +100,9 @@ final class Queries {
 
     /** A row of NULLs with the fields of these rows. */
     Row shape() {
-      return Row.ofResult(columns, rows.types());
+      return source == null
+          ? Row.ofResult(columns, rows.types())
+          : source.shapeOf(columns, rows.types());
     }
   }
 
@@ -382,10 +390,14 @@ final class Queries {
       return command(fragment.statement(), fragment.sql(), given(names));
     }
     SqlFragment.Planned planned = fragment.plan(frame);
-    return collected(planned.plan(), planned.names().lentValues(frame), rowsMax);
+    return collected(planned.plan(), planned.names().lentValues(frame), rowsMax, fragment);
   }
 
-  private Result collected(PlannedStatement plan, List<@Nullable Object> parameters, long rowsMax) {
+  private Result collected(
+      PlannedStatement plan,
+      List<@Nullable Object> parameters,
+      long rowsMax,
+      @Nullable SqlFragment source) {
     List<ResultColumn> columns = plan.columns();
     List<SqlType> types = columns == null ? List.of() : types(columns);
     RowStore rows = rowsMax == Long.MAX_VALUE ? frame.call().newRows(types) : new RowStore(types);
@@ -399,7 +411,7 @@ final class Queries {
                   rows.append(batch);
                 }
               });
-      return new Result(columns, rows, count, plan.kind().command());
+      return new Result(columns, rows, count, plan.kind().command(), source);
     } catch (RuntimeException e) {
       rows.close();
       throw e;
@@ -439,7 +451,8 @@ final class Queries {
         result.columns(),
         result.rows(),
         rowCount(result),
-        result.tag().replaceAll("( [0-9]+)+$", ""));
+        result.tag().replaceAll("( [0-9]+)+$", ""),
+        null);
   }
 
   /** CALL, whose output arguments are variables. */
@@ -532,13 +545,13 @@ final class Queries {
   }
 
   private Result runHere(Composed composed, List<ParsedStatement> all, long rowsMax) {
-    Result last = new Result(null, new RowStore(List.of()), 0, "empty");
+    Result last = new Result(null, new RowStore(List.of()), 0, "empty", null);
     TransitionTables tables = frame.transitionTables();
     for (ParsedStatement parsed : all) {
       last.close();
       if (parsed.statement() instanceof PreparableStatement statement) {
         Bound bound = plan(statement, composed, all.size() == 1);
-        last = collected(bound.plan(), bound.parameters(), rowsMax);
+        last = collected(bound.plan(), bound.parameters(), rowsMax, null);
       } else {
         last =
             command(

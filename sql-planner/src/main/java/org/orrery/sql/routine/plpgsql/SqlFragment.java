@@ -25,6 +25,7 @@ import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.routine.Contexts;
 import org.orrery.sql.routine.OtherPlans;
+import org.orrery.sql.routine.Row;
 import org.orrery.sql.session.PlanBasis;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
@@ -82,6 +83,8 @@ final class SqlFragment {
 
   private @Nullable CompiledExpression compiled;
   private @Nullable CompiledExpression appended;
+  private @Nullable List<ResultColumn> shapedColumns;
+  private @Nullable Row shape;
   private int variable = UNKNOWN;
   private boolean isCursor;
 
@@ -267,6 +270,16 @@ final class SqlFragment {
           ? e
           : e.at(Math.max(offset, offset + e.position() - prefix));
     }
+  }
+
+  /** A row of NULLs for its result. Plans that read such rows know the same one at a glance. */
+  @SuppressWarnings("ReferenceEquality") // A plan keeps its list of columns.
+  Row shapeOf(@Nullable List<ResultColumn> columns, List<SqlType> types) {
+    if (shape == null || shapedColumns != columns) {
+      shape = Row.ofResult(columns, types);
+      shapedColumns = columns;
+    }
+    return shape.empty();
   }
 
   /** Says that only the first rows of a query are read, so that no others are computed. */
