@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.bench.report.Repetition;
 import org.orrery.bench.report.Report;
@@ -50,8 +51,13 @@ final class BenchOptions {
 
   /** Starts the targets, for a workload whose SQL QuestDB lacks. */
   Targets openWithoutQuestDb(PrintWriter out) throws SQLException {
+    return openWithout(Set.of("questdb"), out);
+  }
+
+  /** Starts the targets, apart from some that a workload does not suit. */
+  Targets openWithout(Set<String> unsuited, PrintWriter out) throws SQLException {
     return Targets.open(
-        targets.stream().filter(name -> !name.equals("questdb")).toList(), heap.size, out);
+        targets.stream().filter(name -> !unsuited.contains(name)).toList(), heap.size, out);
   }
 
   Repetition repetition() {

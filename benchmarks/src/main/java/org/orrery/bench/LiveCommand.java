@@ -1,7 +1,7 @@
 package org.orrery.bench;
 
 import java.io.PrintWriter;
-import java.util.List;
+import java.util.Set;
 import org.orrery.bench.target.Targets;
 import org.orrery.bench.tsbs.CpuWorkload;
 import picocli.CommandLine.Command;
@@ -22,11 +22,7 @@ final class LiveCommand extends BenchCommand {
 
   @Override
   void run(PrintWriter out) throws Exception {
-    List<String> names =
-        options.targets.stream()
-            .filter(name -> !List.of("duckdb", "questdb").contains(name))
-            .toList();
-    try (Targets targets = Targets.open(names, options.heap.size, out)) {
+    try (Targets targets = options.openWithout(Set.of("duckdb", "questdb"), out)) {
       options.print(
           new CpuWorkload(cpu.data(), options.repetition(), out).watch(targets.all()), out);
     }

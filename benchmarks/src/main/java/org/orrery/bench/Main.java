@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       AnalysisCommand.class,
       PanelsCommand.class,
       EventsCommand.class,
+      BatchesCommand.class,
       LiveCommand.class,
       FlightsCommand.class,
       TpchCommand.class,

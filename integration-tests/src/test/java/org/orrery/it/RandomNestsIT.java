@@ -11,13 +11,13 @@ import org.orrery.it.random.RandomNests;
 
 /**
  * Subqueries that run for many outer rows at once give PostgreSQL's rows, however they nest. {@code
- * -Dorrery.seed} begins other queries, {@code -Dorrery.it.queries} says how many.
+ * -Dorrery.seed} begins other queries, {@code -Dorrery.it.queries} scales their number.
  */
 @Timeout(3600)
 class RandomNestsIT extends SideBySide {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 60);
+  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 400) / 4;
 
   /** Some of the queries cost PostgreSQL the product of their tables. They are left out. */
   private static final int REFERENCE_MILLIS_MAX = 200;

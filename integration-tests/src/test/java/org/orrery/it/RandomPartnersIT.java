@@ -13,12 +13,12 @@ import org.orrery.it.harness.RowSet;
 
 /**
  * Joins whose inputs are grouped, because no aggregate counts their rows, give PostgreSQL's groups.
- * {@code -Dorrery.seed} begins other queries, {@code -Dorrery.it.queries} says how many.
+ * {@code -Dorrery.seed} begins other queries, {@code -Dorrery.it.queries} scales their number.
  */
 @Timeout(3600)
 class RandomPartnersIT extends SideBySide {
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 30);
+  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 400) / 10;
 
   /** Each key has its own ranges of values, so that some keys have no pair in order. */
   private static final String TABLE =

@@ -15,7 +15,7 @@ public record Repetition(int runsMin, Duration total) {
   public static final int RUNS_MAX = 1000;
 
   /** Whether a target runs again whose runs have taken {@code nanos}. */
-  boolean goesOn(int runs, long nanos, int targetCount) {
+  public boolean goesOn(int runs, long nanos, int targetCount) {
     return runs < runsMin || (runs < RUNS_MAX && nanos < total.toNanos() / targetCount);
   }
 }
