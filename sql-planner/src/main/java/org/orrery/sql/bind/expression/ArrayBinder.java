@@ -15,6 +15,7 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.analysis.Polymorphism;
 import org.orrery.sql.bind.analysis.UnionTypes;
 import org.orrery.sql.function.CastDef.Context;
@@ -104,11 +105,19 @@ public final class ArrayBinder {
               : cast(element, elementType, targetTypmod, array.position()));
     }
     return new Bound.Value(
-            analysis.form(new PgForm.ArrayOf(isNested), arrayType, operands),
-            arrayType,
-            typmod,
-            array.position())
+            array(arrayType, operands, isNested), arrayType, typmod, array.position())
         .as(target == null ? ofDomain : null);
+  }
+
+  private RexNode array(SqlType type, List<RexNode> elements, boolean isNested) {
+    SqlType element = type.element();
+    RexNode constant =
+        isNested || element == null || BuiltinTypes.arrayOf(element) != type
+            ? null
+            : LiteralLists.ofConstants(analysis, element, elements, binder.clause == Clause.VALUES);
+    return constant == null
+        ? analysis.form(new PgForm.ArrayOf(isNested), type, elements)
+        : constant;
   }
 
   private RexNode cast(Bound element, SqlType type, int typmod, int position) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.form.Ascii;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.bind.analysis.AggregateCalls;
 import org.orrery.sql.bind.analysis.Analysis;
@@ -336,7 +337,8 @@ public final class ExpressionBinder {
   }
 
   private Bound number(String text, int position) {
-    boolean isWhole = text.chars().allMatch(c -> (c >= '0' && c <= '9') || c == '-');
+    boolean isWhole =
+        text.indexOf('.') < 0 && text.chars().allMatch(c -> Ascii.isDigit(c) || c == '-');
     if (isWhole && text.length() <= 20) {
       BigInteger value = new BigInteger(text);
       if (value.bitLength() <= 31) {

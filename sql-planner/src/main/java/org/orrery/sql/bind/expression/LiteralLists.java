@@ -7,6 +7,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
@@ -14,6 +15,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.parser.ast.Expression;
 
@@ -73,6 +75,31 @@ final class LiteralLists {
         default -> throw Invariant.broken("not a plain literal");
       }
     }
+    return constant(analysis, type, elements, count);
+  }
+
+  /**
+   * The constant that ARRAY makes of constants; null if they are few, or something else.
+   *
+   * @param isInRow whether it stands in VALUES, where no conclusions are drawn from few either
+   */
+  static @Nullable RexNode ofConstants(
+      Analysis analysis, SqlType type, List<RexNode> values, boolean isInRow) {
+    if (values.size() < (isInRow ? 1 : LITERALS_MIN)
+        || analysis.storedNames != null
+        || !(TYPES.contains(type) || type == BuiltinTypes.FLOAT8 || type == BuiltinTypes.FLOAT4)
+        || !Each.all(
+            values, each -> Folding.isConstant(each) && analysis.collations.of(each) == null)) {
+      return null;
+    }
+    Vector elements = Vector.allocate(type.kind(), values.size());
+    for (int i = 0; i < values.size(); i++) {
+      elements.set(i, Folding.value(values.get(i)));
+    }
+    return constant(analysis, type, elements, values.size());
+  }
+
+  private static RexNode constant(Analysis analysis, SqlType type, Vector elements, int count) {
     var array = new BytesVector(1);
     ArrayValue.of(type, elements, count).store(array, 0);
     return analysis.constant(Objects.requireNonNull(BuiltinTypes.arrayOf(type)), array.get(0));

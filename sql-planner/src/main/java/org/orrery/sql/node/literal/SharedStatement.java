@@ -87,6 +87,11 @@ public final class SharedStatement {
     return taken.spans;
   }
 
+  /** The literal at a place if it is NULL, TRUE or FALSE; else null. */
+  @Nullable Literal keyword(int index) {
+    return taken.keywords.get(index) ? literals.get(index) : null;
+  }
+
   /** The statement with parameters: one that can be prepared, or a CALL. */
   public Statement statement() {
     return statement;
@@ -152,8 +157,12 @@ public final class SharedStatement {
     }
     var values = new ArrayList<@Nullable Object>(literals.size());
     for (int i = 0; i < literals.size(); i++) {
+      if (taken.isNull(i)) {
+        values.add(null);
+        continue;
+      }
       Object value = literals.get(i).value(types.get(i), taken.assigned.get(i), settings);
-      if (value == null) {
+      if (value == null || (taken.keywords.get(i) && types.get(i) != BuiltinTypes.BOOL)) {
         return null;
       }
       values.add(value);

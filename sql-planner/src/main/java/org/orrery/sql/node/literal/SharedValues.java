@@ -149,7 +149,7 @@ final class SharedValues {
               withValues(call, this::unlessNumber);
           default -> given.value();
         };
-    return new Assignment(given.targets(), false, assigned(value), given.position());
+    return new Assignment(given.targets(), false, assigned(taken.keyword(value)), given.position());
   }
 
   /** An operator of a column and a literal. */
@@ -175,7 +175,7 @@ final class SharedValues {
   }
 
   Expression insertedValue(Expression expression) {
-    return Literal.of(expression) == null ? term(expression) : assigned(expression);
+    return Literal.of(expression) == null ? term(taken.keyword(expression)) : assigned(expression);
   }
 
   private Expression assigned(Expression expression) {

@@ -18,6 +18,8 @@ final class TakenLiterals {
   /** The characters of a literal in the query string. */
   record Span(int from, int to) {}
 
+  private static final String NULL = "null";
+
   final List<Literal> literals = new ArrayList<>();
   final List<Span> spans = new ArrayList<>();
 
@@ -26,6 +28,9 @@ final class TakenLiterals {
 
   /** The literals that are by themselves the operand of an operator beside a column. */
   final BitSet operands = new BitSet();
+
+  /** The literals that are NULL, TRUE or FALSE. */
+  final BitSet keywords = new BitSet();
 
   /** The literals that were met {@link #ifChanging}, taken out or not. */
   final List<Literal> optional = new ArrayList<>();
@@ -90,8 +95,41 @@ final class TakenLiterals {
     int position = expression.position();
     int from = position - start;
     int end = from < copied ? -1 : end(literal, from);
-    if (end < 0) {
+    return end < 0 ? expression : take(literal, position, end);
+  }
+
+  /** A parameter for NULL, TRUE or FALSE as a column's value; any other expression stays. */
+  Expression keyword(Expression expression) {
+    String word =
+        switch (expression) {
+          case Expression.NullLiteral _ -> NULL;
+          case Expression.BooleanLiteral(boolean truth, int _) -> Boolean.toString(truth);
+          default -> null;
+        };
+    int from = expression.position() - start;
+    if (word == null
+        || isOptional
+        || from < copied
+        || !written.regionMatches(true, from, word, 0, word.length())) {
       return expression;
+    }
+    keywords.set(literals.size());
+    return take(new Literal(word, false), expression.position(), from + word.length());
+  }
+
+  boolean isNull(int index) {
+    return keywords.get(index) && literals.get(index).text().equals(NULL);
+  }
+
+  private Expression take(Literal literal, int position, int end) {
+    int from = position - start;
+    // Drivers put a blank before a negative number only.
+    int blanks = from;
+    while (blanks > copied && written.charAt(blanks - 1) == ' ') {
+      blanks--;
+    }
+    if (blanks > copied && ",(=".indexOf(written.charAt(blanks - 1)) >= 0) {
+      from = blanks;
     }
     literals.add(literal);
     spans.add(new Span(position, start + end));

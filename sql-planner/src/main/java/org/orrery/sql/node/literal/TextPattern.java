@@ -32,6 +32,9 @@ public final class TextPattern {
   private final List<Span> gaps;
   private final @Nullable Sort[] sorts;
 
+  /** For the gaps that only the same word fits. */
+  private final @Nullable Literal[] keywords;
+
   /**
    * The pattern of a query string whose literals may differ where a statement has taken them out.
    */
@@ -39,7 +42,9 @@ public final class TextPattern {
     this.query = query;
     this.gaps = shared == null ? List.of() : shared.spans();
     this.sorts = new Sort[gaps.size()];
-    for (int i = 0; i < sorts.length; i++) {
+    this.keywords = new Literal[gaps.size()];
+    for (int i = 0; shared != null && i < sorts.length; i++) {
+      keywords[i] = shared.keyword(i);
       Span gap = gaps.get(i);
       // A number with an exponent has no sort, and nothing fits its gap.
       sorts[i] = end(query, gap.from()) == gap.to() ? sort(query, gap.from(), gap.to()) : null;
@@ -68,6 +73,10 @@ public final class TextPattern {
     int known = 0;
     int at = 0;
     for (int i = 0; i < sorts.length; i++) {
+      if (keywords[i] instanceof Literal keyword) {
+        literals.add(keyword);
+        continue;
+      }
       Span gap = gaps.get(i);
       int from = at + gap.from() - known;
       if (from >= other.length() || !other.regionMatches(at, query, known, from - at)) {
