@@ -193,6 +193,25 @@ class BatchesIT extends RawSideBySide {
   }
 
   @Test
+  void nullsAndTruthsMeanTheSameInASharedPlan() throws IOException {
+    define(
+        "CREATE DOMAIN sure AS bool NOT NULL; CREATE TABLE t (b bool, s text, n int, d sure, i"
+            + " interval(1))");
+    for (String column : List.of("b", "s", "n", "i", "d")) {
+      for (String value : List.of("'1'", "NULL", "'null'", "true", "'true'", "FALSE", "null")) {
+        compare(
+            new Pipeline()
+                .query(
+                    "INSERT INTO t (%s, %s) VALUES (%s, 't') RETURNING *"
+                        .formatted(column, column.equals("d") ? "b" : "d", value)));
+        compare(
+            new Pipeline()
+                .query("UPDATE t SET %s = %s RETURNING %s".formatted(column, value, column)));
+      }
+    }
+  }
+
+  @Test
   void eachExecutionHasItsOwnTime() throws IOException {
     define("CREATE TABLE t (k int, at timestamptz DEFAULT statement_timestamp())");
     compare(counted("INSERT INTO t VALUES ($1)", 0));

@@ -47,6 +47,8 @@ class LongValuesIT extends RawSideBySide {
           text          | ?::interval year                    | '#'            | '1-6'
           jsonb         | ?::json                             | '[#]'          | '{}'
           int8[]        | ?::int[]                            | '{#}'          | '{{1},{2}}'
+          float4[]      | ARRAY[?, -2.5, NULL]                | #              | 1e50
+          varchar(3)[]  | ARRAY[?, 'NULL']                    | 'a#'           | 'abcd'
           small         | ?::int                              | #              | 100
           int           | ?::int::small                       | #              | 99
           text          | ?::text::mood                       | 'low'          | 'high'

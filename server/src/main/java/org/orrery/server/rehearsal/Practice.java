@@ -117,6 +117,7 @@ public final class Practice implements Runnable, AutoCloseable {
       ApplicationRehearsal.run(inTurn, 2 * shortRounds, longRounds);
       RoutineRehearsal.run(inTurn, longRounds);
       ToolRehearsal.run(inTurn, longRounds);
+      DriverRehearsal.run(client, shortRounds, this::awaitTurn);
       return count[0];
     } finally {
       engine.abandon();

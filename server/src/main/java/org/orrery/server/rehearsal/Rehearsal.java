@@ -34,6 +34,7 @@ public final class Rehearsal implements ServerCommand.FirstTask {
       session.execute("SELECT compress_chunk(c) FROM show_chunks('rehearsal.cpu') c");
       try (var client = new RehearsalClient(node.address())) {
         ask(client.isAdmitted() ? client::execute : (sql, _) -> session.execute(sql));
+        DriverRehearsal.run(client, SHORT_ROUNDS / 2, client::isAdmitted);
       }
       MANY.forEach(session::execute);
     }

@@ -9,8 +9,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
 import org.orrery.sql.catalog.SystemSchemas;
 
 /**
@@ -78,20 +80,42 @@ final class RehearsalClient implements AutoCloseable {
 
   /** Runs a statement at once, or as drivers do that prepare each of them. */
   void execute(String sql, boolean isPrepared) {
+    if (isPrepared) {
+      executeBatch(sql, List.of(List.of()));
+      return;
+    }
     try {
-      if (isPrepared) {
-        send('P', text("", sql), new byte[Short.BYTES]);
-        send('B', text("", ""), new byte[3 * Short.BYTES]);
-        send('D', new byte[] {'P'}, text(""));
-        send('E', text(""), new byte[Integer.BYTES]);
-        send('S');
-      } else {
-        send('Q', text(sql));
-      }
+      send('Q', text(sql));
       awaitAnswer();
     } catch (IOException e) {
       throw failed(e);
     }
+  }
+
+  /** Prepares a statement, and runs it with each list of parameters. */
+  void executeBatch(String sql, List<List<String>> executions) {
+    try {
+      send('P', text("", sql), new byte[Short.BYTES]);
+      for (List<String> parameters : executions) {
+        send('B', text("", ""), new byte[Short.BYTES], values(parameters), new byte[Short.BYTES]);
+        send('D', new byte[] {'P'}, text(""));
+        send('E', text(""), new byte[Integer.BYTES]);
+      }
+      send('S');
+      awaitAnswer();
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  private static byte[] values(List<String> parameters) {
+    var values = new ByteSink(64);
+    values.writeShort(parameters.size());
+    for (String each : parameters) {
+      values.writeInt(each.getBytes(UTF_8).length);
+      values.writeString(each);
+    }
+    return values.toByteArray();
   }
 
   private static byte[] text(String... strings) {

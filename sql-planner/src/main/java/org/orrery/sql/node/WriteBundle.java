@@ -23,8 +23,6 @@ import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.portal.QueryExecution;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.session.PlannedStatement;
-import org.orrery.sql.session.RerunPoint;
-import org.orrery.storage.api.Transaction;
 
 /**
  * Runs executions of a write together, on trial. A trial that fails, gives a notice or has to wait
@@ -118,20 +116,19 @@ final class WriteBundle implements Bundle {
     }
     Modify plan = write.of(Objects.requireNonNull(given), first, end);
     Runnable uncount = transaction.counters().markWrites();
-    RerunPoint point = transaction.rerunPoint();
-    Transaction storage = transaction.storage();
-    int savepoint = storage.savepoint();
-    boolean isDone = session.sequenceValues().onTrial(() -> succeeds(() -> execute(plan, first)));
+    boolean isDone = false;
+    transaction.beginInner(session.portals().mark());
+    try {
+      isDone = session.sequenceValues().onTrial(() -> succeeds(() -> execute(plan, first)));
+    } finally {
+      transaction.endInner(isDone);
+    }
     if (!isDone) {
-      storage.rollbackTo(savepoint);
-      point.forget(true);
       uncount.run();
+      return 0;
     }
-    storage.release(savepoint);
-    if (isDone) {
-      session.meter().end(model, end - first, returned.rowCount());
-    }
-    return isDone ? end - first : 0;
+    session.meter().end(model, end - first, returned.rowCount());
+    return end - first;
   }
 
   private boolean succeeds(BooleanSupplier work) {

@@ -41,7 +41,8 @@ class SimpleQueriesTest {
       List.of(
           """
           1 25 0 -0 007 -1 -25 --1 2147483647 2147483648 -2147483648 99999999999999999999 1.5 \
-          22.75 -1.5 -0.0 1. .5 1e5 2e5 1.5.5 1x '1' '22' '' '1''2' '1\\' '1\\2' '$1' $1 '1 1;2 NULL\
+          22.75 -1.5 -0.0 1. .5 1e5 2e5 1.5.5 1x '1' '22' '' '1''2' '1\\' '1\\2' '$1' $1 '1 1;2 NULL \
+          null true FALSE 'null' nullx\
           """
               .split(" ", -1));
 
@@ -102,6 +103,8 @@ class SimpleQueriesTest {
       textBlock =
           """
           INSERT INTO t VALUES (-1.5, -0.0) | INSERT INTO t VALUES ($1, -0.0)
+          INSERT INTO t VALUES ( -1,2,  -3, NULL,true) | INSERT INTO t VALUES ($1, $2, $3, $4, $5)
+          UPDATE t SET a = null, b = false WHERE c = true | UPDATE t SET a = $1, b = $2 WHERE c = true
           INSERT INTO t VALUES (00, 0) | INSERT INTO t VALUES (00, $1)
           INSERT INTO t VALUES ('it''s', '$2a$', E'\\' ''\\\\') | INSERT INTO t VALUES ($1, $2, $3)
           UPDATE t SET a = '1'::bytea, b = 1::text | UPDATE t SET a = $1::bytea, b = 1::text

@@ -122,21 +122,26 @@ final class TakenLiterals {
   }
 
   private Expression take(Literal literal, int position, int end) {
-    int from = position - start;
-    // Drivers put a blank before a negative number only.
-    int blanks = from;
-    while (blanks > copied && written.charAt(blanks - 1) == ' ') {
-      blanks--;
-    }
-    if (blanks > copied && ",(=".indexOf(written.charAt(blanks - 1)) >= 0) {
-      from = blanks;
-    }
     literals.add(literal);
     spans.add(new Span(position, start + end));
-    text.append(written, copied, from).append('$').append(literals.size());
+    copyUpTo(position - start);
+    text.append('$').append(literals.size());
     copied = end;
     hasOptional |= isOptional;
     return new Expression.Parameter(literals.size(), position);
+  }
+
+  /** Evens out the blanks before a value, since drivers put one more before a negative number. */
+  private void copyUpTo(int value) {
+    int end = value;
+    while (end > copied && written.charAt(end - 1) == ' ') {
+      end--;
+    }
+    switch (end > copied ? written.charAt(end - 1) : ' ') {
+      case '(' -> text.append(written, copied, end);
+      case ',', '=' -> text.append(written, copied, end).append(' ');
+      default -> text.append(written, copied, value);
+    }
   }
 
   /** A parameter of the built-in type that a literal has by itself. */
