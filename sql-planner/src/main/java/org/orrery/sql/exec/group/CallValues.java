@@ -83,7 +83,7 @@ final class CallValues implements AutoCloseable {
       return;
     }
     many.scatter.flush();
-    try (var rows = new PartitionedGroups(many.partitions, context)) {
+    try (var rows = new FinishedGroups(many.partitions, context)) {
       drain(rows::next, taker);
     }
     close();

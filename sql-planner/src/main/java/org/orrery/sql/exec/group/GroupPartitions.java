@@ -35,7 +35,7 @@ import org.orrery.sql.exec.rows.SpillFile;
  * more memory than its groups. If few keys repeat, that is never, and only the tables of the
  * partitions being read exist. When memory is short, rows of new groups wait in a file.
  *
- * <p>Any thread may add. Afterwards one thread reads, through {@link PartitionedGroups}.
+ * <p>Any thread may add. Afterwards one thread reads, through {@link FinishedGroups}.
  */
 public final class GroupPartitions implements AutoCloseable {
   /** The waiting rows may take so many times the memory of the sample's groups. */

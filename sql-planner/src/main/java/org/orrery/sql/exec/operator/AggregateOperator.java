@@ -20,12 +20,12 @@ import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.group.BlockSummaries;
+import org.orrery.sql.exec.group.FinishedGroups;
 import org.orrery.sql.exec.group.GroupPartitions;
 import org.orrery.sql.exec.group.GroupResults;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.group.Grouping;
 import org.orrery.sql.exec.group.GroupingSets;
-import org.orrery.sql.exec.group.PartitionedGroups;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -153,7 +153,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       results.add(new GroupResults(groups, this::release, factory.context()));
       if (partitions != null) {
         groups.moveTo(partitions);
-        results.add(new PartitionedGroups(partitions, factory.context()));
+        results.add(new FinishedGroups(partitions, factory.context()));
       }
       isComputed = true;
     }

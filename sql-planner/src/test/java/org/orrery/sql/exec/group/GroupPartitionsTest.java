@@ -177,7 +177,7 @@ class GroupPartitionsTest {
           plan,
           List.of(
               new GroupResults(readers.getFirst(), () -> {}, lab.context()),
-              new PartitionedGroups(partitions, lab.context())));
+              new FinishedGroups(partitions, lab.context())));
     }
   }
 

@@ -17,7 +17,7 @@ import org.orrery.sql.exec.rows.QueryMemory;
  * The output rows of {@link GroupPartitions}. All free threads finish a few partitions each, whose
  * rows are then passed on. No thread works between two calls.
  */
-public final class PartitionedGroups implements Operator {
+public final class FinishedGroups implements Operator {
   private static final int PARTITIONS_A_THREAD = 4;
 
   private final GroupPartitions partitions;
@@ -26,7 +26,7 @@ public final class PartitionedGroups implements Operator {
   private int nextPartition;
 
   /** Reads partitions that have all their rows. The caller closes them. */
-  public PartitionedGroups(GroupPartitions partitions, ExecutionContext context) {
+  public FinishedGroups(GroupPartitions partitions, ExecutionContext context) {
     this.partitions = partitions;
     this.context = context;
   }
