@@ -440,7 +440,7 @@ final class LocalTables implements TableAccess {
 
   @Override
   public ScanCursor open(ScanRequest request, Split split) {
-    return chunk(split).cursor(request);
+    return chunk(split).cursor(request.in(split.chunk()));
   }
 
   @Override

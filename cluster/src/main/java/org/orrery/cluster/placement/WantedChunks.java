@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.Slice;
@@ -47,8 +48,7 @@ public record WantedChunks(long low, long high, @Nullable Predicate<ChunkPlace> 
     List<ScanRequest.Branch> oneOf = request.lookups().oneOf();
     return oneOf.isEmpty()
         ? wanted
-        : wanted.without(
-            place -> oneOf.stream().allMatch(each -> excludes(each, timeColumn, place.info())));
+        : wanted.without(place -> Each.all(oneOf, each -> each.excludes(timeColumn, place.info())));
   }
 
   private WantedChunks within(ScanRequest.ColumnRange range) {
@@ -68,19 +68,6 @@ public record WantedChunks(long low, long high, @Nullable Predicate<ChunkPlace> 
   private static boolean overlapsAny(Slice slice, List<Slice> others) {
     for (int i = 0; i < others.size(); i++) {
       if (slice.overlaps(others.get(i))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Whether a branch of an OR wants no time in a chunk's range. */
-  private static boolean excludes(ScanRequest.Branch branch, int timeColumn, ChunkInfo chunk) {
-    boolean isOpen = chunk.rangeEnd() == Long.MAX_VALUE;
-    for (ScanRequest.ColumnRange range : branch.ranges()) {
-      if (range.column() == timeColumn
-          && ((range.high() instanceof Long high && high < chunk.rangeStart())
-              || (range.low() instanceof Long low && low >= chunk.rangeEnd() && !isOpen))) {
         return true;
       }
     }

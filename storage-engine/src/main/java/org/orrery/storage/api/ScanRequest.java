@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.term.TermKind;
 import org.orrery.data.term.TermQuery;
 import org.orrery.storage.api.schema.TableSchema;
@@ -70,6 +71,19 @@ public record ScanRequest(
     public Branch {
       ranges = List.copyOf(ranges);
       nullColumns = List.copyOf(nullColumns);
+    }
+
+    /** Whether it wants no time in a chunk's range. */
+    public boolean excludes(int timeColumn, ChunkInfo chunk) {
+      boolean isOpen = chunk.rangeEnd() == Long.MAX_VALUE;
+      for (ColumnRange range : ranges) {
+        if (range.column() == timeColumn
+            && ((range.high() instanceof Long high && high < chunk.rangeStart())
+                || (range.low() instanceof Long low && low >= chunk.rangeEnd() && !isOpen))) {
+          return true;
+        }
+      }
+      return false;
     }
 
     /** The positions of the columns that it names. */
@@ -142,6 +156,17 @@ public record ScanRequest(
       }
     }
     return null;
+  }
+
+  /** This request without the branches whose times lie in other chunks. */
+  public ScanRequest in(ChunkInfo chunk) {
+    TableSchema.Partitioning partitioning = schema.partitioning();
+    if (partitioning == null || lookups.oneOf.size() < 2) {
+      return this;
+    }
+    int time = schema.indexOf(partitioning.timeColumnId());
+    List<Branch> own = Each.kept(lookups.oneOf, each -> !each.excludes(time, chunk));
+    return own.isEmpty() ? this : inOneOf(own);
   }
 
   /** This request for all rows. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.ExecutionContext;
@@ -12,6 +13,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * Where the values of a {@link KeyFilter} stand beside those of a join's other keys. The lists of
@@ -29,12 +31,13 @@ public record KeyTuples(RowStore rows, int column) {
   /** So many rows are scanned in the time of one search. */
   private static final int ROWS_A_SEARCH = 64;
 
+  /** Each chunk looks through all combinations for its own. */
+  private static final int OF_CHUNKS_MAX = 1_024;
+
   /** A scan that also asks for the combinations that filters have; else the same scan. */
   public static TableScan asked(TableScan scan, List<KeyFilter> filters, ExecutionContext context) {
-    if (filters.size() < 2
-        || !context.hasTables()
-        || scan.table().partitioning() != null
-        || !scan.indexes().asked().oneOf().isEmpty()) {
+    if (filters.size() < 2 || !context.hasTables() || !scan.indexes().asked().oneOf().isEmpty()) {
+
       return scan;
     }
     List<KeyFilter> best = List.of();
@@ -46,7 +49,7 @@ public record KeyTuples(RowStore rows, int column) {
     for (KeyFilter each : best) {
       combinations *= requireNonNull(each.listed()).size();
     }
-    if (best.size() < 2 || combinations <= COMBINATIONS_MAX) {
+    if (best.size() < 2 || combinations <= COMBINATIONS_MAX || !suitChunks(scan, best)) {
       return scan;
     }
     int rowCount = requireNonNull(best.getFirst().tuples()).rows.rowCount();
@@ -54,6 +57,26 @@ public record KeyTuples(RowStore rows, int column) {
             || rowCount > context.access().rowsEstimate(scan.table().storageId()) / ROWS_A_SEARCH
         ? scan
         : scan.withIndexes(scan.indexes().inOneOf(branches(scan, best, rowCount)));
+  }
+
+  /**
+   * In a hypertable, combinations pay if they spare each chunk the series of the other chunks'
+   * times.
+   */
+  private static boolean suitChunks(TableScan scan, List<KeyFilter> keys) {
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    if (partitioning == null) {
+      return true;
+    }
+    KeyFilter last = keys.getLast();
+    if (scan.columns().get(last.column()) != scan.table().indexOf(partitioning.timeColumnId())
+        || scan.indexes().firstOf() != null
+        || requireNonNull(last.tuples()).rows.rowCount() > OF_CHUNKS_MAX) {
+      return false;
+    }
+    LongSummaryStatistics times =
+        requireNonNull(last.listed()).stream().mapToLong(Long.class::cast).summaryStatistics();
+    return (double) times.getMax() - times.getMin() > partitioning.chunkInterval();
   }
 
   /** The filters of one join on the first columns of an index. */

@@ -58,6 +58,9 @@ public final class WantedRows {
 
   /** The rows that are in any of the parts. */
   public static WantedRows any(List<WantedRows> parts) {
+    if (parts.size() == 1) {
+      return parts.getFirst();
+    }
     int[] all = parts.stream().flatMapToInt(each -> Arrays.stream(each.rows)).sorted().toArray();
     int count = 0;
     for (int row : all) {

@@ -9,12 +9,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
+import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotIndex;
 import org.orrery.storage.chunk.container.HotIndexes;
@@ -156,6 +158,10 @@ public final class RowLookup {
     if (rowIds != null) {
       return named(rowIds, firstRowId, rows.rowCount());
     }
+    if (areBranchesPoints()
+        && inOneOf(oneOf, each -> in(rows, reader, each, true)) instanceof WantedRows points) {
+      return points;
+    }
     Function<KeyRanges, @Nullable WantedRows> ofValue =
         each -> in(rows, reader, each, each.isOfValues());
     // A series has many rows in a chunk, so a few series are looked up with their times at once.
@@ -190,6 +196,22 @@ public final class RowLookup {
       found = WantedRows.both(found, index == null ? null : in(rows, index, each));
     }
     return found;
+  }
+
+  /**
+   * Whether each branch names a series and one time of it. No other condition finds fewer rows
+   * then.
+   */
+  private boolean areBranchesPoints() {
+    TableSchema.Partitioning partitioning = request.schema().partitioning();
+    return partitioning != null
+        && !oneOf.isEmpty()
+        && Each.all(
+            oneOf,
+            each ->
+                each.isOneKey()
+                    && each.columns().size() > 1
+                    && each.columns().getLast().columnId() == partitioning.timeColumnId());
   }
 
   private boolean areBranchesWorth(@Nullable WantedRows found) {
