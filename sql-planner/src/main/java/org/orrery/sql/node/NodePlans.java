@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.Clock;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.session.PlannedStatement;
@@ -21,18 +22,24 @@ import org.orrery.sql.session.PlanningContext;
 final class NodePlans {
 
   /** Plans that a node keeps for all sessions. */
-  static final int NODE_PLANS_MAX = 512;
+  static final int NODE_PLANS_MAX = 4_096;
+
+  /** A small heap has room for fewer: one for each MiB, and these at least. */
+  private static final int NODE_PLANS_MIN = 512;
 
   private static final long AGE_NANOS_MAX = 60_000_000_000L;
 
   private record Kept(PlannedStatement plan, Catalog catalog, long madeNanos) {}
+
+  private final int capacity =
+      Math.clamp(HeapGuard.divisibleBytes() >> 20, NODE_PLANS_MIN, NODE_PLANS_MAX);
 
   @GuardedBy("this")
   private final Map<Object, Kept> plans =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Object, Kept> eldest) {
-          return size() > NODE_PLANS_MAX;
+          return size() > capacity;
         }
       };
 

@@ -11,11 +11,12 @@ import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.BoundQuery;
@@ -101,7 +102,11 @@ public final class MergeBinder {
       int column = i;
       expressions.add(
           i < width
-              ? byClause(tests, rows, row -> row.get(column), old, target.columns().get(i).type())
+              ? byClause(
+                  merge.whens(),
+                  tests,
+                  Each.mapped(rows, row -> row.isEmpty() ? old : row.get(column)),
+                  old)
               : old);
       names.add(chosen.getRowType().getFieldNames().get(i));
     }
@@ -308,31 +313,28 @@ public final class MergeBinder {
     return row;
   }
 
-  @FunctionalInterface
-  private interface Choice {
-    @Nullable RexNode of(List<RexNode> row);
-  }
-
-  /** What the clause of a row says, or {@code otherwise}. */
+  /**
+   * What the clause of a chosen row says. The last clause that writes needs no test.
+   *
+   * @param values one for each clause
+   * @param otherwise for a statement that writes nothing
+   */
   private RexNode byClause(
-      List<RexNode> tests,
-      List<List<RexNode>> rows,
-      Choice value,
-      RexNode otherwise,
-      SqlType type) {
+      List<MergeWhen> whens, List<RexNode> tests, List<RexNode> values, RexNode otherwise) {
     var branches = new ArrayList<RexNode>();
-    for (int i = 0; i < rows.size(); i++) {
-      RexNode chosen = rows.get(i).isEmpty() ? null : value.of(rows.get(i));
-      if (chosen != null) {
+    for (int i = 0; i < whens.size(); i++) {
+      if (writes(whens.get(i))) {
         branches.add(tests.get(i));
-        branches.add(chosen);
+        branches.add(values.get(i));
       }
     }
     if (branches.isEmpty()) {
       return otherwise;
     }
-    branches.add(otherwise);
-    return choice(type, branches);
+    branches.remove(branches.size() - 2);
+    return branches.size() == 1
+        ? branches.getFirst()
+        : choice(PgRelType.typeOf(otherwise.getType()), branches);
   }
 
   private RexNode isClause(RelNode input, int number) {
@@ -344,21 +346,17 @@ public final class MergeBinder {
   }
 
   private RexNode action(List<RexNode> tests, List<MergeWhen> whens) {
-    var actions = new ArrayList<List<RexNode>>();
-    for (MergeWhen when : whens) {
-      actions.add(
-          switch (when.action()) {
-            case MergeAction.Insert _ -> List.of(analysis.int4(INSERT));
-            case MergeAction.Update _ -> List.of(analysis.int4(UPDATE));
-            case MergeAction.Delete _ -> List.of(analysis.int4(DELETE));
-            case MergeAction.DoNothing _ -> List.of();
-          });
-    }
-    return byClause(
-        tests,
-        actions,
-        List::getFirst,
-        analysis.constant(BuiltinTypes.INT4, null),
-        BuiltinTypes.INT4);
+    RexNode none = analysis.constant(BuiltinTypes.INT4, null);
+    List<RexNode> actions =
+        Each.mapped(
+            whens,
+            when ->
+                switch (when.action()) {
+                  case MergeAction.Insert _ -> analysis.int4(INSERT);
+                  case MergeAction.Update _ -> analysis.int4(UPDATE);
+                  case MergeAction.Delete _ -> analysis.int4(DELETE);
+                  case MergeAction.DoNothing _ -> none;
+                });
+    return byClause(whens, tests, actions, none);
   }
 }
