@@ -47,6 +47,12 @@ class BatchesIT extends RawSideBySide {
           twice int GENERATED ALWAYS AS (2 * n) STORED, k int NOT NULL);
         ALTER TABLE t ATTACH PARTITION high DEFAULT
         """),
+    WITH_A_TRIGGER(
+        """
+        ; CREATE FUNCTION summed() RETURNS trigger LANGUAGE plpgsql
+          AS 'BEGIN UPDATE t SET n = (n + 1) % 60 WHERE k = 2 AND NEW.k <> 2; RETURN NULL; END';
+        CREATE TRIGGER summed AFTER UPDATE ON t FOR EACH ROW EXECUTE FUNCTION summed()
+        """),
     WITH_FOREIGN_KEYS(
         """
         ; CREATE TABLE up (n int PRIMARY KEY); INSERT INTO up SELECT generate_series(0, 70);
@@ -97,8 +103,8 @@ class BatchesIT extends RawSideBySide {
    */
   private List<List<String>> rows(int firstKey) {
     var rows = new ArrayList<List<String>>();
-    int keys = random.nextBoolean() ? 20 : 300;
-    for (int row = random.nextInt(8, 80); row > 0; row--) {
+    int keys = random.nextInt(4) == 0 ? 60 : 400;
+    for (int row = random.nextInt(14, 80); row > 0; row--) {
       rows.add(
           new ArrayList<>(
               List.of(
@@ -212,6 +218,34 @@ class BatchesIT extends RawSideBySide {
   }
 
   @Test
+  void keysAreFoundInChunksWhoseRangesHaveChanged() throws IOException {
+    define("CREATE TABLE t (k int NOT NULL, d int, n int, UNIQUE (d, k))");
+    run(ours(), "SELECT create_hypertable('t', by_range('k', 50))");
+    compare("INSERT INTO t SELECT g / 100, g % 100, 0 FROM generate_series(0, 29999) g");
+    for (String change :
+        List.of(
+            "",
+            "CHECKPOINT",
+            "DO $$ DECLARE c regclass[] := ARRAY(SELECT show_chunks('t') LIMIT 3); BEGIN CALL"
+                + " merge_chunks(c); END $$")) {
+      run(ours(), change);
+      assertThat(
+              compare(
+                  counted(
+                      "UPDATE t SET n = n + 1 WHERE k = $1 * 14 AND d = $1 * 37 % 100 RETURNING *",
+                      0)))
+          .filteredOn("C UPDATE 1"::equals)
+          .hasSize(20);
+      compare(
+          "SELECT * FROM t WHERE (d, k) IN ((1, 0), (2, 49), (3, 50), (37, 14), (4, 149), (5, 299))"
+              + " ORDER BY k");
+      compare(
+          "SELECT count(*), sum(k * d) FROM t JOIN (SELECT g * 7 AS k, nullif(g, 9) AS d FROM"
+              + " generate_series(1, 50) g) s USING (k, d)");
+    }
+  }
+
+  @Test
   void eachExecutionHasItsOwnTime() throws IOException {
     define("CREATE TABLE t (k int, at timestamptz DEFAULT statement_timestamp())");
     compare(counted("INSERT INTO t VALUES ($1)", 0));
@@ -223,7 +257,7 @@ class BatchesIT extends RawSideBySide {
     define("CREATE TABLE t (k int)");
     Pipeline batch = new Pipeline().parse("INSERT INTO t VALUES ($1)");
     for (int k = 0; k < 20; k++) {
-      batch = (k == 12 ? batch.add('B', "\0\0\0") : batch).execute(List.of("1"));
+      batch = (k == 16 ? batch.add('B', "\0\0\0") : batch).execute(List.of("1"));
     }
     assertThat(compare(batch.sync())).contains("E 08P01");
   }

@@ -66,7 +66,7 @@ class LongValuesIT extends RawSideBySide {
     for (String statement :
         List.of(
             "INSERT INTO t (v, n) VALUES %s RETURNING *",
-            "SELECT *, pg_typeof(v) FROM (VALUES %s) s (v, n) ORDER BY n")) {
+            "SELECT *, pg_typeof(v) FROM (VALUES %s) s (v, n) WHERE n < 60 ORDER BY n")) {
       for (String late : List.of(value, odd)) {
         List<String> values =
             IntStream.range(0, ROWS)

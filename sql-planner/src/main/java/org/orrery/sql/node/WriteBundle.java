@@ -32,7 +32,7 @@ import org.orrery.sql.session.PlannedStatement;
 final class WriteBundle implements Bundle {
 
   /** Fewer executions run faster alone. */
-  static final int EXECUTIONS_MIN = 4;
+  static final int EXECUTIONS_MIN = 12;
 
   /** The most bytes of RETURNING that wait for their answers. */
   private static final int RETURNED_BYTES_MAX = 8 << 20;

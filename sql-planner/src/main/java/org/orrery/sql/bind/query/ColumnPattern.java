@@ -2,6 +2,7 @@ package org.orrery.sql.bind.query;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
@@ -24,6 +25,9 @@ import org.orrery.sql.parser.ast.TypeName;
  * @param gaps for each gap what the rows have in it: all parameters, all strings or all numbers
  */
 record ColumnPattern(Expression expression, List<List<Expression>> gaps) {
+
+  /** Functions that make large values of small ones. A batch of those may not fit into memory. */
+  private static final Set<String> INFLATING = Set.of("repeat", "lpad", "rpad", "array_fill");
 
   /** Null if the values differ in more, or are more than casts, operators and plain calls. */
   static @Nullable ColumnPattern of(List<Expression> values) {
@@ -106,7 +110,8 @@ record ColumnPattern(Expression expression, List<List<Expression>> gaps) {
 
   /** A call of one string is not plain: it is a cast if it names a type. */
   private static boolean isPlain(FunctionCall call) {
-    return !call.star()
+    return !INFLATING.contains(call.name().getLast())
+        && !call.star()
         && !call.distinct()
         && call.orderBy().isEmpty()
         && call.filter() == null

@@ -56,10 +56,18 @@ public final class PatternedValues {
   private final List<SqlType> gapTypes = new ArrayList<>();
   private final List<Vector> gapValues = new ArrayList<>();
   private final Bound.@Nullable Value[] columns;
+  private final boolean isReadWhole;
   private @Nullable Boolean isSuited;
 
-  /** No patterns yet, for a result of {@code width} columns. */
-  public PatternedValues(ExpressionBinder binder, List<List<Expression>> rows, int width) {
+  /**
+   * No patterns yet, for a result of {@code width} columns.
+   *
+   * @param isReadWhole whether all values will be read. Otherwise a projection could lose their
+   *     errors
+   */
+  public PatternedValues(
+      ExpressionBinder binder, List<List<Expression>> rows, int width, boolean isReadWhole) {
+    this.isReadWhole = isReadWhole;
     this.analysis = binder.scope.analysis;
     this.binder = binder;
     this.rows = rows;
@@ -131,7 +139,9 @@ public final class PatternedValues {
     pattern.gaps().forEach(gap -> types.add(typeOf(gap.getFirst())));
     Bound.Value bound =
         analysis.parameters.apart(types, () -> conversion.apply(binder.bind(pattern.expression())));
-    if (!isPlain(bound) || types.contains(null)) {
+    if (!isPlain(bound)
+        || (!isReadWhole && !Failures.isTotal(bound.rex()))
+        || types.contains(null)) {
       return null;
     }
     var values = new ArrayList<Vector>();

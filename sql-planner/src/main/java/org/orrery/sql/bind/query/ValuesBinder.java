@@ -85,7 +85,7 @@ public final class ValuesBinder {
     int width = VariableBinder.expanded(binder, rows.getFirst()).size();
 
     var types = new ArrayList<UnionTypes>();
-    var patterns = new PatternedValues(binder, rows, width);
+    var patterns = new PatternedValues(binder, rows, width, false);
     for (int column = 0; column < width; column++) {
       types.add(new UnionTypes(analysis.coercion, CONSTRUCT));
       patterns.bind(column, column, this::typed);

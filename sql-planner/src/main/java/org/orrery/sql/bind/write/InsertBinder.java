@@ -221,7 +221,7 @@ final class InsertBinder {
 
     var plain = new BitSet();
     given.forEach(column -> plain.set(column, takesAnyValue(target, column)));
-    var patterns = new PatternedValues(binder, values.rows(), target.columns().size());
+    var patterns = new PatternedValues(binder, values.rows(), target.columns().size(), true);
     RelayedRows relayed = values.rows() instanceof RelayedRows some ? some : null;
     // Another node can read rows only if all their values are constants of the first row's shapes.
     List<ConstantColumn.Shape> shapes = null;

@@ -563,7 +563,11 @@ public final class WriteTarget {
         merged,
         isWrittenByTriggers(),
         isPart || relation instanceof ChunkRelation,
-        triggers.stream().anyMatch(each -> each.events().contains(TriggerEntry.Event.DELETE)));
+        triggers.stream()
+            .flatMap(each -> each.events().stream())
+            .filter(event -> event != TriggerEntry.Event.TRUNCATE)
+            .map(event -> Modify.Kind.valueOf(event.name()))
+            .collect(Collectors.toUnmodifiableSet()));
   }
 
   /**

@@ -63,7 +63,7 @@ public record TableTarget(
    * @param merged what a MERGE may do; none for other statements
    * @param isInstead whether the triggers write instead of the statement, as a view's triggers do
    * @param isPart whether the statement names another table, so that only triggers for rows fire
-   * @param seesDeleted whether a trigger is for DELETE
+   * @param events the writes that a trigger is for
    */
   public record Triggered(
       int relationOid,
@@ -71,7 +71,7 @@ public record TableTarget(
       Set<Modify.Kind> merged,
       boolean isInstead,
       boolean isPart,
-      boolean seesDeleted) {
+      Set<Modify.Kind> events) {
     public Triggered {
       merged = Set.copyOf(merged);
       assigned = Set.copyOf(assigned);
@@ -123,6 +123,11 @@ public record TableTarget(
     return all;
   }
 
+  /** Whether one of its triggers is for INSERT, UPDATE or DELETE, as asked. */
+  public boolean hasTriggerFor(Modify.Kind event) {
+    return triggered != null && triggered.events.contains(event);
+  }
+
   /** Whether it is a view whose triggers write instead of the statement. */
   public boolean isWrittenByTriggers() {
     return triggered != null && triggered.isInstead();
@@ -151,7 +156,7 @@ public record TableTarget(
   /** The columns that are looked at of rows that go, but for RETURNING: all others stay unread. */
   public Set<Integer> columnsOfDeleted() {
     Set<Integer> columns = new HashSet<>();
-    for (int i = 0; triggered != null && triggered.seesDeleted && i < columnTypes.size(); i++) {
+    for (int i = 0; hasTriggerFor(Modify.Kind.DELETE) && i < columnTypes.size(); i++) {
       columns.add(i);
     }
     watched.forEach(key -> columns.addAll(key.columns()));

@@ -35,16 +35,24 @@ final class IndependentWrites {
     return isOfOneRow
         && !write.traits().hasSubquery()
         && callsAreBlind(write)
-        && Each.all(write.target().withParts(), IndependentWrites::isPlain)
+        && Each.all(write.target().withParts(), table -> isPlain(table, write))
         && (tree == null
             ? keepsKeys(write, write.target(), write.onConflict(), IntUnaryOperator.identity())
             : Each.all(tree.parts(), part -> keepsKeys(write, part)));
   }
 
-  private static boolean isPlain(TableTarget table) {
-    return table.triggered() == null
+  private static boolean isPlain(TableTarget table, Modify write) {
+    return !table.hasTriggerFor(write.kind())
+        && !(updates(write) && table.hasTriggerFor(Modify.Kind.UPDATE))
         && Each.none(table.checks(), each -> Exprs.has(each.condition(), IndependentWrites::sees))
         && Each.none(table.computed(), each -> Exprs.has(each.value(), Exprs::runsStatements));
+  }
+
+  private static boolean updates(Modify write) {
+    Modify.OnConflict conflict = write.onConflict();
+    return conflict == null
+        ? write.kind() == Modify.Kind.UPDATE
+        : !conflict.assignments().isEmpty();
   }
 
   /** Only the row of an INSERT may draw numbers: other steps take their rows in any order. */
@@ -81,7 +89,7 @@ final class IndependentWrites {
       TableTarget target,
       Modify.@Nullable OnConflict conflict,
       IntUnaryOperator namedColumn) {
-    if (conflict == null ? write.kind() != Modify.Kind.UPDATE : conflict.assignments().isEmpty()) {
+    if (!updates(write)) {
       return true;
     }
     for (UniqueKey key : target.schema().uniqueKeys()) {

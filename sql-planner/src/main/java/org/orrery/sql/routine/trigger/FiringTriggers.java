@@ -139,7 +139,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
 
   /** The triggers of a table that is truncated; null when there are none. */
   public static @Nullable FiringTriggers ofTruncate(SessionAccess session, int tableOid) {
-    var written = new TableTarget.Triggered(tableOid, Set.of(), Set.of(), false, false, false);
+    var written = new TableTarget.Triggered(tableOid, Set.of(), Set.of(), false, false, Set.of());
     ExecutionContext execution = session.execution();
     return of(session, new TriggerQueue(execution.memory()), execution, written);
   }
