@@ -178,6 +178,8 @@ final class HeldExecutions {
     } finally {
       messages.clear();
       bindings.clear();
+      // An execution that ran alone may have made a new plan.
+      bundling = null;
       bound = null;
       bytes = 0;
     }

@@ -29,8 +29,8 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.session.PlannedStatement;
 
 /**
- * Decides whether the executions that follow a write may run as a {@link WriteBundle}. Thread: the
- * session's.
+ * Finds the executions after a write that may run as a {@link WriteBundle}, in a pipeline or a
+ * query string. Thread: the session's.
  */
 final class Bundles {
 

@@ -116,14 +116,7 @@ final class WriteBundle implements Bundle {
     }
     Modify plan = write.of(Objects.requireNonNull(given), first, end);
     Runnable uncount = transaction.counters().markWrites();
-    boolean isDone = false;
-    transaction.beginInner(session.portals().mark());
-    try {
-      isDone = session.sequenceValues().onTrial(() -> succeeds(() -> execute(plan, first)));
-    } finally {
-      transaction.endInner(isDone);
-    }
-    if (!isDone) {
+    if (!session.sequenceValues().onTrial(() -> succeeds(() -> execute(plan, first)))) {
       uncount.run();
       return 0;
     }
@@ -131,19 +124,24 @@ final class WriteBundle implements Bundle {
     return end - first;
   }
 
+  /** Takes work back unless it succeeds. Errors of earlier statements' rows surface before it. */
   private boolean succeeds(BooleanSupplier work) {
+    transaction.beginInner(session.portals().mark());
     session.cancellation().setImpatient(true);
+    boolean isDone = false;
     try {
-      return session.notices().succeedsSilently(work);
+      isDone = session.notices().succeedsSilently(work);
     } catch (OrreryException e) {
+      // An execution that runs alone meets the error again, if it is its own.
       session.cancellation().checkRequest();
       if (e.state().endsSession()) {
         throw e;
       }
-      return false;
     } finally {
       session.cancellation().setImpatient(false);
+      transaction.endInner(isDone);
     }
+    return isDone;
   }
 
   private boolean computeGiven() {

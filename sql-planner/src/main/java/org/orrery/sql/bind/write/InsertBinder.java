@@ -219,9 +219,8 @@ final class InsertBinder {
     var others = new ArrayList<>(IntStream.range(0, target.columns().size()).boxed().toList());
     others.removeAll(given);
 
-    var plain = new BitSet();
-    given.forEach(column -> plain.set(column, takesAnyValue(target, column)));
     var patterns = new PatternedValues(binder, values.rows(), target.columns().size(), true);
+    var listed = new ListedColumns(target, given, binder, rows, patterns);
     RelayedRows relayed = values.rows() instanceof RelayedRows some ? some : null;
     // Another node can read rows only if all their values are constants of the first row's shapes.
     List<ConstantColumn.Shape> shapes = null;
@@ -239,23 +238,7 @@ final class InsertBinder {
               row(target, given, given(target, insert.columns(), given, expressions, binder)));
           continue;
         }
-        for (int i = 0; i < width; i++) {
-          int column = given.get(i);
-          Expression value = expressions.get(i);
-          int typmod = target.columns().get(column).typmod();
-          if (patterns.of(column) != null
-              || (plain.get(column) && rows.read(row, column, value, typmod))) {
-            continue;
-          }
-          relayed = null;
-          if (row == 0 && !meetsRules) {
-            patterns.bind(i, column, each -> Bound.Value.of(given(target, column, each)));
-          }
-          if (patterns.of(column) == null) {
-            rows.set(
-                row, column, value(target, insert.columns(), given, i, List.of(), value, binder));
-          }
-        }
+        relayed = listed.set(row, expressions) ? relayed : null;
         if (row == 0 && relayed != null) {
           shapes = shapes(rows, target, given);
           isTaken = rows.take(relayed, given, shapes);
@@ -278,6 +261,58 @@ final class InsertBinder {
     return meetsRules
         ? build(rows, target, column -> values.rows().size() == 1 || others.contains(column))
         : patterns.build(rows, targets(target));
+  }
+
+  /**
+   * The whole columns that VALUES gives. Each value is read as a constant, follows a pattern, or is
+   * bound.
+   */
+  private final class ListedColumns {
+    private final WriteTarget target;
+    private final List<Integer> columns;
+    private final ExpressionBinder binder;
+    private final ValuesBinder.Rows rows;
+    private final PatternedValues patterns;
+    private final BitSet plain = new BitSet();
+
+    ListedColumns(
+        WriteTarget target,
+        List<Integer> columns,
+        ExpressionBinder binder,
+        ValuesBinder.Rows rows,
+        PatternedValues patterns) {
+      this.target = target;
+      this.columns = columns;
+      this.binder = binder;
+      this.rows = rows;
+      this.patterns = patterns;
+      columns.forEach(column -> plain.set(column, takesAnyValue(target, column)));
+    }
+
+    /** Sets the values of a row; returns whether all were read as constants. */
+    boolean set(int row, List<Expression> values) {
+      boolean areConstants = true;
+      for (int i = 0; i < values.size(); i++) {
+        int column = columns.get(i);
+        if (patterns.of(column) != null) {
+          areConstants = false;
+          continue;
+        }
+        Expression value = values.get(i);
+        if (plain.get(column)
+            && rows.read(row, column, value, target.columns().get(column).typmod())) {
+          continue;
+        }
+        areConstants = false;
+        if (row == 0 && !meetsRules) {
+          patterns.bind(i, column, each -> Bound.Value.of(given(target, column, each)));
+        }
+        if (patterns.of(column) == null) {
+          rows.set(row, column, value(target, List.of(), columns, i, List.of(), value, binder));
+        }
+      }
+      return areConstants;
+    }
   }
 
   private static List<ConstantColumn.Shape> shapes(
