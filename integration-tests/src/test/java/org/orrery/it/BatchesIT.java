@@ -37,7 +37,7 @@ class BatchesIT extends RawSideBySide {
 
   private final SplittableRandom random = new SplittableRandom(Long.getLong("orrery.seed", 1));
 
-  private enum Table {
+  enum Table {
     PLAIN(""),
     HYPERTABLE(""),
     PARTITIONED(

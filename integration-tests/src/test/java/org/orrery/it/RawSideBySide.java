@@ -33,7 +33,7 @@ abstract class RawSideBySide {
     subject = Subject.share();
     ours = connectAgain();
     theirs = RawConnection.start(oracle.port(), oracle.createDatabase());
-    for (RawConnection each : List.of(ours, theirs)) {
+    for (RawConnection each : List.of(ours(), requireNonNull(theirs))) {
       run(each, "SET timezone = 'UTC'; SET synchronous_commit = off");
     }
   }

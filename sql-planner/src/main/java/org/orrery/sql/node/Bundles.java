@@ -3,6 +3,7 @@ package org.orrery.sql.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
@@ -120,9 +121,9 @@ final class Bundles {
             parts.size(),
             () -> literals(parts, model.single()),
             () ->
-                share(parts.getFirst()) instanceof SharedPlans.SharedPlan shared
-                    ? shared.plan()
-                    : null,
+                Optional.ofNullable(share(parts.getFirst()))
+                    .map(SharedPlans.SharedPlan::plan)
+                    .orElse(null),
             session::runBundle);
     var bundle = new WriteBundle(session, transaction, model, executions);
     for (int i = 0; i < parts.size(); i++) {

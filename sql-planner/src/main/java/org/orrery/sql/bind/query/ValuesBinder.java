@@ -89,7 +89,8 @@ public final class ValuesBinder {
     for (int column = 0; column < width; column++) {
       types.add(new UnionTypes(analysis.coercion, CONSTRUCT));
       patterns.bind(column, column, this::typed);
-      if (patterns.of(column) instanceof Bound.Value all) {
+      Bound.Value all = patterns.of(column);
+      if (all != null) {
         types.getLast().add(all.type(), all.typmod(), all.position());
       }
     }
@@ -158,7 +159,8 @@ public final class ValuesBinder {
         new Rows(analysis, types.stream().map(UnionTypes.Common::type).toList(), rows.size());
     var columns = new ArrayList<Target>();
     for (int column = 0; column < types.size(); column++) {
-      if (patterns.of(column) instanceof Bound.Value all) {
+      Bound.Value all = patterns.of(column);
+      if (all != null) {
         columns.add(analysis.collations.noted(Target.of("column" + (column + 1), all)));
         continue;
       }

@@ -73,7 +73,8 @@ public final class TextPattern {
     int known = 0;
     int at = 0;
     for (int i = 0; i < sorts.length; i++) {
-      if (keywords[i] instanceof Literal keyword) {
+      Literal keyword = keywords[i];
+      if (keyword != null) {
         literals.add(keyword);
         continue;
       }

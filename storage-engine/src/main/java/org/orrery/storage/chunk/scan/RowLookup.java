@@ -158,8 +158,9 @@ public final class RowLookup {
     if (rowIds != null) {
       return named(rowIds, firstRowId, rows.rowCount());
     }
-    if (areBranchesPoints()
-        && inOneOf(oneOf, each -> in(rows, reader, each, true)) instanceof WantedRows points) {
+    WantedRows points =
+        areBranchesPoints() ? inOneOf(oneOf, each -> in(rows, reader, each, true)) : null;
+    if (points != null) {
       return points;
     }
     Function<KeyRanges, @Nullable WantedRows> ofValue =
