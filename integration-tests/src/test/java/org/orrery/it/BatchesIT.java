@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.Pipeline;
 import org.orrery.it.harness.RawConnection;
 
@@ -274,12 +275,13 @@ class BatchesIT extends RawSideBySide {
       // Odd numbers go to the second chunk.
       counted("INSERT INTO t VALUES ($1 + $1 % 2 * 100) ON CONFLICT (k) DO UPDATE SET n = 1", 0)
           .sendTo(ours());
-      while (!holds(
-          other,
-          "SELECT count(*) > 0 FROM pg_locks WHERE pg_backend_pid() = ANY"
-              + " (pg_blocking_pids(pid))")) {
-        Thread.sleep(10);
-      }
+      OrreryCluster.eventually(
+          "the batch waits",
+          () ->
+              holds(
+                  other,
+                  "SELECT count(*) > 0 FROM pg_locks WHERE pg_backend_pid() = ANY"
+                      + " (pg_blocking_pids(pid))"));
       run(other, "INSERT INTO own.t VALUES (12, 0, 0); COMMIT");
     }
     assertThat(Pipeline.answers(ours())).filteredOn("C INSERT 0 1"::equals).hasSize(20);

@@ -33,9 +33,7 @@ abstract class RawSideBySide {
     subject = Subject.share();
     ours = connectAgain();
     theirs = RawConnection.start(oracle.port(), oracle.createDatabase());
-    for (RawConnection each : List.of(ours(), requireNonNull(theirs))) {
-      run(each, "SET timezone = 'UTC'; SET synchronous_commit = off");
-    }
+    runOnBoth("SET timezone = 'UTC'; SET synchronous_commit = off");
   }
 
   @AfterAll
@@ -57,12 +55,14 @@ abstract class RawSideBySide {
 
   /** Makes the only objects of both databases. */
   final void define(String sql) throws IOException {
-    for (RawConnection each : List.of(ours(), requireNonNull(theirs))) {
-      run(
-          each,
-          "DROP SCHEMA IF EXISTS own CASCADE; CREATE SCHEMA own; SET search_path = own, public;"
-              + sql);
-    }
+    runOnBoth(
+        "DROP SCHEMA IF EXISTS own CASCADE; CREATE SCHEMA own; SET search_path = own, public;"
+            + sql);
+  }
+
+  private void runOnBoth(String sql) throws IOException {
+    run(ours(), sql);
+    run(requireNonNull(theirs), sql);
   }
 
   /** Returns the answers, which must be the same from both. */

@@ -8,6 +8,7 @@
  *       classes here named {@code …Commands}.
  *   <li>Kept plans: {@code node.literal} turns literals into parameters; {@code Statements} and
  *       {@code NodePlans} remember the plans.
+ *   <li>A driver's batch: {@code Bundles} finds its writes, and {@code WriteBundle} runs them.
  *   <li>The session as others see it: {@code RunningSession} for commands, {@code StatementContext}
  *       for functions, {@code RoutineStatements} for routines.
  *   <li>Monitoring: {@code ActivityReport}, {@code LoggedStatements}, {@code StatementMeter}.
