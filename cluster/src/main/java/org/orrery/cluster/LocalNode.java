@@ -353,7 +353,8 @@ public final class LocalNode implements AutoCloseable {
       var manifest =
           new ShardManifest(
               Manifest.open(files, manifestOf(number), editCountMin),
-              new SegmentFiles(files, segmentsOf(number), openSegments, quarantine),
+              new SegmentFiles(
+                  files, segmentsOf(number), openSegments, quarantine, workshops::areUpgraded),
               log);
       manifests.put(number, manifest);
       boolean isNew = meta.isNew();

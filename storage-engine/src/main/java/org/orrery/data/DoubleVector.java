@@ -235,6 +235,11 @@ public final class DoubleVector extends Vector {
     return mantissas;
   }
 
+  /** Says that only so many rows have values, so that no further decimals are converted. */
+  public void endAt(int rowCount) {
+    decimalCount = rowCount;
+  }
+
   /** The mantissas while the values are decimals, else null; not to be changed. */
   public int @Nullable [] mantissas() {
     if (isAwaited) {

@@ -3,6 +3,7 @@ package org.orrery.data;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A decimal whose digits need two longs. PostgreSQL gives a quotient or an average 16 to 20 digits,
@@ -13,6 +14,22 @@ import java.nio.ByteBuffer;
  * @param scale how many digits follow the point, from 0
  */
 public record WideDecimal(boolean isNegative, long high, long low, int scale) {
+  /** The digits of a number; null unless it is finite and two longs hold them. */
+  public static @Nullable WideDecimal of(Numeric number) {
+    if (number.wide() != null || !number.isFinite()) {
+      return number.wide();
+    }
+    BigDecimal value = number.value();
+    BigInteger digits = value.unscaledValue().abs();
+    return digits.bitLength() >= 2 * Long.SIZE
+        ? null
+        : new WideDecimal(
+            value.signum() < 0,
+            digits.shiftRight(Long.SIZE).longValue(),
+            digits.longValue(),
+            value.scale());
+  }
+
   /** The bits of the magnitude. */
   public int bits() {
     return 2 * Long.SIZE - Long.numberOfLeadingZeros(high);

@@ -45,8 +45,8 @@ public record NodeDescription(
    */
   public record Version(String name, int protocol, int protocolMin) {
 
-    /** 2: the catalog may say which nodes keep a hypertable. */
-    private static final int PROTOCOL = 2;
+    /** 2: the catalog may say which nodes keep a hypertable. 3: segments may have dense blocks. */
+    private static final int PROTOCOL = 3;
 
     private static final int PROTOCOL_MIN = 1;
 

@@ -32,7 +32,7 @@ public final class SampleSegments {
         List.of(new SegmentColumn(1, PhysicalKind.LONG), new SegmentColumn(2, PhysicalKind.LONG));
     var files = new SimFileStore();
     Path path = Path.of("segment");
-    try (var writer = new SegmentWriter(files, path, meta, columns)) {
+    try (var writer = new SegmentWriter(files, path, meta, columns, /* isDense= */ true)) {
       writer.append(vectors, 0, rows, 1);
       var _ = writer.finish();
     }

@@ -58,6 +58,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   private final Function<FileStore, Engine> engines;
   private final @Nullable NodeTls tls;
   private final NodeNetwork network;
+  private final UpgradedNodes upgraded = new UpgradedNodes(this::survey);
   private final Signal signal = new Signal();
   private final Relay relay;
   private final PasswordWatch passwords;
@@ -448,6 +449,13 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   /** What this node does for leaders. */
   Workshop workshop() {
     return workshop;
+  }
+
+  /** Whether all other members are known to speak this node's protocol. */
+  boolean areAllUpgraded() {
+    return upgraded.includeAll(
+        statuses().stream().filter(each -> !each.name().equals(self.name())).toList(),
+        setup.version());
   }
 
   /** What others do for this node while it leads. */

@@ -277,6 +277,12 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
       }
 
       @Override
+      public boolean areUpgraded() {
+        ClusterNode node = cluster;
+        return node == null || node.areAllUpgraded();
+      }
+
+      @Override
       public @Nullable Job start(Order order) {
         return followers().start(order);
       }

@@ -21,7 +21,13 @@ public enum BlockCodec {
   /** Multiples of a common factor. */
   FACTOR(8),
   /** Doubles as two streams: sign, exponent and upper bits of the mantissa, and the lower bits. */
-  SPLIT(9);
+  SPLIT(9),
+  /** Only the values that differ from the row before. */
+  CHANGES(10),
+  /** Doubles as steps of one size, with corrections of their last bits. */
+  GRID(11),
+  /** A block for each series. */
+  PIECES(12);
 
   private final int code;
 
@@ -42,6 +48,8 @@ public enum BlockCodec {
       case RAW -> RAW;
       case LINEAR_FOR -> LINEAR_FOR;
       case FACTOR -> FACTOR;
+      case DICTIONARY -> DICT;
+      case CHANGES -> CHANGES;
     };
   }
 

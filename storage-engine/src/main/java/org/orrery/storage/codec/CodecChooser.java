@@ -4,8 +4,8 @@ package org.orrery.storage.codec;
  * Chooses the codec of a stream of integers from exact sizes: CONST when all are equal, else the
  * smallest of RAW, FOR, DELTA-FOR and LINEAR-FOR, where DELTA-FOR must save a fifth over FOR,
  * because FOR keeps random access and decodes several times faster, and LINEAR-FOR, which is as
- * good, must save a tenth over FOR. RLE must save a fifth, a common FACTOR a tenth; their parts are
- * streams of their own, which are neither. Not thread-safe.
+ * good, must save a tenth over FOR. A common FACTOR must save a tenth; its multiples are a stream
+ * of their own, without a factor. Not thread-safe.
  */
 final class CodecChooser {
 
@@ -56,7 +56,7 @@ final class CodecChooser {
     return switch (codec) {
       case DELTA_FOR -> differences;
       case LINEAR_FOR -> residuals;
-      case CONST, FOR, RAW, FACTOR -> plain;
+      case CONST, FOR, RAW, FACTOR, DICTIONARY, CHANGES -> plain;
     };
   }
 

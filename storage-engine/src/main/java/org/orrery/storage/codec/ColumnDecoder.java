@@ -4,6 +4,8 @@ import java.lang.foreign.MemorySegment;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
@@ -30,6 +32,7 @@ public final class ColumnDecoder {
   private final long[] mask = new long[NullMask.WORDS_MAX];
   private final long[] longs = new long[BlockLimits.BLOCK_ROWS_MAX];
   private final long[] upper = new long[BlockLimits.BLOCK_ROWS_MAX];
+  private final Map<PhysicalKind, Vector> pieces = new EnumMap<>(PhysicalKind.class);
   private int rows;
   private int nullMode;
   private boolean isPartial;
@@ -97,11 +100,39 @@ public final class ColumnDecoder {
     target.clear();
     isPartial = false;
     bytes.isPartial = false;
+    if (nullMode == SeriesPieces.MODE) {
+      decodePieces(target);
+    } else {
+      decodeRows(wanted, target);
+    }
+    return length - cursor.remaining();
+  }
+
+  private void decodeRows(@Nullable RowSelection wanted, Vector target) {
     applyNulls(target);
     if (nullMode != NullMask.ALL_NULL) {
       decodeBody(wanted, target);
     }
-    return length - cursor.remaining();
+  }
+
+  private void decodePieces(Vector target) {
+    Corruption.check(target.kind() != PhysicalKind.BYTES, "pieces of strings");
+    Vector piece =
+        pieces.computeIfAbsent(
+            target.kind(), kind -> Vector.allocate(kind, BlockLimits.BLOCK_ROWS_MAX));
+    int total = rows;
+    for (int at = 0; at < total; at += rows) {
+      openBlock(target.kind());
+      Corruption.check(nullMode != SeriesPieces.MODE && rows <= total - at, "piece of a block");
+      piece.clear();
+      decodeRows(null, piece);
+      if (piece instanceof DoubleVector doubles) {
+        doubles.endAt(rows);
+      }
+      BlockRows.copy(piece, 0, target, at, rows);
+    }
+    piece.clear();
+    rows = total;
   }
 
   /** Whether the block decoded last has the values of all rows, wanted or not. */
@@ -124,9 +155,11 @@ public final class ColumnDecoder {
     rows = cursor.getCount(BlockLimits.BLOCK_ROWS_MAX);
     Corruption.check(rows > 0, "no rows");
     nullMode = cursor.getByte();
-    Corruption.check(nullMode <= NullMask.BITS, "null mode");
+    Corruption.check(nullMode <= SeriesPieces.MODE, "null mode");
     if (nullMode == NullMask.BITS) {
       NullMask.decodeBits(cursor, rows, mask);
+    } else if (nullMode == NullMask.STRETCHES) {
+      NullMask.decodeStretches(cursor, rows, mask);
     } else if (nullMode == NullMask.ALL_NULL) {
       Arrays.fill(mask, -1L);
     }
@@ -180,6 +213,8 @@ public final class ColumnDecoder {
       }
       case ColumnEncoder.DOUBLE_SPLIT ->
           DoubleSplit.decode(cursor, integers, rows, longs, upper, target);
+      case ColumnEncoder.DOUBLE_GRID ->
+          GridDoubles.decode(cursor, integers, rows, longs, upper, target);
       default -> throw Corruption.of("unknown double codec");
     }
   }
@@ -197,8 +232,15 @@ public final class ColumnDecoder {
       integers.decodeSome(vector.startDecimals(power), from, to);
       return;
     }
-    double[] target = vector.values();
     integers.decode(longs, 0);
+    if (exceptions == 0 && Extent.of(longs, 0, rows).fitsInts()) {
+      int[] mantissas = vector.startDecimals(power);
+      for (int i = 0; i < rows; i++) {
+        mantissas[i] = (int) longs[i];
+      }
+      return;
+    }
+    double[] target = vector.values();
     Decimalizer.toDoubles(longs, rows, power, target, 0);
     for (int i = 0; i < exceptions; i++) {
       int position = (int) cursor.getTruncated(2);
@@ -211,7 +253,12 @@ public final class ColumnDecoder {
   }
 
   private void decodeNumerics(NumericVector target) {
-    integers.open(cursor, rows);
+    int form = cursor.getByte();
+    if (form == DenseNumerics.ALIGNED || form == DenseNumerics.WIDE) {
+      DenseNumerics.decode(form, cursor, integers, rows, longs, target);
+      return;
+    }
+    integers.open(form, cursor, rows);
     integers.decode(target.mantissas(), 0);
     decodeInts(target.scales());
     int bigCount = cursor.getCount(rows);

@@ -46,6 +46,22 @@ import org.orrery.data.Vector;
  *          u8 5 FACTOR: zigzag base, varint factor, integers (distance from base / factor)
  * </pre>
  *
+ * Only {@linkplain #setDense dense} blocks have these forms:
+ *
+ * <pre>
+ * block    null mode 3: varints up to the last row, by turns the rows with a value and without
+ *          null mode 4: no body, but blocks with the rows in turn; not nested, and not for BYTES
+ * DOUBLE   u8 4: u8 zeros, f64 step [f64 origin, integers (places), unless step is 0],
+ *                integers (corrections). The raw bits of origin + place × step are shifted right
+ *                by zeros, rounding half up; the correction is added; the sum is shifted back
+ * NUMERIC  u8 16: integers (scales), zigzag exponent, integers (value × 10^exponent)
+ *          u8 17: integers (scales), integers (upper 64 bits of the mantissa's magnitude,
+ *                inverted if it is negative), integers (lower 64 bits)
+ * integers u8 6 DICTIONARY: varint n, integers (n values), integers (codes)
+ *          u8 7 CHANGES: ceil(rows / 8) bytes of bits, set = differs from the row before,
+ *                integers (the values of the first row and of these rows)
+ * </pre>
+ *
  * Packed words are {@link BitPack32}'s for widths up to 32, else {@link BitPack64}'s. A NULL's slot
  * repeats its neighbour, which packs best.
  */
@@ -55,6 +71,18 @@ public final class ColumnEncoder {
   static final int DOUBLE_RAW = 1;
   static final int DOUBLE_DECIMAL = 2;
   static final int DOUBLE_SPLIT = 3;
+  static final int DOUBLE_GRID = 4;
+
+  /** Fewer rows are not worth the trials of a dense block. */
+  static final int DENSE_ROWS_MIN = 16;
+
+  /**
+   * Doubles with more decimals, and more than an int's digits, are often decimals only by chance.
+   */
+  private static final int WRITTEN_DECIMALS_MAX = 6;
+
+  /** A form that takes longer to decode may have so many hundredths of the bytes. */
+  private static final int SLOWER_PERCENT_MAX = 90;
 
   static final int NUMERIC_NEGATIVE_INFINITY = 0;
   static final int NUMERIC_FINITE = 1;
@@ -71,6 +99,40 @@ public final class ColumnEncoder {
   private int decimalExponent = Decimalizer.NOT_DECIMAL;
   private boolean hasMantissas;
   private boolean isQuick;
+  private boolean isDense;
+  private boolean hasShortDecimals;
+  private @Nullable Dense dense;
+
+  /** The encoders that only dense blocks need. */
+  private record Dense(RepeatedIntegers integers, GridDoubles doubles, DenseNumerics numerics) {}
+
+  /**
+   * Says whether the next blocks are to last. They then try further forms, which take longer to
+   * find.
+   */
+  public void setDense(boolean isWanted) {
+    isDense = isWanted;
+  }
+
+  /** Null unless a block of so many rows is dense. */
+  private @Nullable Dense dense(int rows) {
+    if (!isDense || rows < DENSE_ROWS_MIN) {
+      return null;
+    }
+    if (dense == null) {
+      var repeated = new RepeatedIntegers(integers);
+      dense = new Dense(repeated, new GridDoubles(repeated), new DenseNumerics());
+    }
+    return dense;
+  }
+
+  /**
+   * Whether the last block was dense and had doubles that queries can sum as ints. No other form is
+   * worth losing that.
+   */
+  public boolean hasShortDecimals() {
+    return hasShortDecimals;
+  }
 
   /**
    * Says whether the next blocks only travel to another node, and are not stored. Such blocks do
@@ -101,6 +163,7 @@ public final class ColumnEncoder {
         "rows of a block");
     decimalExponent = Decimalizer.NOT_DECIMAL;
     hasMantissas = false;
+    hasShortDecimals = false;
     target.putByte(vector.kind().code());
     target.putVarint(rows);
     long[] nulls = vector.nulls();
@@ -109,12 +172,12 @@ public final class ColumnEncoder {
       target.putByte(mode);
     } else {
       NullMask.copy(nulls, from, rows, mask);
-      mode = NullMask.encode(mask, rows, target);
+      mode = NullMask.encode(mask, rows, isDense, target);
     }
     if (mode == NullMask.ALL_NULL) {
       return BlockCodec.ALL_NULL;
     }
-    long[] present = mode == NullMask.BITS ? mask : null;
+    long[] present = mode == NullMask.ALL_VALID ? null : mask;
     return switch (vector) {
       case LongVector v -> encodeLongs(v.values(), from, rows, present, target);
       case DoubleVector v -> encodeDoubles(v.values(), from, rows, present, target);
@@ -143,8 +206,8 @@ public final class ColumnEncoder {
   private BlockCodec encodeLongs(
       long[] values, int from, int rows, long @Nullable [] nulls, EncodeBuffer target) {
     System.arraycopy(values, from, longs, 0, rows);
-    fillNulls(rows, nulls);
-    return BlockCodec.of(integers.encode(longs, rows, target));
+    NullMask.fill(nulls, longs, rows);
+    return BlockCodec.of(encodeIntegers(rows, target));
   }
 
   private BlockCodec encodeInts(
@@ -152,43 +215,21 @@ public final class ColumnEncoder {
     for (int i = 0; i < rows; i++) {
       longs[i] = values[from + i];
     }
-    fillNulls(rows, nulls);
-    return BlockCodec.of(integers.encode(longs, rows, target));
+    NullMask.fill(nulls, longs, rows);
+    return BlockCodec.of(encodeIntegers(rows, target));
   }
 
-  private void fillNulls(int rows, long @Nullable [] nulls) {
-    if (nulls == null) {
-      return;
-    }
-    long last = longs[firstPresent(rows, nulls)];
-    for (int i = 0; i < rows; i++) {
-      if (NullMask.isNull(nulls, i)) {
-        longs[i] = last;
-      }
-      last = longs[i];
-    }
-  }
-
-  private static int firstPresent(int rows, long[] nulls) {
-    int row = 0;
-    while (row < rows - 1 && NullMask.isNull(nulls, row)) {
-      row++;
-    }
-    return row;
+  private IntegerCodec encodeIntegers(int rows, EncodeBuffer target) {
+    Dense forms = dense(rows);
+    return forms == null
+        ? integers.encode(longs, rows, target)
+        : forms.integers.encode(longs, rows, target);
   }
 
   private BlockCodec encodeDoubles(
       double[] values, int from, int rows, long @Nullable [] nulls, EncodeBuffer target) {
     System.arraycopy(values, from, doubles, 0, rows);
-    if (nulls != null) {
-      double last = doubles[firstPresent(rows, nulls)];
-      for (int i = 0; i < rows; i++) {
-        if (NullMask.isNull(nulls, i)) {
-          doubles[i] = last;
-        }
-        last = doubles[i];
-      }
-    }
+    NullMask.fill(nulls, doubles, rows);
     if (isConstant(rows)) {
       decimalExponent = Decimalizer.leastExponent(doubles[0]);
       target.putByte(DOUBLE_CONST);
@@ -202,10 +243,41 @@ public final class ColumnEncoder {
       BlockCodec codec = encodeDecimals(exponent, rows, target);
       if (target.size() - start <= 1 + rows * Double.BYTES) {
         hasMantissas = nulls == null && decimalExponent != Decimalizer.NOT_DECIMAL;
-        return codec;
+        return replacesDecimals(start, rows, target) ? BlockCodec.GRID : codec;
       }
       target.truncate(start);
     }
+    Dense forms = dense(rows);
+    if (forms == null) {
+      return encodeBits(rows, target);
+    }
+    if (forms.doubles.encode(doubles, rows, target)) {
+      return BlockCodec.GRID;
+    }
+    int trial = target.size();
+    BlockCodec codec = encodeBits(rows, target);
+    return target.keepSmaller(start, trial, 100) ? codec : BlockCodec.GRID;
+  }
+
+  /** Tries a grid in the place of the decimals from {@code start} on. */
+  private boolean replacesDecimals(int start, int rows, EncodeBuffer target) {
+    Dense forms = dense(rows);
+    if (forms == null) {
+      return false;
+    }
+    if (decimalExponent != Decimalizer.NOT_DECIMAL) {
+      hasShortDecimals = Extent.of(longs, 0, rows).fitsInts();
+      if (hasShortDecimals || decimalExponent <= WRITTEN_DECIMALS_MAX) {
+        return false;
+      }
+    }
+    int trial = target.size();
+    forms.doubles.encode(doubles, rows, target);
+    return target.keepSmaller(start, trial, SLOWER_PERCENT_MAX);
+  }
+
+  private BlockCodec encodeBits(int rows, EncodeBuffer target) {
+    int start = target.size();
     for (int i = 0; i < rows; i++) {
       longs[i] = Double.doubleToRawLongBits(doubles[i]);
     }
@@ -235,9 +307,7 @@ public final class ColumnEncoder {
     target.putByte(exponent);
     BlockCodec codec =
         BlockCodec.of(
-            isQuick
-                ? integers.encodeQuickly(longs, rows, target)
-                : integers.encode(longs, rows, target));
+            isQuick ? integers.encodeQuickly(longs, rows, target) : encodeIntegers(rows, target));
     int exceptions = decimalizer.exceptionCount();
     int[] positions = decimalizer.exceptionPositions();
     target.putVarint(exceptions);
@@ -252,12 +322,22 @@ public final class ColumnEncoder {
 
   private BlockCodec encodeNumerics(
       NumericVector vector, int from, int rows, long @Nullable [] nulls, EncodeBuffer target) {
-    BlockCodec codec = encodeLongs(vector.mantissas(), from, rows, nulls, target);
-    encodeInts(vector.scales(), from, rows, nulls, target);
     int bigCount = 0;
     for (int i = 0; i < rows; i++) {
       bigCount += isBig(vector, from, i, nulls) ? 1 : 0;
     }
+    Dense forms = dense(rows);
+    int start = target.size();
+    // A big value takes about 16 bytes in the plain form.
+    if (forms != null && bigCount > rows / 2) {
+      IntegerCodec codec = forms.numerics.encode(vector, from, rows, nulls, forms.integers, target);
+      if (codec != null) {
+        return BlockCodec.of(codec);
+      }
+    }
+    BlockCodec codec = encodeLongs(vector.mantissas(), from, rows, nulls, target);
+    boolean hasOneScale =
+        encodeInts(vector.scales(), from, rows, nulls, target) == BlockCodec.CONST;
     target.putVarint(bigCount);
     for (int i = 0; bigCount > 0 && i < rows; i++) {
       if (isBig(vector, from, i, nulls)) {
@@ -265,7 +345,14 @@ public final class ColumnEncoder {
         encodeBig(vector.getNumeric(from + i), target);
       }
     }
-    return codec;
+    if (forms == null || (hasOneScale && bigCount == 0)) {
+      return codec;
+    }
+    int trial = target.size();
+    IntegerCodec other = forms.numerics.encode(vector, from, rows, nulls, forms.integers, target);
+    return other != null && target.keepSmaller(start, trial, SLOWER_PERCENT_MAX)
+        ? BlockCodec.of(other)
+        : codec;
   }
 
   private static boolean isBig(NumericVector vector, int from, int row, long @Nullable [] nulls) {

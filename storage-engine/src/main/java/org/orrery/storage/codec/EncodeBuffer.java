@@ -156,4 +156,23 @@ public final class EncodeBuffer {
   static long unZigZag(long value) {
     return (value >>> 1) ^ -(value & 1);
   }
+
+  /**
+   * Ends a trial. The buffer ends in two encodings of the same values, from {@code first} and from
+   * {@code second} on, and only one stays.
+   *
+   * @param percentMax the second stays if it has at most so many hundredths of the first one's
+   *     bytes
+   * @return whether the second has stayed
+   */
+  boolean keepSmaller(int first, int second, int percentMax) {
+    int length = size - second;
+    if (100L * length > (long) percentMax * (second - first)) {
+      size = second;
+      return false;
+    }
+    System.arraycopy(bytes, second, bytes, first, length);
+    size = first + length;
+    return true;
+  }
 }

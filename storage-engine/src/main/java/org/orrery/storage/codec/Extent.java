@@ -21,4 +21,8 @@ public record Extent(long min, long max) {
     }
     return new Extent(min, max);
   }
+
+  boolean fitsInts() {
+    return min == (int) min && max == (int) max;
+  }
 }

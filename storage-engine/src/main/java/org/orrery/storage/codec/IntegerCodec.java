@@ -13,7 +13,11 @@ public enum IntegerCodec {
   /** As {@link #FOR} over the distances from a straight line: for times with a jitter. */
   LINEAR_FOR(4),
   /** A stream of (value − base) / a common factor. */
-  FACTOR(5);
+  FACTOR(5),
+  /** The different values in ascending order, and a stream of places among them. */
+  DICTIONARY(6),
+  /** A bit for each row that differs from the row before, and a stream of these rows' values. */
+  CHANGES(7);
 
   private final int code;
 
@@ -34,6 +38,8 @@ public enum IntegerCodec {
       case 3 -> RAW;
       case 4 -> LINEAR_FOR;
       case 5 -> FACTOR;
+      case 6 -> DICTIONARY;
+      case 7 -> CHANGES;
       default -> throw Corruption.of("unknown integer codec");
     };
   }

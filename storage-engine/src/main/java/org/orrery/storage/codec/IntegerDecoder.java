@@ -24,10 +24,9 @@ final class IntegerDecoder {
   private final int[] positions = new int[BlockLimits.BLOCK_ROWS_MAX];
   private final long[] distances = new long[BlockLimits.BLOCK_ROWS_MAX];
 
-  /** Reads the stream that a stream is made of; made when first needed, null in such a one. */
+  /** Reads the stream that a stream is made of; made when first needed. */
   private @Nullable IntegerDecoder parts;
 
-  private final boolean isPart;
   private IntegerCodec codec = IntegerCodec.CONST;
   private FittedLine line = new FittedLine(0, 0, 0);
   private long factor;
@@ -37,25 +36,57 @@ final class IntegerDecoder {
   private long base;
   private int exceptionCount;
 
-  IntegerDecoder() {
-    this(false);
-  }
-
-  private IntegerDecoder(boolean isPart) {
-    this.isPart = isPart;
-  }
-
   /** Parses a stream of {@code newCount} values (1 to 1,024) and moves the cursor behind it. */
   void open(DecodeCursor cursor, int newCount) {
+    open(cursor.getByte(), cursor, newCount);
+  }
+
+  /** Parses a stream whose first byte was read already. */
+  void open(int code, DecodeCursor cursor, int newCount) {
     Corruption.check(newCount > 0 && newCount <= BlockLimits.BLOCK_ROWS_MAX, "row count");
     count = newCount;
     exceptionCount = 0;
-    codec = IntegerCodec.ofCode(cursor.getByte());
+    base = 0;
+    codec = IntegerCodec.ofCode(code);
     switch (codec) {
       case CONST -> base = cursor.getZigZag();
       case RAW -> openRaw(cursor);
       case FOR, DELTA_FOR, LINEAR_FOR -> openWindow(cursor);
       case FACTOR -> openMultiples(cursor);
+      case DICTIONARY -> openDictionary(cursor);
+      case CHANGES -> openChanges(cursor);
+    }
+  }
+
+  /** Reads a stream inside this one. Its codec has a lower number, which bounds the depth. */
+  private void decodePart(DecodeCursor cursor, int partCount, long[] target) {
+    int code = cursor.getByte();
+    Corruption.check(code < codec.code(), "order of nested streams");
+    if (parts == null) {
+      parts = new IntegerDecoder();
+    }
+    parts.open(code, cursor, partCount);
+    parts.decode(target, 0);
+  }
+
+  private void openDictionary(DecodeCursor cursor) {
+    int entryCount = cursor.getCount(count);
+    decodePart(cursor, entryCount, distances);
+    decodePart(cursor, count, longs);
+    Extent codes = Extent.of(longs, 0, count);
+    Corruption.check(codes.min() >= 0 && codes.max() < entryCount, "dictionary code");
+    for (int i = 0; i < count; i++) {
+      longs[i] = distances[(int) longs[i]];
+    }
+  }
+
+  private void openChanges(DecodeCursor cursor) {
+    NullMask.decodeBits(cursor, count, longWords);
+    decodePart(cursor, NullMask.count(longWords, count) + 1, distances);
+    int last = 0;
+    for (int i = 0; i < count; i++) {
+      last += (int) (longWords[i >> 6] >>> i) & 1;
+      longs[i] = distances[last];
     }
   }
 
@@ -63,12 +94,7 @@ final class IntegerDecoder {
   private void openMultiples(DecodeCursor cursor) {
     base = cursor.getZigZag();
     factor = cursor.getVarint();
-    Corruption.check(!isPart, "a part of a stream is made of another");
-    if (parts == null) {
-      parts = new IntegerDecoder(true);
-    }
-    parts.open(cursor, count);
-    parts.decode(longs, 0);
+    decodePart(cursor, count, longs);
     multiply(longs, count, factor);
   }
 
@@ -126,7 +152,7 @@ final class IntegerDecoder {
   void decode(long[] target, int at) {
     switch (codec) {
       case CONST -> Arrays.fill(target, at, at + count, base);
-      case RAW, FACTOR -> addBase(longs, base, target, at, count);
+      case RAW, FACTOR, DICTIONARY, CHANGES -> addBase(longs, base, target, at, count);
       case FOR -> {
         unpackTo(target, at);
         patch(target, at);
@@ -208,7 +234,7 @@ final class IntegerDecoder {
       case FOR -> widest <= Integer.MAX_VALUE;
       case DELTA_FOR ->
           first == (int) first && Math.abs(first) + count * widest <= Integer.MAX_VALUE;
-      case CONST, RAW, LINEAR_FOR, FACTOR -> false;
+      case CONST, RAW, LINEAR_FOR, FACTOR, DICTIONARY, CHANGES -> false;
     };
   }
 

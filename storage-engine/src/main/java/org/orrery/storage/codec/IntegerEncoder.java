@@ -68,6 +68,7 @@ final class IntegerEncoder {
         encodeWindow(chooser.distances(), 0, count, chooser.window(), target);
       }
       case FACTOR -> encodeMultiples(values, count, target);
+      case DICTIONARY, CHANGES -> throw Invariant.broken("a codec that only a trial chooses");
     }
     return codec;
   }

@@ -23,9 +23,9 @@ final class SegmentCodec {
   private SegmentCodec() {}
 
   /** The identity of a header, to which the COLUMNS section adds the sort key. */
-  static void encodeHeader(SegmentMeta meta, EncodeBuffer target) {
+  static void encodeHeader(SegmentMeta meta, int major, EncodeBuffer target) {
     target.putLong(SegmentFormat.MAGIC);
-    target.putShort(SegmentFormat.MAJOR);
+    target.putShort(major);
     target.putShort(SegmentFormat.MINOR);
     target.putInt(SegmentFormat.HEADER_BYTES);
     target.putLong(meta.segmentId().getMostSignificantBits());

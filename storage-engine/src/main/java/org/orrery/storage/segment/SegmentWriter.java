@@ -11,14 +11,13 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
-import org.orrery.data.BytesVector;
-import org.orrery.data.DoubleVector;
-import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.storage.codec.BlockCodec;
 import org.orrery.storage.codec.BlockLimits;
+import org.orrery.storage.codec.BlockRows;
 import org.orrery.storage.codec.ColumnEncoder;
 import org.orrery.storage.codec.EncodeBuffer;
+import org.orrery.storage.codec.SeriesPieces;
 
 /**
  * Writes a segment file from rows in the order of its sort key. Rows come as vectors, one a column
@@ -41,6 +40,8 @@ public final class SegmentWriter implements AutoCloseable {
   private final StoredFile file;
   private final ColumnEncoder encoder = new ColumnEncoder();
   private final EncodeBuffer[] groupBuffers;
+  private final @Nullable SeriesBorders series;
+  private @Nullable SeriesPieces pieces;
 
   /**
    * For each column, whether single values are fetched by their place. That is the use of a plain
@@ -60,13 +61,20 @@ public final class SegmentWriter implements AutoCloseable {
   private boolean isFinished;
   private boolean isClosed;
 
-  /** Creates the file, which must not exist. */
-  public SegmentWriter(FileStore files, Path path, SegmentMeta meta, List<SegmentColumn> columns) {
+  /**
+   * Creates the file, which must not exist.
+   *
+   * @param isDense whether it gets dense blocks, and so the newest major version
+   */
+  public SegmentWriter(
+      FileStore files, Path path, SegmentMeta meta, List<SegmentColumn> columns, boolean isDense) {
     Invariant.check(!columns.isEmpty(), "a segment without columns");
     this.files = files;
     this.path = path;
     this.meta = meta;
     this.columns = List.copyOf(columns);
+    encoder.setDense(isDense);
+    series = isDense ? SeriesBorders.of(meta, columns) : null;
     directory = new DirectoryBuilder(this.columns);
     groupBuffers = new EncodeBuffer[columns.size()];
     isLookedUp = new boolean[columns.size()];
@@ -84,7 +92,8 @@ public final class SegmentWriter implements AutoCloseable {
       throw SegmentErrors.ioError("create", e);
     }
     var header = new EncodeBuffer(SegmentFormat.HEADER_BYTES);
-    SegmentCodec.encodeHeader(meta, header);
+    SegmentCodec.encodeHeader(
+        meta, isDense ? SegmentFormat.MAJOR : SegmentFormat.MAJOR_NOT_DENSE, header);
     header.putInt(Crc.of(header.array(), 0, SegmentFormat.HEADER_CRC_AT));
     write(header);
   }
@@ -108,7 +117,7 @@ public final class SegmentWriter implements AutoCloseable {
       }
       int count = Math.min(end - at, BlockLimits.BLOCK_ROWS_MAX - pendingRows);
       for (int c = 0; c < pending.length; c++) {
-        copyRows(vectors[c], at, pending[c], pendingRows, count);
+        BlockRows.copy(vectors[c], at, pending[c], pendingRows, count);
       }
       at += count;
       addPending(count);
@@ -161,30 +170,25 @@ public final class SegmentWriter implements AutoCloseable {
     }
   }
 
-  private static void copyRows(Vector source, int from, Vector target, int at, int count) {
-    if (!source.mayHaveNulls() && source instanceof LongVector longs) {
-      System.arraycopy(longs.values(), from, ((LongVector) target).values(), at, count);
-    } else if (!source.mayHaveNulls() && source instanceof DoubleVector doubles) {
-      System.arraycopy(doubles.values(), from, ((DoubleVector) target).values(), at, count);
-    } else if (!source.mayHaveNulls() && source instanceof BytesVector bytes) {
-      ((BytesVector) target).copyRows(bytes, from, at, count);
-    } else {
-      for (int i = 0; i < count; i++) {
-        target.copyFrom(source, from + i, at + i);
-      }
-    }
-  }
-
   private void writeBlock(Vector[] vectors, int from, int count) {
     Invariant.check(!isFinished && !isClosed, "append to a finished segment");
     Invariant.check(count <= BlockLimits.BLOCK_ROWS_MAX, "too many rows in a block");
     long groupBytes = 0;
+    int[] borders = null;
     for (int c = 0; c < groupBuffers.length; c++) {
       Invariant.check(vectors[c].kind() == columns.get(c).kind(), "kind of a column");
       EncodeBuffer buffer = groupBuffers[c];
       int start = buffer.size();
       encoder.setLookedUp(isLookedUp[c]);
       BlockCodec codec = encoder.encode(vectors[c], from, count, buffer);
+      if (series != null
+          && !encoder.hasShortDecimals()
+          && SeriesPieces.mayGain(vectors[c], count, buffer.size() - start)) {
+        borders = borders == null ? series.find(vectors, from, from + count) : borders;
+        if (borders.length > 2 && pieces().replace(c, vectors[c], borders, buffer, start)) {
+          codec = BlockCodec.PIECES;
+        }
+      }
       int length = buffer.size() - start;
       buffer.align(SegmentFormat.BLOCK_ALIGNMENT);
       int crc = Crc.of(buffer.array(), start, buffer.size() - start);
@@ -199,6 +203,13 @@ public final class SegmentWriter implements AutoCloseable {
     if (directory.endBlock(count) || groupBytes >= GROUP_BYTES) {
       writeRowGroup();
     }
+  }
+
+  private SeriesPieces pieces() {
+    if (pieces == null) {
+      pieces = new SeriesPieces(columns.size());
+    }
+    return pieces;
   }
 
   private void writeRowGroup() {
@@ -249,6 +260,7 @@ public final class SegmentWriter implements AutoCloseable {
 
   private void writeSections(EncodeBuffer footer) {
     encoder.setLookedUp(false);
+    encoder.setDense(false);
     var table = new ArrayList<SectionEntry>();
     var section = new EncodeBuffer(1 << 12);
     SegmentCodec.encodeColumns(meta, columns, section);

@@ -42,7 +42,7 @@ class LookedUpStringsTest {
     var meta = new SegmentMeta(new UUID(7, 11), 16384, 3, 1, 0, 10, 20, 5, 5, key, timeColumnId);
     var columns =
         List.of(new SegmentColumn(1, PhysicalKind.BYTES), new SegmentColumn(2, PhysicalKind.BYTES));
-    try (var writer = new SegmentWriter(files, PATH, meta, columns)) {
+    try (var writer = new SegmentWriter(files, PATH, meta, columns, /* isDense= */ true)) {
       writer.append(new Vector[] {values, values}, 0, ROWS, 5);
       writer.finish();
     }

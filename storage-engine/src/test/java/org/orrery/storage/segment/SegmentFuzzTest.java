@@ -42,7 +42,7 @@ class SegmentFuzzTest {
         }
       }
     }
-    try (var writer = new SegmentWriter(files, PATH, META, columns)) {
+    try (var writer = new SegmentWriter(files, PATH, META, columns, /* isDense= */ true)) {
       writer.append(vectors, 0, rows / 2, 5);
       writer.append(vectors, rows / 2, rows - rows / 2, 6);
       writer.finish();

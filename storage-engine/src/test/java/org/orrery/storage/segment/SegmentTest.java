@@ -96,7 +96,7 @@ class SegmentTest {
   }
 
   private SegmentSummary write(Vector[] vectors, int count) {
-    try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS)) {
+    try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS, /* isDense= */ true)) {
       writer.append(vectors, 0, count, 5);
       return writer.finish();
     }
@@ -273,7 +273,7 @@ class SegmentTest {
     Arrays.fill(values.values(), Long.MIN_VALUE);
     var columns = List.of(new SegmentColumn(1, PhysicalKind.LONG));
     var meta = new SegmentMeta(ID, 1, 1, 1, 0, 0, 0, 1, 1, List.of(), -1);
-    try (var writer = new SegmentWriter(files, PATH, meta, columns)) {
+    try (var writer = new SegmentWriter(files, PATH, meta, columns, /* isDense= */ true)) {
       writer.append(new Vector[] {values}, 0, 2000, 1);
 
       SegmentSummary summary = writer.finish();
@@ -291,7 +291,7 @@ class SegmentTest {
     strings.setString(1, "z".repeat(65));
     var columns = List.of(new SegmentColumn(1, PhysicalKind.BYTES));
     var meta = new SegmentMeta(ID, 1, 1, 1, 0, 0, 0, 1, 1, List.of(), -1);
-    try (var writer = new SegmentWriter(files, PATH, meta, columns)) {
+    try (var writer = new SegmentWriter(files, PATH, meta, columns, /* isDense= */ true)) {
       writer.append(new Vector[] {strings}, 0, 2, 1);
       writer.finish();
     }
@@ -307,7 +307,7 @@ class SegmentTest {
   @Test
   void singleRowsAndEarlyBlocksAreAppended() {
     Vector[] vectors = rows(600);
-    try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS)) {
+    try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS, /* isDense= */ true)) {
       for (int row : new int[] {0, 3, 599}) {
         writer.append(vectors, row, 1, 5);
       }
@@ -333,7 +333,7 @@ class SegmentTest {
     for (int i = 0; i < csns.length; i++) {
       csns[i] = 100L + random.nextInt(2);
     }
-    try (var writer = new SegmentWriter(files, PATH, meta(99, 101), COLUMNS)) {
+    try (var writer = new SegmentWriter(files, PATH, meta(99, 101), COLUMNS, /* isDense= */ true)) {
       writer.append(vectors, 0, 0, 7);
       writer.appendBlock(vectors, 1000, 0, csns);
       writer.append(vectors, 1000, 2000, 99);
@@ -574,7 +574,7 @@ class SegmentTest {
     }
     var columns = List.of(new SegmentColumn(0, PhysicalKind.BYTES));
     var unsorted = new SegmentMeta(ID, 16384, 3, 1, 0, 10, 20, 5, 5, List.of(), 0);
-    try (var writer = new SegmentWriter(files, PATH, unsorted, columns)) {
+    try (var writer = new SegmentWriter(files, PATH, unsorted, columns, /* isDense= */ true)) {
       writer.append(new Vector[] {texts}, 0, 1024, 5);
       var _ = writer.finish();
     }
@@ -601,7 +601,7 @@ class SegmentTest {
 
   @Test
   void anUnfinishedFileIsRemoved() {
-    try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS)) {
+    try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS, /* isDense= */ true)) {
       writer.append(rows(10), 0, 10, 5);
     }
 
@@ -649,7 +649,7 @@ class SegmentTest {
             List.of(new SortColumn(1, false, false), new SortColumn(0, false, false)),
             0);
     SegmentSummary summary;
-    try (var writer = new SegmentWriter(files, PATH, meta, columns)) {
+    try (var writer = new SegmentWriter(files, PATH, meta, columns, /* isDense= */ true)) {
       for (int host = 0; host < hosts; host++) {
         writer.append(hostRows(host, perHost, metrics), 0, perHost, 1);
       }

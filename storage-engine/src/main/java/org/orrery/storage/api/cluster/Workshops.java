@@ -29,6 +29,11 @@ public interface Workshops {
    */
   long bytesMin();
 
+  /** Whether all nodes are known to read the newest format of segments. May ask them. */
+  default boolean areUpgraded() {
+    return true;
+  }
+
   /** Hands an order to a node without waiting; null when no node is free. */
   @Nullable Job start(Order order);
 

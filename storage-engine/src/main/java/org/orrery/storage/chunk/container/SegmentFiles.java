@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -48,6 +49,7 @@ public final class SegmentFiles implements SegmentOpener {
   private final OpenSegments openSegments;
   private final Quarantine quarantine;
   private final SharedSync sync;
+  private final BooleanSupplier isDense;
   private final DecoderPool decoders;
 
   /** Held while a file is repaired: the readers of one query meet its damage side by side. */
@@ -67,6 +69,21 @@ public final class SegmentFiles implements SegmentOpener {
    */
   public SegmentFiles(
       FileStore files, Path directory, OpenSegments openSegments, Quarantine quarantine) {
+    this(files, directory, openSegments, quarantine, () -> true);
+  }
+
+  /**
+   * The files of a shard that other nodes may read.
+   *
+   * @param isDense whether all of them can read dense blocks
+   */
+  public SegmentFiles(
+      FileStore files,
+      Path directory,
+      OpenSegments openSegments,
+      Quarantine quarantine,
+      BooleanSupplier isDense) {
+    this.isDense = isDense;
     this.files = files;
     this.directory = directory;
     this.openSegments = openSegments;
@@ -105,6 +122,11 @@ public final class SegmentFiles implements SegmentOpener {
 
   public FileStore files() {
     return files;
+  }
+
+  /** Whether a segment that is written now may have dense blocks. */
+  public boolean isDense() {
+    return isDense.getAsBoolean();
   }
 
   /** Makes the names of files durable. */
@@ -368,7 +390,7 @@ public final class SegmentFiles implements SegmentOpener {
       columns.add(new SegmentColumn(column.columnId(), column.kind()));
     }
     SegmentFile file;
-    try (var writer = new SegmentWriter(files, temporary, meta, columns)) {
+    try (var writer = new SegmentWriter(files, temporary, meta, columns, isDense())) {
       rows.accept(writer);
       SegmentSummary summary = writer.finish();
       // Not of the file as it is read: what a disk once read wrongly would be damaged for good.

@@ -431,7 +431,7 @@ public final class SegmentIndexes {
   private void create(
       Path path, SegmentMeta meta, List<SegmentColumn> columns, Consumer<SegmentWriter> entries) {
     AtomicFiles.delete(files.files(), path);
-    try (var writer = new SegmentWriter(files.files(), path, meta, columns)) {
+    try (var writer = new SegmentWriter(files.files(), path, meta, columns, /* isDense= */ false)) {
       entries.accept(writer);
       writer.finish();
     }

@@ -166,6 +166,9 @@ public final class OrderedSegment<T> {
       SegmentOrder order,
       SegmentFiles files,
       Workshops workshops) {
+    if (!files.isDense()) {
+      return null;
+    }
     Workshops.Job job =
         workshops.start(new Workshops.Order(wanted.chunkId(), readsSegments, bytes, order));
     return job == null ? null : new OrderedSegment<>(job, files, wanted);

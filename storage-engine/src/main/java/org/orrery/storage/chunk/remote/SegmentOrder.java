@@ -45,11 +45,11 @@ import org.roaringbitmap.RoaringBitmap;
  * </pre>
  */
 final class SegmentOrder implements Supplier<byte @Nullable []> {
-  /** A new layout gets new numbers, which other nodes refuse. */
-  static final int HOT = 1;
+  /** A new layout of orders or of segments gets new numbers, which other nodes refuse. */
+  static final int HOT = 4;
 
-  static final int STAGED = 2;
-  static final int MERGE = 3;
+  static final int STAGED = 5;
+  static final int MERGE = 6;
 
   /** A piece ends with the body that makes it this long. */
   private static final int PIECE_BYTES = 512 << 10;

@@ -153,7 +153,7 @@ class SegmentIndexTest {
     for (int row = 0; row < 4096; row++) {
       keys.setString(row, "/".repeat(stemLength) + (1000 + row % 3072 / 10));
     }
-    try (var writer = new SegmentWriter(store, index(), meta, columns)) {
+    try (var writer = new SegmentWriter(store, index(), meta, columns, /* isDense= */ true)) {
       writer.append(new Vector[] {keys, new LongVector(4096)}, 0, 4096, 0);
       writer.finish();
     }
