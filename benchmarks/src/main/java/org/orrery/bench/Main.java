@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
       PanelsCommand.class,
       EventsCommand.class,
       BatchesCommand.class,
+      ValuesCommand.class,
       LiveCommand.class,
       FlightsCommand.class,
       TpchCommand.class,

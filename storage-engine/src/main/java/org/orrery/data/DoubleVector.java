@@ -235,9 +235,11 @@ public final class DoubleVector extends Vector {
     return mantissas;
   }
 
-  /** Says that only so many rows have values, so that no further decimals are converted. */
-  public void endAt(int rowCount) {
+  /** As {@link #startDecimals(int)}, where only the first rows get values. */
+  public int[] startDecimals(int newExponent, int rowCount) {
+    int[] target = startDecimals(newExponent);
     decimalCount = rowCount;
+    return target;
   }
 
   /** The mantissas while the values are decimals, else null; not to be changed. */
@@ -285,8 +287,7 @@ public final class DoubleVector extends Vector {
   public void copyRange(DoubleVector source, int first, int count) {
     int[] decimals = source.mantissas();
     if (decimals != null) {
-      System.arraycopy(decimals, first, startDecimals(source.exponent), 0, count);
-      decimalCount = count;
+      System.arraycopy(decimals, first, startDecimals(source.exponent, count), 0, count);
     } else {
       areDecimals = false;
       System.arraycopy(source.values, first, values, 0, count);

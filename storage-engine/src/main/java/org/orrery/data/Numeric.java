@@ -108,6 +108,9 @@ public final class Numeric implements Comparable<Numeric> {
 
   @Override
   public int compareTo(Numeric other) {
+    if (wide != null && other.wide != null) {
+      return WideDecimal.compare(wide, other.wide);
+    }
     if (isFinite() && other.isFinite()) {
       return value().compareTo(other.value());
     }

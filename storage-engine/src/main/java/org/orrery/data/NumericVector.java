@@ -60,6 +60,16 @@ public final class NumericVector extends Vector {
     }
   }
 
+  /** Sets a number, which may also fit one long; the row must not be NULL already. */
+  public void setWide(int row, WideDecimal value) {
+    setWide(row, value.isNegative(), value.high(), value.low(), value.scale());
+  }
+
+  /** The row's value if it has the digits as one long or two; else null. */
+  public @Nullable WideDecimal widened(int row) {
+    return isBig(row) ? wide(row) : WideDecimal.of(mantissas[row], scales[row]);
+  }
+
   /** The row's value if it is big and has the digits as two longs; else null. */
   public @Nullable WideDecimal wide(int row) {
     Numeric value = big == null ? null : big[row];
@@ -93,6 +103,7 @@ public final class NumericVector extends Vector {
       big = new @Nullable Numeric[capacity()];
     }
     big[row] = value;
+    mantissas[row] = 0;
   }
 
   @Override

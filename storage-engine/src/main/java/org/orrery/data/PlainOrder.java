@@ -30,7 +30,11 @@ public final class PlainOrder {
     if (isSmall && a.scales()[rowA] == b.scales()[rowB]) {
       return Long.compare(a.mantissas()[rowA], b.mantissas()[rowB]);
     }
-    return a.getNumeric(rowA).compareTo(b.getNumeric(rowB));
+    WideDecimal x = a.widened(rowA);
+    WideDecimal y = b.widened(rowB);
+    return x != null && y != null
+        ? WideDecimal.compare(x, y)
+        : a.getNumeric(rowA).compareTo(b.getNumeric(rowB));
   }
 
   /** Compares two values of one kind, as {@link Vector#get} gives them. */

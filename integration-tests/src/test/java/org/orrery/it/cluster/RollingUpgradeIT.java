@@ -57,7 +57,9 @@ class RollingUpgradeIT {
       String choice = "SELECT set_replication_factor('batches', 3)";
       assertThatThrownBy(() -> cluster.ask("a", choice))
           .hasMessageContaining("until node \"b\" is upgraded");
+      long olderBytes = bytesOfFloats(cluster, "before_upgrade");
       upgrade(cluster, "b", next, clients);
+      assertThat(bytesOfFloats(cluster, "after_upgrade")).isLessThan(olderBytes / 4);
 
       assertThat(cluster.answer("a", choice)).hasSize(1);
       clients.verify("b");
@@ -78,6 +80,18 @@ class RollingUpgradeIT {
 
       clients.verify("a");
     }
+  }
+
+  /** The size of a new table that is small only in the newest format of segments. */
+  private static long bytesOfFloats(OrreryCluster cluster, String table) {
+    var _ =
+        cluster.answer(
+            "a",
+            "CREATE TABLE IF NOT EXISTS "
+                + table
+                + " AS SELECT (g * 37 % 1000 / 10.0)::real FROM generate_series(1, 100000) g");
+    var _ = cluster.answer("a", "CHECKPOINT");
+    return Long.parseLong(cluster.answer("a", "SELECT pg_table_size('" + table + "')").getFirst());
   }
 
   private static void upgrade(OrreryCluster cluster, String name, Path jar, Workloads clients) {

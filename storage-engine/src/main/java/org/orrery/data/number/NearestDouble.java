@@ -62,7 +62,10 @@ public final class NearestDouble {
               value.scale());
     }
     if (Double.isNaN(nearest)) {
-      return value.toBigDecimal().doubleValue();
+      WideDecimal shortened = value.shortened();
+      return shortened.fitsLong()
+          ? of(shortened.signedLow(), shortened.scale())
+          : value.toBigDecimal().doubleValue();
     }
     return value.isNegative() ? -nearest : nearest;
   }

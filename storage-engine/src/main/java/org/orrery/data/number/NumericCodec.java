@@ -10,6 +10,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.WideDecimal;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
@@ -71,10 +72,10 @@ public final class NumericCodec implements TypeCodec {
     int scale = Ascii.readShort(bytes, offset + 6) & 0xffff;
     TypeErrors.checkLength(length, 8 + 2 * count);
     target.setNotNull(row);
-    long small =
-        typmod == Typmods.NONE ? smallMantissa(bytes, offset + 8, count, weight, scale) : -1;
+    long small = smallMantissa(bytes, offset + 8, count, weight, scale);
     if (small >= 0 && (sign == 0 || sign == SIGN_NEGATIVE)) {
-      ((NumericVector) target).setSmall(row, sign == 0 ? small : -small, scale);
+      NumericText.storeSmall(
+          sign == 0 ? small : -small, scale, typmod, (NumericVector) target, row);
       return;
     }
     Numeric value =
@@ -145,8 +146,16 @@ public final class NumericCodec implements TypeCodec {
     var vector = (NumericVector) source;
     long mantissa = vector.mantissas()[row];
     if (!vector.isBig(row) && mantissa != Long.MIN_VALUE) {
-      writeSmall(mantissa, vector.scales()[row], sink);
+      writeSmall(mantissa, vector.scales()[row], vector.scales()[row], sink);
       return;
+    }
+    WideDecimal wide = vector.wide(row);
+    if (wide != null) {
+      WideDecimal shortened = wide.shortened();
+      if (shortened.fitsLong()) {
+        writeSmall(shortened.signedLow(), shortened.scale(), wide.scale(), sink);
+        return;
+      }
     }
     Numeric value = vector.getNumeric(row);
     switch (value.kind()) {
@@ -165,7 +174,7 @@ public final class NumericCodec implements TypeCodec {
   }
 
   /** As {@link #writeDigits}, without objects: each numeric of an array or a record comes here. */
-  private static void writeSmall(long mantissa, int scale, ByteSink sink) {
+  private static void writeSmall(long mantissa, int scale, int shownScale, ByteSink sink) {
     int groupsAfterPoint = Math.ceilDiv(scale, BASE_DIGITS);
     int padding = groupsAfterPoint * BASE_DIGITS - scale;
     // The lowest first; it is filled up with zeros.
@@ -181,7 +190,7 @@ public final class NumericCodec implements TypeCodec {
       zeros++;
     }
     int weight = mantissa == 0 ? 0 : end - groupsAfterPoint - 1;
-    writeHeader(end - zeros, weight, mantissa < 0 ? SIGN_NEGATIVE : 0, scale, sink);
+    writeHeader(end - zeros, weight, mantissa < 0 ? SIGN_NEGATIVE : 0, shownScale, sink);
     for (int i = end - 1; i >= zeros; i--) {
       sink.writeShort(digits[i]);
     }

@@ -36,12 +36,6 @@ public final class NumericText {
     }
   }
 
-  private static final long BILLION = 1_000_000_000;
-  private static final int BILLION_ZEROS = 9;
-
-  /** A billionth of so many bits fits a long. */
-  private static final int WIDE_BITS_MAX = 92;
-
   private NumericText() {}
 
   /** 10 to the power of {@code exponent}, 0 … 18. */
@@ -82,6 +76,11 @@ public final class NumericText {
       storeSmall(isNegative ? -mantissa : mantissa, scale, typmod, target, row);
       return;
     }
+    WideDecimal wide = parseWide(isNegative, text, first, end);
+    if (wide != null) {
+      store(wide, typmod, target, row);
+      return;
+    }
     Numeric value = parse(TypeErrors.string(text, start, end - start));
     if (value == null) {
       throw TypeErrors.invalidSyntax("numeric", text, offset, length);
@@ -89,16 +88,16 @@ public final class NumericText {
     target.setNumeric(row, Typmods.applyNumeric(value, typmod));
   }
 
-  private static void storeSmall(
-      long mantissa, int scale, int typmod, NumericVector target, int row) {
+  /** As {@link #store}, for a mantissa of at most 18 digits. */
+  static void storeSmall(long mantissa, int scale, int typmod, NumericVector target, int row) {
     if (typmod < Typmods.HEADER) {
       target.setSmall(row, mantissa, scale);
       return;
     }
     int targetScale = Typmods.numericScale(typmod);
     int precision = Typmods.numericPrecision(typmod);
-    if (targetScale < 0 || targetScale - scale > FAST_DIGITS_MAX) {
-      storeBig(mantissa, scale, typmod, target, row);
+    if (targetScale < 0 || Math.abs(targetScale - scale) > FAST_DIGITS_MAX) {
+      store(WideDecimal.of(mantissa, scale), typmod, target, row);
       return;
     }
     long value = mantissa;
@@ -112,7 +111,7 @@ public final class NumericText {
     } else {
       long power = POWERS[targetScale - scale];
       if (Math.abs(value) > Long.MAX_VALUE / power) {
-        storeBig(mantissa, scale, typmod, target, row);
+        store(WideDecimal.of(mantissa, scale), typmod, target, row);
         return;
       }
       value *= power;
@@ -123,10 +122,49 @@ public final class NumericText {
     target.setSmall(row, value, targetScale);
   }
 
-  private static void storeBig(
-      long mantissa, int scale, int typmod, NumericVector target, int row) {
-    var value = Numeric.of(BigDecimal.valueOf(mantissa, scale));
-    target.setNumeric(row, Typmods.applyNumeric(value, typmod));
+  /**
+   * Sets a row to a number under a type's modifier.
+   *
+   * @throws OrreryException {@code 22003} when it has too many digits
+   */
+  public static void store(WideDecimal value, int typmod, NumericVector target, int row) {
+    if (typmod < Typmods.HEADER) {
+      target.setWide(row, value);
+      return;
+    }
+    int scale = Typmods.numericScale(typmod);
+    WideDecimal padded = scale < value.scale() ? null : value.withScale(scale);
+    if (padded != null && padded.isSurelyWithin(Typmods.numericPrecision(typmod))) {
+      target.setWide(row, padded);
+    } else {
+      target.setNumeric(row, Typmods.applyNumeric(Numeric.of(value.toBigDecimal()), typmod));
+    }
+  }
+
+  /** Null unless the text is digits with at most one point, and two longs hold them. */
+  private static @Nullable WideDecimal parseWide(
+      boolean isNegative, byte[] text, int first, int end) {
+    long high = 0;
+    long low = 0;
+    int digits = 0;
+    int point = -1;
+    for (int at = first; at < end; at++) {
+      if (Ascii.isDigit(text[at]) && digits++ < WideDecimal.DIGITS_MAX) {
+        long next = low * 10 + (text[at] - '0');
+        high =
+            high * 10
+                + Math.unsignedMultiplyHigh(low, 10)
+                + (Long.compareUnsigned(next, low * 10) < 0 ? 1 : 0);
+        low = next;
+      } else if (text[at] == '.' && point < 0) {
+        point = at;
+      } else {
+        return null;
+      }
+    }
+    return digits == 0
+        ? null
+        : new WideDecimal(isNegative, high, low, point < 0 ? 0 : end - point - 1);
   }
 
   /**
@@ -242,7 +280,7 @@ public final class NumericText {
     int scale = source.scales()[row];
     long mantissa = source.mantissas()[row];
     WideDecimal wide = source.wide(row);
-    if (wide == null ? source.isBig(row) : wide.bits() > WIDE_BITS_MAX) {
+    if (wide == null && source.isBig(row)) {
       sink.writeString(source.getNumeric(row).toString());
       return;
     }
@@ -250,31 +288,38 @@ public final class NumericText {
       sink.writeByte('-');
     }
     if (wide != null) {
-      writeFixed(wide.high(), wide.low(), wide.scale(), sink);
+      writeFixed(wide, sink);
     } else if (scale > FAST_DIGITS_MAX || mantissa == Long.MIN_VALUE) {
-      writeFixed(0, Math.abs(mantissa), scale, sink);
+      writeFixed(WideDecimal.of(mantissa, scale), sink);
     } else {
       FloatText.writeFixed(Math.abs(mantissa), scale, sink);
     }
   }
 
-  /** Writes an unsigned magnitude of up to {@link #WIDE_BITS_MAX} bits with its point. */
-  private static void writeFixed(long high, long low, int scale, ByteSink sink) {
-    long upper = high << Integer.SIZE | low >>> Integer.SIZE;
-    long lower = (upper % BILLION) << Integer.SIZE | (low & 0xffff_ffffL);
-    long leading = (upper / BILLION) << Integer.SIZE | lower / BILLION;
-    for (int digits = ByteSink.digitsOf(leading) + BILLION_ZEROS; digits <= scale; digits++) {
-      sink.writeByte('0');
-    }
-    if (leading > 0) {
-      sink.writeDecimal(leading);
-    }
-    sink.writeDigits(lower % BILLION, BILLION_ZEROS);
+  /** Writes a magnitude with its point. */
+  private static void writeFixed(WideDecimal value, ByteSink sink) {
+    writeDigits(value, sink);
+    int scale = value.scale();
     if (scale > 0) {
       int point = sink.length() - scale;
       sink.writeByte('0');
       System.arraycopy(sink.array(), point, sink.array(), point + 1, scale);
       sink.array()[point] = '.';
+    }
+  }
+
+  /** Writes a magnitude's digits, with zeros up to one before the point. */
+  private static void writeDigits(WideDecimal value, ByteSink sink) {
+    if (!value.fitsLong()) {
+      writeDigits(value.withoutLastDigits(), sink);
+      sink.writeDigits(value.lastDigits(), WideDecimal.STEP_DIGITS);
+      return;
+    }
+    for (int digits = ByteSink.digitsOf(value.low()); digits <= value.scale(); digits++) {
+      sink.writeByte('0');
+    }
+    if (value.low() > 0) {
+      sink.writeDecimal(value.low());
     }
   }
 }

@@ -15,6 +15,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.WideDecimal;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.codec.ColumnDecoder;
@@ -79,7 +80,13 @@ public final class BatchEntryCodec {
     for (int i = 0; column.big() != null && i < batch.size(); i++) {
       int row = batch.position(i);
       if (!column.isNull(row) && column.isBig(row) && column.getNumeric(row).isFinite()) {
-        bytes += 16 + column.getNumeric(row).value().unscaledValue().bitLength() / 8;
+        WideDecimal wide = column.wide(row);
+        bytes +=
+            16
+                + (wide != null
+                        ? wide.bits()
+                        : column.getNumeric(row).value().unscaledValue().bitLength())
+                    / 8;
       }
     }
     return bytes;

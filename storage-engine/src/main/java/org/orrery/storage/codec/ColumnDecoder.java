@@ -16,6 +16,7 @@ import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.data.WideDecimal;
 
 /**
  * Reads blocks of {@link ColumnEncoder}, which documents the bytes. Owns scratch arrays, allocates
@@ -126,9 +127,7 @@ public final class ColumnDecoder {
       Corruption.check(nullMode != SeriesPieces.MODE && rows <= total - at, "piece of a block");
       piece.clear();
       decodeRows(null, piece);
-      if (piece instanceof DoubleVector doubles) {
-        doubles.endAt(rows);
-      }
+
       BlockRows.copy(piece, 0, target, at, rows);
     }
     piece.clear();
@@ -167,8 +166,7 @@ public final class ColumnDecoder {
 
   private void applyNulls(Vector target) {
     if (nullMode != NullMask.ALL_VALID) {
-      int words = (target.capacity() + 63) >> 6;
-      target.setNulls(Arrays.copyOf(Arrays.copyOf(mask, (rows + 63) >> 6), words));
+      target.addNulls(mask, rows);
     }
   }
 
@@ -229,12 +227,12 @@ public final class ColumnDecoder {
       int to =
           wanted == null || wanted.count() == 0 ? rows : wanted.positions()[wanted.count() - 1] + 1;
       isPartial = to - from < rows;
-      integers.decodeSome(vector.startDecimals(power), from, to);
+      integers.decodeSome(vector.startDecimals(power, to), from, to);
       return;
     }
     integers.decode(longs, 0);
     if (exceptions == 0 && Extent.of(longs, 0, rows).fitsInts()) {
-      int[] mantissas = vector.startDecimals(power);
+      int[] mantissas = vector.startDecimals(power, rows);
       for (int i = 0; i < rows; i++) {
         mantissas[i] = (int) longs[i];
       }
@@ -265,24 +263,30 @@ public final class ColumnDecoder {
     for (int i = 0; i < bigCount; i++) {
       int row = (int) cursor.getTruncated(2);
       Corruption.check(row < rows, "numeric position");
-      target.setNumeric(row, decodeBig());
+      switch (cursor.getByte()) {
+        case ColumnEncoder.NUMERIC_NAN -> target.setNumeric(row, Numeric.NAN);
+        case ColumnEncoder.NUMERIC_INFINITY -> target.setNumeric(row, Numeric.INFINITY);
+        case ColumnEncoder.NUMERIC_NEGATIVE_INFINITY ->
+            target.setNumeric(row, Numeric.NEGATIVE_INFINITY);
+        case ColumnEncoder.NUMERIC_FINITE -> decodeBig(target, row);
+        default -> throw Corruption.of("kind of numeric");
+      }
     }
   }
 
-  private Numeric decodeBig() {
-    return switch (cursor.getByte()) {
-      case ColumnEncoder.NUMERIC_NAN -> Numeric.NAN;
-      case ColumnEncoder.NUMERIC_INFINITY -> Numeric.INFINITY;
-      case ColumnEncoder.NUMERIC_NEGATIVE_INFINITY -> Numeric.NEGATIVE_INFINITY;
-      case ColumnEncoder.NUMERIC_FINITE -> {
-        int scale = cursor.getCount(Integer.MAX_VALUE);
-        int length = cursor.getCount(MANTISSA_BYTES_MAX);
-        Corruption.check(length > 0, "numeric length");
-        byte[] mantissa = new byte[length];
-        cursor.getBytes(mantissa, 0, length);
-        yield Numeric.of(new BigDecimal(new BigInteger(mantissa), scale));
-      }
-      default -> throw Corruption.of("kind of numeric");
-    };
+  private void decodeBig(NumericVector target, int row) {
+    int scale = cursor.getCount(Integer.MAX_VALUE);
+    int length = cursor.getCount(MANTISSA_BYTES_MAX);
+    Corruption.check(length > 0, "numeric length");
+    int highBytes = length - Long.BYTES;
+    if (highBytes > 0 && highBytes < Long.BYTES) {
+      long high =
+          Long.reverseBytes(cursor.getTruncated(highBytes)) >> (Long.SIZE - Byte.SIZE * highBytes);
+      target.setWide(row, WideDecimal.ofSigned(high, Long.reverseBytes(cursor.getLong()), scale));
+      return;
+    }
+    byte[] mantissa = new byte[length];
+    cursor.getBytes(mantissa, 0, length);
+    target.setNumeric(row, Numeric.of(new BigDecimal(new BigInteger(mantissa), scale)));
   }
 }

@@ -10,6 +10,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.WideDecimal;
 
 /**
  * Writes one column of 1 to 1,024 rows as a self-describing block; {@link ColumnDecoder} reads it.
@@ -370,7 +371,15 @@ public final class ColumnEncoder {
 
   private static void encodeBig(Numeric value, EncodeBuffer target) {
     target.putByte(numericCode(value.kind()));
-    if (value.isFinite()) {
+    WideDecimal wide = value.wide();
+    if (wide != null) {
+      int highBytes = (wide.bits() - Long.SIZE) / Byte.SIZE + 1;
+      target.putVarint(wide.scale());
+      target.putVarint(highBytes + (long) Long.BYTES);
+      target.putTruncated(
+          Long.reverseBytes(wide.signedHigh() << (Long.SIZE - Byte.SIZE * highBytes)), highBytes);
+      target.putLong(Long.reverseBytes(wide.signedLow()));
+    } else if (value.isFinite()) {
       BigDecimal number = value.value();
       byte[] mantissa = number.unscaledValue().toByteArray();
       target.putVarint(number.scale());

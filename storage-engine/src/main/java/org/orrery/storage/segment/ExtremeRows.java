@@ -29,7 +29,9 @@ record ExtremeRows(int least, int greatest, int nulls) {
         }
       }
     }
-    return compared(vector, from, end);
+    return vector instanceof LongVector || vector instanceof DoubleVector
+        ? ranked(vector, from, end)
+        : compared(vector, from, end);
   }
 
   /** The extremes of {@code values[from, end)}, which is not empty. */
@@ -66,6 +68,34 @@ record ExtremeRows(int least, int greatest, int nulls) {
       greatest++;
     }
     return new ExtremeRows(least, greatest, 0);
+  }
+
+  /** The extremes of integers or doubles, with NULLs and NaNs. */
+  private static ExtremeRows ranked(Vector vector, int from, int end) {
+    int least = -1;
+    int greatest = -1;
+    int nulls = 0;
+    long min = 0;
+    long max = 0;
+    for (int i = from; i < end; i++) {
+      if (vector.isNull(i)) {
+        nulls++;
+        continue;
+      }
+      long rank =
+          vector instanceof LongVector longs
+              ? longs.getLong(i)
+              : DoubleVector.sortable(((DoubleVector) vector).getDouble(i));
+      if (least < 0 || rank < min) {
+        least = i;
+        min = rank;
+      }
+      if (greatest < 0 || rank > max) {
+        greatest = i;
+        max = rank;
+      }
+    }
+    return new ExtremeRows(least, greatest, nulls);
   }
 
   private static ExtremeRows compared(Vector vector, int from, int end) {

@@ -8,6 +8,7 @@ import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
+import org.orrery.data.WideDecimal;
 import org.orrery.storage.codec.ColumnEncoder;
 import org.orrery.storage.codec.Decimalizer;
 import org.orrery.storage.kernel.SumKernels;
@@ -145,13 +146,20 @@ final class StatisticsCollector {
   }
 
   private static Sum sumNumerics(NumericVector vector, int from, int end) {
-    Numeric sum = Numeric.ZERO;
+    WideDecimal sum = WideDecimal.of(0, 0);
+    Numeric others = Numeric.ZERO;
     for (int i = from; i < end; i++) {
       if (!vector.isNull(i)) {
-        sum = Sum.add(sum, vector.getNumeric(i));
+        WideDecimal value = vector.widened(i);
+        WideDecimal next = value == null ? null : sum.plus(value);
+        if (next == null) {
+          others = Sum.add(others, vector.getNumeric(i));
+        } else {
+          sum = next;
+        }
       }
     }
-    return new Sum(Sum.NONE, 0, 0, sum);
+    return new Sum(Sum.NONE, 0, 0, Sum.add(others, Numeric.of(sum.toBigDecimal())));
   }
 
   /**

@@ -35,8 +35,11 @@ class ColumnCodecTest {
   private final ColumnDecoder decoder = new ColumnDecoder();
   private final EncodeBuffer buffer = new EncodeBuffer(64);
 
-  /** Checks a quick block, and then one that is to be stored. */
+  /** Checks a dense block, a quick one, and then one for the log. */
   private BlockCodec roundTrip(Vector vector, int from, int rows) {
+    encoder.setDense(true);
+    var _ = roundTrip(vector, from, rows, false);
+    encoder.setDense(false);
     var _ = roundTrip(vector, from, rows, true);
     return roundTrip(vector, from, rows, false);
   }

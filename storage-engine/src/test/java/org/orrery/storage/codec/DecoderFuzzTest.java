@@ -1,5 +1,7 @@
 package org.orrery.storage.codec;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +30,27 @@ class DecoderFuzzTest {
       }
     }
 
+    for (SampleSeries series : SampleSeries.values()) {
+      seeds.add(dense(series.draw(200, 500, random), false));
+    }
+    Vector two = SampleSeries.SINGLE_DECIMALS.draw(400, 500, random);
+    BlockRows.copy(SampleSeries.SHARE_OF_A_TOTAL.draw(200, 500, random), 0, two, 200, 200);
+    seeds.add(dense(two, true));
     Fuzzer.run(DecoderFuzz.class, seeds);
+  }
+
+  private static byte[] dense(Vector vector, boolean hasTwoSeries) {
+    int rows = vector.capacity();
+    var buffer = new EncodeBuffer(64);
+    buffer.putByte(Arrays.asList(PhysicalKind.values()).indexOf(vector.kind()));
+    var encoder = new ColumnEncoder();
+    encoder.setDense(true);
+    encoder.encode(vector, 0, rows, buffer);
+    if (hasTwoSeries) {
+      assertThat(new SeriesPieces(1).replace(0, vector, new int[] {0, rows / 2, rows}, buffer, 1))
+          .isTrue();
+    }
+    return Arrays.copyOf(buffer.array(), buffer.size());
   }
 
   @SuppressWarnings("EnumOrdinal") // the fuzzer reads it back by the same order

@@ -17,6 +17,7 @@ import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.WideDecimal;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.kernel.CanonicalValue;
@@ -176,6 +177,11 @@ final class KeyNormalizer {
   private long numeric(NumericVector vector, int row, boolean isAdding) {
     if (!vector.isBig(row)) {
       return numeric(vector.mantissas()[row], vector.scales()[row], isAdding);
+    }
+    WideDecimal wide = vector.wide(row);
+    WideDecimal shortened = wide == null ? null : wide.shortened();
+    if (shortened != null && shortened.fitsLong()) {
+      return numeric(shortened.signedLow(), shortened.scale(), isAdding);
     }
     Numeric number = vector.getNumeric(row);
     if (!number.isFinite()) {

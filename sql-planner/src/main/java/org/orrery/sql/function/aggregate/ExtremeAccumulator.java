@@ -206,14 +206,10 @@ public final class ExtremeAccumulator {
       }
       double[] input = vector.values();
       double best = values[group];
-      if (isMax) {
-        // Math.max gives NaN when either is NaN, which is PostgreSQL's maximum.
-        for (int i = 0; i < count; i++) {
-          best = Math.max(best, input[selection == null ? i : selection[i]]);
-        }
-      } else {
-        for (int i = 0; i < count; i++) {
-          best = better(best, input[selection == null ? i : selection[i]]);
+      for (int i = 0; i < count; i++) {
+        double value = input[selection == null ? i : selection[i]];
+        if (!(isMax ? value < best : value > best)) {
+          best = better(best, value);
         }
       }
       values[group] = best;
@@ -234,6 +230,7 @@ public final class ExtremeAccumulator {
 
     private double better(double a, double b) {
       if (isMax) {
+        // Math.max gives NaN when either is NaN, which is PostgreSQL's maximum.
         return Math.max(a, b);
       }
       return Double.isNaN(a) || b < a ? b : a;
@@ -314,6 +311,7 @@ public final class ExtremeAccumulator {
     private final PhysicalKind kind;
     private final RowOrder order;
     private @Nullable Vector[] best = new Vector[0];
+    private final CommonScale common = new CommonScale();
     private long valueBytes;
 
     OfRows(boolean isMax, PhysicalKind kind, RowOrder order) {
@@ -336,12 +334,8 @@ public final class ExtremeAccumulator {
 
     @Override
     void addRowsToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-      int chosen =
-          count > 1 && arguments[0] instanceof NumericVector numbers
-              ? byMantissas(numbers, selection, count)
-              : -1;
-      if (chosen >= 0) {
-        offer(arguments[0], chosen, group);
+      if (count > 1 && arguments[0] instanceof NumericVector numbers) {
+        offer(numbers, byMantissas(numbers, selection, count), group);
         return;
       }
       // A tag is the same for a whole series.
@@ -351,7 +345,22 @@ public final class ExtremeAccumulator {
       }
     }
 
-    /** The row with the extreme; -1 unless all are small and have one scale, as in most columns. */
+    /** The row with the extreme of any numerics. */
+    private int byComparing(NumericVector numbers, int @Nullable [] selection, int count) {
+      long[] mantissas = common.read(numbers, selection, count) ? common.mantissas() : null;
+      long flip = isMax ? 0 : -1;
+      int chosen = selection == null ? 0 : selection[0];
+      for (int i = 1; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        boolean isWorse = mantissas != null && (mantissas[row] ^ flip) < (mantissas[chosen] ^ flip);
+        if (!isWorse && replaces(numbers, row, numbers, chosen)) {
+          chosen = row;
+        }
+      }
+      return chosen;
+    }
+
+    /** The row with the extreme. In most columns all values are small and have one scale. */
     private int byMantissas(NumericVector numbers, int @Nullable [] selection, int count) {
       long[] mantissas = numbers.mantissas();
       int[] scales = numbers.scales();
@@ -362,7 +371,7 @@ public final class ExtremeAccumulator {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (scales[row] != scale || numbers.isBig(row)) {
-          return -1;
+          return byComparing(numbers, selection, count);
         }
         if ((mantissas[row] ^ flip) > extreme) {
           extreme = mantissas[row] ^ flip;

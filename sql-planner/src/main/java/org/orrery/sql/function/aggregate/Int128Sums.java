@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
+import org.orrery.data.WideDecimal;
 import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallQuotients;
@@ -75,7 +76,8 @@ final class Int128Sums {
     if (fitsLong(group)) {
       target.setSmall(row, low[group], scale);
     } else {
-      target.setNumeric(row, Numeric.of(new BigDecimal(get(group), scale)));
+      target.setWide(
+          row, WideDecimal.ofSigned(high[group] + (low[group] >> 63), low[group], scale));
     }
   }
 

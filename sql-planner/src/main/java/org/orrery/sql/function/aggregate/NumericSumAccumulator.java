@@ -27,11 +27,14 @@ final class NumericSumAccumulator extends ColumnAccumulator
 
   private static final int ROWS_A_GROUP_MIN = 8;
 
-  /** A sum has room for 2^41 values of so many bits. */
-  private static final int VALUE_BITS_MAX = 86;
+  /**
+   * A sum that passes so many bits moves to its group's numeric, so a value of as many always fits.
+   */
+  private static final int VALUE_BITS_MAX = 122;
 
   private final boolean isAverage;
   private final Int128Sums sums = new Int128Sums();
+  private final CommonScale common = new CommonScale();
   private int[] scales = new int[0];
   private @Nullable Numeric[] others = new Numeric[0];
   private long[] counts = new long[0];
@@ -98,14 +101,13 @@ final class NumericSumAccumulator extends ColumnAccumulator
   @Override
   void addRowsToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
     var input = (NumericVector) arguments[0];
-    int scale = SmallNumerics.summableScale(input, selection, count);
-    if (scale != NO_SCALE) {
-      long[] mantissas = input.mantissas();
+    if (common.read(input, selection, count)) {
+      long[] mantissas = common.mantissas();
       long sum = 0;
       for (int i = 0; i < count; i++) {
         sum += mantissas[selection == null ? i : selection[i]];
       }
-      addSum(group, sum, scale, count);
+      addSum(group, sum, common.scale(), count);
       return;
     }
     for (int i = 0; i < count; i++) {
@@ -155,7 +157,15 @@ final class NumericSumAccumulator extends ColumnAccumulator
     scales[group] = wider;
     sums.addProduct(group, low, sign * factor);
     sums.addOverflows(group, high * sign * factor);
+    keepRoom(group);
     return true;
+  }
+
+  private void keepRoom(int group) {
+    if (Long.SIZE + bits(Math.abs(sums.overflows(group))) > VALUE_BITS_MAX) {
+      addOther(group, Numeric.of(new BigDecimal(sums.get(group), scales[group])));
+      sums.set(group, BigInteger.ZERO);
+    }
   }
 
   private static int bits(long magnitude) {
@@ -211,6 +221,7 @@ final class NumericSumAccumulator extends ColumnAccumulator
         if (scales[group] == NO_SCALE || scales[group] == from.scales[i]) {
           scales[group] = from.scales[i];
           sums.add(group, from.sums, i);
+          keepRoom(group);
         } else {
           addOther(group, Numeric.of(new BigDecimal(from.sums.get(i), from.scales[i])));
         }

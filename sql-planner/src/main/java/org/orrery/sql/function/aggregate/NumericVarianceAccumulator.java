@@ -14,7 +14,6 @@ import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Numerics;
-import org.orrery.sql.function.kernel.SmallNumerics;
 
 /**
  * Exact variance and standard deviation of integers and numerics, from sums and sums of squares.
@@ -31,6 +30,7 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
 
   private @Nullable Numeric[] otherSums = new Numeric[0];
   private @Nullable Numeric[] otherSquares = new Numeric[0];
+  private final CommonScale common = new CommonScale();
   private long[] counts = new long[0];
 
   /** The groups whose numerics have different scales; only frames of windows ask. */
@@ -70,18 +70,21 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
     }
   }
 
-  /** Adds up small numerics of one scale as integers first; false for others. */
+  /** Adds up small numerics as integers first; false for others. */
   private boolean addAlike(
       NumericVector numbers, int @Nullable [] selection, int count, int group) {
-    int scale = SmallNumerics.summableScale(numbers, selection, count);
-    if (scale < 0 || 2 * scale > NumericText.SCALE_MAX) {
+    if (!common.read(numbers, selection, count) || 2 * common.scale() > NumericText.SCALE_MAX) {
       return false;
     }
+    if (common.isMixed()) {
+      mixed.set(group);
+    }
+    int scale = common.scale();
     long sum = 0;
     var squares = new Int128Sums();
     squares.grow(1);
     for (int i = 0; i < count; i++) {
-      long mantissa = numbers.mantissas()[selection == null ? i : selection[i]];
+      long mantissa = common.mantissas()[selection == null ? i : selection[i]];
       sum += mantissa;
       squares.addProduct(0, mantissa, mantissa);
     }

@@ -233,8 +233,10 @@ public final class SmallNumerics {
           || y == TOO_LARGE
           || ((x ^ sum) & (addend ^ sum)) < 0
           || (mayBeBig && (a.isBig(row) || b.isBig(row)))) {
-        Numeric second = isDifference ? Numerics.negate(b.getNumeric(row)) : b.getNumeric(row);
-        target.setNumeric(row, Numerics.add(a.getNumeric(row), second));
+        if (!WideNumerics.add(a, b, isDifference, row, target)) {
+          Numeric second = isDifference ? Numerics.negate(b.getNumeric(row)) : b.getNumeric(row);
+          target.setNumeric(row, Numerics.add(a.getNumeric(row), second));
+        }
       } else {
         target.setSmall(row, sum, scale);
       }

@@ -4,6 +4,7 @@ import java.math.RoundingMode;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
+import org.orrery.data.WideDecimal;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.ScalarKernel;
@@ -49,7 +50,12 @@ public final class SmallRoundings {
         long mantissa = rounded(values, row, scale, RoundingMode.HALF_UP);
         if (mantissa == TOO_LARGE
             || ByteSink.digitsOf(Math.abs(mantissa)) > Typmods.numericPrecision(typmod)) {
-          target.setNumeric(row, Typmods.applyNumeric(values.getNumeric(row), typmod));
+          WideDecimal wide = values.widened(row);
+          if (wide == null) {
+            target.setNumeric(row, Typmods.applyNumeric(values.getNumeric(row), typmod));
+          } else {
+            NumericText.store(wide, typmod, target, row);
+          }
         } else {
           target.setSmall(row, mantissa, scale);
         }

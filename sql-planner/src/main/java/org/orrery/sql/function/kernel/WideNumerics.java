@@ -3,6 +3,7 @@ package org.orrery.sql.function.kernel;
 import java.math.RoundingMode;
 import java.util.stream.IntStream;
 import org.orrery.data.NumericVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.WideDecimal;
 import org.orrery.data.number.NumericText;
 
@@ -37,10 +38,7 @@ final class WideNumerics {
     if (Math.abs(x - y) > DOUBT * Math.abs(x)) {
       return x < y ? -1 : 1;
     }
-    WideDecimal wide = a.wide(rowA);
-    return wide != null && wide.equals(b.wide(rowB))
-        ? 0
-        : a.getNumeric(rowA).compareTo(b.getNumeric(rowB));
+    return PlainOrder.compare(a, rowA, b, rowB);
   }
 
   /**
@@ -80,5 +78,17 @@ final class WideNumerics {
     boolean isNegative = wide == null ? a.mantissas()[row] < 0 : wide.isNegative();
     target.setWide(row, isNegative != (b.mantissas()[row] < 0), high, low * factor, scale);
     return true;
+  }
+
+  /** Sets a row to {@code a + b} or {@code a - b}; false unless that fits two longs. */
+  static boolean add(
+      NumericVector a, NumericVector b, boolean isDifference, int row, NumericVector target) {
+    WideDecimal x = a.widened(row);
+    WideDecimal y = b.widened(row);
+    WideDecimal sum = x == null || y == null ? null : x.plus(isDifference ? y.negated() : y);
+    if (sum != null) {
+      target.setWide(row, sum);
+    }
+    return sum != null;
   }
 }
