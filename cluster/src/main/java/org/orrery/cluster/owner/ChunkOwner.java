@@ -47,7 +47,7 @@ final class ChunkOwner implements AutoCloseable {
   void checkRows(OwnerWrite write, long transactionId) {
     KeyGuard guard = keysOf(write.schema());
     if (guard != null) {
-      guard.check(write.rows(), transactionId, write.areSuccessors());
+      guard.check(write, transactionId);
     }
   }
 
@@ -60,7 +60,7 @@ final class ChunkOwner implements AutoCloseable {
    */
   long[] checkRows(OwnerWrite write, long transactionId, List<Integer> arbiters) {
     KeyGuard guard = arbiterOf(write.schema());
-    return guard.check(write.rows(), transactionId, indexes(guard, arbiters));
+    return guard.check(write, transactionId, indexes(guard, arbiters));
   }
 
   /** Finds the rows that block some of the new rows, none of which is to be proposed now. */

@@ -53,6 +53,10 @@ final class KeyGuard implements AutoCloseable {
   private final List<KeyEncoder> encoders = new ArrayList<>();
   private final boolean[] hasTime;
   private final int timeColumn;
+
+  /** The columns up to the last one of a key, or the time. */
+  private final int neededColumns;
+
   private final BatchEntryCodec.Reader reader;
 
   /** The thread that applies a proposal removes it: the chunk may never be written again. */
@@ -83,6 +87,12 @@ final class KeyGuard implements AutoCloseable {
       probes.add(new KeyProbe(chunk, key));
       encoders.add(new KeyEncoder(schema, key));
     }
+    this.neededColumns =
+        1
+            + schema.uniqueKeys().stream()
+                .flatMap(key -> key.columnIds().stream())
+                .mapToInt(schema::indexOf)
+                .reduce(timeColumn, Math::max);
     this.highWater = timeColumn < 0 ? Long.MAX_VALUE : latest();
   }
 
@@ -120,15 +130,14 @@ final class KeyGuard implements AutoCloseable {
    * Checks the rows of a write; {@link #proposed} must follow when it is proposed.
    *
    * @param transactionId the writer's transaction, 0 for a commit of its own
-   * @param areSuccessors whether each row has the keys of a row that the writer has deleted, so
-   *     that no other transaction can hold them
    * @throws OrreryException {@code 23505}, {@code 40001}
    */
-  void check(byte[] rows, long transactionId, boolean areSuccessors) {
-    if (areSuccessors) {
+  void check(OwnerWrite write, long transactionId) {
+    // No other transaction can hold the keys of rows that the writer has deleted.
+    if (write.areSuccessors()) {
       hashes = null;
     } else {
-      long[] _ = check(rows, transactionId, Set.of());
+      long[] _ = check(write, transactionId, Set.of());
     }
   }
 
@@ -141,7 +150,8 @@ final class KeyGuard implements AutoCloseable {
    *     empty without arbiters
    * @throws OrreryException {@code 23505} for the other keys, {@code 40001}
    */
-  long[] check(byte[] rows, long transactionId, Set<Integer> arbiters) {
+  long[] check(OwnerWrite write, long transactionId, Set<Integer> arbiters) {
+    byte[] rows = write.rows();
     List<LongSet> own = new ArrayList<>(probes.size());
     for (int i = 0; i < probes.size(); i++) {
       own.add(new LongSet());
@@ -151,7 +161,11 @@ final class KeyGuard implements AutoCloseable {
     boolean hasTwins = false;
     long[] conflicts = {};
     reader.open(rows, 0, rows.length, schema);
-    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
+    int left = write.rowCount();
+    for (Batch batch = reader.next(left, neededColumns);
+        batch != null;
+        batch = reader.next(left, neededColumns)) {
+      left -= batch.rowCount();
       long[] found = new long[arbiters.isEmpty() ? 0 : batch.rowCount()];
       Arrays.fill(found, NO_CONFLICT);
       for (int key : arbiters) {
@@ -360,7 +374,7 @@ final class KeyGuard implements AutoCloseable {
         case NONE -> {}
         case COMMITTED, OWN -> {
           if (conflicts == null) {
-            throw duplicate(batch, batch.position(i), key);
+            throw duplicate(reader.completed(batch), batch.position(i), key);
           }
           conflicts[batch.position(i)] = matches.value(i);
         }

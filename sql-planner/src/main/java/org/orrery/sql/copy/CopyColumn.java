@@ -28,6 +28,7 @@ public final class CopyColumn {
   private final boolean isRepeating;
   private final byte[] lastText = new byte[REMEMBERED_BYTES_MAX];
   private final boolean isDouble;
+  private final boolean isSingle;
 
   /** The greatest value of an integer type; 0 for other types. */
   private final long integerMax;
@@ -47,6 +48,7 @@ public final class CopyColumn {
     this.settings = settings;
     this.isRepeating = type == BuiltinTypes.TIMESTAMPTZ || type == BuiltinTypes.TIMESTAMP;
     this.isDouble = type == BuiltinTypes.FLOAT8;
+    this.isSingle = type == BuiltinTypes.FLOAT4;
     this.integerMax = integerMax(type);
     this.vector = Vector.allocate(type.kind(), Batch.ROWS_MAX);
   }
@@ -136,6 +138,9 @@ public final class CopyColumn {
     if (integerMax > 0) {
       return PlainNumbers.readInteger(
           data, from, limit, integerMax, ((LongVector) vector).values(), row);
+    }
+    if (isSingle) {
+      return PlainNumbers.readSingle(data, from, limit, ((DoubleVector) vector).values(), row);
     }
     if (isLastPlain
         && lastLength <= limit - from

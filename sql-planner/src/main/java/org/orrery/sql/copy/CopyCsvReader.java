@@ -120,6 +120,10 @@ final class CopyCsvReader extends CopyReader {
         at = end + 1;
         continue;
       }
+      if (column == plain.length - 1 && end >= 0 && end < limit && data[end] == '\n') {
+        contentEnd = end;
+        return afterLineEnd(data, end, limit);
+      }
       int fieldStart = at;
       at = scanField(data, at, limit);
       if (at == INCOMPLETE) {

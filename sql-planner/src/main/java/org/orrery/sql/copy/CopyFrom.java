@@ -1,8 +1,10 @@
 package org.orrery.sql.copy;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -61,15 +63,19 @@ final class CopyFrom {
     this.context = session.execution();
     this.compiler = new OperatorFactory(context).expressions();
     TableExpressions expressions = session.planner().tableExpressions(table, session.planning());
-    List<String> read = columns.stream().map(CopyColumn::name).toList();
+    Map<String, Integer> read = new HashMap<>();
+    for (int i = 0; i < columns.size(); i++) {
+      read.put(columns.get(i).name(), i);
+    }
     var given = new ArrayList<Integer>();
     var values = new ArrayList<Expr>();
     for (int i = 0; i < table.columns().size(); i++) {
       ColumnEntry column = table.columns().get(i);
       Expr missing = expressions.defaults().get(i);
-      if (read.contains(column.name())) {
+      Integer place = read.get(column.name());
+      if (place != null) {
         given.add(i);
-        values.add(new Expr.Input(read.indexOf(column.name()), column.type()));
+        values.add(new Expr.Input(place, column.type()));
       } else {
         values.add(missing == null ? new Expr.Constant(null, column.type()) : missing);
       }

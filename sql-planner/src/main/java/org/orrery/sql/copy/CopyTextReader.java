@@ -99,6 +99,10 @@ final class CopyTextReader extends CopyReader {
         at = end + 1;
         continue;
       }
+      if (column == width - 1 && end >= 0 && end < limit && data[end] == '\n') {
+        contentEnd = end;
+        return lineEndAt(data, end, limit, start);
+      }
       int fieldStart = at;
       boolean hasEscape = false;
       int low = Byte.MAX_VALUE;

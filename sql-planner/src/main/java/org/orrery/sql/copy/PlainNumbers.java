@@ -1,6 +1,7 @@
 package org.orrery.sql.copy;
 
-import java.util.stream.DoubleStream;
+import org.orrery.data.number.FloatCodec;
+import org.orrery.data.number.NearestDouble;
 
 /**
  * Reads numbers of the usual form, {@code -123.45}, while it looks for the end of their field, so
@@ -14,12 +15,6 @@ final class PlainNumbers {
 
   /** So many digits fit a long. */
   private static final int INTEGER_DIGITS_MAX = 18;
-
-  /** So many digits are exact in a double, so one division rounds rightly. */
-  private static final int DOUBLE_DIGITS_MAX = 15;
-
-  private static final double[] POWERS =
-      DoubleStream.iterate(1, power -> power * 10).limit(DOUBLE_DIGITS_MAX + 1).toArray();
 
   private PlainNumbers() {}
 
@@ -63,11 +58,21 @@ final class PlainNumbers {
         decimals++;
       }
     }
-    if (whole == 0 || whole + decimals > DOUBLE_DIGITS_MAX) {
+    if (whole == 0 || whole + decimals > INTEGER_DIGITS_MAX) {
       return OTHER;
     }
-    double value = decimals == 0 ? (double) mantissa : mantissa / POWERS[decimals];
+    double value = decimals == 0 ? (double) mantissa : NearestDouble.of(mantissa, decimals);
     target[row] = isNegative ? -value : value;
     return at;
+  }
+
+  /** As {@link #readInteger}, of a float4. */
+  static int readSingle(byte[] data, int from, int limit, double[] target, int row) {
+    int end = readDouble(data, from, limit, target, row);
+    if (end == OTHER || FloatCodec.isBetweenSingles(target[row])) {
+      return OTHER;
+    }
+    target[row] = (float) target[row];
+    return end;
   }
 }

@@ -18,7 +18,12 @@ class PlainNumbersTest {
   void aValueThatIsReadInPassingIsTheCodecs() {
     var random = new Random(3);
     for (SqlType type :
-        List.of(BuiltinTypes.INT2, BuiltinTypes.INT4, BuiltinTypes.INT8, BuiltinTypes.FLOAT8)) {
+        List.of(
+            BuiltinTypes.INT2,
+            BuiltinTypes.INT4,
+            BuiltinTypes.INT8,
+            BuiltinTypes.FLOAT4,
+            BuiltinTypes.FLOAT8)) {
       var column = new CopyColumn("c", type, -1, FormatSettings.DEFAULT);
       int taken = 0;
       for (int round = 0; round < 20_000; round++) {

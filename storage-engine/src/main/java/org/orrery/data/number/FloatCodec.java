@@ -89,10 +89,15 @@ public final class FloatCodec implements TypeCodec {
     if (!isSingle) {
       return signed;
     }
-    // Rounding twice errs only if the double lies in the middle between two floats.
-    return Long.numberOfTrailingZeros(Double.doubleToRawLongBits(value)) == FLOAT_LOST_BITS - 1
-        ? parseSlowly(text, start, end, offset, length)
-        : (float) signed;
+    return isBetweenSingles(value) ? parseSlowly(text, start, end, offset, length) : (float) signed;
+  }
+
+  /**
+   * Whether a double lies in the middle between two normal floats. Only then may rounding twice
+   * err.
+   */
+  public static boolean isBetweenSingles(double value) {
+    return Long.numberOfTrailingZeros(Double.doubleToRawLongBits(value)) == FLOAT_LOST_BITS - 1;
   }
 
   private double parseSlowly(byte[] text, int start, int end, int offset, int length) {

@@ -166,8 +166,8 @@ public final class BatchEntryCodec {
     private Vector gather(int column, Batch batch, int from, int count) {
       Vector source = batch.column(column);
       Vector target = gathered[column];
-      if (target == null) {
-        target = Vector.allocate(source.kind(), Batch.ROWS_MAX);
+      if (target == null || target.capacity() < count) {
+        target = Vector.allocate(source.kind(), target == null ? count : Batch.ROWS_MAX);
         gathered[column] = target;
       }
       target.clear();
@@ -213,6 +213,9 @@ public final class BatchEntryCodec {
     private MemorySegment source = MemorySegment.NULL;
     private long at;
     private long end;
+
+    /** Where the blocks of the last batch begin, if it was read in part. */
+    private long lastAt;
 
     /** The vector that each encoded column goes to; vectors of dropped columns are ignored. */
     private Vector[] targets = {};
@@ -293,19 +296,44 @@ public final class BatchEntryCodec {
 
     /** The next batch, valid until the one after it; null at the end. */
     public @Nullable Batch next() {
+      return next(Integer.MAX_VALUE, columns.length);
+    }
+
+    /**
+     * The next batch, which may end behind its first columns. Blocks cannot be skipped, so only a
+     * body's last batch does.
+     *
+     * @param rowsLeft how many rows of the body were not read yet
+     * @param columnCount how many of the schema's columns are needed
+     */
+    public @Nullable Batch next(int rowsLeft, int columnCount) {
       if (at >= end) {
         return null;
       }
       cursor.open(source, at, end - at);
       int rows = cursor.getCount(Batch.ROWS_MAX);
       at = end - cursor.remaining();
-      for (Vector target : targets) {
-        at += decoder.decode(source, at, end - at, target);
-        if (rows != decoder.rows()) {
-          throw OrreryException.of(SqlState.DATA_CORRUPTED, "ragged columns in the log");
-        }
+      if (rows == rowsLeft
+          && lacking == null
+          && Arrays.equals(columns, 0, columnCount, targets, 0, columnCount)) {
+        lastAt = at;
+        Vector[] first = Arrays.copyOf(columns, columnCount);
+        decoder.decodeAll(source, at, end - at, rows, first);
+        at = end;
+        return new Batch(first, rows);
       }
+      at += decoder.decodeAll(source, at, end - at, rows, targets);
       return new Batch(columns, rows).lacking(lacking);
+    }
+
+    /** The batch that was read last, with all columns and the same positions. */
+    public Batch completed(Batch last) {
+      if (last.columns().length == columns.length) {
+        return last;
+      }
+      int rows = decoder.rows();
+      decoder.decodeAll(source, lastAt, end - lastAt, rows, targets);
+      return new Batch(columns, rows);
     }
   }
 }

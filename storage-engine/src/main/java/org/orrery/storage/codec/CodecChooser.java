@@ -19,6 +19,9 @@ final class CodecChooser {
 
   private static final int LINE_GAIN_DENOMINATOR = 10;
 
+  /** Up to here RAW is taken at once: a small write has such a stream for each column. */
+  private static final int UNWEIGHED_BYTES_MAX = 32;
+
   /** Streams of fewer bytes are not worth a look for a factor. */
   private static final int FACTOR_BYTES_MIN = 64;
 
@@ -99,6 +102,11 @@ final class CodecChooser {
       codec = IntegerCodec.CONST;
       return;
     }
+    rawBytes = (Long.SIZE - Long.numberOfLeadingZeros(max - min) + 7) / 8;
+    if (rawBytes * count <= UNWEIGHED_BYTES_MAX) {
+      codec = IntegerCodec.RAW;
+      return;
+    }
     plain.choose(values, 0, count, extent, Integer.MAX_VALUE);
     codec = IntegerCodec.FOR;
     int best = plain.bytes();
@@ -109,7 +117,7 @@ final class CodecChooser {
       best = differences.bytes();
     }
     best = chooseLine(values, count, best);
-    rawBytes = (Long.SIZE - Long.numberOfLeadingZeros(max - min) + 7) / 8;
+
     if (rawBytes * count < best) {
       codec = IntegerCodec.RAW;
       best = rawBytes * count;

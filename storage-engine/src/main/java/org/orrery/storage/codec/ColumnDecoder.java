@@ -134,6 +134,26 @@ public final class ColumnDecoder {
     rows = total;
   }
 
+  /**
+   * Decodes blocks that follow each other, one for each vector.
+   *
+   * @param rowCount the rows that each block must have
+   * @return bytes the blocks took
+   */
+  public long decodeAll(
+      MemorySegment source, long offset, long length, int rowCount, Vector[] targets) {
+    try {
+      cursor.open(source, offset, length);
+      for (Vector target : targets) {
+        decode(length, null, target);
+        Corruption.check(rows == rowCount, "ragged columns");
+      }
+      return length - cursor.remaining();
+    } catch (IndexOutOfBoundsException e) {
+      throw Corruption.of("value out of range").causedBy(e);
+    }
+  }
+
   /** Whether the block decoded last has the values of all rows, wanted or not. */
   public boolean isWhole() {
     return !isPartial && !bytes.isPartial;

@@ -99,6 +99,7 @@ public final class ColumnEncoder {
   private final double[] doubles = new double[BlockLimits.BLOCK_ROWS_MAX];
   private int decimalExponent = Decimalizer.NOT_DECIMAL;
   private boolean hasMantissas;
+  private boolean hasOneDouble;
   private boolean isQuick;
   private boolean isDense;
   private boolean hasShortDecimals;
@@ -164,6 +165,7 @@ public final class ColumnEncoder {
         "rows of a block");
     decimalExponent = Decimalizer.NOT_DECIMAL;
     hasMantissas = false;
+    hasOneDouble = false;
     hasShortDecimals = false;
     target.putByte(vector.kind().code());
     target.putVarint(rows);
@@ -193,7 +195,7 @@ public final class ColumnEncoder {
    * that sums can be exact, or {@link Decimalizer#NOT_DECIMAL}.
    */
   public int decimalExponent() {
-    return decimalExponent;
+    return hasOneDouble ? Decimalizer.leastExponent(doubles[0]) : decimalExponent;
   }
 
   /**
@@ -232,7 +234,7 @@ public final class ColumnEncoder {
     System.arraycopy(values, from, doubles, 0, rows);
     NullMask.fill(nulls, doubles, rows);
     if (isConstant(rows)) {
-      decimalExponent = Decimalizer.leastExponent(doubles[0]);
+      hasOneDouble = true;
       target.putByte(DOUBLE_CONST);
       target.putLong(Double.doubleToRawLongBits(doubles[0]));
       return BlockCodec.CONST;
@@ -283,7 +285,12 @@ public final class ColumnEncoder {
       longs[i] = Double.doubleToRawLongBits(doubles[i]);
     }
     target.putByte(DOUBLE_SPLIT);
-    split.encode(longs, rows, integers, target);
+    Dense forms = dense(rows);
+    if (forms == null) {
+      split.encode(longs, rows, integers, target);
+    } else {
+      split.encodeDensely(longs, rows, forms.integers, target);
+    }
     if (target.size() - start <= 1 + rows * Double.BYTES) {
       return BlockCodec.SPLIT;
     }

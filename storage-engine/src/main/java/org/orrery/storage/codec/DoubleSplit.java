@@ -10,63 +10,45 @@ package org.orrery.storage.codec;
  */
 final class DoubleSplit {
 
-  /** Where to cut at least: sign and exponent, and all but 16 bits more. */
-  private static final int BITS_MIN = 36;
-
   /** Where to cut at most: sign and exponent alone. */
   private static final int BITS_MAX = 52;
 
-  private static final int STEP = 4;
-
-  private final PackWindow window = new PackWindow();
   private final long[] part = new long[BlockLimits.BLOCK_ROWS_MAX];
 
-  /** Appends {@code bits[0..count)}, the doubles' raw bits. */
+  /** Appends {@code bits[0..count)}, the doubles' raw bits, in parts that ints hold. */
   void encode(long[] bits, int count, IntegerEncoder integers, EncodeBuffer target) {
-    int lower = cut(bits, count);
-    target.putByte(lower);
-    for (int i = 0; i < count; i++) {
-      part[i] = bits[i] >>> lower;
-    }
-    integers.encode(part, count, target);
-    long mask = (1L << lower) - 1;
-    for (int i = 0; i < count; i++) {
-      part[i] = bits[i] & mask;
-    }
-    integers.encode(part, count, target);
-  }
-
-  /** The number of lower bits that makes both parts smallest, by what their packed words take. */
-  private int cut(long[] bits, int count) {
     long all = 0;
     for (int i = 0; i < count; i++) {
       all |= bits[i];
     }
     int zeros = Math.min(BITS_MAX, Long.numberOfTrailingZeros(all));
-    int best = BITS_MAX;
-    int bestBytes = Integer.MAX_VALUE;
-    for (int lower = BITS_MAX; lower >= BITS_MIN; lower -= STEP) {
-      int lowerBytes = PackWindow.packedBytes(count, lower);
-      int bytes = upperBytes(bits, count, lower, bestBytes - lowerBytes) + lowerBytes;
-      if (bytes < bestBytes) {
-        best = lower;
-        bestBytes = bytes;
-      }
-    }
-    return zeros > 0 && upperBytes(bits, count, zeros, bestBytes) < bestBytes ? zeros : best;
+    int lower = zeros >= GridDoubles.SINGLE_ZEROS ? zeros : Integer.SIZE;
+    target.putByte(lower);
+    integers.encode(upper(bits, count, lower), count, target);
+    integers.encode(lower(bits, count, lower), count, target);
   }
 
-  /** Exact up to {@code bytesMax}. */
-  private int upperBytes(long[] bits, int count, int lower, int bytesMax) {
-    long min = Long.MAX_VALUE;
-    long max = Long.MIN_VALUE;
+  /**
+   * The same for values of both signs or of many sizes, whose few exponents may get a dictionary.
+   */
+  void encodeDensely(long[] bits, int count, RepeatedIntegers integers, EncodeBuffer target) {
+    target.putByte(BITS_MAX);
+    integers.encode(upper(bits, count, BITS_MAX), count, target);
+    integers.encode(lower(bits, count, BITS_MAX), count, target);
+  }
+
+  private long[] upper(long[] bits, int count, int lower) {
     for (int i = 0; i < count; i++) {
       part[i] = bits[i] >>> lower;
-      min = Math.min(min, part[i]);
-      max = Math.max(max, part[i]);
     }
-    window.choose(part, 0, count, new Extent(min, max), bytesMax);
-    return window.bytes();
+    return part;
+  }
+
+  private long[] lower(long[] bits, int count, int lower) {
+    for (int i = 0; i < count; i++) {
+      part[i] = bits[i] & ((1L << lower) - 1);
+    }
+    return part;
   }
 
   /** Reads what {@link #encode} wrote. */

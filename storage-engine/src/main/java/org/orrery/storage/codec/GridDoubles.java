@@ -11,10 +11,13 @@ import java.util.Arrays;
  */
 final class GridDoubles {
   /** The last bits of a double that are zeros if it has single precision. */
-  private static final int SINGLE_ZEROS = Double.PRECISION - Float.PRECISION;
+  static final int SINGLE_ZEROS = Double.PRECISION - Float.PRECISION;
 
   /** Pairs of neighbours in a sample. Neighbours are few steps apart. */
   private static final int SAMPLED_PAIRS = 24;
+
+  /** Values that take more on their grid are also tried without it. */
+  private static final int GOOD_BITS_MAX = 10;
 
   private static final double PLACE_MAX = 0x1p52;
 
@@ -42,13 +45,13 @@ final class GridDoubles {
     zeros = Long.numberOfTrailingZeros(all) >= SINGLE_ZEROS ? SINGLE_ZEROS : 0;
     Grid grid = Grid.of(sample, takeSample(values, count), zeros > 0);
     int start = target.size();
-    boolean isExact = encodeOn(grid, values, count, target);
-    if (!isExact && grid.step() != 0) {
+    encodeOn(grid, values, count, target);
+    if (grid.step() != 0 && RepeatedIntegers.bitsFrom(start, count, target) > GOOD_BITS_MAX) {
       int trial = target.size();
       encodeOn(Grid.NONE, values, count, target);
       target.keepSmaller(start, trial, 100);
     }
-    return Byte.SIZE * (target.size() - start) < (Double.PRECISION - zeros) * count;
+    return RepeatedIntegers.bitsFrom(start, count, target) < Double.PRECISION - zeros;
   }
 
   private int takeSample(double[] values, int count) {
@@ -63,8 +66,7 @@ final class GridDoubles {
     return taken;
   }
 
-  /** Returns whether all corrections are the same. */
-  private boolean encodeOn(Grid grid, double[] values, int count, EncodeBuffer target) {
+  private void encodeOn(Grid grid, double[] values, int count, EncodeBuffer target) {
     target.putByte(ColumnEncoder.DOUBLE_GRID);
     target.putByte(zeros);
     target.putLong(Double.doubleToRawLongBits(grid.step()));
@@ -77,7 +79,7 @@ final class GridDoubles {
       integers.encode(places, count, target);
       addNumbers(grid, places, count, zeros, -1, corrections);
     }
-    return integers.encode(corrections, count, target) == IntegerCodec.CONST;
+    integers.encode(corrections, count, target);
   }
 
   private void findPlaces(Grid grid, double[] values, int count) {

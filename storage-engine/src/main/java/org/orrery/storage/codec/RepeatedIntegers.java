@@ -36,18 +36,32 @@ final class RepeatedIntegers {
   /** Appends {@code values[0..count)} and returns their codec. */
   IntegerCodec encode(long[] values, int count, EncodeBuffer target) {
     int start = target.size();
-    IntegerCodec codec = encodeEach(values, count, target);
-    int trial = target.size();
-    long bits = (long) Byte.SIZE * (trial - start);
-    if (bits < (long) BITS_MIN * count || 100 * countChanges(values, count) > PERCENT_MAX * count) {
+    IntegerCodec codec = integers.encode(values, count, target);
+    if (bitsFrom(start, count, target) < BITS_MIN) {
       return codec;
     }
+    if (100 * countChanges(values, count) <= PERCENT_MAX * count
+        && tryChanges(values, count, start, target)) {
+      return IntegerCodec.CHANGES;
+    }
+    return tryDictionary(values, count, start, target) ? IntegerCodec.DICTIONARY : codec;
+  }
+
+  /** The bits that each value takes in the stream at the end of a buffer. */
+  static int bitsFrom(int start, int count, EncodeBuffer target) {
+    return Byte.SIZE * (target.size() - start) / count;
+  }
+
+  /** Replaces the stream from {@code start} on, if that saves enough. */
+  private boolean tryChanges(long[] values, int count, int start, EncodeBuffer target) {
+    int trial = target.size();
     int changeCount = findChanges(values, count);
     target.putByte(IntegerCodec.CHANGES.code());
     NullMask.encodeBits(mask, count, target);
-    encodeEach(changes, changeCount, target);
-    int percentMax = codec == IntegerCodec.DICTIONARY ? 100 : PERCENT_MAX;
-    return target.keepSmaller(start, trial, percentMax) ? IntegerCodec.CHANGES : codec;
+    int inner = target.size();
+    integers.encode(changes, changeCount, target);
+    tryDictionary(changes, changeCount, inner, target);
+    return target.keepSmaller(start, trial, PERCENT_MAX);
   }
 
   private static int countChanges(long[] values, int count) {
@@ -75,17 +89,15 @@ final class RepeatedIntegers {
     return last + 1;
   }
 
-  /** Appends a value or a code for each row. */
-  private IntegerCodec encodeEach(long[] values, int count, EncodeBuffer target) {
-    int start = target.size();
-    IntegerCodec codec = integers.encode(values, count, target);
+  /** As {@link #tryChanges}. */
+  private boolean tryDictionary(long[] values, int count, int start, EncodeBuffer target) {
     int trial = target.size();
-    int bits = Byte.SIZE * (trial - start) / count;
+    int bits = bitsFrom(start, count, target);
     // The codes may take half of the present bits.
     int entriesMax = Math.min(count / 2, 1 << Math.min(SLOT_BITS, bits / 2));
     int entryCount = bits < BITS_MIN ? 0 : findEntries(values, count, entriesMax);
     if (entryCount == 0) {
-      return codec;
+      return false;
     }
     // So values that are close to each other have such codes, too.
     Arrays.sort(entries, 0, entryCount);
@@ -99,7 +111,7 @@ final class RepeatedIntegers {
     target.putVarint(entryCount);
     integers.encode(entries, entryCount, target);
     integers.encode(codes, count, target);
-    return target.keepSmaller(start, trial, PERCENT_MAX) ? IntegerCodec.DICTIONARY : codec;
+    return target.keepSmaller(start, trial, PERCENT_MAX);
   }
 
   /**

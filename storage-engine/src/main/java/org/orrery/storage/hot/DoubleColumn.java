@@ -53,11 +53,8 @@ final class DoubleColumn extends HotColumn {
 
   @Override
   public void gather(int[] rows, int from, int count, Vector target) {
-    if (nulls.isEmpty()) {
-      values.gather(rows, from, count, ((DoubleVector) target).values());
-    } else {
-      super.gather(rows, from, count, target);
-    }
+    values.gather(rows, from, count, ((DoubleVector) target).values());
+    nulls.gather(rows, from, count, target);
   }
 
   @Override

@@ -56,11 +56,8 @@ public final class LongColumn extends HotColumn {
 
   @Override
   public void gather(int[] rows, int from, int count, Vector target) {
-    if (nulls.isEmpty()) {
-      values.gather(rows, from, count, ((LongVector) target).values());
-    } else {
-      super.gather(rows, from, count, target);
-    }
+    values.gather(rows, from, count, ((LongVector) target).values());
+    nulls.gather(rows, from, count, target);
   }
 
   @Override

@@ -85,6 +85,20 @@ final class NumericColumn extends HotColumn {
   }
 
   @Override
+  public void gather(int[] rows, int from, int count, Vector target) {
+    if (bigCount > 0) {
+      super.gather(rows, from, count, target);
+      return;
+    }
+    var vector = (NumericVector) target;
+    mantissas.gather(rows, from, count, vector.mantissas());
+    for (int i = 0; i < count; i++) {
+      vector.scales()[i] = scales.get(rows[from + i]);
+    }
+    nulls.gather(rows, from, count, target);
+  }
+
+  @Override
   public void readRow(int row, Vector target, int targetRow) {
     if (isNull(row)) {
       target.setNull(targetRow);

@@ -22,6 +22,7 @@ public enum SampleSeries {
   FEW_FRACTIONS(PhysicalKind.DOUBLE, 7),
   SINGLE_NOISE(PhysicalKind.DOUBLE, 20),
   HALF_NULL_NOISE(PhysicalKind.DOUBLE, 31),
+  SINGLE_NOISE_AROUND_ZERO(PhysicalKind.DOUBLE, 30),
   HALVES(PhysicalKind.DOUBLE, 4),
   FEW_IDENTIFIERS(PhysicalKind.LONG, 6),
   RARE_NULLS(PhysicalKind.LONG, 1),
@@ -67,6 +68,7 @@ public enum SampleSeries {
       case FEW_FRACTIONS -> Math.sqrt(random.nextInt(16));
       case SINGLE_NOISE -> (double) (50 + random.nextFloat());
       case HALF_NULL_NOISE -> random.nextBoolean() ? null : 50 + random.nextDouble();
+      case SINGLE_NOISE_AROUND_ZERO -> (double) (float) random.nextGaussian();
       case HALVES -> walk / 2.0;
       case FEW_IDENTIFIERS -> new Random(random.nextInt(16)).nextLong();
       case RARE_NULLS -> random.nextInt(100) == 0 ? null : 7L;

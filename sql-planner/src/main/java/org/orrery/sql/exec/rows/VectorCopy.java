@@ -208,8 +208,13 @@ public final class VectorCopy {
       int count,
       DoubleVector target,
       int targetRow) {
-    double[] from = source.values();
     double[] to = target.values();
+    if (count == 1) {
+      // The other decimals of its block need no conversion.
+      to[targetRow] = source.getDouble(selection == null ? first : selection[first]);
+      return;
+    }
+    double[] from = source.values();
     if (selection == null) {
       System.arraycopy(from, first, to, targetRow, count);
       return;
