@@ -17,6 +17,7 @@ final class CopyCsvReader extends CopyReader {
   private static final int INCOMPLETE = -1;
 
   private final CopyOptions options;
+  private final StopBytes stops;
   private final byte delimiter;
   private final byte quote;
   private final byte escape;
@@ -30,6 +31,7 @@ final class CopyCsvReader extends CopyReader {
   private int position;
   private boolean wasQuoted;
   private boolean inQuotes;
+  private boolean isAscii;
   private boolean isDone;
   private int contentEnd;
   private long linesInside;
@@ -38,6 +40,7 @@ final class CopyCsvReader extends CopyReader {
       String tableName, List<CopyColumn> columns, CopyBuffer buffer, CopyOptions options) {
     super(tableName, columns, buffer);
     this.options = options;
+    this.stops = StopBytes.of(options);
     this.delimiter = options.delimiter();
     this.quote = options.quote();
     this.escape = options.escape();
@@ -174,15 +177,18 @@ final class CopyCsvReader extends CopyReader {
 
   /**
    * Reads one field into the scratch; returns where it ends, or {@link #INCOMPLETE} when an escape
-   * character is the last byte there is. Sets {@link #wasQuoted} and {@link #inQuotes}.
+   * character is the last byte there is. Sets {@link #wasQuoted}, {@link #isAscii} and {@link
+   * #inQuotes}.
    */
   private int scanField(byte[] data, int start, int limit) {
     wasQuoted = false;
     inQuotes = false;
     scratch.truncate(0);
-    int at = start;
+    isAscii = true;
+    int at = stops.copy(data, start, limit, isAscii, scratch);
     while (at < limit) {
       int c = data[at];
+      isAscii &= c > 0;
       if (inQuotes) {
         if (c == escape && at + 1 < limit && (data[at + 1] == quote || data[at + 1] == escape)) {
           scratch.writeByte(data[at + 1]);
@@ -206,7 +212,7 @@ final class CopyCsvReader extends CopyReader {
       } else {
         scratch.writeByte(c);
       }
-      at++;
+      at = stops.copy(data, at + 1, limit, isAscii, scratch);
     }
     return at;
   }
@@ -251,21 +257,12 @@ final class CopyCsvReader extends CopyReader {
       return;
     }
     try {
-      column.parse(scratch.array(), 0, length, isAscii(), rowCount);
+      column.parse(scratch.array(), 0, length, isAscii, rowCount);
       if (!wasQuoted) {
         column.wasPlain(length);
       }
     } catch (OrreryException e) {
       throw atColumn(e, column, scratch.array(), 0, length);
     }
-  }
-
-  private boolean isAscii() {
-    byte[] bytes = scratch.array();
-    int low = 1;
-    for (int i = 0; i < scratch.length(); i++) {
-      low = Math.min(low, bytes[i]);
-    }
-    return low > 0;
   }
 }

@@ -19,6 +19,7 @@ final class CopyTextReader extends CopyReader {
   private static final int INCOMPLETE = -1;
 
   private final byte delimiter;
+  private final StopBytes stops;
   private final byte[] nullText;
   private final CopyOptions.Header header;
   private final ByteSink scratch = new ByteSink(256);
@@ -33,9 +34,13 @@ final class CopyTextReader extends CopyReader {
   /** End of the row's content, before its line end. */
   private int contentEnd;
 
+  private boolean fieldHasEscape;
+  private boolean isFieldAscii;
+
   CopyTextReader(
       String tableName, List<CopyColumn> columns, CopyBuffer buffer, CopyOptions options) {
     super(tableName, columns, buffer);
+    this.stops = StopBytes.of(options);
     this.delimiter = options.delimiter();
     this.nullText = options.nullText();
     this.header = options.header();
@@ -104,27 +109,12 @@ final class CopyTextReader extends CopyReader {
         return lineEndAt(data, end, limit, start);
       }
       int fieldStart = at;
-      boolean hasEscape = false;
-      int low = Byte.MAX_VALUE;
-      int c = 0;
-      while (at < limit) {
-        c = data[at];
-        if (c == delimiter || c == '\n' || c == '\r') {
-          break;
-        }
-        low = Math.min(low, c);
-        if (c == '\\') {
-          hasEscape = true;
-          at++;
-        }
-        at++;
-      }
+      at = scanField(data, at, limit);
       if (at >= limit && !buffer.isEnd()) {
         return INCOMPLETE;
       }
       boolean isEnd = at >= limit;
-      at = Math.min(at, limit);
-      boolean isLineEnd = isEnd || c != delimiter;
+      boolean isLineEnd = isEnd || data[at] != delimiter;
       int next = isLineEnd && !isEnd ? lineEndAt(data, at, limit, start) : at;
       if (next == INCOMPLETE) {
         return INCOMPLETE;
@@ -138,7 +128,7 @@ final class CopyTextReader extends CopyReader {
         throw lineError(badFormat("extra data after last expected column"), start, limit);
       }
       if (column < width) {
-        value(columns.get(column), data, fieldStart, at, hasEscape, low > 0);
+        value(columns.get(column), data, fieldStart, at, fieldHasEscape, isFieldAscii);
       }
       column++;
       if (isLineEnd) {
@@ -153,6 +143,23 @@ final class CopyTextReader extends CopyReader {
       }
       at++;
     }
+  }
+
+  /**
+   * Returns where a field ends, or the limit. Sets {@link #fieldHasEscape} and {@link
+   * #isFieldAscii}.
+   */
+  private int scanField(byte[] data, int start, int limit) {
+    fieldHasEscape = false;
+    isFieldAscii = true;
+    int at = stops.next(data, start, limit, isFieldAscii);
+    while (at < limit && data[at] != delimiter && data[at] != '\n' && data[at] != '\r') {
+      boolean isEscape = data[at] == '\\';
+      fieldHasEscape |= isEscape;
+      isFieldAscii &= data[at] > 0;
+      at = stops.next(data, at + (isEscape ? 2 : 1), limit, isFieldAscii);
+    }
+    return at;
   }
 
   private static boolean isEndMarker(byte[] data, int start, int end) {
@@ -242,6 +249,7 @@ final class CopyTextReader extends CopyReader {
       int c = data[at++];
       if (c != '\\') {
         scratch.writeByte(c);
+        at = stops.copy(data, at, end, /* isAscii= */ false, scratch);
         continue;
       }
       if (at == end) {

@@ -13,6 +13,7 @@ import org.orrery.pgwire.spi.ResultSink.CopyOutput;
 final class CopyTo {
 
   private final CopyOptions options;
+  private final StopBytes stops;
   private final List<ResultColumn> columns;
   private final FormatSettings settings;
   private final CopyOutput target;
@@ -23,6 +24,7 @@ final class CopyTo {
   CopyTo(
       CopyOptions options, List<ResultColumn> columns, FormatSettings settings, CopyOutput target) {
     this.options = options;
+    this.stops = StopBytes.of(options);
     this.columns = columns;
     this.settings = settings;
     this.target = target;
@@ -126,7 +128,7 @@ final class CopyTo {
 
   private void writeEscaped() {
     byte[] bytes = value.array();
-    for (int i = 0; i < value.length(); i++) {
+    for (int i = copyPlain(0); i < value.length(); i = copyPlain(i + 1)) {
       int c = bytes[i];
       int letter =
           switch (c) {
@@ -155,7 +157,9 @@ final class CopyTo {
         isForced
             || Arrays.equals(bytes, 0, length, options.nullText(), 0, options.nullText().length)
             || (columns.size() == 1 && length == 2 && bytes[0] == '\\' && bytes[1] == '.');
-    for (int i = 0; i < length && !needsQuotes; i++) {
+    for (int i = stops.next(bytes, 0, length, /* isAscii= */ false);
+        i < length && !needsQuotes;
+        i++) {
       int c = bytes[i];
       needsQuotes = c == options.delimiter() || c == options.quote() || c == '\n' || c == '\r';
     }
@@ -164,12 +168,17 @@ final class CopyTo {
       return;
     }
     out.writeByte(options.quote());
-    for (int i = 0; i < length; i++) {
+    for (int i = copyPlain(0); i < length; i = copyPlain(i + 1)) {
       if (bytes[i] == options.quote() || bytes[i] == options.escape()) {
         out.writeByte(options.escape());
       }
       out.writeByte(bytes[i]);
     }
     out.writeByte(options.quote());
+  }
+
+  /** Writes the value's bytes up to one that may need an escape, and returns its place. */
+  private int copyPlain(int from) {
+    return stops.copy(value.array(), from, value.length(), /* isAscii= */ false, out);
   }
 }

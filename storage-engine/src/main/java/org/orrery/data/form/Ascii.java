@@ -3,6 +3,9 @@ package org.orrery.data.form;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
+import org.orrery.data.ByteSink;
 
 /** Character tests on bytes of UTF-8 text, and big-endian reads. Allocates nothing. */
 public final class Ascii {
@@ -11,6 +14,10 @@ public final class Ascii {
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+  private static final byte[] HEX_DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
+  private static final int[] HEX_VALUES =
+      IntStream.range(0, 128).map(c -> Character.digit(c, 16)).toArray();
 
   private Ascii() {}
 
@@ -31,13 +38,21 @@ public final class Ascii {
     return c >= 'A' && c <= 'Z' ? c + 32 : c;
   }
 
-  /** The value of a hexadecimal digit, or -1. */
+  /** The value of a hexadecimal digit, or -1. Branches would fail to predict digits and letters. */
   public static int hexDigit(int c) {
-    if (isDigit(c)) {
-      return c - '0';
+    return c >= 0 && c < HEX_VALUES.length ? HEX_VALUES[c] : -1;
+  }
+
+  /** Appends bytes as pairs of hexadecimal digits. */
+  public static void writeHex(byte[] bytes, int from, int end, ByteSink sink) {
+    sink.ensure(2 * (end - from));
+    byte[] target = sink.array();
+    int at = sink.length();
+    for (int i = from; i < end; i++) {
+      target[at++] = HEX_DIGITS[(bytes[i] >> 4) & 15];
+      target[at++] = HEX_DIGITS[bytes[i] & 15];
     }
-    int lower = c | 0x20;
-    return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
+    sink.advance(2 * (end - from));
   }
 
   /** The first position from {@code at} that holds no blank. */

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.form.Ascii;
 
 /** Addresses of IPv4 and IPv6 as text. */
 public final class InetText {
@@ -118,14 +119,13 @@ public final class InetText {
         System.arraycopy(v4, 0, target, at, 4);
         return at + 4;
       }
-      boolean isHex =
-          !parts[i].isEmpty()
-              && parts[i].length() <= 4
-              && parts[i].chars().allMatch(c -> c < 128 && Character.digit(c, 16) >= 0);
-      if (at > 14 || !isHex) {
+      int group = parts[i].isEmpty() || parts[i].length() > 4 ? -1 : 0;
+      for (int digit = 0; group >= 0 && digit < parts[i].length(); digit++) {
+        group = (group << 4) | Ascii.hexDigit(parts[i].charAt(digit));
+      }
+      if (at > 14 || group < 0) {
         return -1;
       }
-      int group = Integer.parseInt(parts[i], 16);
       target[at++] = (byte) (group >> 8);
       target[at++] = (byte) group;
     }

@@ -12,12 +12,13 @@ import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.TypeErrors;
 
 /**
- * float4 and float8. Numbers of at most 18 digits without an exponent are read by {@link
+ * float4 and float8. Numbers of at most 18 digits and 22 decimals are read by {@link
  * NearestDouble}.
  */
 public final class FloatCodec implements TypeCodec {
 
   private static final int PLAIN_DIGITS_MAX = 18;
+  private static final int NO_EXPONENT = -100;
 
   /** With no more decimals, a number is far from the least float. */
   private static final int PLAIN_DECIMALS_MAX = 22;
@@ -80,8 +81,13 @@ public final class FloatCodec implements TypeCodec {
         break;
       }
     }
-    boolean isPlain = at == end && at - first > (hasPoint ? 1 : 0);
-    if (!isPlain || decimals > PLAIN_DECIMALS_MAX) {
+    int exponent = at == end ? 0 : shortExponent(text, at, end);
+    boolean isPlain = exponent != NO_EXPONENT && at - first > (hasPoint ? 1 : 0);
+    for (decimals -= exponent; decimals < 0 && digits < PLAIN_DIGITS_MAX; decimals++) {
+      mantissa *= 10;
+      digits++;
+    }
+    if (!isPlain || decimals < 0 || decimals > PLAIN_DECIMALS_MAX) {
       return parseSlowly(text, start, end, offset, length);
     }
     double value = NearestDouble.of(mantissa, decimals);
@@ -98,6 +104,23 @@ public final class FloatCodec implements TypeCodec {
    */
   public static boolean isBetweenSingles(double value) {
     return Long.numberOfTrailingZeros(Double.doubleToRawLongBits(value)) == FLOAT_LOST_BITS - 1;
+  }
+
+  /** The value of a rest such as {@code e-05}, with up to two digits; else {@link #NO_EXPONENT}. */
+  private static int shortExponent(byte[] text, int at, int end) {
+    if (end - at < 2 || Ascii.toLower(text[at]) != 'e') {
+      return NO_EXPONENT;
+    }
+    boolean isNegative = text[at + 1] == '-';
+    int first = at + (isNegative || text[at + 1] == '+' ? 2 : 1);
+    if (first == end
+        || end - first > 2
+        || !Ascii.isDigit(text[first])
+        || !Ascii.isDigit(text[end - 1])) {
+      return NO_EXPONENT;
+    }
+    int value = (end - first - 1) * 10 * (text[first] - '0') + (text[end - 1] - '0');
+    return isNegative ? -value : value;
   }
 
   private double parseSlowly(byte[] text, int start, int end, int offset, int length) {

@@ -213,7 +213,8 @@ public final class FloatText {
       var one = digits.rounded(1);
       return Float.parseFloat(one.scientific()) == magnitude ? one : digits;
     }
-    if (magnitude < 0x1p24f) {
+    if (magnitude < 0x1p24f
+        || !FloatCodec.isBetweenSingles(FloatCodec.parseDouble(digits.scientific()))) {
       return digits;
     }
     var exact = new BigDecimal(magnitude);
@@ -303,7 +304,14 @@ public final class FloatText {
   private record Digits(String text, int exponent) {
 
     static Digits parse(String javaText) {
-      return of(new BigDecimal(javaText));
+      int mark = javaText.indexOf('E');
+      if (mark < 0) {
+        return of(new BigDecimal(javaText));
+      }
+      // One digit, the point, and either a lone 0 or digits that do not end in one.
+      String rest = javaText.substring(2, javaText.charAt(mark - 1) == '0' ? mark - 1 : mark);
+      return new Digits(
+          javaText.charAt(0) + rest, Integer.parseInt(javaText, mark + 1, javaText.length(), 10));
     }
 
     static Digits of(BigDecimal value) {

@@ -13,10 +13,6 @@ import org.orrery.data.form.TypeErrors;
 /** bytea: {@code \x} with hexadecimal digits, or the older escape form. */
 public final class ByteaCodec implements TypeCodec {
 
-  private static final byte[] HEX = {
-    '0', '1', '2', '3', '4', '5', '6', '7', '8', '9', 'a', 'b', 'c', 'd', 'e', 'f'
-  };
-
   @Override
   public void parseText(
       byte[] text,
@@ -113,10 +109,7 @@ public final class ByteaCodec implements TypeCodec {
       sink.ensure(2 + 2 * (end - start));
       sink.writeByte('\\');
       sink.writeByte('x');
-      for (int at = start; at < end; at++) {
-        sink.writeByte(HEX[data[at] >> 4 & 15]);
-        sink.writeByte(HEX[data[at] & 15]);
-      }
+      Ascii.writeHex(data, start, end, sink);
     } else {
       formatEscape(data, start, end, sink);
     }

@@ -61,20 +61,14 @@ final class ClockText {
     for (int i = digits.length(); i < FRACTION_DIGITS; i++) {
       micros *= 10;
     }
-    return digits.length() > FRACTION_DIGITS && roundsUp(digits, micros) ? micros + 1 : micros;
+    return digits.length() > FRACTION_DIGITS ? rounded(Double.parseDouble("." + digits)) : micros;
   }
 
-  /** Half goes to even, as C's {@code rint}. */
-  private static boolean roundsUp(String digits, long micros) {
-    char next = digits.charAt(FRACTION_DIGITS);
-    if (next != '5') {
-      return next > '5';
-    }
-    for (int i = FRACTION_DIGITS + 1; i < digits.length(); i++) {
-      if (digits.charAt(i) != '0') {
-        return true;
-      }
-    }
-    return (micros & 1) != 0;
+  /**
+   * A fraction of a second in microseconds. PostgreSQL rounds a product of doubles, which decides
+   * where a half goes.
+   */
+  static long rounded(double fraction) {
+    return (long) Math.rint(fraction * Dates.MICROS_PER_SECOND);
   }
 }

@@ -88,10 +88,9 @@ final class DatetimeText {
       return;
     }
     sink.writeByte('.');
-    int rest = micros;
-    for (int unit = 100_000; rest != 0; unit /= 10) {
-      sink.writeByte('0' + rest / unit);
-      rest %= unit;
+    sink.writeDigits(micros, 6);
+    while (sink.array()[sink.length() - 1] == '0') {
+      sink.truncate(sink.length() - 1);
     }
   }
 

@@ -4,9 +4,9 @@ import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 
 /**
- * Reads the usual forms {@code YYYY-MM-DD} and {@code YYYY-MM-DD[ T]HH:MM:SS[.ffffff][±HH[:MM]]}
- * without allocation. Anything else, also anything out of range, is {@link #UNUSUAL} and left to
- * {@link DatetimeParser}.
+ * Reads the usual forms {@code YYYY-MM-DD} and {@code YYYY-MM-DD[ T]HH:MM:SS[.fffffffff][[
+ * ]±HH[[:]MM]]}, also with Z or UTC, without allocation. Anything else, also anything out of range,
+ * is {@link #UNUSUAL} and left to {@link DatetimeParser}.
  */
 final class FastDatetime {
 
@@ -14,7 +14,8 @@ final class FastDatetime {
   static final long UNUSUAL = Long.MIN_VALUE;
 
   private static final int DATE_LENGTH = 10;
-  private static final int TIME_LENGTH = 19;
+  private static final int CLOCK_LENGTH = 8;
+  private static final double[] POWERS = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
 
   private FastDatetime() {}
 
@@ -57,60 +58,72 @@ final class FastDatetime {
     int end = offset + length;
     int at = offset + DATE_LENGTH;
     if (length > DATE_LENGTH) {
-      long time = length < TIME_LENGTH ? UNUSUAL : timeAt(text, at);
+      int zone = Math.min(end, at + 1 + CLOCK_LENGTH);
+      while (zone < end && (Ascii.isDigit(text[zone]) || text[zone] == '.')) {
+        zone++;
+      }
+      long time = text[at] == ' ' || text[at] == 'T' ? time(text, at + 1, zone - at - 1) : UNUSUAL;
       if (time == UNUSUAL) {
         return UNUSUAL;
       }
       local += time;
-      at = offset + TIME_LENGTH;
-    }
-    if (at < end && text[at] == '.') {
-      int scale = 100_000;
-      for (at++; at < end && Ascii.isDigit(text[at]); at++) {
-        if (scale == 0) {
-          return UNUSUAL;
-        }
-        local += (text[at] - '0') * (long) scale;
-        scale /= 10;
-      }
+      at = zone;
     }
     return zoned(text, at, end, local, isZoned, settings);
   }
 
-  private static long timeAt(byte[] text, int at) {
-    int separator = text[at];
-    int hour = twoDigits(text, at + 1);
-    int minute = twoDigits(text, at + 4);
-    int second = twoDigits(text, at + 7);
+  /** Microseconds since midnight of {@code HH:MM:SS[.fffffffff]}. */
+  static long time(byte[] text, int at, int length) {
+    if (length < CLOCK_LENGTH || text[at + 2] != ':' || text[at + 5] != ':') {
+      return UNUSUAL;
+    }
+    int hour = twoDigits(text, at);
+    int minute = twoDigits(text, at + 3);
+    int second = twoDigits(text, at + 6);
+    long micros =
+        length == CLOCK_LENGTH ? 0 : fraction(text, at + CLOCK_LENGTH, length - CLOCK_LENGTH - 1);
     boolean isUsual =
-        (separator == ' ' || separator == 'T')
-            && text[at + 3] == ':'
-            && text[at + 6] == ':'
-            && hour >= 0
+        (hour | minute | second | micros) >= 0
             && hour < 24
-            && minute >= 0
             && minute < 60
-            && second >= 0
-            && second < 60;
-    return isUsual ? ((hour * 60L + minute) * 60 + second) * Dates.MICROS_PER_SECOND : UNUSUAL;
+            && second < 60
+            && micros < Dates.MICROS_PER_SECOND;
+    return isUsual
+        ? ((hour * 60L + minute) * 60 + second) * Dates.MICROS_PER_SECOND + micros
+        : UNUSUAL;
+  }
+
+  private static long fraction(byte[] text, int point, int digits) {
+    if (text[point] != '.' || digits >= POWERS.length) {
+      return UNUSUAL;
+    }
+    int value = 0;
+    for (int at = point + 1; at <= point + digits; at++) {
+      if (!Ascii.isDigit(text[at])) {
+        return UNUSUAL;
+      }
+      value = value * 10 + (text[at] - '0');
+    }
+    return ClockText.rounded(value / POWERS[digits]);
   }
 
   private static long zoned(
-      byte[] text, int at, int end, long local, boolean isZoned, FormatSettings settings) {
+      byte[] text, int start, int end, long local, boolean isZoned, FormatSettings settings) {
+    int at = Ascii.skipSpaces(text, start, end);
     if (at == end) {
       return isZoned ? settings.timeZone().toUtc(local) : local;
     }
     int seconds;
-    if (text[at] == 'Z' && at + 1 == end) {
+    if ((text[at] == 'Z' && at + 1 == end) || Ascii.equalsIgnoreCase(text, at, end - at, "utc")) {
       seconds = 0;
     } else {
       boolean isSigned = text[at] == '+' || text[at] == '-';
       int digits = end - at - 1;
-      if (!isSigned || (digits != 2 && (digits != 5 || text[at + 3] != ':'))) {
+      if (!isSigned || (digits != 2 && digits != 4 && (digits != 5 || text[at + 3] != ':'))) {
         return UNUSUAL;
       }
       int hours = twoDigits(text, at + 1);
-      int minutes = digits == 5 ? twoDigits(text, at + 4) : 0;
+      int minutes = digits == 2 ? 0 : twoDigits(text, end - 2);
       if (hours < 0 || hours > 15 || minutes < 0 || minutes > 59) {
         return UNUSUAL;
       }

@@ -21,6 +21,11 @@ public final class IntervalCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
+    long micros = FastDatetime.time(text, offset, length);
+    if (micros != FastDatetime.UNUSUAL) {
+      store(new Interval(0, 0, micros), typmod, target, row);
+      return;
+    }
     String word = TypeErrors.string(text, offset, length);
     store(IntervalParser.parse(word, typmod, settings.intervalStyle()), typmod, target, row);
   }

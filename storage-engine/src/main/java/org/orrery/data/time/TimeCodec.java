@@ -20,13 +20,17 @@ public final class TimeCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String word = TypeErrors.string(text, offset, length);
-    var fields = DatetimeParser.parse("time", word, settings, true);
-    if (fields.special != DatetimeFields.Special.NONE) {
-      throw TypeErrors.invalidDatetime("time", word);
+    long micros = FastDatetime.time(text, offset, length);
+    if (micros == FastDatetime.UNUSUAL) {
+      String word = TypeErrors.string(text, offset, length);
+      var fields = DatetimeParser.parse("time", word, settings, true);
+      if (fields.special != DatetimeFields.Special.NONE) {
+        throw TypeErrors.invalidDatetime("time", word);
+      }
+      micros = fields.time;
     }
     target.setNotNull(row);
-    ((LongVector) target).setLong(row, TimePrecision.round(fields.time, typmod));
+    ((LongVector) target).setLong(row, TimePrecision.round(micros, typmod));
   }
 
   @Override

@@ -286,6 +286,23 @@ final class ArrayParser {
   }
 
   private @Nullable String bare() {
+    int end = at;
+    while (end < text.length() && isOrdinary(text.charAt(end))) {
+      end++;
+    }
+    if (end == text.length() || (text.charAt(end) != delimiter && text.charAt(end) != '}')) {
+      return bareWithBlanksOrEscapes();
+    }
+    String element = text.substring(at, end);
+    at = end;
+    return hasNulls && element.equalsIgnoreCase("null") ? null : element;
+  }
+
+  private boolean isOrdinary(char c) {
+    return c > '"' && c != delimiter && c != '{' && c != '}' && c != '\\';
+  }
+
+  private @Nullable String bareWithBlanksOrEscapes() {
     var value = new StringBuilder();
     int kept = 0;
     boolean hasEscape = false;

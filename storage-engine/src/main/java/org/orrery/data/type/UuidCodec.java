@@ -59,14 +59,10 @@ final class UuidCodec implements TypeCodec {
     var vector = (BytesVector) source;
     byte[] data = vector.data();
     int start = vector.offsets()[row];
-    sink.ensure(36);
-    for (int i = 0; i < BYTES; i++) {
-      if (i == 4 || i == 6 || i == 8 || i == 10) {
-        sink.writeByte('-');
-      }
-      int value = data[start + i];
-      sink.writeByte(Character.forDigit(value >> 4 & 15, 16));
-      sink.writeByte(Character.forDigit(value & 15, 16));
+    Ascii.writeHex(data, start, start + 4, sink);
+    for (int i = 4; i <= 10; i += 2) {
+      sink.writeByte('-');
+      Ascii.writeHex(data, start + i, start + (i == 10 ? BYTES : i + 2), sink);
     }
   }
 

@@ -34,8 +34,8 @@ final class GridDoubles {
   /**
    * Appends {@code values[0..count)}, at least two.
    *
-   * @return whether they take less than their mantissas would, which {@link DoubleSplit} cannot
-   *     beat
+   * @return whether they take less than their mantissas would, which {@link DoubleSplit} seldom
+   *     beats
    */
   boolean encode(double[] values, int count, EncodeBuffer target) {
     long all = 0;
@@ -51,7 +51,8 @@ final class GridDoubles {
       encodeOn(Grid.NONE, values, count, target);
       target.keepSmaller(start, trial, 100);
     }
-    return RepeatedIntegers.bitsFrom(start, count, target) < Double.PRECISION - zeros;
+    return RepeatedIntegers.bitsFrom(start, count, target)
+        < Double.PRECISION - Long.numberOfTrailingZeros(all);
   }
 
   private int takeSample(double[] values, int count) {
