@@ -7,6 +7,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.security.cert.CertificateException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -23,7 +25,11 @@ final class Callers implements ServerInterceptor {
 
   private static final Pattern PROTOCOL = Pattern.compile("([0-9]{1,9}),([0-9]{1,9})");
 
+  /** Far more than a cluster has nodes. */
+  private static final int NOTED_NAMES = 1_024;
+
   private final Version version;
+  private final Map<String, Integer> protocols = new ConcurrentHashMap<>();
 
   Callers(Version version) {
     this.version = version;
@@ -43,6 +49,11 @@ final class Callers implements ServerInterceptor {
       headers.put(NodeMethods.PROTOCOL, protocol);
       return headers;
     }
+  }
+
+  /** The protocol of a node's last admitted call; 0 if none is known. */
+  int protocolOf(String node) {
+    return protocols.getOrDefault(node, 0);
   }
 
   /** Whether the caller of a {@link SocketLine} is admitted. */
@@ -83,6 +94,10 @@ final class Callers implements ServerInterceptor {
           || (tls != null && !NodeTls.nameOf(tls.getPeerCertificates()[0]).equals(node))) {
         return Status.UNAUTHENTICATED.withDescription("the caller is not the node that it names");
       }
+      if (protocols.size() >= NOTED_NAMES) {
+        protocols.clear();
+      }
+      protocols.put(node, Integer.valueOf(protocol.group(1)));
       return null;
     } catch (CertificateException | SSLPeerUnverifiedException e) {
       return Status.UNAUTHENTICATED.withDescription(e.getMessage());

@@ -65,6 +65,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
 
   private final @Nullable NodeTls tls;
   private final Version version;
+  private final Callers callers;
   private final Scheduler scheduler;
   private final EventLoopGroup loops;
   private final NodeChannels channels;
@@ -87,6 +88,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     GRPC.setLevel(Level.OFF);
     this.tls = tls;
     this.version = version;
+    this.callers = new Callers(version);
     this.scheduler = scheduler;
     this.loops =
         new MultiThreadIoEventLoopGroup(
@@ -102,7 +104,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   /** Opens the port, as the node of that name. */
   public void listen(String node, InetSocketAddress address, Host host) throws IOException {
     name = node;
-    var callers = new Callers(version);
+
     var ends = new SocketLineEnds(callers, tls, service -> handler(service, host), scheduler);
     lineEnds = ends;
     try {
@@ -127,6 +129,11 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw new IOException("the node's key cannot be read", e);
     }
+  }
+
+  /** The protocol in which another node has last called this one; 0 if none is known. */
+  public int protocolOf(String node) {
+    return callers.protocolOf(node);
   }
 
   /** Lets a handler answer a service in place of the {@link Host}. */

@@ -57,12 +57,17 @@ class RollingUpgradeIT {
       String choice = "SELECT set_replication_factor('batches', 3)";
       assertThatThrownBy(() -> cluster.ask("a", choice))
           .hasMessageContaining("until node \"b\" is upgraded");
-      long olderBytes = bytesOfFloats(cluster, "before_upgrade");
+      long olderBytes = bytesOfFloats(cluster, "a", "before_upgrade");
       upgrade(cluster, "b", next, clients);
-      assertThat(bytesOfFloats(cluster, "after_upgrade")).isLessThan(olderBytes / 4);
+      assertThat(bytesOfFloats(cluster, "a", "after_upgrade")).isLessThan(olderBytes / 4);
 
       assertThat(cluster.answer("a", choice)).hasSize(1);
       clients.verify("b");
+
+      String leader = cluster.leader();
+      cluster.node(leader).kill();
+      assertThat(bytesOfFloats(cluster, leader.equals("a") ? "b" : "a", "after_failover"))
+          .isLessThan(olderBytes / 4);
     }
   }
 
@@ -83,15 +88,15 @@ class RollingUpgradeIT {
   }
 
   /** The size of a new table that is small only in the newest format of segments. */
-  private static long bytesOfFloats(OrreryCluster cluster, String table) {
+  private static long bytesOfFloats(OrreryCluster cluster, String node, String table) {
     var _ =
         cluster.answer(
-            "a",
+            node,
             "CREATE TABLE IF NOT EXISTS "
                 + table
                 + " AS SELECT (g * 37 % 1000 / 10.0)::real FROM generate_series(1, 100000) g");
-    var _ = cluster.answer("a", "CHECKPOINT");
-    return Long.parseLong(cluster.answer("a", "SELECT pg_table_size('" + table + "')").getFirst());
+    var _ = cluster.answer(node, "CHECKPOINT");
+    return Long.parseLong(cluster.answer(node, "SELECT pg_table_size('" + table + "')").getFirst());
   }
 
   private static void upgrade(OrreryCluster cluster, String name, Path jar, Workloads clients) {

@@ -451,11 +451,20 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     return workshop;
   }
 
-  /** Whether all other members are known to speak this node's protocol. */
+  /**
+   * Whether all members are known to speak this node's protocol. A lost leader is known by its
+   * calls.
+   */
   boolean areAllUpgraded() {
-    return upgraded.includeAll(
-        statuses().stream().filter(each -> !each.name().equals(self.name())).toList(),
-        setup.version());
+    List<NodeStatus> all = statuses();
+    List<NodeStatus> doubtful =
+        all.stream()
+            .filter(each -> !each.name().equals(self.name()))
+            .filter(each -> network.protocolOf(each.name()) < setup.version().protocol())
+            .toList();
+    // Only a leader has the status of each member.
+    return all.size() == view().members().all().size()
+        && upgraded.includeAll(doubtful, setup.version());
   }
 
   /** What others do for this node while it leads. */

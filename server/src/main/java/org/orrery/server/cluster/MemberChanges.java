@@ -101,7 +101,9 @@ final class MemberChanges {
     if (!other.self().equals(answer.asked())) {
       throw unfit("the node at \"%s\" is %s", answer.asked().address(), other.self());
     }
-    if (!other.version().fits(setup.version())) {
+    // An older node could not read what may be stored already.
+    if (!other.version().fits(setup.version())
+        || other.version().protocol() < setup.version().protocol()) {
       throw Admission.unfitVersion(answer, setup, UNFIT);
     }
     if (other.standing() != NodeDescription.Standing.EMPTY) {
