@@ -104,12 +104,14 @@ class BatchesIT extends RawSideBySide {
    */
   private List<List<String>> rows(int firstKey) {
     var rows = new ArrayList<List<String>>();
-    int keys = random.nextInt(4) == 0 ? 60 : 400;
-    for (int row = random.nextInt(14, 80); row > 0; row--) {
+    int period = random.nextInt(10, 120);
+    int first = random.nextInt(400);
+    for (int row = random.nextInt(24, 80); row > 0; row--) {
       rows.add(
           new ArrayList<>(
               List.of(
-                  Integer.toString(firstKey == 0 ? random.nextInt(keys) : firstKey + row),
+                  Integer.toString(
+                      firstKey == 0 ? (first + row % period * 37) % 400 : firstKey + row),
                   random.nextInt(30) == 0 ? "NULL" : Integer.toString(random.nextInt(60)),
                   "ä" + random.nextInt(9))));
     }
@@ -145,11 +147,11 @@ class BatchesIT extends RawSideBySide {
             });
   }
 
-  /** Executions for the numbers from 1 to 20. */
+  /** Executions for the numbers from 1 to 40. */
   private static Pipeline counted(String sql, int form) {
     return batch(
         sql,
-        IntStream.rangeClosed(1, 20).mapToObj(k -> List.of(Integer.toString(k))).toList(),
+        IntStream.rangeClosed(1, 40).mapToObj(k -> List.of(Integer.toString(k))).toList(),
         form);
   }
 
@@ -161,14 +163,14 @@ class BatchesIT extends RawSideBySide {
         "INSERT INTO t VALUES ($1, 99) ON CONFLICT (k) DO UPDATE SET u = CASE WHEN $1 IN (9, 10)"
             + " THEN 19 - t.u ELSE t.u END",
         "UPDATE t SET n = (SELECT sum(n) FROM t) WHERE k = $1 RETURNING n",
-        "UPDATE t SET n = nextval('numbers') WHERE k = 21 - $1 RETURNING n",
+        "UPDATE t SET n = nextval('numbers') WHERE k = 41 - $1 RETURNING n",
         "UPDATE t SET n = n + $1 WHERE k = 1 RETURNING n",
         "UPDATE t SET n = n + 1 WHERE k = $1 / 7 RETURNING n",
         "UPDATE t SET n = CASE WHEN k = 9 THEN 0 ELSE 99 / (k - 9) + $1 END WHERE k = $1 RETURNING"
             + " n",
-        "INSERT INTO t VALUES (20 + $1, NULL, rows_of_t()) RETURNING n",
-        "INSERT INTO t VALUES (20 + $1, -nextval('numbers'), nextval('numbers')) RETURNING *",
-        "INSERT INTO t VALUES (20 + $1) RETURNING numnode(plainto_tsquery('english', CASE k WHEN 29"
+        "INSERT INTO t VALUES (40 + $1, NULL, rows_of_t()) RETURNING n",
+        "INSERT INTO t VALUES (40 + $1, -nextval('numbers'), nextval('numbers')) RETURNING *",
+        "INSERT INTO t VALUES (40 + $1) RETURNING numnode(plainto_tsquery('english', CASE k WHEN 49"
             + " THEN 'the' ELSE 'cat' END))",
         "INSERT INTO t VALUES (1, -1, $1) ON CONFLICT (k) DO UPDATE SET n = t.n + $1 RETURNING n"
       })
@@ -176,7 +178,7 @@ class BatchesIT extends RawSideBySide {
     define(
         """
         CREATE TABLE t (k int PRIMARY KEY, u int UNIQUE, n int); CREATE SEQUENCE numbers;
-        INSERT INTO t SELECT g, g, 1 FROM generate_series(1, 20) g;
+        INSERT INTO t SELECT g, g, 1 FROM generate_series(1, 40) g;
         CREATE TABLE tree (k int PRIMARY KEY, up int REFERENCES tree);
         CREATE FUNCTION rows_of_t() RETURNS int8 STABLE RETURN (SELECT count(*) FROM t)
         """);
@@ -194,7 +196,7 @@ class BatchesIT extends RawSideBySide {
     assertThat(
             holds(
                 ours(),
-                "SELECT n_tup_upd = 20 AND idx_scan + seq_scan < 10 FROM pg_stat_user_tables WHERE"
+                "SELECT n_tup_upd = 40 AND idx_scan + seq_scan < 10 FROM pg_stat_user_tables WHERE"
                     + " relname = 't'"))
         .isTrue();
   }
@@ -233,10 +235,10 @@ class BatchesIT extends RawSideBySide {
       assertThat(
               compare(
                   counted(
-                      "UPDATE t SET n = n + 1 WHERE k = $1 * 14 AND d = $1 * 37 % 100 RETURNING *",
+                      "UPDATE t SET n = n + 1 WHERE k = $1 * 7 AND d = $1 * 37 % 100 RETURNING *",
                       0)))
           .filteredOn("C UPDATE 1"::equals)
-          .hasSize(20);
+          .hasSize(40);
       compare(
           "SELECT * FROM t WHERE (d, k) IN ((1, 0), (2, 49), (3, 50), (37, 14), (4, 149), (5, 299))"
               + " ORDER BY k");
@@ -250,14 +252,14 @@ class BatchesIT extends RawSideBySide {
   void eachExecutionHasItsOwnTime() throws IOException {
     define("CREATE TABLE t (k int, at timestamptz DEFAULT statement_timestamp())");
     compare(counted("INSERT INTO t VALUES ($1)", 0));
-    compare("SELECT count(DISTINCT at) > 15 FROM t");
+    compare("SELECT count(DISTINCT at) > 30 FROM t");
   }
 
   @Test
   void aBrokenMessageFailsInItsTurn() throws IOException {
     define("CREATE TABLE t (k int)");
     Pipeline batch = new Pipeline().parse("INSERT INTO t VALUES ($1)");
-    for (int k = 0; k < 20; k++) {
+    for (int k = 0; k < 40; k++) {
       batch = (k == 16 ? batch.add('B', "\0\0\0") : batch).execute(List.of("1"));
     }
     assertThat(compare(batch.sync())).contains("E 08P01");
@@ -284,11 +286,11 @@ class BatchesIT extends RawSideBySide {
                       + " (pg_blocking_pids(pid))"));
       run(other, "INSERT INTO own.t VALUES (12, 0, 0); COMMIT");
     }
-    assertThat(Pipeline.answers(ours())).filteredOn("C INSERT 0 1"::equals).hasSize(20);
+    assertThat(Pipeline.answers(ours())).filteredOn("C INSERT 0 1"::equals).hasSize(40);
     assertThat(
             holds(
                 ours(),
-                "SELECT bool_and(id IN (0, k % 100)) AND sum(n) = 2 AND lastval() = 20 FROM t"))
+                "SELECT bool_and(id IN (0, k % 100)) AND sum(n) = 2 AND lastval() = 40 FROM t"))
         .isTrue();
   }
 }

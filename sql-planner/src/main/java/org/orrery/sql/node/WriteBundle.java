@@ -34,6 +34,9 @@ final class WriteBundle implements Bundle {
   /** Fewer executions run faster alone. */
   static final int EXECUTIONS_MIN = 12;
 
+  /** The same for UPDATE and DELETE, whose bundles must set up a join. */
+  private static final int JOINED_MIN = 32;
+
   /** The most bytes of RETURNING that wait for their answers. */
   private static final int RETURNED_BYTES_MAX = 8 << 20;
 
@@ -88,10 +91,14 @@ final class WriteBundle implements Bundle {
     if (execution >= end) {
       end = given == null ? rows.length : endOfIndependent(execution);
       hasRun =
-          end - execution >= EXECUTIONS_MIN
+          end - execution >= executionsMin()
               && executions.runner.applyAsInt(model, () -> tryFrom(execution)) > 0;
     }
     return hasRun;
+  }
+
+  private int executionsMin() {
+    return write.isJoined() ? JOINED_MIN : EXECUTIONS_MIN;
   }
 
   private int endOfIndependent(int first) {
@@ -111,7 +118,7 @@ final class WriteBundle implements Bundle {
       }
       end = endOfIndependent(first);
     }
-    if (end - first < EXECUTIONS_MIN || executions.plan.get() != single) {
+    if (end - first < executionsMin() || executions.plan.get() != single) {
       return 0;
     }
     Modify plan = write.of(Objects.requireNonNull(given), first, end);

@@ -64,6 +64,11 @@ public final class BundledWrite {
         : new BundledWrite(write, Each.mapped(bounds, TableScan.Bound::value));
   }
 
+  /** Whether the list is joined to the table. */
+  public boolean isJoined() {
+    return single.kind() != Modify.Kind.INSERT;
+  }
+
   private static PhysicalPlan source(PhysicalPlan plan) {
     return plan instanceof Project project ? source(project.input()) : plan;
   }
