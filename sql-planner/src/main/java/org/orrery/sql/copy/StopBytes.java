@@ -13,7 +13,7 @@ final class StopBytes {
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long ONES = 0x0101_0101_0101_0101L;
-  private static final long TOPS = 0x80 * ONES;
+  private static final long TOPS = 0x8080_8080_8080_8080L;
   private static final long PAST_CONTROLS = ('\r' + 1) * ONES;
 
   private final long first;
