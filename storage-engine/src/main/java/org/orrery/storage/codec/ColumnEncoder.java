@@ -14,8 +14,8 @@ import org.orrery.data.WideDecimal;
 
 /**
  * Writes one column of 1 to 1,024 rows as a self-describing block; {@link ColumnDecoder} reads it.
- * Decoding gives back the very bits of every value that is not NULL. Segments and log entries use
- * the same bytes. Owns scratch arrays (about 100 KiB), allocates nothing per row, not thread-safe.
+ * Decoding gives back the very bits of every value that is not NULL. Segments and log entries hold
+ * such blocks. Owns scratch arrays (about 100 KiB), allocates nothing per row, not thread-safe.
  *
  * <p>Layout, little-endian; varint = unsigned LEB128, zigzag = varint of a zig-zag number:
  *
