@@ -376,13 +376,8 @@ public final class BytesVector extends Vector {
   public static int compare(BytesVector a, int rowA, BytesVector b, int rowB) {
     a.unpack();
     b.unpack();
-    return Arrays.compareUnsigned(
-        a.data,
-        a.offsets[rowA],
-        a.offsets[rowA] + a.lengths[rowA],
-        b.data,
-        b.offsets[rowB],
-        b.offsets[rowB] + b.lengths[rowB]);
+    return ByteWords.compare(
+        a.data, a.offsets[rowA], a.lengths[rowA], b.data, b.offsets[rowB], b.lengths[rowB]);
   }
 
   /**
@@ -451,7 +446,8 @@ public final class BytesVector extends Vector {
     codes = FIRST_CODES;
   }
 
-  private int reserve(int length) {
+  /** Appends so many bytes to {@link #data()}, which the caller fills; returns where they begin. */
+  public int reserve(int length) {
     if (isDataShared || dictionary != null) {
       data = ByteArrays.copy(data, 0, Math.max(64, Math.addExact(dataUsed, length)));
       isDataShared = false;

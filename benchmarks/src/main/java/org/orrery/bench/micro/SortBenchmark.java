@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.orrery.data.Batch;
-import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.storage.kernel.RadixSort;
 
 /** Sorting row numbers by ranks. */
 public class SortBenchmark extends Throughput {

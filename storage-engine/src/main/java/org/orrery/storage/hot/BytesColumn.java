@@ -2,8 +2,10 @@ package org.orrery.storage.hot;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteWords;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
 import org.orrery.data.PackedBytes;
@@ -246,11 +248,7 @@ final class BytesColumn extends HotColumn {
       isCoded = raw[rows[from + i] >> Slabs.SLAB_BITS] == null;
     }
     if (!isCoded) {
-      for (int i = 0; i < count; i++) {
-        if (large.get(rows[from + i]) == null) {
-          readSmall(rows[from + i], target, i);
-        }
-      }
+      gatherSmall(values, rows, from, count, (BytesVector) target);
       large.gather(rows, from, count, (BytesVector) target);
       return;
     }
@@ -265,6 +263,42 @@ final class BytesColumn extends HotColumn {
       }
     }
     large.gather(rows, from, count, (BytesVector) target);
+  }
+
+  /** Each step is a loop of its own, so that the cache misses of many rows overlap. */
+  private void gatherSmall(Dictionary values, int[] rows, int from, int count, BytesVector target) {
+    byte[] @Nullable [] slabs = raw;
+    int[] offsets = target.offsets();
+    int[] lengths = target.lengths();
+    var starts = new int[count];
+    ints.gather(rows, from, count, lengths);
+    nulls.gather(rows, from, count, target);
+    int total = 0;
+    for (int i = 0; i < count; i++) {
+      int row = rows[from + i];
+      if (slabs[row >> Slabs.SLAB_BITS] != null) {
+        starts[i] = (row & Slabs.SLAB_MASK) == 0 ? 0 : ints.get(row - 1);
+        lengths[i] -= starts[i];
+      } else if (!target.isNull(i) && large.get(row) == null) {
+        starts[i] = values.offsets()[lengths[i]];
+        lengths[i] = values.offsets()[lengths[i] + 1] - starts[i];
+      }
+      offsets[i] = total;
+      total += lengths[i];
+    }
+    Invariant.check(target.reserve(total) == 0, "rows are gathered into a clear vector");
+    byte[] data = target.data();
+    for (int i = 0; i < count; i++) {
+      byte[] slab = slabs[rows[from + i] >> Slabs.SLAB_BITS];
+      if (slab != null && lengths[i] > 0) {
+        data[offsets[i]] = slab[starts[i]];
+      }
+    }
+    for (int i = 0; i < count; i++) {
+      byte[] slab = slabs[rows[from + i] >> Slabs.SLAB_BITS];
+      System.arraycopy(
+          slab == null ? values.data() : slab, starts[i], data, offsets[i], lengths[i]);
+    }
   }
 
   @Override
@@ -313,7 +347,7 @@ final class BytesColumn extends HotColumn {
       return dictionary.compare(value, other.data(), from, to);
     }
     int start = (row & Slabs.SLAB_MASK) == 0 ? 0 : ints.get(row - 1);
-    return Arrays.compareUnsigned(bytes, start, value, other.data(), from, to);
+    return ByteWords.compare(bytes, start, value - start, other.data(), from, to - from);
   }
 
   @Override

@@ -32,6 +32,15 @@ final class IntSlabs extends Slabs<int[]> {
     System.arraycopy(slabs[from >> SLAB_BITS], from & SLAB_MASK, target, 0, count);
   }
 
+  /** Copies {@code rows[from, from + count)} to the start of {@code target}. */
+  void gather(int[] rows, int from, int count, int[] target) {
+    int[][] directory = slabs;
+    for (int i = 0; i < count; i++) {
+      int row = rows[from + i];
+      target[i] = directory[row >> SLAB_BITS][row & SLAB_MASK];
+    }
+  }
+
   int get(int row) {
     return slabs[row >> SLAB_BITS][row & SLAB_MASK];
   }

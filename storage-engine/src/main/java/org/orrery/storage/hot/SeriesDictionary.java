@@ -2,6 +2,8 @@ package org.orrery.storage.hot;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.ByteWords;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
 
 /**
@@ -13,7 +15,10 @@ public final class SeriesDictionary {
   private byte[] data = new byte[16];
   private int[] offsets = new int[5];
   private int size;
-  private int[] table = new int[8];
+
+  /** A value's hash above its code plus one; 0 for a free slot. */
+  private long[] table = new long[8];
+
   private volatile Published published = new Published(data, offsets, 0);
 
   /** What readers may see of the dictionary. */
@@ -49,15 +54,49 @@ public final class SeriesDictionary {
 
   /** The code of a value, new or known. */
   public int codeOf(byte[] source, int from, int length) {
-    int slot = hash(source, from, length) & (table.length - 1);
-    while (table[slot] != 0) {
-      int code = table[slot] - 1;
-      if (isEqual(code, source, from, length)) {
-        return code;
+    return codeOf(source, from, length, ByteWords.hash(source, from, length));
+  }
+
+  private int codeOf(byte[] source, int from, int length, int hash) {
+    int slot = hash & (table.length - 1);
+    for (long entry = table[slot]; entry != 0; entry = table[slot]) {
+      if (holds(entry, hash, source, from, length)) {
+        return (int) entry - 1;
       }
       slot = (slot + 1) & (table.length - 1);
     }
-    return add(slot, source, from, length);
+    return add(slot, source, from, length, hash);
+  }
+
+  private boolean holds(long entry, int hash, byte[] source, int from, int length) {
+    return entry >> Integer.SIZE == hash && isEqual((int) entry - 1, source, from, length);
+  }
+
+  /**
+   * Writes the codes of a vector's first rows from {@code at} on, -1 for NULL. The first slots of
+   * all rows are read in a loop of their own, so that their cache misses overlap.
+   */
+  public void codesOf(BytesVector values, int count, long[] codes, int at) {
+    byte[] source = values.data();
+    int[] starts = values.offsets();
+    int[] lengths = values.lengths();
+    var hashes = new int[count];
+    for (int i = 0; i < count; i++) {
+      hashes[i] = values.isNull(i) ? 0 : ByteWords.hash(source, starts[i], lengths[i]);
+    }
+    for (int i = 0; i < count; i++) {
+      codes[at + i] = table[hashes[i] & (table.length - 1)];
+    }
+    for (int i = 0; i < count; i++) {
+      long first = codes[at + i];
+      if (values.isNull(i)) {
+        codes[at + i] = -1;
+      } else if (first != 0 && holds(first, hashes[i], source, starts[i], lengths[i])) {
+        codes[at + i] = (int) first - 1L;
+      } else {
+        codes[at + i] = codeOf(source, starts[i], lengths[i], hashes[i]);
+      }
+    }
   }
 
   /** Whether {@code code}'s value is these bytes. */
@@ -65,7 +104,7 @@ public final class SeriesDictionary {
     return Arrays.equals(data, offsets[code], offsets[code + 1], source, from, from + length);
   }
 
-  private int add(int slot, byte[] source, int from, int length) {
+  private int add(int slot, byte[] source, int from, int length, int hash) {
     int end = offsets[size];
     if (data.length - end < length) {
       data = Arrays.copyOf(data, Math.addExact(end, Math.max(length, end)));
@@ -75,7 +114,8 @@ public final class SeriesDictionary {
     }
     System.arraycopy(source, from, data, end, length);
     offsets[size + 1] = end + length;
-    table[slot] = ++size;
+    size++;
+    table[slot] = ((long) hash << Integer.SIZE) + size;
     if (size * 2 > table.length) {
       rehash();
     }
@@ -83,24 +123,17 @@ public final class SeriesDictionary {
   }
 
   private void rehash() {
-    table = new int[table.length * 2];
-    for (int code = 0; code < size; code++) {
-      int length = offsets[code + 1] - offsets[code];
-      int slot = hash(data, offsets[code], length) & (table.length - 1);
-      while (table[slot] != 0) {
-        slot = (slot + 1) & (table.length - 1);
+    long[] old = table;
+    table = new long[old.length * 2];
+    for (long entry : old) {
+      if (entry != 0) {
+        int slot = (int) (entry >> Integer.SIZE) & (table.length - 1);
+        while (table[slot] != 0) {
+          slot = (slot + 1) & (table.length - 1);
+        }
+        table[slot] = entry;
       }
-      table[slot] = code + 1;
     }
-  }
-
-  private static int hash(byte[] source, int from, int length) {
-    int hash = length;
-    for (int i = from; i < from + length; i++) {
-      hash = hash * 31 + source[i];
-    }
-    hash *= 0x9E3779B9;
-    return hash ^ (hash >>> 15);
   }
 
   /** Lets readers see all values so far. */
@@ -124,6 +157,6 @@ public final class SeriesDictionary {
 
   /** Heap taken. */
   long bytes() {
-    return data.length + 4L * offsets.length + 4L * table.length;
+    return data.length + 4L * offsets.length + 8L * table.length;
   }
 }

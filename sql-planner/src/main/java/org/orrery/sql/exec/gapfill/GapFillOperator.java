@@ -21,10 +21,10 @@ import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
-import org.orrery.sql.exec.sort.RadixSort;
 import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.storage.kernel.RadixSort;
 
 /**
  * Fills missing buckets, group by group. The grouped input is read whole, since a value may depend

@@ -13,7 +13,7 @@ import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Band;
 import org.orrery.sql.exec.plan.Exprs;
-import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.storage.kernel.RadixSort;
 
 /**
  * The right rows of a join with a {@link Band}; each key's rows are sorted by their starts. The

@@ -19,8 +19,8 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
-import org.orrery.sql.exec.sort.RadixSort;
 import org.orrery.sql.exec.sort.SortedRows;
+import org.orrery.storage.kernel.RadixSort;
 
 /**
  * The outer rows whose lists are being made, and the budget for these lists.

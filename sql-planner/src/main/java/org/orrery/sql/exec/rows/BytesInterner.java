@@ -1,14 +1,12 @@
 package org.orrery.sql.exec.rows;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteArrays;
+import org.orrery.data.ByteWords;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
 import org.orrery.data.LongVector;
@@ -33,9 +31,6 @@ public final class BytesInterner {
 
   /** So many strings stay in the processor's cache. */
   private static final int CACHED_STRINGS_MAX = 2_048;
-
-  private static final VarHandle WORDS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private byte[] data = new byte[256];
   private int[] offsets = new int[17];
@@ -174,7 +169,7 @@ public final class BytesInterner {
     for (int i = 0; i < rowCount; i++) {
       int row = rows == null ? i : rows[i];
       lengths[i] = length(vector, row, isTrimmed);
-      hashes[i] = hash(bytes, starts[row], lengths[i]);
+      hashes[i] = ByteWords.hash(bytes, starts[row], lengths[i]);
     }
     slots.guess(hashes, rowCount, found);
     if (count > CACHED_STRINGS_MAX) {
@@ -233,7 +228,7 @@ public final class BytesInterner {
     last =
         next < count && isAt(next, bytes, offset, length)
             ? next
-            : find(bytes, offset, length, hash(bytes, offset, length), isAdding);
+            : find(bytes, offset, length, ByteWords.hash(bytes, offset, length), isAdding);
     return last;
   }
 
@@ -243,30 +238,14 @@ public final class BytesInterner {
       return false;
     }
     if (length < Long.BYTES) {
-      return shortWord(data, start, length) == shortWord(bytes, offset, length);
+      return ByteWords.shortWord(data, start, length) == ByteWords.shortWord(bytes, offset, length);
     }
     if (length > 2 * Long.BYTES) {
       return Arrays.equals(data, start, start + length, bytes, offset, offset + length);
     }
     int rest = length - Long.BYTES;
-    return word(data, start) == word(bytes, offset)
-        && word(data, start + rest) == word(bytes, offset + rest);
-  }
-
-  private static long word(byte[] bytes, int offset) {
-    return (long) WORDS.get(bytes, offset);
-  }
-
-  /** Fewer bytes than a word has, with zeros above them. */
-  private static long shortWord(byte[] bytes, int offset, int length) {
-    if (offset <= bytes.length - Long.BYTES) {
-      return word(bytes, offset) & ~(-1L << (Byte.SIZE * length));
-    }
-    long word = 0;
-    for (int i = 0; i < length; i++) {
-      word |= (bytes[offset + i] & 0xffL) << (Byte.SIZE * i);
-    }
-    return word;
+    return ByteWords.word(data, start) == ByteWords.word(bytes, offset)
+        && ByteWords.word(data, start + rest) == ByteWords.word(bytes, offset + rest);
   }
 
   private int find(byte[] bytes, int offset, int length, int hash, boolean isAdding) {
@@ -307,19 +286,6 @@ public final class BytesInterner {
       slots = HashSlots.toGrow(stringCount);
       slots.addAll(count, id -> hashesById[id]);
     }
-  }
-
-  static int hash(byte[] bytes, int offset, int length) {
-    long hash = (long) length << (Long.SIZE - Byte.SIZE);
-    int end = offset + length;
-    for (int at = offset; at + Long.BYTES < end; at += Long.BYTES) {
-      hash = (hash ^ word(bytes, at)) * 0x9E3779B97F4A7C15L;
-      hash ^= hash >>> 32;
-    }
-    long tail =
-        length < Long.BYTES ? shortWord(bytes, offset, length) : word(bytes, end - Long.BYTES);
-    hash = (hash ^ tail) * 0x9E3779B97F4A7C15L;
-    return (int) (((hash ^ (hash >>> 32)) * 0xD6E8FEB86659FD93L) >>> 32);
   }
 
   /** Bytes of heap held, roughly. */

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.ByteWords;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
 import org.orrery.data.DoubleVector;
@@ -118,8 +119,7 @@ final class KeyNormalizer {
       normalized[row] =
           strings.isNull(row)
               ? 0
-              : BytesInterner.hash(
-                  data, offsets[row], BytesInterner.length(strings, row, isTrimmed));
+              : ByteWords.hash(data, offsets[row], BytesInterner.length(strings, row, isTrimmed));
     }
     return normalized;
   }

@@ -15,6 +15,7 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.kernel.CancelCheck;
+import org.orrery.storage.kernel.RadixSort;
 
 /**
  * A stable sort of a store's rows without comparing them. All rows are sorted by the ranks of the

@@ -12,7 +12,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.storage.kernel.RadixSort;
 
 /**
  * {@link KeyGroups} that are sorted by a column of integers or times, which the row around bounds.

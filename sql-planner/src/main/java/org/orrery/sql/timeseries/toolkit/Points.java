@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
-import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.storage.kernel.RadixSort;
 
 /** Points of a series, which may come in any order. */
 final class Points {

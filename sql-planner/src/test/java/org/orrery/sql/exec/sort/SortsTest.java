@@ -27,6 +27,7 @@ import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.Evaluation;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.storage.kernel.RadixSort;
 
 /** The sorts of row numbers against the JDK's stable sort. */
 class SortsTest {

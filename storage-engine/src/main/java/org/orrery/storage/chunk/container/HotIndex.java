@@ -261,7 +261,7 @@ public final class HotIndex {
       run[i] += before.end;
     }
     int kept = before.sorted.length;
-    var order = new Rows();
+    var order = new HotRunMerge(columnIds.stream().map(this::column).toArray(HotColumn[]::new));
     while (kept > 0 && before.sorted[kept - 1].length < 2 * run.length) {
       run = order.merge(before.sorted[--kept], run);
     }
@@ -276,64 +276,6 @@ public final class HotIndex {
       throw Invariant.broken("an indexed column is not in the hot table");
     }
     return column;
-  }
-
-  /** Compares rows with each other. */
-  private final class Rows {
-    private final HotColumn[] columns = new HotColumn[columnIds.size()];
-    private final Vector[] key = new Vector[columns.length];
-    private final Vector[] room = new Vector[columns.length];
-
-    Rows() {
-      for (int i = 0; i < columns.length; i++) {
-        columns[i] = column(columnIds.get(i));
-        key[i] = Vector.allocate(columns[i].kind(), 1);
-        room[i] = Vector.allocate(columns[i].kind(), 1);
-      }
-    }
-
-    int[] merge(int[] older, int[] newer) {
-      var merged = new int[older.length + newer.length];
-      int fromOlder = 0;
-      int fromNewer = 0;
-      while (fromOlder < older.length && fromNewer < newer.length) {
-        int end = passed(older, fromOlder, newer[fromNewer], true);
-        System.arraycopy(older, fromOlder, merged, fromOlder + fromNewer, end - fromOlder);
-        fromOlder = end;
-        if (fromOlder < older.length) {
-          end = passed(newer, fromNewer + 1, older[fromOlder], false);
-          System.arraycopy(newer, fromNewer, merged, fromOlder + fromNewer, end - fromNewer);
-          fromNewer = end;
-        }
-      }
-      System.arraycopy(older, fromOlder, merged, fromOlder + fromNewer, older.length - fromOlder);
-      System.arraycopy(
-          newer, fromNewer, merged, older.length + fromNewer, newer.length - fromNewer);
-      return merged;
-    }
-
-    /**
-     * The end of a run's entries that come before a row. The rows of a series are passed in growing
-     * steps.
-     */
-    private int passed(int[] run, int from, int row, boolean passesEqual) {
-      for (int i = 0; i < columns.length; i++) {
-        key[i].clear();
-        columns[i].readRow(row, key[i], 0);
-      }
-      int low = from;
-      int high = run.length;
-      while (low < high) {
-        int at = low + Math.min(low - from, high - low) / 2;
-        int order = HotColumn.order(columns, run[at], key, room);
-        if (order < 0 || (order == 0 && passesEqual)) {
-          low = at + 1;
-        } else {
-          high = at;
-        }
-      }
-      return low;
-    }
   }
 
   /** Collects the rows between bounds. */

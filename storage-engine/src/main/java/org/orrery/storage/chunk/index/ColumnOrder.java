@@ -6,8 +6,6 @@ import java.util.BitSet;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
-import org.orrery.data.BytesVector;
-import org.orrery.data.Dictionary;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -16,7 +14,6 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
-import org.orrery.storage.hot.SeriesDictionary;
 
 /**
  * Rows in the order of columns: ascending, NULLs last, equal rows as they were. Hot rows are sealed
@@ -159,7 +156,7 @@ public final class ColumnOrder {
   private static long[] ranks(Column column, int rowCount, BitSet greatest) {
     return switch (column.kind()) {
       case LONG, DOUBLE -> numberRanks(column, rowCount, greatest);
-      case BYTES -> textRanks(column, rowCount);
+      case BYTES -> TextRanks.of(column, rowCount);
       case NUMERIC, INTERVAL -> objectRanks(column, rowCount);
     };
   }
@@ -184,41 +181,6 @@ public final class ColumnOrder {
       }
     }
     return ranks;
-  }
-
-  private static long[] textRanks(Column column, int rowCount) {
-    var dictionary = new SeriesDictionary();
-    var ranks = new long[rowCount];
-    var vector = new BytesVector(Math.min(Batch.ROWS_MAX, rowCount));
-    for (int from = 0; from < rowCount; from += Batch.ROWS_MAX) {
-      int count = Math.min(Batch.ROWS_MAX, rowCount - from);
-      column.read(from, count, vector);
-      for (int i = 0; i < count; i++) {
-        ranks[from + i] =
-            vector.isNull(i)
-                ? OF_NULL
-                : dictionary.codeOf(vector.data(), vector.offsets()[i], vector.lengths()[i]);
-      }
-    }
-    dictionary.publish();
-    Dictionary values = dictionary.dictionary();
-    var codes = new Integer[values.size()];
-    Arrays.setAll(codes, i -> i);
-    Arrays.sort(codes, (a, b) -> compare(values, a, b));
-    var rankOf = new long[codes.length];
-    for (int i = 0; i < codes.length; i++) {
-      rankOf[codes[i]] = i;
-    }
-    for (int row = 0; row < rowCount; row++) {
-      ranks[row] = ranks[row] < 0 ? OF_NULL : rankOf[(int) ranks[row]];
-    }
-    return ranks;
-  }
-
-  private static int compare(Dictionary values, int a, int b) {
-    int[] offsets = values.offsets();
-    return Arrays.compareUnsigned(
-        values.data(), offsets[a], offsets[a + 1], values.data(), offsets[b], offsets[b + 1]);
   }
 
   private static long[] objectRanks(Column column, int rowCount) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
+import org.orrery.data.ByteWords;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Interval;
@@ -109,7 +110,7 @@ public final class KeyEncoder {
 
   /** A hash of the key encoded last. */
   int hash() {
-    return (int) (hash64() >>> 32);
+    return ByteWords.hash(bytes.array(), 0, bytes.length());
   }
 
   /** A longer hash of the key encoded last. */

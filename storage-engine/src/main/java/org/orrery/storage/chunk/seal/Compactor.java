@@ -130,29 +130,35 @@ public final class Compactor {
   }
 
   private void merge(List<MergeSource> all, long csn, SegmentWriter writer, Runnable stop) {
-    var sources = new ArrayList<MergeSource>();
-    for (MergeSource source : all) {
-      if (source.nextBlock()) {
-        sources.add(source);
-        requireFits(sources, writer.pendingBytes());
+    var queue = new MergeQueue(all);
+    var open = new ArrayList<MergeSource>();
+    for (int i = 0; i < all.size(); i++) {
+      if (all.get(i).nextBlock()) {
+        open.add(all.get(i));
+        requireFits(open, writer.pendingBytes());
+        queue.add(i);
       }
     }
     int ordinal = 0;
-    while (!sources.isEmpty()) {
-      int first = least(sources, -1);
-      int second = least(sources, first);
-      MergeSource least = sources.get(first);
-      int count = least.runBefore(second < 0 ? null : sources.get(second), first < second);
+    while (!queue.isEmpty()) {
+      int first = queue.take();
+      MergeSource least = all.get(first);
+      int count =
+          queue.isEmpty()
+              ? least.runBefore(null, true)
+              : least.runBefore(all.get(queue.peek()), first < queue.peek());
       writer.append(least.vectors(), least.position(), count, csn);
       least.took(count, ordinal);
       ordinal += count;
       if (least.isBlockDone()) {
         stop.run();
         if (!least.nextBlock()) {
-          sources.remove(first);
+          open.remove(least);
+          continue;
         }
-        requireFits(sources, writer.pendingBytes());
+        requireFits(open, writer.pendingBytes());
       }
+      queue.add(first);
     }
   }
 
@@ -169,16 +175,5 @@ public final class Compactor {
       throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of memory")
           .withDetail("Merging segments needs more than %d bytes.".formatted(bytesMax));
     }
-  }
-
-  /** The source whose next row comes first, the earlier of equal ones; -1 when there is none. */
-  private static int least(List<MergeSource> sources, int but) {
-    int least = -1;
-    for (int i = 0; i < sources.size(); i++) {
-      if (i != but && (least < 0 || sources.get(i).compare(sources.get(least)) < 0)) {
-        least = i;
-      }
-    }
-    return least;
   }
 }

@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.sort;
+package org.orrery.storage.kernel;
 
 /**
  * Stable sorts of ranges of row numbers by a long for each. The most significant bits in which the
@@ -67,7 +67,7 @@ public final class RadixSort {
    * The first pass of a sort, after which each bucket can be sorted by itself. Returns where the
    * buckets end, counted from the first; nothing if all ranks are equal.
    */
-  int[] divide(int from, int to) {
+  public int[] divide(int from, int to) {
     return divide(from, to, true);
   }
 
