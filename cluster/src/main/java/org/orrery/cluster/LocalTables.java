@@ -48,6 +48,7 @@ import org.orrery.storage.chunk.FirstRowsScan;
 import org.orrery.storage.chunk.LastingIds;
 import org.orrery.storage.chunk.container.Quarantine;
 import org.orrery.storage.chunk.scan.HeldSegments;
+import org.orrery.storage.chunk.scan.KeyCuts;
 import org.orrery.storage.resource.DiskWatch;
 
 /** All tables, when every chunk is on this node. */
@@ -410,6 +411,13 @@ final class LocalTables implements TableAccess {
       chunks.add(chunk);
     }
     return Chunk.inOrder(chunks, request, order);
+  }
+
+  @Override
+  public List<Object> cuts(ScanRequest request, List<Split> splits, int column, long portionRows) {
+    var cuts = new KeyCuts(request, column, portionRows);
+    splits.forEach(split -> cuts.add(chunk(split).version()));
+    return cuts.cuts();
   }
 
   @Override

@@ -76,6 +76,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private @Nullable IdentityHashMap<PhysicalPlan, RowStore> runOnce;
   private @Nullable PlanMeasures measures;
   private boolean isUndone;
+  private boolean isOfOneThread;
 
   private @Nullable IdentityHashMap<PhysicalPlan, SettingsOfRuns> settingsOfRuns;
   private volatile boolean haveSettingsChanged;
@@ -235,6 +236,16 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** Threads for parallel operators. */
   public Scheduler scheduler() {
     return scheduler;
+  }
+
+  /** How many threads may share the work of an operator. */
+  public int threadCount() {
+    return isOfOneThread ? 1 : scheduler.computeThreads();
+  }
+
+  /** Has operators ask for no help, since all threads have work of their own. */
+  public void keepToOneThread() {
+    isOfOneThread = true;
   }
 
   /** The memory that operators hold, and its limit. Any thread. */

@@ -36,9 +36,14 @@ public final class HelpingThreads<T> implements AutoCloseable {
     return ScopedValue.where(IS_HELPING, true).call(work::get);
   }
 
+  /** Whether this is such a thread, not the session's. */
+  public static boolean isHelping() {
+    return IS_HELPING.isBound();
+  }
+
   /** Fails inside {@link #help}. */
   public static void refuse() {
-    Invariant.check(!IS_HELPING.isBound(), "a routine was called outside its session's thread");
+    Invariant.check(!isHelping(), "a routine was called outside its session's thread");
   }
 
   /** Does short work on this thread, and on each other one that is free before that has ended. */
@@ -78,7 +83,7 @@ public final class HelpingThreads<T> implements AutoCloseable {
   /** Asks all other threads to do some work once they are free. */
   public void ask(Supplier<T> work) {
     Supplier<T> help = () -> ReadWaits.cancellable(context::checkCancelled, () -> help(work));
-    for (int worker = 1; worker < context.scheduler().computeThreads(); worker++) {
+    for (int worker = 1; worker < context.threadCount(); worker++) {
       helpers.add(Helper.ask(context.scheduler().compute(), help));
     }
   }

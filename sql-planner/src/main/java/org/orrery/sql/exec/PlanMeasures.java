@@ -236,6 +236,11 @@ public final class PlanMeasures {
     return Plans.has(plan, node -> find(node) != null && of(node).loops() > 0);
   }
 
+  /** Forgets a part of the plan that begins anew. */
+  public void forget(PhysicalPlan part) {
+    Plans.visit(part, byNode::remove);
+  }
+
   /** Forgets everything: the plan begins anew. */
   synchronized void clear() {
     triggers.clear();

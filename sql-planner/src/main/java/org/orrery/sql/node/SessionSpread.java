@@ -23,4 +23,9 @@ record SessionSpread(SqlNode node, SessionSettings settings) implements ScanSpre
   public FunctionRegistry builtins() {
     return node.catalog().builtins();
   }
+
+  @Override
+  public long portionRows() {
+    return settings.number("orrery.portion_rows");
+  }
 }

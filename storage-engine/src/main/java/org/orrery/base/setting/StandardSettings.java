@@ -71,6 +71,16 @@ final class StandardSettings {
                 + " help."));
     builder.declare(
         Setting.integer(
+            "orrery.portion_rows",
+            null,
+            SettingContext.USER,
+            0,
+            Integer.MAX_VALUE,
+            131_072,
+            "Query Tuning / Other Planner Options",
+            "Rows of a large table that are sorted or grouped together; 0 takes all at once."));
+    builder.declare(
+        Setting.integer(
             "orrery.poll_microseconds",
             null,
             SettingContext.SIGHUP,

@@ -100,6 +100,17 @@ public interface TableAccess extends ChunkLookup {
    */
   @Nullable OrderedScan openInOrder(ScanRequest request, List<Split> splits, IndexOrder order);
 
+  /**
+   * Ascending values of a column that cut the rows of some splits into portions, which cost little
+   * more to read one by one than together. None if the rows are in another order.
+   *
+   * @param column position in {@link TableSchema#columns()}
+   * @param portionRows the least size of a portion, roughly
+   */
+  default List<Object> cuts(ScanRequest request, List<Split> splits, int column, long portionRows) {
+    return List.of();
+  }
+
   /** The times of the rows in a hypertable's chunk; null when they are not known. */
   @Nullable TimeSpan timeSpan(Split split);
 

@@ -19,6 +19,14 @@ public record TimeSpan(long first, long last, long rowCount) {
     return length(Math.max(low, first), Math.min(high, last)) / lengthOf(1);
   }
 
+  /** Which part of the rows lies in a range of times, if they are spread evenly. */
+  public double shareWithin(ScanRequest.ColumnRange range) {
+    return rowsWithin(
+            range.low() instanceof Long low ? low : Long.MIN_VALUE,
+            range.high() instanceof Long high ? high : Long.MAX_VALUE)
+        / rowCount;
+  }
+
   /** The time that so many rows take, if they are spread evenly. */
   public double lengthOf(double rows) {
     return length(first, last) / rowCount * rows;

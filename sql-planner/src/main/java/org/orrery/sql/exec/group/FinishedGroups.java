@@ -48,10 +48,7 @@ public final class FinishedGroups implements Operator {
 
   private void finishSome() {
     int first = nextPartition;
-    int count =
-        Math.min(
-            HashOrder.PARTITIONS - first,
-            PARTITIONS_A_THREAD * context.scheduler().computeThreads());
+    int count = Math.min(HashOrder.PARTITIONS - first, PARTITIONS_A_THREAD * context.threadCount());
     while (count > 1 && !partitions.hasRoomFor(count)) {
       count /= 2;
     }

@@ -81,8 +81,7 @@ public final class GroupPartitions implements AutoCloseable {
    */
   static boolean fit(long tableBytes, QueryMemory.Share share, ExecutionContext context) {
     return !share.isTightWith(
-        (2L + context.scheduler().computeThreads()) * tableBytes
-            + HashOrder.PARTITIONS * BUFFER_BYTES);
+        (2L + context.threadCount()) * tableBytes + HashOrder.PARTITIONS * BUFFER_BYTES);
   }
 
   /** The plan over only the columns that it reads, which are added to a list. */

@@ -5,9 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -450,5 +452,18 @@ public final class GroupedCall implements AutoCloseable {
     if (distinct != null) {
       distinct.close();
     }
+  }
+
+  /** Rows and users' types may have casts and orders that only the session can run. */
+  public static boolean runsOnAnyThread(AggregateCall call, List<SqlType> types) {
+
+    Predicate<Integer> isPlain =
+        column ->
+            Oids.isBuiltIn(types.get(column).oid())
+                && types.get(column).variety() == SqlType.Variety.BASE
+                && !types.get(column).isArray();
+    return Oids.isBuiltIn(call.function().oid())
+        && Each.all(call.arguments(), isPlain)
+        && Each.all(call.order(), key -> isPlain.test(key.column()));
   }
 }

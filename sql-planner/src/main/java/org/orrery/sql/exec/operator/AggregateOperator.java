@@ -8,12 +8,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
-import org.orrery.data.type.Oids;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.exec.fragment.PortableReader;
@@ -29,6 +26,7 @@ import org.orrery.sql.exec.group.GroupingSets;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.portion.GroupTrial;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -55,6 +53,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   private final PhysicalPlan.HashAggregate plan;
   private final OperatorFactory factory;
   private final @Nullable BlockSummaries summaries;
+  private final @Nullable GroupTrial trial;
   private final boolean hasDistinct;
   private final boolean isForNoOuterRow;
 
@@ -122,6 +121,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     this.hasDistinct = Each.any(plan.calls(), AggregateCall::isDistinct);
     this.hasLargeSets =
         plan.groupingSets().size() > 1 && factory.readsTableOf(EXACT_TABLE_ROWS_MIN, plan.input());
+    this.trial = factory.portioning.trialOf(plan);
     this.summaries = BlockSummaries.of(plan);
     this.isBySteps =
         Each.any(plan.calls(), GroupedCall::hasExactForm)
@@ -150,6 +150,10 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     if (!isComputed) {
       owner = this;
       GroupingSets groups = compute();
+      if (isGivenUp()) {
+        isComputed = true;
+        return null;
+      }
       results.add(new GroupResults(groups, this::release, factory.context()));
       if (partitions != null) {
         groups.moveTo(partitions);
@@ -166,6 +170,10 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       release();
     }
     return null;
+  }
+
+  private boolean isGivenUp() {
+    return trial != null && trial.isGivenUp();
   }
 
   private synchronized GroupPartitions partitions() {
@@ -230,6 +238,9 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
     try (var input =
         new SharedInput(plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), bound)) {
+      if (trial != null) {
+        trial.reads(input);
+      }
       // The size of a table was only estimated, from a few of its chunks.
       ScanSplits splits = input.splits();
       isBySteps = isBySteps && (splits == null || splits.rows() < EXACT_TABLE_ROWS_MIN);
@@ -314,6 +325,9 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   @Override
   public GroupingSets merge(List<GroupingSets> parts) {
     GroupingSets result = total == null ? parts.getFirst() : total.groupings();
+    if (isGivenUp()) {
+      return result;
+    }
     GroupPartitions divided = owner == null ? null : owner.partitions;
     if (divided != null) {
       parts.forEach(part -> part.moveTo(divided));
@@ -383,20 +397,11 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     return !isBySteps
         && !arePartsApart
         && isForNoOuterRow
-        && (isMergeable() || (!hasDistinct && Each.all(plan.calls(), this::runsOnAnyThread)));
-  }
-
-  /** Rows and users' types may have casts and orders that only the session can run. */
-  private boolean runsOnAnyThread(AggregateCall call) {
-    List<SqlType> types = plan.input().types();
-    Predicate<Integer> isPlain =
-        column ->
-            Oids.isBuiltIn(types.get(column).oid())
-                && types.get(column).variety() == SqlType.Variety.BASE
-                && !types.get(column).isArray();
-    return Oids.isBuiltIn(call.function().oid())
-        && Each.all(call.arguments(), isPlain)
-        && Each.all(call.order(), key -> isPlain.test(key.column()));
+        && (isMergeable()
+            || (!hasDistinct
+                && Each.all(
+                    plan.calls(),
+                    call -> GroupedCall.runsOnAnyThread(call, plan.input().types()))));
   }
 
   private Needs needs() {
@@ -431,8 +436,11 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
         target.add(batch);
         target.count(memory, 0);
         addedRows.addAndGet(batch.size());
+        rows += batch.size();
+        if (trial != null && trial.endsAt(target.groupCount(), rows, memory)) {
+          break;
+        }
         if (hasDistinct) {
-          rows += batch.size();
           hasManyValues = ParallelParts.areMany(target.distinctCount() - valuesBefore, rows);
         }
       }

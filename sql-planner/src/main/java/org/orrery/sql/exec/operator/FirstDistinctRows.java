@@ -6,12 +6,16 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.sort.SortOperator;
+import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
 
 /**
@@ -109,5 +113,28 @@ final class FirstDistinctRows implements Operator {
       whole.close();
     }
     memory.close();
+  }
+
+  /**
+   * The rows that a limit needs of DISTINCT or a sorted DISTINCT ON; null for other plans and many
+   * rows.
+   */
+  static @Nullable Operator below(
+      PhysicalPlan plan, PhysicalPlan.Limit limit, OperatorFactory factory) {
+    ExpressionCompiler expressions = factory.expressions();
+    if (plan instanceof PhysicalPlan.Project project && !NeededRows.matter(plan)) {
+      Operator input = below(project.input(), limit, factory);
+      return input == null ? null : new ProjectOperator(input, project.expressions(), expressions);
+    }
+    if (plan instanceof PhysicalPlan.HashAggregate groups && suits(groups)) {
+      return of(groups, LimitOperator.rowsNeeded(limit, expressions), factory);
+    }
+    if (!(plan instanceof PhysicalPlan.DistinctOn(PhysicalPlan.Sort sort, var _))) {
+      return null;
+    }
+    long rows = LimitOperator.rowsNeeded(limit, expressions);
+    return rows > SortOperator.TOP_ROWS_MAX
+        ? null
+        : TopByKeys.of(new PhysicalPlan.Sort(plan, sort.keys()), (int) rows, factory);
   }
 }

@@ -14,6 +14,7 @@ import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.group.DistinctOnOperator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.portion.GroupTrial;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -37,6 +38,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   private final PhysicalPlan.DistinctOn distinct;
   private final PhysicalPlan.Sort sort;
   private final OperatorFactory factory;
+  private final @Nullable GroupTrial trial;
 
   /** Filters on the keys, which the input gets. A key that fails one may get a wrong row. */
   private List<KeyFilter> filters = List.of();
@@ -66,6 +68,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
     this.distinct = distinct;
     this.sort = sort;
     this.factory = factory;
+    this.trial = factory.portioning.trialOf(distinct);
   }
 
   /** The first rows of the keys that pass some filters. */
@@ -95,6 +98,9 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
                       new FirstOfKeyOperator(
                           new PhysicalPlan.DistinctOn(narrow, distinct.keys()), narrow, factory));
       FirstRowByKey first = few == null ? readAll() : read(few);
+      if (isGivenUp()) {
+        return null;
+      }
       if (file == null) {
         sorted = first.sorted(sort.keys(), factory.context());
       } else {
@@ -103,6 +109,10 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
       }
     }
     return sorted == null ? Objects.requireNonNull(ofFile).next() : sorted.next();
+  }
+
+  private boolean isGivenUp() {
+    return trial != null && trial.isGivenUp();
   }
 
   private SpillFile spill(FirstRowByKey first) {
@@ -138,6 +148,9 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
     UnionParts parts = UnionParts.of(rows, factory);
     if (parts == null) {
       try (var input = new SharedInput(rows, factory, filters, null)) {
+        if (trial != null) {
+          trial.reads(input);
+        }
         ScanSplits splits = input.splits();
         if (splits == null) {
           // A window's order decides among rows that the sort leaves equal.
@@ -166,7 +179,9 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   @Override
   public FirstRowByKey merge(List<FirstRowByKey> parts) {
     FirstRowByKey all = parts.getFirst();
-    parts.subList(1, parts.size()).forEach(all::merge);
+    if (!isGivenUp()) {
+      parts.subList(1, parts.size()).forEach(all::merge);
+    }
     return all;
   }
 
@@ -185,6 +200,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
     QueryMemory.Share memory = factory.context().memory().heapShare("A sort");
     memories.add(memory);
     FirstRowByKey first = begun.getAndSet(null);
+    long ownRows = 0;
     try (input) {
       if (first == null) {
         first = new FirstRowByKey(distinct.keys(), sort.keys(), sort.types());
@@ -196,6 +212,10 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
         first.addForSort(batch);
         memory.set(first.retainedBytes());
         rowsRead += batch.size();
+        ownRows += batch.size();
+        if (trial != null && trial.endsAt(first.keyCount(), ownRows, memory)) {
+          break;
+        }
         hasManyKeys = file != null || ParallelParts.areMany(first.keyCount(), rowsRead);
         if (maySpill && memory.isTight()) {
           var _ = spill(first);

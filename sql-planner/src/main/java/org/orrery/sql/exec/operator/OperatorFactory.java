@@ -30,6 +30,8 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.portion.PortionSource;
+import org.orrery.sql.exec.portion.Portioning;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBound;
@@ -68,7 +70,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
 
 /** Makes the operators of a plan for one execution. */
-public final class OperatorFactory implements Operators {
+public final class OperatorFactory implements Portioning.Factory {
 
   private final ExecutionContext context;
   private final ExpressionCompiler expressions;
@@ -83,6 +85,7 @@ public final class OperatorFactory implements Operators {
   /** By the node itself, with the rows that each has read for all outer rows. */
   private final IdentityHashMap<PhysicalPlan.KeyedRows, RowsByKey> keyed = new IdentityHashMap<>(1);
 
+  final Portioning portioning;
   private final Misses misses = new Misses();
 
   private @Nullable SharedQueries shared;
@@ -115,6 +118,12 @@ public final class OperatorFactory implements Operators {
 
   /** A factory for one execution. */
   public OperatorFactory(ExecutionContext context) {
+    this(context, Portioning.ofWhole());
+  }
+
+  private OperatorFactory(ExecutionContext context, Portioning portioning) {
+
+    this.portioning = portioning;
     this.context = context;
     this.expressions = new ExpressionCompiler(context, this);
   }
@@ -133,6 +142,7 @@ public final class OperatorFactory implements Operators {
   /** Whether a plan reads a table of about so many rows or more. A fragment's table counts. */
   boolean readsTableOf(int rows, PhysicalPlan plan) {
     return pieces != null
+        || portioning.isOfPortion()
         || Plans.has(
             plan,
             node ->
@@ -217,6 +227,10 @@ public final class OperatorFactory implements Operators {
     if (RowTurns.matter(plan, context)) {
       return RowTurns.inBatches(plan, this);
     }
+    Operator divided = portioning.start(plan, this);
+    if (divided != null) {
+      return divided;
+    }
     if (SpreadScanOperator.suits(plan, this)) {
       return new SpreadScanOperator(plan, this);
     }
@@ -232,6 +246,16 @@ public final class OperatorFactory implements Operators {
     return plan instanceof PhysicalPlan.HashJoin
         ? operator
         : MeasuredOperator.of(plan, operator, context, null);
+  }
+
+  @Override
+  public Operators with(ExecutionContext own, Portioning part) {
+    return new OperatorFactory(own, part);
+  }
+
+  @Override
+  public PortionSource prepare(PhysicalPlan source) {
+    return new SharedInput(source, this, List.of(), null);
   }
 
   private Operator operator(PhysicalPlan plan) {
@@ -415,7 +439,7 @@ public final class OperatorFactory implements Operators {
       }
     }
     if (limit.tieKeys().isEmpty() && limit.fetch() != null) {
-      Operator first = firstDistinct(limit.input(), limit);
+      Operator first = FirstDistinctRows.below(limit.input(), limit, this);
       if (first != null) {
         return new LimitOperator(first, limit, expressions);
       }
@@ -457,27 +481,6 @@ public final class OperatorFactory implements Operators {
   /** Whether a plan below a limit must run for the needed rows only. */
   private boolean isCounted(PhysicalPlan plan) {
     return context.measures() == null && NeededRows.matter(plan);
-  }
-
-  /**
-   * The rows that a limit needs of DISTINCT or a sorted DISTINCT ON; null for other plans and many
-   * rows.
-   */
-  private @Nullable Operator firstDistinct(PhysicalPlan plan, PhysicalPlan.Limit limit) {
-    if (plan instanceof PhysicalPlan.Project project && !NeededRows.matter(plan)) {
-      Operator input = firstDistinct(project.input(), limit);
-      return input == null ? null : new ProjectOperator(input, project.expressions(), expressions);
-    }
-    if (plan instanceof PhysicalPlan.HashAggregate groups && FirstDistinctRows.suits(groups)) {
-      return FirstDistinctRows.of(groups, LimitOperator.rowsNeeded(limit, expressions), this);
-    }
-    if (!(plan instanceof PhysicalPlan.DistinctOn(PhysicalPlan.Sort sort, var _))) {
-      return null;
-    }
-    long rows = LimitOperator.rowsNeeded(limit, expressions);
-    return rows > SortOperator.TOP_ROWS_MAX
-        ? null
-        : TopByKeys.of(new PhysicalPlan.Sort(plan, sort.keys()), (int) rows, this);
   }
 
   /** What a subquery that is run again and again has kept; null when a plain run is better. */

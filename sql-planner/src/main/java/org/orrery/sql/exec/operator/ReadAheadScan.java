@@ -87,7 +87,7 @@ final class ReadAheadScan implements Operator {
             && !scan.withRowIds()
             && scan.indexes().firstOf() == null
             && factory.context().isParallelSafe()
-            && factory.context().scheduler().computeThreads() > 1
+            && factory.context().threadCount() > 1
             && Pipelines.hasSafeFilter(scan, _ -> false)
         ? new ReadAheadScan(scan, factory, splits)
         : new TableScanOperator(scan, factory, splits);

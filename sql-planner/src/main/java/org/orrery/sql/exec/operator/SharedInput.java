@@ -21,6 +21,8 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.portion.PortionRows;
+import org.orrery.sql.exec.portion.PortionSource;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.KeyTuples;
@@ -46,7 +48,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  *
  * <p>Preparing goes from the top down, since {@link PreparedJoins} narrow the plan below them.
  */
-final class SharedInput implements AutoCloseable {
+final class SharedInput implements PortionSource {
 
   /** A smaller table is read before further readers could help. */
   static final int LARGE_ROWS_MIN = 1 << 17;
@@ -176,7 +178,8 @@ final class SharedInput implements AutoCloseable {
   }
 
   /** Operators for one reader, who closes them. Any thread, if there is {@link #work}. */
-  Operator start() {
+  @Override
+  public Operator start() {
     return top.start.get();
   }
 
@@ -188,6 +191,11 @@ final class SharedInput implements AutoCloseable {
   /** The {@link #work} if it is a scan that nobody has begun; else null. */
   @Nullable ScanSplits splits() {
     return !joins.hasBegun() && top.work instanceof ScanSplits splits ? splits : null;
+  }
+
+  @Override
+  public @Nullable ScanSplits plannedSplits() {
+    return joins.isTurned() || awaited != null ? null : splits();
   }
 
   PreparedJoins joins() {
@@ -235,6 +243,11 @@ final class SharedInput implements AutoCloseable {
             () -> factory.create(new PhysicalPlan.Values(List.of(), plan.types())), null);
       }
     }
+    Operator divided =
+        filters.isEmpty() && bound == null ? factory.portioning.start(plan, factory) : null;
+    if (divided != null) {
+      return new Chain(() -> divided, null);
+    }
     ExecutionContext context = factory.context();
     long begin = context.measures() == null ? 0 : context.clock().nanos();
     Chain chain = takesTurns(plan) ? null : unmeasured(plan, filters, wanted, kept);
@@ -266,7 +279,7 @@ final class SharedInput implements AutoCloseable {
         ScanSplits splits =
             factory.splits(KeyTuples.asked(scan, filters, factory.context()), ranges, bound);
         yield new Chain(
-            () -> new TableScanOperator(scan, factory, splits, filters),
+            () -> new TableScanOperator(scan, factory, PortionRows.partOf(splits), filters),
             Pipelines.hasSafeFilter(scan, this::isSafe) ? splits : null);
       }
       case PhysicalPlan.SystemScan scan ->

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
@@ -67,6 +68,33 @@ public final class Plans {
       }
       case Modify modify -> List.of(modify.input());
       case GapFill gapFill -> List.of(gapFill.input());
+    };
+  }
+
+  /** A node that filters, computes, sorts, groups or joins rows, over another first input. */
+  public static PhysicalPlan withInput(PhysicalPlan plan, PhysicalPlan input) {
+    return switch (plan) {
+      case PhysicalPlan.Filter filter -> new PhysicalPlan.Filter(input, filter.condition());
+      case PhysicalPlan.Project project -> new PhysicalPlan.Project(input, project.expressions());
+      case PhysicalPlan.Sort sort -> new PhysicalPlan.Sort(input, sort.keys());
+      case PhysicalPlan.DistinctOn first -> new PhysicalPlan.DistinctOn(input, first.keys());
+      case PhysicalPlan.HashAggregate groups ->
+          new PhysicalPlan.HashAggregate(
+              input, groups.keys(), groups.groupingSets(), groups.calls());
+      case PhysicalPlan.Window window ->
+          new PhysicalPlan.Window(
+              input, window.partition(), window.order(), window.calls(), window.first());
+      case PhysicalPlan.HashJoin join -> join.with(input, join.right());
+      case GapFill gaps ->
+          new GapFill(
+              input,
+              gaps.bucketColumn(),
+              gaps.width(),
+              gaps.timeZone(),
+              gaps.start(),
+              gaps.finish(),
+              gaps.columns());
+      default -> throw Invariant.broken("another input for " + plan.getClass().getSimpleName());
     };
   }
 

@@ -205,7 +205,8 @@ public final class PagedColumn {
       var page = (BytesVector) page(rows[i]);
       int from = rows[i] & POSITION_MASK;
       int to = positions == null ? i : positions[i];
-      if (i > 0 && rows[i] == rows[i - 1]) {
+      if (i > 0
+          && (rows[i] == rows[i - 1] || (rows[i] == rows[i - 1] + 1 && repeats(page, from)))) {
         target.repeat(before, to);
       } else if (!page.isNull(from)) {
         target.setBytes(to, page.data(), page.offsets()[from], page.lengths()[from]);

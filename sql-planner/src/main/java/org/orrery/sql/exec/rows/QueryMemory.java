@@ -117,6 +117,11 @@ public final class QueryMemory {
           .withDetail("%s needs more than the %d bytes %s may hold.".formatted(what, limit, who));
     }
 
+    /** Bytes held now. */
+    public long bytes() {
+      return held;
+    }
+
     /** Whether {@code more} bytes are a large part of what the execution may hold. */
     public boolean isLarge(long more) {
       return more > pool.queryBytesMax() / LARGE_DIVISOR;

@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.SharedWork;
@@ -67,6 +68,9 @@ public final class ScanSplits implements SharedWork {
 
   private final boolean isNewestFirst;
   private int nextIndex;
+
+  /** The only rows that are given; null for all. */
+  private @Nullable Portion portion;
 
   /** The range of time around all splits that were given. */
   private long givenStart = Long.MAX_VALUE;
@@ -185,7 +189,7 @@ public final class ScanSplits implements SharedWork {
   }
 
   /** Rows are wanted: counts the scan, once for all who read it together. */
-  synchronized void begin() {
+  public synchronized void begin() {
     if (!hasBegun) {
       hasBegun = true;
       reads.counters().addScan();
@@ -399,6 +403,22 @@ public final class ScanSplits implements SharedWork {
     return part;
   }
 
+  /** Splits for one reader of some of the rows. All portions count as one scan. Any thread. */
+  public ScanSplits only(Portion rows) {
+    ScanRequest narrow = rows.of(Objects.requireNonNull(request));
+    ScanRequest.ColumnRange times = narrow == null ? null : narrow.timeRange();
+    List<Split> chunks = narrow == null ? List.of() : all;
+    if (times != null) {
+      var wanted = new ScanRequest.Branch(List.of(times), List.of());
+      chunks = Each.kept(all, split -> !wanted.excludes(times.column(), split.chunk()));
+    }
+    var part = new ScanSplits(narrow, chunks, null, reads);
+    part.portion = rows;
+    part.hasBegun = true;
+
+    return part;
+  }
+
   /** Adds something to read after the splits. */
   public synchronized void add(List<Opener> more) {
     if (pieces == null) {
@@ -458,6 +478,9 @@ public final class ScanSplits implements SharedWork {
 
   private ScanCursor open(Split split, TableAccess access) {
     ScanRequest asked = Objects.requireNonNull(request);
+    if (portion != null) {
+      return new PortionCursor(access.open(asked, split), portion);
+    }
     return asked.firstOf() == null
         ? access.open(asked, split)
         : firstRows(access, asked).apply(split);

@@ -13,23 +13,27 @@ import org.orrery.sql.exec.rows.VectorCopy;
 final class MergedRuns {
 
   private final List<SqlType> types;
+  private final RowOrder order;
   private final PriorityQueue<Run> runs;
 
+  /** The run that gave the last rows. */
+  private int lastNumber = -1;
+
   MergedRuns(List<SpillFile> files, RowOrder order) {
+    this.order = order;
     types = files.getFirst().types();
-    runs =
-        new PriorityQueue<>(
-            files.size(),
-            (a, b) -> {
-              int compared = order.compare(a.columns, a.row, b.columns, b.row);
-              return compared != 0 ? compared : Integer.compare(a.number, b.number);
-            });
+    runs = new PriorityQueue<>(files.size(), (a, b) -> compare(a, a.row, b));
     for (int i = 0; i < files.size(); i++) {
       var run = new Run(i, files.get(i).reader());
-      if (run.advance()) {
+      if (run.advance(0)) {
         runs.add(run);
       }
     }
+  }
+
+  private int compare(Run run, int row, Run other) {
+    int compared = order.compare(run.columns, row, other.columns, other.row);
+    return compared != 0 ? compared : Integer.compare(run.number, other.number);
   }
 
   /** Where the merge is in a run. */
@@ -45,8 +49,8 @@ final class MergedRuns {
       this.reader = reader;
     }
 
-    boolean advance() {
-      row++;
+    boolean advance(int count) {
+      row += count;
       if (row < rowCount) {
         return true;
       }
@@ -73,14 +77,39 @@ final class MergedRuns {
       if (first == null) {
         break;
       }
+      // Runs that take turns row by row are spared the search.
+      int length = first.number == lastNumber ? leadingRows(first, rowsMax - count) : 1;
+      lastNumber = first.number;
       for (int column = 0; column < target.length; column++) {
-        target[column].copyFrom(first.columns[column], first.row, count);
+        if (length == 1) {
+          target[column].copyFrom(first.columns[column], first.row, count);
+        } else {
+          VectorCopy.gather(first.columns[column], null, first.row, length, target[column], count);
+        }
       }
-      count++;
-      if (first.advance()) {
+      count += length;
+      if (first.advance(length)) {
         runs.add(first);
       }
     }
     return new Batch(target, count);
+  }
+
+  /**
+   * How many of the first run's rows come before those of all others; searched in growing steps.
+   */
+  private int leadingRows(Run first, int countMax) {
+    Run second = runs.peek();
+    int low = 1;
+    int high = Math.min(countMax, first.rowCount - first.row);
+    while (second != null && low < high) {
+      int at = low + Math.min(low - 1, (high - low) / 2);
+      if (compare(first, first.row + at, second) < 0) {
+        low = at + 1;
+      } else {
+        high = at;
+      }
+    }
+    return high;
   }
 }

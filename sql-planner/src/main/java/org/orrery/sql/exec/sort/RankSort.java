@@ -46,7 +46,10 @@ final class RankSort {
   private static final int LOADED_ROWS = 1 << 14;
 
   /** Runs of one first key are moved as wholes if they are so long, on average. */
-  private static final int RUN_ROWS_MIN = 32;
+  private static final int RUN_ROWS_MIN = 6;
+
+  /** The same for strings, whose ranks cost more. */
+  private static final int STRING_RUN_ROWS_MIN = 3;
 
   private final RowStore store;
   private final RowOrder order;
@@ -119,7 +122,7 @@ final class RankSort {
       columns.removeLast();
     }
     // A store reads its file for one thread only.
-    if (rows.length >= SHARED_ROWS_MIN && !store.isFiled()) {
+    if (rows.length >= SHARED_ROWS_MIN && !store.isFiled() && context.threadCount() > 1) {
       pieces = new ArrayList<>();
     }
     if (!byRuns()) {
@@ -164,7 +167,8 @@ final class RankSort {
     SqlType type = store.types().get(key.column());
     BitSet starts =
         type.kind() == PhysicalKind.LONG || ValueOrder.isBytewise(type)
-            ? first.runs(store, RUN_ROWS_MIN)
+            ? first.runs(
+                store, type.kind() == PhysicalKind.LONG ? RUN_ROWS_MIN : STRING_RUN_ROWS_MIN)
             : null;
     if (starts == null || columns.getFirst() == null) {
       return false;
@@ -173,20 +177,38 @@ final class RankSort {
     starts.set(rows.length);
     new RankSort(store, first, columns.subList(0, 1), heads, ranks, context)
         .byKey(0, heads.length, 0, 0);
-    for (int run = 0, from = 0, to = 0; run < heads.length; run++) {
+    var ends = new BitSet(rows.length + 1);
+    for (int run = 0, to = 0; run < heads.length; run++) {
       int length = starts.nextSetBit(heads[run] + 1) - heads[run];
       count(rows, to, heads[run], length);
       to += length;
       if (run + 1 == heads.length || first.compare(store, heads[run], heads[run + 1]) != 0) {
-        byKey(from, to, 1, 1);
-        from = to;
+        ends.set(to);
       }
+    }
+    for (int from = 0; from < rows.length && columns.size() > 1; ) {
+      int start = from;
+      int to = ends.nextSetBit(Math.min(rows.length, from + Batch.ROWS_MAX));
+      if (pieces != null && isPiece(start, to)) {
+        pieces.add(sort -> sort.bySecondKey(start, to, ends));
+      } else {
+        bySecondKey(start, to, ends);
+      }
+      from = to;
     }
     return true;
   }
 
+  /** Sorts each group of one first key in a range; {@code ends} has the place behind each. */
+  private void bySecondKey(int from, int to, BitSet ends) {
+    for (int start = from, end; start < to; start = end) {
+      end = ends.nextSetBit(start + 1);
+      byKey(start, end, 1, 1);
+    }
+  }
+
   private boolean isPiece(int from, int to) {
-    return to - from <= rows.length / (PIECES_A_THREAD * context.scheduler().computeThreads());
+    return to - from <= rows.length / (PIECES_A_THREAD * context.threadCount());
   }
 
   /** Sorts {@code rows[from, to)}, which are equal in all keys before this one. */

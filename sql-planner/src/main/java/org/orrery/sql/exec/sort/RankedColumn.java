@@ -1,13 +1,11 @@
 package org.orrery.sql.exec.sort;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
+import org.orrery.data.ByteWords;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
@@ -33,15 +31,12 @@ import org.orrery.sql.function.kernel.SmallNumerics;
 final class RankedColumn {
 
   /** Bytes of a string in one rank. The last byte says how many there are, or that more follow. */
-  static final int STEP_BYTES = Long.BYTES - 1;
+  static final int STEP_BYTES = ByteWords.RANKED_BYTES;
 
   /** What {@link #commonBytes} gives for equal strings. */
   static final int ALL = -1;
 
   private static final int NO_SCALE = -1;
-
-  private static final VarHandle WORDS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private final Vector[] pages;
 
@@ -195,19 +190,8 @@ final class RankedColumn {
   }
 
   private long rank(BytesVector strings, int at, int skipped) {
-    byte[] data = strings.data();
-    int start = strings.offsets()[at];
-    int left = length(strings, at) - skipped;
-    long rank = Math.min(left, STEP_BYTES + 1);
-    int count = Math.min(left, STEP_BYTES);
-    if (start + skipped <= data.length - Long.BYTES) {
-      rank |= (long) WORDS.get(data, start + skipped) & ~(-1L >>> (Byte.SIZE * count));
-    } else {
-      for (int i = 0; i < count; i++) {
-        rank |= (data[start + skipped + i] & 0xffL) << (Byte.SIZE * (STEP_BYTES - i));
-      }
-    }
-    return rank ^ Long.MIN_VALUE;
+    return ByteWords.rank(
+        strings.data(), strings.offsets()[at] + skipped, length(strings, at) - skipped);
   }
 
   private int length(BytesVector strings, int at) {

@@ -39,6 +39,7 @@ public final class SortOperator implements Operator {
   private final RowOrder order;
   private final List<SpillFile> runs = new ArrayList<>();
   private @Nullable SortedRows sorted;
+  private @Nullable CopiedAhead copies;
   private @Nullable MergedRuns merged;
 
   public SortOperator(Operator input, PhysicalPlan.Sort sort, ExecutionContext context) {
@@ -54,7 +55,7 @@ public final class SortOperator implements Operator {
     if (input != null) {
       readAll();
     }
-    return merged != null ? merged.next(Batch.ROWS_MAX) : sorted == null ? null : sorted.next();
+    return merged != null ? merged.next(Batch.ROWS_MAX) : copies == null ? null : copies.next();
   }
 
   /** Sorts all rows, before the first is asked for; null when they did not fit into memory. */
@@ -79,6 +80,7 @@ public final class SortOperator implements Operator {
     input = null;
     if (runs.isEmpty()) {
       sorted = SortedRows.sort(rows, order, context);
+      copies = new CopiedAhead(sorted, context);
       memory.set(rows.retainedBytes() + (long) Integer.BYTES * rows.rowCount());
       return;
     }
@@ -123,6 +125,7 @@ public final class SortOperator implements Operator {
       input.close();
     }
     sorted = null;
+    copies = null;
     merged = null;
     runs.forEach(SpillFile::close);
     memory.close();

@@ -56,13 +56,19 @@ public final class SortedRows {
 
   /** The next rows, at most so many; null at the end. */
   @Nullable Batch next(int rowsMax) {
-    int count = Math.min(rowsMax, order.length - next);
-    if (count <= 0) {
+    if (next == order.length) {
       return null;
     }
+    Batch batch = batch(next, rowsMax);
+    next += batch.size();
+    return batch;
+  }
+
+  /** At most so many rows from a place on. Any thread. */
+  Batch batch(int first, int rowsMax) {
+    int count = Math.min(rowsMax, order.length - first);
     Vector[] columns = VectorCopy.allocate(types, count);
-    copy(next, count, columns);
-    next += count;
+    copy(first, count, columns);
     return new Batch(columns, count);
   }
 
@@ -95,7 +101,7 @@ public final class SortedRows {
   private boolean areRanges(int first, int count) {
     int balance = 0;
     for (int i = first + RANGE_ROWS_MIN; i < first + count; i += RANGE_ROWS_MIN) {
-      balance += order[i] - order[i - RANGE_ROWS_MIN] == RANGE_ROWS_MIN ? 1 : -1;
+      balance += order[i] - order[i - RANGE_ROWS_MIN / 2] == RANGE_ROWS_MIN / 2 ? 1 : -1;
     }
     return balance > 0 && !rows.isFiled();
   }

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Interval;
@@ -334,7 +333,7 @@ final class RisingKey {
     PhysicalPlan other =
         plan == scan
             ? newScan
-            : withInput(plan, with(Plans.inputs(plan).getFirst(), newScan, condition));
+            : Plans.withInput(plan, with(Plans.inputs(plan).getFirst(), newScan, condition));
     PlanMeasures measures = factory.context().measures();
     if (measures != null) {
       measures.join(other, plan);
@@ -342,18 +341,6 @@ final class RisingKey {
     return condition != null && plan == lowest.plan()
         ? new PhysicalPlan.Filter(other, condition)
         : other;
-  }
-
-  private static PhysicalPlan withInput(PhysicalPlan plan, PhysicalPlan input) {
-    return switch (plan) {
-      case PhysicalPlan.Project project -> new PhysicalPlan.Project(input, project.expressions());
-      case PhysicalPlan.Filter filter -> new PhysicalPlan.Filter(input, filter.condition());
-      case PhysicalPlan.HashJoin join -> join.with(input, join.right());
-      case PhysicalPlan.HashAggregate groups ->
-          new PhysicalPlan.HashAggregate(
-              input, groups.keys(), groups.groupingSets(), groups.calls());
-      default -> throw Invariant.broken("a key rises through " + plan.getClass().getSimpleName());
-    };
   }
 
   /** Whether the key is the time at which its group begins. */

@@ -26,7 +26,7 @@ import org.orrery.sql.function.FunctionDef;
 /**
  * The sorted input of a window, in slices of whole partitions. A slice stays in the processor's
  * cache while its calls are computed, and threads can take different ones. Rows that the sort has
- * put into files are one slice.
+ * put into files stay with one thread.
  */
 public final class WindowSlices implements SharedWork {
   /** A slice ends with the partition that has its so-manyth row. */
@@ -42,13 +42,14 @@ public final class WindowSlices implements SharedWork {
   private final RowOrder partition;
   private List<FrameOffsets> offsets = List.of();
   private @Nullable Runnable help;
-  private BooleanSupplier mayShare = this::hasCallsOfAnyThread;
+  private BooleanSupplier mayShare;
   private boolean hasBegun;
 
   /** Holds the memory of {@link #sorted}. This object's lock guards the following. */
   private @Nullable SortOperator sort;
 
   private @Nullable SortedRows sorted;
+  private @Nullable StreamedSlices streamed;
   private int next;
 
   /** The places {@code [from, to)} among sorted rows. */
@@ -60,6 +61,7 @@ public final class WindowSlices implements SharedWork {
     this.factory = factory;
     this.context = factory.context();
     this.input = input;
+    this.mayShare = () -> hasCallsOfAnyThread(plan);
     this.partition = new RowOrder(plan.partition(), plan.input().types());
   }
 
@@ -80,7 +82,7 @@ public final class WindowSlices implements SharedWork {
   }
 
   /** Aggregates that threads never share may need the session, as those of users do. */
-  private boolean hasCallsOfAnyThread() {
+  public static boolean hasCallsOfAnyThread(PhysicalPlan.Window plan) {
     return plan.calls().stream()
         .noneMatch(
             call ->
@@ -112,6 +114,14 @@ public final class WindowSlices implements SharedWork {
         return whole;
       }
     }
+    StreamedSlices merged = streamed;
+    if (merged != null) {
+      RowStore rows = merged.take(SLICE_ROWS, memory);
+      if (merged.isAtEnd()) {
+        close();
+      }
+      return rows;
+    }
     Slice slice = cut();
     if (slice == null) {
       return null;
@@ -136,11 +146,13 @@ public final class WindowSlices implements SharedWork {
     if (!keys.isEmpty()) {
       sort = new SortOperator(input.get(), new PhysicalPlan.Sort(plan.input(), keys), context);
       sorted = sort.inMemory();
-    }
-    if (sorted != null) {
+      streamed =
+          sorted == null
+              ? new StreamedSlices(sort, plan.input().types(), partition, context)
+              : null;
       return null;
     }
-    try (Operator all = sort == null ? input.get() : sort) {
+    try (Operator all = input.get()) {
       return SpoolOperator.readAll(context, all, plan.input().types(), memory);
     }
   }
@@ -194,6 +206,7 @@ public final class WindowSlices implements SharedWork {
   public synchronized void close() {
     hasBegun = true;
     sorted = null;
+    streamed = null;
     if (sort != null) {
       sort.close();
       sort = null;

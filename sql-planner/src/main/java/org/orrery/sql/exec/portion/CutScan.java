@@ -1,0 +1,119 @@
+package org.orrery.sql.exec.portion;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.SearchCosts;
+import org.orrery.sql.exec.scan.Portion;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.Split;
+import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.TimeSpan;
+
+/**
+ * The portions of a scan.
+ *
+ * @param portions in the order of the plan's result
+ * @param rows about how many the scan reads
+ */
+record CutScan(List<Portion> portions, double rows) {
+  /** A scan with the rows of fewer portions is read at once. */
+  static final int PORTIONS_MIN = 8;
+
+  /** Fewer portions would leave threads idle, and save little memory. */
+  private static final int CUTS_MIN = 3;
+
+  /** About how many rows some splits give; 0 if they are too few for portions. */
+  static double manyRows(ScanSplits splits, long portionRows, TableAccess access) {
+    ScanRequest request = splits.request();
+    if (request == null || splits.rows() < PORTIONS_MIN * portionRows) {
+      return 0;
+    }
+    double rows = splits.all().stream().mapToDouble(split -> rowsOf(split, request, access)).sum();
+    return rows < PORTIONS_MIN * portionRows ? 0 : rows;
+  }
+
+  /** Null if the scan is small, or storage keeps its rows in another order. */
+  static @Nullable CutScan of(
+      SeparablePlan plan, ScanSplits splits, long portionRows, TableAccess access) {
+    ScanRequest request = splits.request();
+    double rows = manyRows(splits, portionRows, access);
+    if (request == null || rows == 0 || !request.lookups().oneOf().isEmpty()) {
+      return null;
+    }
+    CutScan best = null;
+    for (SeparablePlan.Key key : plan.keys()) {
+      int position = request.columns()[key.column()];
+      boolean isTime = SeparablePlan.isTime(plan.scan(), position);
+      if (Each.any(
+          request.ranges(),
+          range -> range.column() != position && isLookedUp(plan.scan(), range))) {
+        continue;
+      }
+      List<Object> cuts =
+          isTime
+              ? betweenChunks(splits.all(), portionRows)
+              : access.cuts(request, splits.all(), position, portionRows);
+      if (cuts.size() > (best == null ? CUTS_MIN - 1 : best.portions.size())) {
+        best = new CutScan(portions(key, cuts, !isTime), rows);
+      }
+    }
+    return best;
+  }
+
+  /** Whether an index finds the keys of a join, which each portion would ask again. */
+  private static boolean isLookedUp(PhysicalPlan.TableScan scan, ScanRequest.ColumnRange range) {
+    return SeparablePlan.isTime(scan, range.column())
+        ? range.anyOf() != null
+        : SearchCosts.leadsOrder(scan.table(), range.column());
+  }
+
+  private static double rowsOf(Split split, ScanRequest request, TableAccess access) {
+    ScanRequest.ColumnRange range = request.timeRange();
+    boolean isCut =
+        range != null
+            && ((range.low() instanceof Long low && low > split.chunk().rangeStart())
+                || (range.high() instanceof Long high && high < split.chunk().rangeEnd() - 1));
+    TimeSpan span = isCut ? access.timeSpan(split) : null;
+    return split.rowsEstimate() * (range == null || span == null ? 1.0 : span.shareWithin(range));
+  }
+
+  private static List<Object> betweenChunks(List<Split> byRange, long portionRows) {
+    var cuts = new ArrayList<Object>();
+    long rows = 0;
+    long end = Long.MIN_VALUE;
+    for (Split split : byRange) {
+      if (rows >= portionRows && split.chunk().rangeStart() >= end) {
+        cuts.add(split.chunk().rangeStart());
+        rows = 0;
+      }
+      rows += split.rowsEstimate();
+      end = Math.max(end, split.chunk().rangeEnd());
+    }
+    return cuts;
+  }
+
+  /** Even a column that is NOT NULL may have NULLs for an old snapshot. */
+  private static List<Portion> portions(
+      SeparablePlan.Key key, List<Object> cuts, boolean mayHaveNulls) {
+    var portions = new ArrayList<Portion>();
+    for (int i = 0; i <= cuts.size(); i++) {
+      portions.add(
+          new Portion(
+              key.column(),
+              i == 0 ? null : cuts.get(i - 1),
+              i == cuts.size() ? null : cuts.get(i)));
+    }
+    if (key.isDescending()) {
+      Collections.reverse(portions);
+    }
+    if (mayHaveNulls) {
+      portions.add(key.nullsFirst() ? 0 : portions.size(), new Portion(key.column(), null, null));
+    }
+    return portions;
+  }
+}

@@ -1,0 +1,119 @@
+package org.orrery.sql.exec.portion;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.HelpingThreads;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.scan.ScanSplits;
+
+/**
+ * Runs a plan over a grouping as a whole, which is best for few groups. If they soon prove many,
+ * the grouping gives up before its first row, and the plan runs again in portions.
+ */
+public final class GroupTrial implements Operator {
+  /** A grouping that has read one of so many parts of its table goes on. */
+  private static final int READ_DIVISOR = 3;
+
+  /** With more rows for each group, the table of groups costs less than portions do. */
+  private static final int ROWS_A_GROUP_MAX = 16;
+
+  /** As many groups as so many portions have rows are too many in any case. */
+  private static final int PORTIONS_OF_GROUPS = 3;
+
+  /** Few groups are large too if their states keep all values, as those of counters do. */
+  private static final int BYTES_A_PORTION_ROW = 384;
+
+  private final SeparablePlan plan;
+  private final long portionRows;
+  private final Portioning.Factory factory;
+  private @Nullable Operator rows;
+  private @Nullable ScanSplits splits;
+  private long scannedBefore;
+  private boolean isDecided;
+  private volatile @Nullable CutScan cut;
+
+  GroupTrial(SeparablePlan plan, long portionRows, Portioning.Factory factory) {
+    this.plan = plan;
+    this.portionRows = portionRows;
+    this.factory = factory;
+  }
+
+  SeparablePlan plan() {
+    return plan;
+  }
+
+  /**
+   * Whether a reader is to stop. The session's thread decides for all.
+   *
+   * @param rowCount the rows that it has added to its groups
+   */
+  public boolean endsAt(long groupCount, long rowCount, QueryMemory.Share memory) {
+    boolean isLarge =
+        plan.scan().indexes().firstOf() == null
+            && memory.bytes() >= portionRows * BYTES_A_PORTION_ROW;
+    if ((isLarge || areMany(groupCount, rowCount)) && !HelpingThreads.isHelping() && !isDecided) {
+      isDecided = true;
+      ExecutionContext context = factory.context();
+      CutScan found =
+          splits == null ? null : CutScan.of(plan, splits, portionRows, context.access());
+      if (found != null
+          && found.portions().size() >= CutScan.PORTIONS_MIN
+          && (context.scannedRows() - scannedBefore) * READ_DIVISOR < found.rows()) {
+        cut = found;
+      }
+    }
+    return isGivenUp();
+  }
+
+  /** Notes the grouping's input, before it is read. */
+  public void reads(PortionSource source) {
+    splits = source.plannedSplits();
+  }
+
+  /** Storage may give only the first rows of keys, which are few for each group. */
+  private boolean areMany(long groupCount, long rowCount) {
+    return groupCount >= PORTIONS_OF_GROUPS * portionRows
+        || (2 * groupCount >= portionRows
+            && rowCount <= ROWS_A_GROUP_MAX * groupCount
+            && plan.scan().indexes().firstOf() == null);
+  }
+
+  /** Whether the grouping must give no rows. */
+  public boolean isGivenUp() {
+    return cut != null;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (rows != null) {
+      return rows.next();
+    }
+    ExecutionContext context = factory.context();
+    scannedBefore = context.scannedRows();
+    rows = factory.with(context, Portioning.of(this)).create(plan.plan());
+    Batch first = rows.next();
+    CutScan portions = cut;
+    if (portions == null) {
+      return first;
+    }
+    Invariant.check(first == null, "a separable plan makes rows of no groups");
+    rows.close();
+    PlanMeasures measures = context.measures();
+    if (measures != null) {
+      measures.forget(plan.plan());
+    }
+    rows = new PortionOperator(plan, _ -> portions, factory);
+    return rows.next();
+  }
+
+  @Override
+  public void close() {
+    if (rows != null) {
+      rows.close();
+    }
+  }
+}

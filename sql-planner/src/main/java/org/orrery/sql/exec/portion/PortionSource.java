@@ -1,0 +1,17 @@
+package org.orrery.sql.exec.portion;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.scan.ScanSplits;
+
+/** Filters, projections and joins over a scan, prepared once for all portions. */
+public interface PortionSource extends AutoCloseable {
+  /** Operators for one reader, who closes them. */
+  Operator start();
+
+  /** What the scan at the bottom reads, if any number of readers may start; else null. */
+  @Nullable ScanSplits plannedSplits();
+
+  @Override
+  void close();
+}

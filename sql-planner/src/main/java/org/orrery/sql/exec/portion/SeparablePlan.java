@@ -1,0 +1,288 @@
+package org.orrery.sql.exec.portion;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.group.GroupedCall;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.GapFill;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SearchCosts;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.window.WindowSlices;
+import org.orrery.storage.api.schema.TableSchema;
+
+/**
+ * A chain of nodes over a scan in which rows with different values of a column never meet. Its
+ * result is the results for the ranges of that column, one after the other.
+ *
+ * @param lowest the node that collects the scan's rows
+ * @param source the filters, projections and joins below that node
+ * @param keys the scan's columns that separate the rows
+ */
+record SeparablePlan(
+    PhysicalPlan plan,
+    PhysicalPlan lowest,
+    PhysicalPlan source,
+    PhysicalPlan.TableScan scan,
+    List<Key> keys) {
+
+  /** A column of the scan, and the order in which the result has its values. */
+  record Key(int column, boolean isDescending, boolean nullsFirst) {}
+
+  /** The scan of a plan that may be separable; else null. Quick, since each statement asks. */
+  static PhysicalPlan.@Nullable TableScan scanOf(PhysicalPlan plan) {
+    boolean collects = false;
+    boolean isJoined = false;
+    for (PhysicalPlan node = plan; node != null; node = below(node)) {
+      if (node instanceof PhysicalPlan.TableScan scan) {
+        return collects && isWhole(scan) ? scan : null;
+      }
+      if (isJoined && collects(node)) {
+        return null;
+      }
+      isJoined |= node instanceof PhysicalPlan.HashJoin;
+      collects |= collects(node);
+    }
+    return null;
+  }
+
+  private static @Nullable PhysicalPlan below(PhysicalPlan node) {
+    return switch (node) {
+      case PhysicalPlan.Filter filter -> filter.input();
+      case PhysicalPlan.Project project -> project.input();
+      case PhysicalPlan.Sort sort when !sort.keys().isEmpty() -> sort.input();
+      case PhysicalPlan.Window window -> window.input();
+      case PhysicalPlan.DistinctOn(PhysicalPlan.Sort sort, var _) -> sort;
+      case PhysicalPlan.HashJoin join when !join.kind().keepsRight() -> join.left();
+      case PhysicalPlan.HashAggregate groups when !groups.keys().isEmpty() -> groups.input();
+      case GapFill filling -> filling.input();
+      default -> null;
+    };
+  }
+
+  private static boolean collects(PhysicalPlan node) {
+    return !(node instanceof PhysicalPlan.Filter
+        || node instanceof PhysicalPlan.Project
+        || node instanceof PhysicalPlan.HashJoin);
+  }
+
+  /** Whether nothing but a range of time leaves storage fewer rows to read. */
+  private static boolean isWhole(PhysicalPlan.TableScan scan) {
+    for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
+      if (isTime(scan, bound.column())
+          ? bound.comparison() == PhysicalPlan.TableScan.Comparison.ANY
+              || bound.comparison() == PhysicalPlan.TableScan.Comparison.EQUAL
+          : SearchCosts.leadsOrder(scan.table(), bound.column())) {
+        return false;
+      }
+    }
+    ScanIndexes.Asked asked = scan.indexes().asked();
+    return !scan.withRowIds()
+        && scan.indexes().optional().isEmpty()
+        && asked.terms().isEmpty()
+        && asked.nullColumns().isEmpty()
+        && asked.oneOf().isEmpty()
+        && asked.excluded().isEmpty()
+        && asked.tids() == null;
+  }
+
+  /** Whether a column of the scan's table is a hypertable's time. */
+  static boolean isTime(PhysicalPlan.TableScan scan, int position) {
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    return partitioning != null && scan.table().indexOf(partitioning.timeColumnId()) == position;
+  }
+
+  /** Null unless a column separates the rows, and any thread may run the plan. */
+  static @Nullable SeparablePlan of(PhysicalPlan plan, PhysicalPlan.TableScan scan) {
+    List<PhysicalPlan> links = Pipelines.links(plan);
+    List<PhysicalPlan> collecting =
+        Each.kept(links.subList(0, links.size() - 1), SeparablePlan::collects);
+    var keys = new ArrayList<Key>();
+    int width = collecting.getFirst().types().size();
+    for (int column = 0; column < width; column++) {
+      Key key = key(collecting.getFirst(), column, null);
+      if (key != null) {
+        keys.add(key);
+      }
+    }
+    PhysicalPlan lowest = collecting.getLast();
+    if (keys.isEmpty()
+        || (lowest instanceof PhysicalPlan.Window window && window.first() != null)
+        || !Each.all(links, SeparablePlan::runsOnAnyThread)) {
+      return null;
+    }
+    PhysicalPlan above = collecting.get(Math.max(0, collecting.size() - 2));
+    return new SeparablePlan(
+        plan,
+        above instanceof PhysicalPlan.DistinctOn ? above : lowest,
+        Plans.inputs(lowest).getFirst(),
+        scan,
+        keys);
+  }
+
+  /**
+   * Follows a column of a node down to the scan; null if rows that differ in it meet on the way.
+   *
+   * @param order how the highest node that sorts by the column does so; null for none
+   */
+  private static @Nullable Key key(PhysicalPlan node, int column, @Nullable SortKey order) {
+    if (column < 0) {
+      return null;
+    }
+    return switch (node) {
+      case PhysicalPlan.TableScan scan ->
+          isCut(scan.types().get(column))
+              ? new Key(
+                  column,
+                  order != null && order.isDescending(),
+                  order != null && order.nullsFirst())
+              : null;
+      case PhysicalPlan.Filter filter -> key(filter.input(), column, order);
+      case PhysicalPlan.Project project ->
+          isCut(project.expressions().get(column).type())
+              ? key(project.input(), Pipelines.input(project.expressions().get(column)), order)
+              : null;
+      case PhysicalPlan.Sort sort -> sorted(sort.input(), sort.keys().subList(0, 1), column, order);
+      case PhysicalPlan.Window window -> sorted(window.input(), window.partition(), column, order);
+      case PhysicalPlan.HashAggregate groups ->
+          KeySources.key(groups, column) >= 0 && groups.groupingSets().getFirst().contains(column)
+              ? key(groups.input(), groups.keys().get(column), order)
+              : null;
+      case PhysicalPlan.DistinctOn first ->
+          key(first.input(), KeySources.key(first, column), order);
+      case PhysicalPlan.HashJoin join -> key(join.left(), leftColumn(join, column), order);
+      case GapFill filling -> key(filling.input(), KeySources.key(filling, column), order);
+      default -> null;
+    };
+  }
+
+  /** The left column that has the values of a join's column; else -1. */
+  private static int leftColumn(PhysicalPlan.HashJoin join, int column) {
+    int width = join.left().types().size();
+    if (column < width) {
+      return column;
+    }
+    PhysicalPlan.HashJoin.Keys equal = join.alternatives().getFirst();
+    int key =
+        join.kind() == PhysicalPlan.JoinKind.INNER && join.alternatives().size() == 1
+            ? equal.right().indexOf(column - width)
+            : -1;
+    int left = key < 0 ? -1 : equal.left().get(key);
+    return left >= 0 && ScanOrder.isSame(join.types().get(left), join.types().get(column))
+        ? left
+        : -1;
+  }
+
+  private static @Nullable Key sorted(
+      PhysicalPlan input, List<SortKey> keys, int column, @Nullable SortKey order) {
+    for (SortKey key : keys) {
+      if (key.column() == column) {
+        return key(input, column, order == null ? key : order);
+      }
+    }
+    return null;
+  }
+
+  private static boolean isCut(SqlType type) {
+    return ScanOrder.isKept(type)
+        && (type.kind() == PhysicalKind.LONG || type.kind() == PhysicalKind.BYTES);
+  }
+
+  private static boolean runsOnAnyThread(PhysicalPlan node) {
+    return Each.all(
+            Plans.expressions(node),
+            each -> Pipelines.isParallelSafe(each) && !Exprs.hasEffects(each))
+        && switch (node) {
+          case PhysicalPlan.HashAggregate groups ->
+              Each.all(
+                  groups.calls(),
+                  call ->
+                      GroupedCall.isMergeable(call, groups.input().types())
+                          || GroupedCall.runsOnAnyThread(call, groups.input().types()));
+          case PhysicalPlan.Window window ->
+              WindowSlices.hasCallsOfAnyThread(window)
+                  && (window.first() == null || Pipelines.isParallelSafe(window.first().count()));
+          case PhysicalPlan.HashJoin join -> standsAlone(join.right());
+          default -> true;
+        };
+  }
+
+  /** Whether a plan may run twice, and shares nothing with the rest of its statement. */
+  private static boolean standsAlone(PhysicalPlan plan) {
+    return Plans.isPure(plan)
+        && Plans.isClosed(plan)
+        && !Plans.hasSubqueries(plan)
+        && !Plans.has(plan, PhysicalPlan.Spool.class::isInstance);
+  }
+
+  /** Whether the lowest node takes memory for its groups only, which may be few. */
+  boolean folds() {
+    return lowest instanceof PhysicalPlan.DistinctOn
+        || (lowest instanceof PhysicalPlan.HashAggregate groups
+            && Each.all(groups.calls(), GroupedCall::isFolding));
+  }
+
+  boolean hasJoins() {
+    return Pipelines.scan(source) == null;
+  }
+
+  /**
+   * Whether the table's order or its chunks promise portions. Single chunks may have other orders.
+   */
+  boolean hasSortedKey() {
+    TableSchema table = scan.table();
+    int first =
+        table.sortColumnIds().isEmpty() ? -1 : table.indexOf(table.sortColumnIds().getFirst());
+    return keys.stream()
+        .map(key -> scan.columns().get(key.column))
+        .anyMatch(position -> position == first || isTime(scan, position));
+  }
+
+  /**
+   * The plan with a work table in the place of its source, so that no short cut reads the table
+   * again.
+   */
+  PhysicalPlan overGivenRows(@Nullable PlanMeasures measures) {
+    return overGivenRows(plan, measures);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The node itself.
+  private PhysicalPlan overGivenRows(PhysicalPlan node, @Nullable PlanMeasures measures) {
+    if (node == source) {
+      return new PhysicalPlan.WorkTable(-1, node.types());
+    }
+    PhysicalPlan copy =
+        Plans.withInput(node, overGivenRows(Plans.inputs(node).getFirst(), measures));
+    if (measures != null) {
+      measures.join(copy, node);
+      if (node instanceof PhysicalPlan.DistinctOn first) {
+        measures.join(first.input(), first);
+      }
+    }
+    return copy;
+  }
+
+  /** Whether other nodes of a cluster might group, join or filter the rows. */
+  boolean suitsNodes() {
+    Expr filter = scan.filter();
+    return folds()
+        || hasJoins()
+        || (lowest instanceof PhysicalPlan.HashAggregate groups
+            && Each.all(
+                groups.calls(), call -> GroupedCall.isMergeable(call, groups.input().types())))
+        || (filter != null
+            && !Exprs.inputs(filter).stream()
+                .allMatch(column -> isTime(scan, scan.columns().get(column))));
+  }
+}
