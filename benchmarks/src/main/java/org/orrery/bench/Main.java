@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       AnalysisCommand.class,
       PanelsCommand.class,
       EventsCommand.class,
+      MetersCommand.class,
       BatchesCommand.class,
       ValuesCommand.class,
       LiveCommand.class,

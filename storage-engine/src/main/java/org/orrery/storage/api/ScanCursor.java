@@ -1,5 +1,6 @@
 package org.orrery.storage.api;
 
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
@@ -9,13 +10,10 @@ import org.orrery.data.Vector;
  * #statistics} and the filter's columns first. Not thread-safe; everything it returns is valid
  * until the next {@link #next()}.
  */
-public interface ScanCursor extends AutoCloseable {
+public interface ScanCursor extends RowFacts, AutoCloseable {
 
   /** Moves to the next block that has visible rows; false at the end. */
   boolean next();
-
-  /** Rows in the block, visible or not, at most {@link org.orrery.data.Batch#ROWS_MAX}. */
-  int rowCount();
 
   /** Ascending positions of the visible rows, {@link #visibleCount()} valid; null when all are. */
   int @Nullable [] visible();
@@ -25,9 +23,6 @@ public interface ScanCursor extends AutoCloseable {
    * valid; null when there are more than a few.
    */
   int @Nullable [] gaps();
-
-  /** How many rows are visible; positive. */
-  int visibleCount();
 
   /** Whether an index has found the block's rows, which are copied together from other blocks. */
   default boolean isGathered() {
@@ -54,10 +49,14 @@ public interface ScanCursor extends AutoCloseable {
   }
 
   /**
-   * Statistics of a column over all rows of the block, visible or not; null when they are not known
-   * (hot rows).
+   * Passes over the segment that the block begins, if all its rows are visible and a reader needs
+   * no more than its facts. The next call must then be {@link #next}.
+   *
+   * @return null if the segment is to be read block by block
    */
-  @Nullable BlockStatistics statistics(int index);
+  default @Nullable RowFacts passSegment(Predicate<RowFacts> isEnough) {
+    return null;
+  }
 
   /**
    * Row ids of the block, one for each position, for {@link Transaction#delete}. Stable while a

@@ -53,6 +53,9 @@ final class BytesEncoder {
   /** A dictionary this many times smaller than the values wins without trying zstd. */
   private static final int DICT_GAIN = 4;
 
+  /** A dictionary is far quicker to read, so it may be larger than a frame by this part. */
+  private static final int DICT_BONUS_DIVISOR = 16;
+
   private final IntegerEncoder integers;
   private final CRC32C crc = new CRC32C();
   private final BlockDictionary dictionary = new BlockDictionary();
@@ -111,7 +114,7 @@ final class BytesEncoder {
         total >= ZSTD_BYTES_MIN && !(isQuick && total < (long) QUICK_ZSTD_VALUE_BYTES_MIN * rows);
     BlockCodec codec = writePlain(vector, from, rows, nulls, (int) total, triesZstd, target);
     int plainBytes = target.size() - plainStart;
-    if (dictionaryBytes <= plainBytes) {
+    if (dictionaryBytes <= plainBytes + plainBytes / DICT_BONUS_DIVISOR) {
       target.truncate(plainStart);
       return BlockCodec.DICT;
     }

@@ -1,6 +1,7 @@
 package org.orrery.storage.segment;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -179,6 +180,20 @@ public final class BlockPruner {
     }
     int next = firstFrom(sorted, row);
     return next == listed ? count : Math.max(row + 1, search(sorted, row, count, next, false));
+  }
+
+  /** The places of the wanted ones among some ascending values, NULLs last. */
+  public int[] placesIn(Vector sorted, int count) {
+    IntStream.Builder places = IntStream.builder();
+    int end = end(sorted, 0, count);
+    for (int row = first(sorted, 0, end); row < end; ) {
+      if (wants(sorted, row)) {
+        places.add(row++);
+      } else {
+        row = after(sorted, row, end);
+      }
+    }
+    return places.build().toArray();
   }
 
   /** Behind the last of the ascending values {@code [from, to)} that may be wanted. */

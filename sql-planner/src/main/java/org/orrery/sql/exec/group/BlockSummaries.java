@@ -8,7 +8,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.RowFacts;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 
 /**
@@ -80,7 +80,7 @@ public final class BlockSummaries {
    * @param calls the plan's calls, in order
    * @return whether it was added; nothing was when not
    */
-  boolean add(ScanCursor block, List<GroupedCall> calls) {
+  boolean add(RowFacts block, List<GroupedCall> calls) {
     for (int i = 0; i < items.size(); i++) {
       if (!isKnown(items.get(i), block, calls.get(i))) {
         return false;
@@ -101,7 +101,7 @@ public final class BlockSummaries {
     return true;
   }
 
-  private static boolean isKnown(Item item, ScanCursor block, GroupedCall call) {
+  private static boolean isKnown(Item item, RowFacts block, GroupedCall call) {
     if (item.column() < 0) {
       return true;
     }

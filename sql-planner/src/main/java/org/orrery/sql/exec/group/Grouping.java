@@ -30,7 +30,7 @@ import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillPartitions;
 import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.exec.spool.SpillScanOperator;
-import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.RowFacts;
 
 /**
  * The groups of one grouping set and the states of all aggregates over them. Once it admits no more
@@ -218,7 +218,7 @@ public final class Grouping {
   }
 
   /** Adds a block by its statistics; false when they do not say enough. Without keys only. */
-  public boolean add(ScanCursor block, BlockSummaries summaries) {
+  public boolean add(RowFacts block, BlockSummaries summaries) {
     return summaries.add(block, calls);
   }
 

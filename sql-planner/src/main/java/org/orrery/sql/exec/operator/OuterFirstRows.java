@@ -108,7 +108,11 @@ final class OuterFirstRows implements Subplans.Firsts {
   public Subplans.@Nullable Found find(Batch outer) {
     try {
       AskedFirstRows firsts = order.firsts(outer.size(), wanted);
-      return firsts == null ? null : firsts.find(outer, outerKeys);
+      Subplans.Found found = firsts == null ? null : firsts.find(outer, outerKeys);
+      // If the first rows of all keys were too many, those of the batch may be looked up.
+      AskedFirstRows other =
+          firsts != null && found == null ? order.firsts(outer.size(), wanted) : null;
+      return other == null ? found : other.find(outer, outerKeys);
     } catch (OrreryException e) {
       order.giveUp(e);
       return null;

@@ -18,6 +18,7 @@ import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.stream.LateError;
+import org.orrery.storage.api.RowFacts;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -157,7 +158,7 @@ final class ScanFilter {
   }
 
   /** Whether statistics say that all rows of a block pass. */
-  boolean passesAll(ScanCursor block) {
+  boolean passesAll(RowFacts block) {
     if (!isOfRanges()) {
       return false;
     }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
@@ -24,6 +25,7 @@ import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.statistics.TransactionCounters;
+import org.orrery.storage.api.RowFacts;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf;
@@ -58,7 +60,7 @@ public final class TableScanOperator implements Operator {
 
   private LongVector chunkIds = new LongVector(0);
   private ScanSplits.@Nullable Reading reading;
-  private @Nullable Predicate<ScanCursor> summary;
+  private @Nullable Predicate<RowFacts> summary;
   private final VisibleRows visibleRows = new VisibleRows();
   private @Nullable Contenders contenders;
   private boolean hasBegun;
@@ -248,8 +250,11 @@ public final class TableScanOperator implements Operator {
     return new ScanSplits(plain.request(), plain.all(), bound, plain.reads());
   }
 
-  /** Has blocks all of whose rows pass offered to {@code taker}; those it takes are not read. */
-  public void summarise(Predicate<ScanCursor> taker) {
+  /**
+   * Has blocks all of whose rows pass offered to {@code taker}; those it takes are not read. It
+   * must take whole segments, whose rows are all visible.
+   */
+  public void summarise(Predicate<RowFacts> taker) {
     summary = taker;
   }
 
@@ -325,7 +330,7 @@ public final class TableScanOperator implements Operator {
       return null;
     }
     boolean passes = filter == null || filter.passesAll(block);
-    if (passes && isSummarised(block)) {
+    if (passes && summary != null && (isSegmentSummarised(block) || isSummarised(block))) {
       return null;
     }
     context.scanned(block.visibleCount() * (block.isGathered() ? ROWS_A_GATHERED_ROW : 1));
@@ -392,7 +397,7 @@ public final class TableScanOperator implements Operator {
     return chunkIds;
   }
 
-  private void count(ScanCursor block, int kept) {
+  private void count(RowFacts block, int kept) {
     rowsRead += splits.reads().isLookup() ? kept : block.visibleCount();
     rejectedCount += block.visibleCount() - kept;
   }
@@ -402,8 +407,15 @@ public final class TableScanOperator implements Operator {
     return rejectedCount;
   }
 
+  private boolean isSegmentSummarised(ScanCursor block) {
+    RowFacts segment = block.passSegment(facts -> filter == null || filter.passesAll(facts));
+    Invariant.check(
+        segment == null || isSummarised(segment), "the facts of a segment are complete");
+    return segment != null;
+  }
+
   /** Whether the taker of summaries has no need of a block whose visible rows all pass. */
-  private boolean isSummarised(ScanCursor block) {
+  private boolean isSummarised(RowFacts block) {
     if (summary == null || !summary.test(block)) {
       return false;
     }

@@ -27,8 +27,8 @@ import org.orrery.storage.api.ScanRequest;
 /**
  * The first row of each key that the reader asks for. In the order of a hypertable's time, chunks
  * are read only until every key that was asked for has a row. The last few keys, which may have
- * none at all, get a scan of their own. In a plain table an index finds the rows of each batch of
- * keys. Used by one thread.
+ * none at all, get a scan of their own. In a plain table, or among too many series, an index finds
+ * the rows of each batch of keys. Used by one thread.
  */
 public final class AskedFirstRows {
 
@@ -146,6 +146,10 @@ public final class AskedFirstRows {
     rowsLeft = Math.min(rowsLeft, Long.MAX_VALUE - rows) + rows;
   }
 
+  boolean isByTime() {
+    return isByTime;
+  }
+
   boolean hasGivenUp() {
     return first == null;
   }
@@ -193,7 +197,9 @@ public final class AskedFirstRows {
       rowsLeft = Long.MAX_VALUE;
       return read(target, TableScanOperator.splits(scan, factory), null);
     }
-    rowsLeft += (long) missing.count * LOOKED_UP_ROWS_A_KEY;
+    rowsLeft +=
+        (long) missing.count * (isByTime ? OuterBounds.ROWS_PER_LOOKUP : LOOKED_UP_ROWS_A_KEY);
+    narrowScansLeft = isByTime ? NARROW_SCANS_MAX : 0;
     long before = context.scannedRows();
     boolean isRead = readFew(target, missing);
     rowsSearched += context.scannedRows() - before;

@@ -45,16 +45,21 @@ final class KeyGroups {
     this.list = bounds.hasList() ? bounds.keyBounds().getLast().value() : null;
     int[] numbers = numbers();
     this.starts = new int[Math.max(1, keys.count()) + 1];
-    for (int row : sorted) {
-      starts[numbers[row] + 1]++;
+    // A loop of its own, so that the cache misses of many rows overlap.
+    var ofSorted = new int[sorted.length];
+    Arrays.setAll(ofSorted, i -> numbers[sorted[i]]);
+    for (int group : ofSorted) {
+      starts[group + 1]++;
     }
     for (int i = 1; i < starts.length; i++) {
       starts[i] += starts[i - 1];
     }
     int[] next = starts.clone();
     this.order = new int[sorted.length];
-    for (int row : sorted) {
-      order[next[numbers[row]]++] = row;
+    int[] places = ofSorted;
+    Arrays.setAll(places, i -> next[ofSorted[i]]++);
+    for (int i = 0; i < sorted.length; i++) {
+      order[places[i]] = sorted[i];
     }
   }
 

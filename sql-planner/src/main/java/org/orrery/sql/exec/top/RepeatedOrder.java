@@ -112,8 +112,11 @@ public final class RepeatedOrder {
 
   private @Nullable AskedFirstRows firsts;
 
-  /** The same by look-ups, where storage knows no first rows. */
+  /** The same by look-ups, where storage knows no first rows or too many. */
   private @Nullable AskedFirstRows listedFirsts;
+
+  /** The starts that these look-ups have spared. */
+  private long listedStarts;
 
   /** See {@link #giveWayTo}. */
   private BooleanSupplier rival = () -> false;
@@ -383,7 +386,7 @@ public final class RepeatedOrder {
    * @param wanted the same at each call
    */
   public @Nullable AskedFirstRows firsts(int startCount, AskedFirstRows.Wanted wanted) {
-    long asked = starts + startCount;
+    long asked = starts + listedStarts + startCount;
     if ((firsts == null || firsts.hasGivenUp()) && !isHopeless && asked >= startOfFirsts) {
       ScanSplits known = firstOfKeys(told());
       boolean isBounded = known != null && findsKeys();
@@ -401,22 +404,27 @@ public final class RepeatedOrder {
     } else if (firsts != null) {
       firsts.allow(firstRowsWorth(startCount));
     }
-    return firsts == null ? listedFirsts(startCount, wanted) : firsts;
+    return firsts == null || firsts.hasGivenUp() ? listedFirsts(startCount, wanted) : firsts;
   }
 
   private @Nullable AskedFirstRows listedFirsts(int startCount, AskedFirstRows.Wanted wanted) {
+    boolean isPlain = scan.table().partitioning() == null;
     if (listedFirsts == null
         && !isHopeless
         && groups == null
         && startCount >= LISTED_KEYS_MIN
         && keyColumns.size() == 1
-        && scan.table().partitioning() == null
+        && (firsts == null ? isPlain : !isPlain && firsts.isByTime())
         && !bounds.isNarrowedBeyond(edges)
         && KeyFilter.canList(scan.columnTypes().get(keyColumns.getFirst()))
-        && FewRows.isIndexed(bounds.alone(), keyBounds().getFirst().column())) {
+        && (isPlain
+            ? FewRows.isIndexed(bounds.alone(), keyBounds().getFirst().column())
+            : findsKeys())) {
       listedFirsts =
-          new AskedFirstRows(bounds.alone(), null, keyColumns, scanOrder(), wanted, 0, factory);
+          new AskedFirstRows(
+              isPlain ? bounds.alone() : told(), null, keyColumns, scanOrder(), wanted, 0, factory);
     }
+    listedStarts += listedFirsts == null || listedFirsts.hasGivenUp() ? 0 : startCount;
     return listedFirsts;
   }
 

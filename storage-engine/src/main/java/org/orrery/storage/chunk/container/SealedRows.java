@@ -91,6 +91,9 @@ public interface SealedRows {
       return null;
     }
 
+    /** The statistics of all rows, for a column that the file has. */
+    BlockStatistics summary(int columnId);
+
     /** The rows by their time; null when they have no time, or an endless span of it. */
     @Nullable TimeIndex times();
 

@@ -324,6 +324,12 @@ final class SegmentRows implements SealedRows {
     }
 
     @Override
+    public BlockStatistics summary(int columnId) {
+      BlockStats whole = segment.summary().columns().get(segment.columnIndex(columnId));
+      return new BlockStatistics(Math.toIntExact(whole.nullCount()), whole.min(), whole.max());
+    }
+
+    @Override
     public @Nullable TimeIndex times() {
       TimeIndex known = times;
       long first = segment.summary().timeMin();

@@ -41,6 +41,19 @@ abstract class BlockSource implements AutoCloseable {
     return hidden == null ? null : hidden.all();
   }
 
+  /** Whether the scan sees and wants every row of the container. May say no too often. */
+  final boolean givesAllRows() {
+    boolean givesAll = hidden == null && isWhole();
+    for (int from = 0; givesAll && from < rowCount; from += Batch.ROWS_MAX) {
+      givesAll = allCommitted(from, Math.min(rowCount, from + Batch.ROWS_MAX));
+    }
+    return givesAll;
+  }
+
+  final int rowCount() {
+    return rowCount;
+  }
+
   final int blockCount() {
     return (rowCount + Batch.ROWS_MAX - 1) / Batch.ROWS_MAX;
   }

@@ -2,11 +2,13 @@ package org.orrery.storage.chunk.scan;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.HeldScan;
+import org.orrery.storage.api.RowFacts;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
@@ -232,10 +234,49 @@ final class ChunkCursor implements ScanCursor {
   public @Nullable BlockStatistics statistics(int index) {
     ColumnSchema column = columns[index];
     if (!current().hasColumn(column.columnId())) {
-      Object value = column.missingValue();
-      return new BlockStatistics(value == null ? rowCount : 0, value, value);
+      return ofMissing(column, rowCount);
     }
     return current().statistics(column.columnId(), block);
+  }
+
+  @Override
+  public @Nullable RowFacts passSegment(Predicate<RowFacts> isEnough) {
+    if (block > 0 || !(source instanceof SegmentSource segment) || !segment.givesAllRows()) {
+      return null;
+    }
+    var facts = new SegmentFacts(segment, List.of(columns));
+    if (!isEnough.test(facts)
+        || !stripes.takeAll(stripesBefore + 1, stripesBefore + Stripes.of(segment))) {
+      return null;
+    }
+    source = null;
+    return facts;
+  }
+
+  private record SegmentFacts(SegmentSource segment, List<ColumnSchema> columns)
+      implements RowFacts {
+    @Override
+    public int rowCount() {
+      return segment.rowCount();
+    }
+
+    @Override
+    public int visibleCount() {
+      return rowCount();
+    }
+
+    @Override
+    public BlockStatistics statistics(int index) {
+      ColumnSchema column = columns.get(index);
+      return segment.hasColumn(column.columnId())
+          ? segment.reader().summary(column.columnId())
+          : ofMissing(column, rowCount());
+    }
+  }
+
+  private static BlockStatistics ofMissing(ColumnSchema column, int rowCount) {
+    Object value = column.missingValue();
+    return new BlockStatistics(value == null ? rowCount : 0, value, value);
   }
 
   @Override

@@ -26,6 +26,7 @@ import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.mvcc.StagedDeletes;
+import org.orrery.storage.segment.BlockPruner;
 
 /** The first rows of each key in a segment, put together to blocks. */
 final class FirstRowsSource extends BlockSource {
@@ -36,14 +37,25 @@ final class FirstRowsSource extends BlockSource {
   /** More series are so short that a scan finds their rows before a time as fast. */
   private static final int SEARCHED_KEYS_MAX = 1 << 16;
 
+  /** So many first rows are copied and tested in the time of a search for one key. */
+  private static final int ROWS_A_SEARCH = 32;
+
   private final SegmentView segment;
   private final SealedRows.Reader reader;
   private final TableSchema schema;
   private final FirstRows rows;
 
+  /** The indexes of the rows that have listed keys; null for all rows. */
+  private final int @Nullable [] listed;
+
   private FirstRowsSource(
-      SegmentView segment, SealedRows.Reader reader, TableSchema schema, FirstRows rows) {
-    super(rows.count(), null, null);
+      SegmentView segment,
+      SealedRows.Reader reader,
+      TableSchema schema,
+      FirstRows rows,
+      int @Nullable [] listed) {
+    super(listed == null ? rows.count() : listed.length, null, null);
+    this.listed = listed;
     this.segment = segment;
     this.reader = reader;
     this.schema = schema;
@@ -85,7 +97,33 @@ final class FirstRowsSource extends BlockSource {
         enough = better.meet(known, reader);
       }
     }
-    return enough == null ? null : new FirstRowsSource(segment, reader, request.schema(), enough);
+    return enough == null
+        ? null
+        : new FirstRowsSource(
+            segment,
+            reader,
+            request.schema(),
+            enough,
+            listed(enough, segment.rows(), reader, request));
+  }
+
+  /** Searches many first rows for a few series, in whose order they are; else null. */
+  private static int @Nullable [] listed(
+      FirstRows first, SealedRows rows, SealedRows.Reader reader, ScanRequest request) {
+    if (first.count() <= Batch.ROWS_MAX || SortedLookup.ascendingCount(rows, 1) == 0) {
+      return null;
+    }
+    for (ScanRequest.ColumnRange range : request.ranges()) {
+      ColumnSchema column = request.schema().columns().get(range.column());
+      if (column.columnId() == rows.meta().sortColumns().getFirst().columnId()
+          && rows.hasColumn(column.columnId())) {
+        BlockPruner wanted = BlockPruner.of(range, column.kind());
+        return wanted.wantsFewerThan(first.count() / ROWS_A_SEARCH)
+            ? wanted.placesIn(first.column(column, reader), first.count())
+            : null;
+      }
+    }
+    return null;
   }
 
   /** Null where the blocks of the asked keys are read sooner than all first rows are. */
@@ -234,7 +272,7 @@ final class FirstRowsSource extends BlockSource {
     target.clear();
     int from = block * Batch.ROWS_MAX;
     int count = rows(block);
-    if (values.mayHaveNulls()) {
+    if (listed != null || values.mayHaveNulls()) {
       copyEach(values, from, count, target);
       return;
     }
@@ -247,9 +285,9 @@ final class FirstRowsSource extends BlockSource {
     }
   }
 
-  private static void copyEach(Vector values, int from, int count, Vector target) {
+  private void copyEach(Vector values, int from, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      target.copyFrom(values, from + row, row);
+      target.copyFrom(values, indexOf(from + row), row);
     }
   }
 
@@ -257,12 +295,16 @@ final class FirstRowsSource extends BlockSource {
   void rowIds(int block, long[] target) {
     int from = block * Batch.ROWS_MAX;
     for (int row = 0; row < rows(block); row++) {
-      target[row] = RowIds.sealed(segment.file().container(), rows.row(from + row));
+      target[row] = RowIds.sealed(segment.file().container(), rows.row(indexOf(from + row)));
     }
   }
 
   @Override
   public void close() {
     reader.close();
+  }
+
+  private int indexOf(int place) {
+    return listed == null ? place : listed[place];
   }
 }

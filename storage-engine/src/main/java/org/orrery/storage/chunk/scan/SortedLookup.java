@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.index.KeyRanges;
@@ -57,7 +59,9 @@ final class SortedLookup {
       KeyRanges.Stretch stretch =
           wanted.search(keys, Math.min(Batch.ROWS_MAX, rows.rowCount() - start), sortedCount);
       for (int row = stretch.from(); row < stretch.to(); ) {
-        if (!wanted.wants(keys, row)) {
+        boolean isLikeLast =
+            row > 0 && count > 0 && found[count - 1] == start + row - 1 && repeats(keys, row);
+        if (!isLikeLast && !wanted.wants(keys, row)) {
           row = wanted.after(keys, stretch, row);
         } else if (count == countMax) {
           return null;
@@ -74,11 +78,22 @@ final class SortedLookup {
     return new WantedRows(found, count);
   }
 
+  /** Whether a row has the one key of the row before it, which spares a search of the list. */
+  private static boolean repeats(Vector[] keys, int row) {
+    return keys.length == 1
+        && !keys[0].mayHaveNulls()
+        && (keys[0] instanceof BytesVector strings
+            ? strings.repeats(row)
+            : PlainOrder.compare(keys[0], row - 1, keys[0], row) == 0);
+  }
+
   /** How many of a segment's first sort columns ascend with NULLs last, up to a number. */
-  private static int ascendingCount(SealedRows rows, int most) {
+  static int ascendingCount(SealedRows rows, int most) {
     List<SortColumn> order = rows.meta().sortColumns();
     int count = 0;
-    while (count < most && !order.get(count).isDescending() && !order.get(count).isNullsFirst()) {
+    while (count < Math.min(most, order.size())
+        && !order.get(count).isDescending()
+        && !order.get(count).isNullsFirst()) {
       count++;
     }
     return count;

@@ -60,6 +60,11 @@ final class Stripes {
     return Integer.MAX_VALUE;
   }
 
+  /** Takes the stripes {@code [from, end)} if all of them are left; returns whether it did. */
+  boolean takeAll(int from, int end) {
+    return from == end || (end <= count && taken.compareAndSet(from, end));
+  }
+
   /** Whether there is something left to take. */
   boolean hasMore() {
     return taken.get() < count;
