@@ -1,11 +1,13 @@
 package org.orrery.sql.routine;
 
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RowAccumulator;
@@ -29,6 +31,9 @@ final class RoutineAccumulator implements RowAccumulator {
 
   /** Whether the first row without NULLs is the first state. */
   private final boolean startsWithRow;
+
+  /** Whether the transition only appends to an array, so that a long state can grow in place. */
+  private final boolean appends;
 
   private final Vector[] inputs;
   private final Vector output;
@@ -58,8 +63,16 @@ final class RoutineAccumulator implements RowAccumulator {
     this.finisher = finisher;
     this.initial = initial;
     this.startsWithRow = transition.isStrict() && initial == null;
+    this.appends = inverse == null && appends(transition);
     this.inputs = vectors(transition);
     this.output = Vector.allocate(transition.result().kind(), 1);
+  }
+
+  private static boolean appends(RoutineAggregate.Step step) {
+    SqlType added = step.arguments().getLast();
+    return step.oid() == GrowingArray.APPEND_OID
+        ? added == step.result().element()
+        : step.oid() == GrowingArray.CONCATENATE_OID && added == step.result();
   }
 
   private static Vector[] vectors(RoutineAggregate.Step step) {
@@ -127,13 +140,38 @@ final class RoutineAccumulator implements RowAccumulator {
         return;
       }
     }
-    Object state = next(transition, states[group], arguments, row);
+    if (appends && append(group, arguments[0].get(row))) {
+      return;
+    }
+    Object state = next(transition, stateOf(group), arguments, row);
     if (state == null && inverse != null) {
       throw OrreryException.of(
           SqlState.NULL_VALUE_NOT_ALLOWED,
           "moving-aggregate transition function must not return null");
     }
     put(group, state);
+  }
+
+  /** Adds to a group's long array; false when the function must do it. */
+  private boolean append(int group, @Nullable Object added) {
+    if (states[group] instanceof byte[] array && GrowingArray.suits(array)) {
+      put(group, new GrowingArray(Objects.requireNonNull(transition.result().element()), array));
+    }
+    if (!(states[group] instanceof GrowingArray growing)) {
+      return false;
+    }
+    stateBytes -= growing.retainedBytes();
+    boolean isAdded =
+        transition.oid() == GrowingArray.APPEND_OID
+            ? growing.add(added, false)
+            : !(added instanceof byte[] more) || growing.addAll(more);
+    stateBytes += growing.retainedBytes();
+    return isAdded;
+  }
+
+  /** A group's state, as given by {@link Vector#get}. */
+  private @Nullable Object stateOf(int group) {
+    return states[group] instanceof GrowingArray growing ? growing.toBytes() : states[group];
   }
 
   private @Nullable Object next(
@@ -159,7 +197,11 @@ final class RoutineAccumulator implements RowAccumulator {
   }
 
   private static long bytes(@Nullable Object state) {
-    return state instanceof byte[] value ? value.length : 0;
+    return switch (state) {
+      case byte[] value -> value.length;
+      case GrowingArray growing -> growing.retainedBytes();
+      case null, default -> 0;
+    };
   }
 
   @Override
@@ -171,7 +213,7 @@ final class RoutineAccumulator implements RowAccumulator {
   public void results(int firstGroup, int count, Vector target) {
     if (finisher == null) {
       for (int row = 0; row < count; row++) {
-        target.set(row, states[firstGroup + row]);
+        target.set(row, stateOf(firstGroup + row));
       }
       return;
     }
@@ -181,7 +223,7 @@ final class RoutineAccumulator implements RowAccumulator {
       given[i].setNull(0);
     }
     for (int row = 0; row < count; row++) {
-      Object state = states[firstGroup + row];
+      Object state = stateOf(firstGroup + row);
       if (state == null && finisher.isStrict()) {
         target.setNull(row);
         continue;

@@ -45,7 +45,8 @@ public record RoutineAggregate(
    *
    * @param arguments types of its arguments
    */
-  record Step(ScalarKernel kernel, boolean isStrict, List<SqlType> arguments, SqlType result) {}
+  record Step(
+      int oid, ScalarKernel kernel, boolean isStrict, List<SqlType> arguments, SqlType result) {}
 
   @Override
   public FunctionDef.Implementation under(int oid) {
@@ -148,7 +149,8 @@ public record RoutineAggregate(
     if (!(function.implementation() instanceof FunctionDef.Implementation.Scalar(var kernel))) {
       throw Invariant.broken(function.name() + " is not a scalar function");
     }
-    return new Step(kernel.forTypes(arguments, result), function.isStrict(), arguments, result);
+    return new Step(
+        oid, kernel.forTypes(arguments, result), function.isStrict(), arguments, result);
   }
 
   /** Functions of users run on the session's thread, and may look at the order of rows. */

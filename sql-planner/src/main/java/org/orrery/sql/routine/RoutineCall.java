@@ -2,6 +2,7 @@ package org.orrery.sql.routine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnCollations;
@@ -63,7 +64,7 @@ public record RoutineCall(
         return new Result(
             type,
             routine.outputNames(),
-            outputs.stream().map(each -> routine.actual(each.type(), argumentTypes)).toList());
+            Each.mapped(outputs, each -> routine.actual(each.type(), argumentTypes)));
       }
       return type.isRow()
           ? of(type, type.base().attributes())
@@ -74,8 +75,8 @@ public record RoutineCall(
     static Result of(SqlType type, List<SqlType.Attribute> columns) {
       return new Result(
           type,
-          columns.stream().map(SqlType.Attribute::name).toList(),
-          columns.stream().map(SqlType.Attribute::type).toList());
+          Each.mapped(columns, SqlType.Attribute::name),
+          Each.mapped(columns, SqlType.Attribute::type));
     }
 
     /** Whether its value is a row. */

@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -172,6 +173,13 @@ public final class RoutineFunctions {
         : context.session(ExecutionContext.class).snapshot();
   }
 
+  private static boolean isShared(Vector values, int row, int other) {
+    return values instanceof BytesVector strings
+        && !strings.isNull(row)
+        && !strings.isNull(other)
+        && strings.isAt(row, other);
+  }
+
   /** A function of one value, called for each row. */
   private record Kernel(
       RoutineEntry routine,
@@ -210,12 +218,16 @@ public final class RoutineFunctions {
       SessionAccess session = SessionAccess.of(context);
       RoutineCall.Result declared = result(routine, argumentTypes, columns);
       Snapshot snapshot = snapshot(routine, context);
-      for (int i = 0; i < count; i++) {
+      var values = new @Nullable Object[arguments.length];
+      for (int i = 0, last = -1; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        var values = new @Nullable Object[arguments.length];
         for (int argument = 0; argument < values.length; argument++) {
-          values[argument] = arguments[argument].get(row);
+          // A long value that rows share, such as an array to look up in, is copied once.
+          if (last < 0 || !isShared(arguments[argument], row, last)) {
+            values[argument] = arguments[argument].get(row);
+          }
         }
+        last = row;
         result.set(
             row,
             Routines.of(session)
@@ -226,7 +238,7 @@ public final class RoutineFunctions {
                         argumentTypes,
                         collationOid,
                         declared,
-                        values,
+                        values.clone(),
                         snapshot,
                         true)));
       }

@@ -211,6 +211,7 @@ public final class Routines {
     return call;
   }
 
+  @SuppressWarnings("ReferenceEquality") // The same entry is known at a glance.
   private RoutineBody body(RoutineCall call) {
     RoutineEntry routine = call.routine();
     Ready known = ready.get(routine.oid());
@@ -219,6 +220,12 @@ public final class Routines {
         && known.argumentTypes().equals(call.argumentTypes())
         && known.collationOid() == call.collationOid()
         && known.body().isCurrent(session.catalog())) {
+      if (known.routine() != routine) {
+        // Each further call would compare all of a routine that was replaced by its like.
+        ready.put(
+            routine.oid(),
+            new Ready(routine, known.argumentTypes(), known.collationOid(), known.body()));
+      }
       return known.body();
     }
     RoutineBody body =

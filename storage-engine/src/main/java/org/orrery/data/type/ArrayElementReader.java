@@ -1,5 +1,6 @@
 package org.orrery.data.type;
 
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
@@ -44,6 +45,19 @@ public final class ArrayElementReader {
     SqlType stored = elementType.stored();
     byte[] bytes = arrays.data();
     int _ = readAt(stored, bytes, start(stored, bytes, arrays.offsets()[row], place), target, row);
+  }
+
+  /** The element at a place of a boxed array, as given by {@link Vector#get}. */
+  public static @Nullable Object get(SqlType elementType, byte[] array, int place) {
+    SqlType stored = elementType.stored();
+    Vector one = Vector.allocate(stored.kind(), 1);
+    int _ = readAt(stored, array, start(stored, array, 0, place), one, 0);
+    return one.get(0);
+  }
+
+  /** How many elements of a boxed array must be passed to find the one at a place. */
+  public static int passed(SqlType elementType, byte[] array, int place) {
+    return isEven(elementType.stored(), array, 0) ? 0 : place;
   }
 
   /** Where the elements begin in an array that begins at {@code start}. */

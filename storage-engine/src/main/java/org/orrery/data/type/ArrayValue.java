@@ -87,7 +87,7 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
   }
 
   /** The same with all dimensions, but only so many of the first elements. */
-  static ArrayValue readFirst(
+  public static ArrayValue readFirst(
       SqlType elementType, byte[] bytes, int offset, int length, int countMax) {
     ArrayValue value =
         read(elementType.stored(), bytes, offset, length, false, Typmods.NONE, countMax);

@@ -204,9 +204,12 @@ final class Assigner {
     String name = target.field();
     int field = name == null ? Frame.WHOLE : frame.field(number, name);
     SqlType whole = frame.type(number, field).base();
-    if (whole.element() != null
-        && target.path().size() == 1
+    SqlType element = whole.element();
+    List<Step> rest = target.path().subList(1, target.path().size());
+    String shown = frame.variable(number).name();
+    if (element != null
         && target.path().getFirst() instanceof Subscripts subscripts
+        && (rest.isEmpty() || !subscripts.isSlice())
         && frame.takesSingleElements(number, field)) {
       if (subscripts.isSlice()) {
         var array = new SubscriptedValue(frame, queries, whole, frame.value(number, field));
@@ -215,12 +218,19 @@ final class Assigner {
         return;
       }
       var places = new SubscriptedValue(frame, queries, whole, null).places(subscripts.all());
-      frame.putElement(number, field, places, frame.asElement(number, field, value, type));
+      var part = new Queries.Value(value, type);
+      if (!rest.isEmpty()) {
+        frame.endStretch();
+        ExpandedArray array = frame.array(number, field);
+        var old = new Queries.Value(array == null ? null : array.get(places), element);
+        part = changed(shown, old, rest, part);
+      }
+      frame.putElement(
+          number, field, places, frame.asElement(number, field, part.value(), part.type()));
       return;
     }
     frame.endStretch();
     var old = new Queries.Value(frame.value(number, field), whole);
-    String shown = frame.variable(number).name();
     Queries.Value changed = changed(shown, old, target.path(), new Queries.Value(value, type));
     frame.assign(target, changed.value(), changed.type());
   }

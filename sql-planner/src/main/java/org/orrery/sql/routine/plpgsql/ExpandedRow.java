@@ -2,6 +2,7 @@ package org.orrery.sql.routine.plpgsql;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.ExpandedArray;
+import org.orrery.sql.routine.GrowingArray;
 import org.orrery.sql.routine.Row;
 
 /**

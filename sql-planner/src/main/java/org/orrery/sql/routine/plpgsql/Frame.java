@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.exec.ExpandedArray;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.reference.LaterTypes;
+import org.orrery.sql.routine.GrowingArray;
 import org.orrery.sql.routine.RoutineCall;
 import org.orrery.sql.routine.Routines;
 import org.orrery.sql.routine.Row;
@@ -407,7 +408,7 @@ final class Frame {
     return (ExpandedArray) holder[index];
   }
 
-  /** The same if its elements are apart already and it has one dimension; else null. */
+  /** The same if it has served for elements already and has one dimension; else null. */
   @Nullable ExpandedArray expandedArray(int number, int field) {
     return held(number, field) instanceof ExpandedArray array && array.isRow() ? array : null;
   }

@@ -1,5 +1,9 @@
 package org.orrery.sql.routine.plpgsql;
 
+import static org.orrery.sql.routine.GrowingArray.APPEND_OID;
+import static org.orrery.sql.routine.GrowingArray.CONCATENATE_OID;
+import static org.orrery.sql.routine.GrowingArray.PREPEND_OID;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +34,7 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.routine.Contexts;
+import org.orrery.sql.routine.GrowingArray;
 import org.orrery.sql.routine.Routines;
 import org.orrery.sql.routine.Row;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Query;
@@ -46,15 +51,6 @@ final class Queries {
 
   /** OID of the function behind {@code ||} of a text and a value of another type. */
   private static final int TEXTANYCAT = 2003;
-
-  /** OID of the function that is behind {@code array || element}, too. */
-  private static final int ARRAY_APPEND = 378;
-
-  /** The same for {@code element || array}. */
-  private static final int ARRAY_PREPEND = 379;
-
-  /** The same for {@code array || array}. */
-  private static final int ARRAY_CAT = 383;
 
   private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "MERGE");
 
@@ -165,13 +161,16 @@ final class Queries {
       SqlFragment fragment, SqlFragment.Planned planned, Expr.Call call, Target target) {
     boolean isText = isConcatenation(call);
     int function = call.function().oid();
-    if (!isText && function != ARRAY_APPEND && function != ARRAY_PREPEND && function != ARRAY_CAT) {
+    if (!isText
+        && function != APPEND_OID
+        && function != PREPEND_OID
+        && function != CONCATENATE_OID) {
       return false;
     }
     int number = target.variable();
     int field = target.field() == null ? Frame.WHOLE : frame.field(number, target.field());
     boolean isAppending =
-        (isText ? firstText(call) : call.arguments().get(function == ARRAY_PREPEND ? 1 : 0))
+        (isText ? firstText(call) : call.arguments().get(function == PREPEND_OID ? 1 : 0))
                 instanceof Expr.Parameter(int index, SqlType type)
             && type == frame.type(number, field)
             && (isText
@@ -230,27 +229,27 @@ final class Queries {
   private boolean addsToArray(
       SqlFragment fragment, SqlFragment.Planned planned, Expr.Call call, int number, int field) {
     int function = call.function().oid();
-    Expr added = call.arguments().get(function == ARRAY_PREPEND ? 0 : 1);
+    Expr added = call.arguments().get(function == PREPEND_OID ? 0 : 1);
     GrowingArray growing = frame.growingArray(number, field);
-    if (added.type() != (function == ARRAY_CAT ? call.type() : call.type().element())
+    if (added.type() != (function == CONCATENATE_OID ? call.type() : call.type().element())
         || (growing == null
-            && (function != ARRAY_APPEND || frame.expandedArray(number, field) == null))) {
+            && (function != APPEND_OID || frame.expandedArray(number, field) == null))) {
       return false;
     }
     Object value = fragment.appended(planned, () -> added, frame).evaluate(planned.names(), frame);
     // The expression may have read an element.
     ExpandedArray expanded = frame.expandedArray(number, field);
-    if (expanded != null && function == ARRAY_APPEND) {
+    if (expanded != null && function == APPEND_OID) {
       expanded.append(frame.asElement(number, field, value, added.type()));
       return true;
     }
     GrowingArray array = Objects.requireNonNull(growing);
     boolean isAdded =
-        function == ARRAY_CAT
+        function == CONCATENATE_OID
             ? !(frame.asSlice(number, field, value, added.type()) instanceof byte[] more)
                 || array.addAll(more)
             : array.add(
-                frame.asElement(number, field, value, added.type()), function == ARRAY_PREPEND);
+                frame.asElement(number, field, value, added.type()), function == PREPEND_OID);
     if (isAdded) {
       frame.putArray(number, field, array);
     }

@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
-import org.orrery.data.type.ArrayElementWriter;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -63,14 +61,6 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
     }
     long[] places = places(subscripts);
     Object converted = frame.convert(part, partType, element, -1);
-    if (places.length == 1 && converted != null && value instanceof byte[] bytes) {
-      Vector one = Vector.of(element.kind(), converted);
-      ByteSink changed =
-          ArrayElementWriter.with(element, bytes, 0, bytes.length, places[0], one, 0);
-      if (changed != null) {
-        return changed.toByteArray();
-      }
-    }
     var array = new ExpandedArray(element, (byte[]) value);
     array.put(places, converted);
     return array.toBytes();

@@ -1,4 +1,4 @@
-package org.orrery.sql.routine.plpgsql;
+package org.orrery.sql.routine;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -12,11 +12,23 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 
 /**
- * An array of one dimension that one variable owns and that statements such as {@code a := a || x}
- * and {@code a := x || a} add to. Its elements stay in the form of {@link ArrayValue}, with room at
- * the end that grows, so a loop that also reads the whole array only copies it.
+ * An array of one dimension that one variable or one group of an aggregate owns, and that steps
+ * such as {@code a := a || x} and {@code a := x || a} add to. Its elements stay in the form of
+ * {@link ArrayValue}, with room at the end that grows, so a loop that also reads the whole array
+ * only copies it.
  */
-final class GrowingArray {
+public final class GrowingArray {
+  /** OID of the function that is behind {@code array || element}, too. */
+  public static final int APPEND_OID = 378;
+
+  /** The same for {@code element || array}. */
+  public static final int PREPEND_OID = 379;
+
+  /** The same for {@code array || array}. */
+  public static final int CONCATENATE_OID = 383;
+
+  /** Shorter arrays are as quickly made anew. */
+  private static final int BYTES_MIN = 256;
 
   private static final int HAS_NULLS_AT = 4;
   private static final int SIZE_AT = ArrayValue.HEADER_BYTES;
@@ -34,7 +46,7 @@ final class GrowingArray {
   private int to;
   private boolean isOwned;
 
-  GrowingArray(SqlType elementType, byte[] start) {
+  public GrowingArray(SqlType elementType, byte[] start) {
     this.header = ByteBuffer.wrap(Arrays.copyOf(start, ELEMENTS_AT));
     this.single = ArrayValue.of(elementType, Vector.allocate(elementType.kind(), 1), 1);
     this.bytes = start;
@@ -42,20 +54,25 @@ final class GrowingArray {
   }
 
   /** Whether an array has one dimension and is too long to be as quickly made anew. */
-  static boolean suits(byte[] array) {
-    return array.length >= GrowingText.BYTES_MIN && Ascii.readInt(array, 0) == 1;
+  public static boolean suits(byte[] array) {
+    return array.length >= BYTES_MIN && Ascii.readInt(array, 0) == 1;
   }
 
   /** The array as it is now. */
-  byte[] toBytes() {
+  public byte[] toBytes() {
     var array = new byte[ELEMENTS_AT + to - from];
     header.get(0, array, 0, ELEMENTS_AT);
     System.arraycopy(bytes, from, array, ELEMENTS_AT, to - from);
     return array;
   }
 
+  /** Bytes of heap held, roughly. */
+  long retainedBytes() {
+    return bytes.length;
+  }
+
   /** Adds an element as given by {@link Vector#get}; false when the array cannot take it. */
-  boolean add(@Nullable Object element, boolean isFirst) {
+  public boolean add(@Nullable Object element, boolean isFirst) {
     single.elements().clear();
     single.elements().set(0, element);
     singleBytes.truncate(0);
@@ -66,7 +83,7 @@ final class GrowingArray {
   /**
    * Appends the elements of another array; false when it has several dimensions or does not fit.
    */
-  boolean addAll(byte[] array) {
+  public boolean addAll(byte[] array) {
     int dimensions = Ascii.readInt(array, 0);
     return dimensions == 0 || (dimensions == 1 && add(array, array.length, false));
   }
