@@ -21,6 +21,14 @@ public final class EndTimes implements Guesses {
   private static final int GROWTH_MIN = 2;
   private static final int GROWTH_MAX = 32;
 
+  /**
+   * The first guesses grow less. Series report at intervals, so a guess without rows may have just
+   * missed the last report of them all, and the rows of many reports are too many to look up.
+   */
+  private static final int FIRST_GROWTH_MAX = 4;
+
+  private static final int FIRST_GUESSES = 4;
+
   /** A guess may be wrong, so it must leave at most this part of the time. */
   private static final int SHARE = 8;
 
@@ -32,7 +40,7 @@ public final class EndTimes implements Guesses {
   /** The time from the wanted end to the guess. */
   private double length;
 
-  private boolean hasGuessed;
+  private int guessCount;
 
   private EndTimes(TimeSpan span, long low, long high, boolean isDescending, int rowsWanted) {
     this.low = Math.max(low, span.first());
@@ -68,10 +76,10 @@ public final class EndTimes implements Guesses {
 
   @Override
   public OptionalLong next(int rowsFound) {
-    if (hasGuessed) {
-      length *= Math.clamp(rowsAimedAt / Math.max(1, rowsFound), GROWTH_MIN, GROWTH_MAX);
+    if (guessCount++ > 0) {
+      int growthMax = guessCount <= FIRST_GUESSES ? FIRST_GROWTH_MAX : GROWTH_MAX;
+      length *= Math.clamp(rowsAimedAt / Math.max(1, rowsFound), GROWTH_MIN, growthMax);
     }
-    hasGuessed = true;
     long reach = (long) length - 1;
     return length > ((double) high - low) / SHARE
         ? OptionalLong.empty()
