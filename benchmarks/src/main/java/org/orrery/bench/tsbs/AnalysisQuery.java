@@ -51,6 +51,16 @@ enum AnalysisQuery implements FixedQuery {
         WHERE b.tags_id = a.tags_id AND b.time BETWEEN a.time - INTERVAL '1 min' AND a.time) b
         WHERE a.usage_user > 90
       """),
+  TOTAL_SO_FAR(
+      """
+      SELECT max((SELECT sum(usage_idle) FROM cpu b WHERE b.tags_id = a.tags_id AND b.time <= a.time))
+        FROM cpu a WHERE a.usage_user > 95
+      """),
+  BEST_ROWS(
+      """
+      SELECT count(*) FROM cpu a WHERE NOT EXISTS (SELECT FROM cpu b WHERE b.tags_id = a.tags_id
+        AND (b.usage_user, b.time) > (a.usage_user, a.time))
+      """),
   SUBTOTALS(
       """
       SELECT count(*), sum(v) FROM (SELECT sum(usage_idle) AS v FROM cpu

@@ -32,8 +32,6 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.plan.ScanOrder;
-import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.plan.estimate.AskedKeys;
 import org.orrery.sql.rule.CorrelatedRows;
@@ -278,7 +276,7 @@ final class RexLowering {
       compared = keys.stream().map(HashKeys::left).toList();
       plan = projected(plan, keys.stream().map(HashKeys::right).toList());
     } else if (subquery.kind() == Expr.Subquery.Kind.ANY && subquery.correlation() < 0) {
-      plan = deciding(plan, subquery.operators().getFirst());
+      plan = new DecidingRows(subquery.operators().getFirst(), context).of(plan);
     } else if (subquery.kind() == Expr.Subquery.Kind.EXISTS
         && Plans.hasExpression(plan, Exprs::changesState)) {
       // A limit saves calls with effects.
@@ -293,6 +291,13 @@ final class RexLowering {
       plan =
           new AskedKeys(context.estimates(), subquery.correlation(), captures)
               .narrowed(keyed, inputs);
+    }
+    if (plan instanceof PhysicalPlan.KeyedRows keyed
+        && subquery.kind() == Expr.Subquery.Kind.ANY
+        && inputs.size() == 1) {
+      plan =
+          new DecidingRows(subquery.operators().getFirst(), context)
+              .ofKeys(keyed, context.estimates().rows(inputs.getFirst()));
     }
     return new Expr.Subquery(
         subquery.kind(),
@@ -318,29 +323,6 @@ final class RexLowering {
       case PhysicalPlan.NestedLoop loop -> loop.correlation() >= 0;
       default -> plan instanceof PhysicalPlan.HashJoin;
     };
-  }
-
-  /**
-   * The few rows that decide {@code x < ANY}: the extreme one, and a NULL if there is any. For
-   * {@code x <> ANY} they are any two values and the NULL.
-   */
-  private PhysicalPlan deciding(PhysicalPlan plan, FunctionDef operator) {
-    SqlType column = plan.types().getFirst();
-    Comparison comparison = context.ordering(operator);
-    boolean isUnequal =
-        context.isInequality(operator)
-            && ScanOrder.isSame(operator.argumentTypes().getFirst(), column);
-    boolean isOrder = comparison != null && comparison != Comparison.EQUAL;
-    if (!(isOrder || isUnequal) || !ScanOrder.isKept(column)) {
-      return plan;
-    }
-    boolean isGreatest = comparison == Comparison.LESS || comparison == Comparison.LESS_OR_EQUAL;
-    var key = new SortKey(0, context.comparison("<", column, column), isGreatest, true);
-    return new PhysicalPlan.Limit(
-        new PhysicalPlan.Sort(PlanLowering.distinct(plan), List.of(key)),
-        null,
-        new Expr.Constant(isUnequal ? 3L : 2L, BuiltinTypes.INT8),
-        List.of());
   }
 
   /** EXISTS by equalities with captured values, for all outer rows; else null. */

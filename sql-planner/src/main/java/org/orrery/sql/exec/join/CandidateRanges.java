@@ -16,15 +16,23 @@ final class CandidateRanges {
   record Source(int[] rows, @Nullable UndecidedRows undecided, boolean isExact) {}
 
   private final @Nullable BitSet decided;
+  private final boolean isOneEnough;
   private Source[] sources = new Source[4];
   private int[] froms = new int[4];
   private int[] tos = new int[4];
   private int count;
   private int current;
+  private boolean isEndNext;
 
-  /** Ranges in which the rows of {@code decided}, if it is given, are passed over. */
-  CandidateRanges(@Nullable BitSet decided) {
+  /**
+   * Ranges in which the rows of {@code decided}, if it is given, are passed over.
+   *
+   * @param isOneEnough whether one partner decides a left row. A range is then read from both ends
+   *     in turn: its extremes are the likeliest to pass an inequality or a tie-break
+   */
+  CandidateRanges(@Nullable BitSet decided, boolean isOneEnough) {
     this.decided = decided;
+    this.isOneEnough = isOneEnough;
   }
 
   Source source(int[] rows, boolean isExact) {
@@ -34,6 +42,7 @@ final class CandidateRanges {
   void clear() {
     count = 0;
     current = 0;
+    isEndNext = false;
   }
 
   void add(Source source, int from, int to) {
@@ -88,7 +97,12 @@ final class CandidateRanges {
         place = undecided.from(place);
       }
       if (place != JoinTable.NONE && place < tos[current]) {
-        froms[current] = place + 1;
+        if (isEndNext) {
+          place = --tos[current];
+        } else {
+          froms[current] = place + 1;
+        }
+        isEndNext = isOneEnough && !isEndNext;
         return sources[current].rows()[place];
       }
     }

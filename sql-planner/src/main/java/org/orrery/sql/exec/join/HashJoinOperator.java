@@ -124,7 +124,8 @@ public final class HashJoinOperator implements Operator {
     this.candidates =
         narrowed == null
             ? null
-            : narrowed.cursor(factory.expressions(), decidesRight ? pairs.rightMatched() : null);
+            : narrowed.cursor(
+                factory.expressions(), join.kind(), decidesRight ? pairs.rightMatched() : null);
     build.beginProbe();
   }
 

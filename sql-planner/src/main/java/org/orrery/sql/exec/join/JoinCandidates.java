@@ -7,6 +7,7 @@ import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.rows.RowStore;
 
 /**
@@ -74,8 +75,9 @@ public final class JoinCandidates {
   }
 
   /** A cursor that passes over the right rows of {@code decided}, if that is given. */
-  public Cursor cursor(ExpressionCompiler expressions, @Nullable BitSet decided) {
-    return new Cursor(expressions, new CandidateRanges(decided));
+  public Cursor cursor(ExpressionCompiler expressions, JoinKind kind, @Nullable BitSet decided) {
+    boolean isOneEnough = kind == JoinKind.SEMI || kind == JoinKind.ANTI;
+    return new Cursor(expressions, new CandidateRanges(decided, isOneEnough));
   }
 
   /** Gives the candidates for one left row after the other, each once. Used by one thread. */

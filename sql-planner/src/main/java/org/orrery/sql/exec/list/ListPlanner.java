@@ -75,6 +75,11 @@ final class ListPlanner {
     return expressions;
   }
 
+  /** Whether a single run would add up many rows of which the lists have the totals. */
+  boolean hasTotals() {
+    return tables.hasTotals();
+  }
+
   /** Whether the whole plan has joins, windows or correlated subqueries. */
   boolean isCompound() {
     return isCompound;
@@ -123,6 +128,10 @@ final class ListPlanner {
           case PhysicalPlan.NestedLoop join -> joins.of(join, demand);
           case PhysicalPlan.Append union -> united(union, demand);
           case PhysicalPlan.SetOperation operation -> counted(operation, demand.toEnd());
+          case PhysicalPlan.HashAggregate groups -> {
+            ListPlan totals = tables.ofTotals(groups);
+            yield totals == null ? step(plan, demand) : totals;
+          }
           default -> step(plan, demand);
         };
     // Where a scan needs single runs anyway, these are better at its limit or its aggregate too.

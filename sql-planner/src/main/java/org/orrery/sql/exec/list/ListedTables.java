@@ -15,6 +15,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashAggregate;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
@@ -25,6 +26,7 @@ import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.RowWidths;
 import org.orrery.sql.exec.top.KeptScan;
+import org.orrery.sql.exec.top.SortedGroups;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** Decides which inputs of a subquery become {@link LookedUpLists} or {@link KeptLists}. */
@@ -132,6 +134,27 @@ final class ListedTables {
           var lists = new KeptLists(rows, operators.ofOwners(asked), operators.slice());
           return lists.checked(operators.filter(lists, width, conditions));
         });
+  }
+
+  /** Whether the results of some aggregate are kept for all outer rows. */
+  boolean hasTotals() {
+    return Each.any(List.copyOf(kept.keySet()), HashAggregate.class::isInstance);
+  }
+
+  /** The lists of an aggregate whose results are kept; else null. */
+  @Nullable ListPlan ofTotals(HashAggregate plan) {
+    KeptScan totals = kept.get(plan);
+    if (totals == null || !planner.expressions().suit(totals.groups().asked(), false)) {
+      return null;
+    }
+    SortedGroups groups = totals.groups();
+    return new ListPlan(
+        1,
+        1,
+        0,
+        operators ->
+            new TotalLists(
+                groups, plan.types(), operators.ofOwners(groups.asked()), operators.slice()));
   }
 
   /** A scan that also reads the indexed expressions to which it gives one value. */

@@ -28,8 +28,9 @@ public final class ShortLists implements Subplans.Lists {
   private final ListPlan listed;
   private final SliceRuns runs;
   private final boolean isCheap;
+  private final boolean readsTables;
 
-  /** Null unless the plan reads tables. */
+  /** Null where remembered runs are never better. */
   private final @Nullable OuterRepeats repeats;
 
   private boolean isGivenUp;
@@ -41,7 +42,8 @@ public final class ShortLists implements Subplans.Lists {
     this.listed = listed;
     this.runs = new SliceRuns(listed, plan.types(), operators, true);
     this.isCheap = operators.onlySplit() && !planner.isCompound();
-    this.repeats = Plans.scansStorage(plan) ? new OuterRepeats(plan, correlation) : null;
+    this.readsTables = Plans.scansStorage(plan);
+    this.repeats = readsTables && !planner.hasTotals() ? new OuterRepeats(plan, correlation) : null;
   }
 
   /**
@@ -72,7 +74,7 @@ public final class ShortLists implements Subplans.Lists {
 
   @Override
   public boolean looksUp() {
-    return repeats != null && !isGivenUp;
+    return readsTables && !isGivenUp;
   }
 
   @Override

@@ -344,7 +344,7 @@ final class NestedLoopOperator implements Operator {
       if (index != null) {
         memory.set((isRightKept ? 0 : rows.retainedBytes()) + index.retainedBytes());
         isIndexFixed = index.isFixed();
-        candidates = index.cursor(factory.expressions(), null);
+        candidates = index.cursor(factory.expressions(), join.kind(), null);
       }
     }
     if (candidates != null) {

@@ -353,7 +353,7 @@ public final class OperatorFactory implements Portioning.Factory {
 
   @Override
   public @Nullable ShortLists lists(PhysicalPlan plan, int correlation, Need need) {
-    var kept = repeatedScans().keptIn(plan, groups -> edges.getOrDefault(groups, List.of()));
+    var kept = repeatedScans().keptIn(plan, need, groups -> edges.getOrDefault(groups, List.of()));
     return ShortLists.of(plan, correlation, need, kept, this);
   }
 

@@ -1,7 +1,7 @@
 package org.orrery.sql.exec.top;
 
 /**
- * The rows that a subquery's scan has read for all rows around.
+ * The rows that a subquery's scan has read for all rows around, or its {@link RunningTotals}.
  *
  * @param isFirst whether the subquery needs only the first rows of a range, in the groups' order.
  *     Else it needs all, in the order of the scan

@@ -89,6 +89,11 @@ final class KeyGroups {
     return order;
   }
 
+  /** How many rows a group has, on average. */
+  int averageSize() {
+    return order.length / (starts.length - 1);
+  }
+
   /** The one group for the row around that is bound now, or {@link #NONE}. */
   int current() {
     return find(1, List.of())[0];

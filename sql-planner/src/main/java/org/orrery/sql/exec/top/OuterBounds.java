@@ -2,15 +2,19 @@ package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
@@ -22,6 +26,7 @@ import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.RowWidths;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
@@ -39,7 +44,9 @@ public final class OuterBounds {
   private static final int CACHED_ROWS_MAX = 1 << 20;
 
   /** Memory for each row's place in an order, and for sorting. */
-  private static final long ORDER_BYTES_A_ROW = 4L * Integer.BYTES;
+  static final long ORDER_BYTES_A_ROW = 4L * Integer.BYTES;
+
+  private static final Set<String> BYTEWISE_EQUALITIES = Set.of("texteq", "uuid_eq");
 
   private final TableScan scan;
   private final List<Integer> keyColumns = new ArrayList<>();
@@ -207,6 +214,32 @@ public final class OuterBounds {
     return conditions().stream().filter(OuterBounds::readsAround).toList();
   }
 
+  /** Whether each row with the keys and within some edges meets these conditions. */
+  boolean areExact(List<Bound> edges) {
+    return Each.all(edges, edge -> edge.comparison() != Comparison.EQUAL)
+        && Each.all(
+            conditionsOnAround(),
+            condition -> {
+              Bound bound = LongBounds.saying(condition, scan);
+              return bound == null
+                  ? Each.any(keyBounds, key -> comparesBytes(condition, key))
+                  : bound.comparison() == Comparison.EQUAL
+                      ? keyBounds.contains(bound)
+                      : edges.contains(bound);
+            });
+  }
+
+  /** Whether a condition is just the equality of a key of texts or UUIDs. */
+  private boolean comparesBytes(Expr condition, Bound key) {
+    int column = scan.columns().indexOf(key.column());
+    return key.comparison() == Comparison.EQUAL
+        && condition instanceof Expr.Call call
+        && Oids.isBuiltIn(call.function().oid())
+        && BYTEWISE_EQUALITIES.contains(call.function().name())
+        && call.arguments().contains(key.value())
+        && Each.any(call.arguments(), side -> Pipelines.input(side) == column);
+  }
+
   private List<Expr> conditions() {
     Expr filter = scan.filter();
     return filter == null ? List.of() : Exprs.conjuncts(filter);
@@ -246,11 +279,16 @@ public final class OuterBounds {
         || factory.context().scannedRows() - scannedBefore >= rows;
   }
 
-  /** Whether starts that no index serves have searched for as long as sorting the rows takes. */
+  /** Whether a range has one end only, so that even an index may find most rows. */
+  private boolean isOpenEnded() {
+    return others.size() == 1;
+  }
+
+  /** Whether starts that no index narrows have searched for as long as sorting the rows takes. */
   private boolean hasSearchedFor(long rows, Operators factory) {
     long scanned = factory.context().scannedRows();
     if (scannedAtFirst < 0) {
-      scannedAtFirst = SearchCosts.needsNoSearch(scan) ? Long.MAX_VALUE : scanned;
+      scannedAtFirst = SearchCosts.needsNoSearch(scan) && !isOpenEnded() ? Long.MAX_VALUE : scanned;
     }
     return (scanned - scannedAtFirst) / SearchCosts.REJECTED_A_KEPT_ROW >= rows;
   }

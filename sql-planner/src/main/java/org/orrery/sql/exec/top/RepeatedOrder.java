@@ -255,7 +255,9 @@ public final class RepeatedOrder {
               && SearchCosts.leadsOrder(scan.table(), scan.columns().get(sortColumn(0)));
       int rowsAChunk = isMerged ? ROWS_PER_MERGED_CHUNK : OuterBounds.rowsPerStart(allRows);
       rowsAStart = isLookup() ? OuterBounds.ROWS_PER_LOOKUP : rowsAChunk * opened;
-      if (scan.table().partitioning() != null && keyColumns.isEmpty() && !isMerged) {
+      // Starts at a time look their rows up, or else tell by the rows that they scan.
+      boolean isAtTime = edges.size() == 1 && !opensAllChunks();
+      if (scan.table().partitioning() != null && keyColumns.isEmpty() && !isMerged && !isAtTime) {
         long startsMax = STARTS_A_CHUNK * Math.max(1, chunks.size());
         rowsAStart = Math.max(rowsAStart, allRows / startsMax);
       }

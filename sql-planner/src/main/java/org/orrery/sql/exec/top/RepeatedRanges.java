@@ -15,6 +15,7 @@ import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashAggregate;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.Plans;
@@ -39,6 +40,9 @@ public final class RepeatedRanges {
 
   /** Storage gives more bytes sooner: it copies only the rows that pass, and are asked for. */
   private static final long BYTES_A_RUN_MAX = 64 << 10;
+
+  /** Keys with fewer rows, on average, are added up anew for each row around. */
+  private static final int TOTALLED_ROWS_MIN = 64;
 
   private static final int NO_COLUMN = -1;
 
@@ -67,6 +71,11 @@ public final class RepeatedRanges {
 
   private boolean isHopeless;
   private @Nullable Ranges ranges;
+
+  /** See {@link #totals}, which are read once. */
+  private @Nullable KeptScan totals;
+
+  private @Nullable HashAggregate totalled;
 
   /** Serves the scan below a chain of filters and projections. */
   RepeatedRanges(PhysicalPlan plan, TableScan scan, Operators factory, Runnable onKept) {
@@ -114,11 +123,33 @@ public final class RepeatedRanges {
     return isReady() && ranges != null ? ranges.open() : null;
   }
 
-  /** The rows for all rows around, if they were read and each has one key; else null. */
-  @Nullable KeptScan kept() {
-    return ranges == null || bounds.hasList()
-        ? null
+  /**
+   * The rows for all rows around, if they were read and each has one key; else null.
+   *
+   * @param isAnyEnough whether the reader only asks if the scan has a row
+   */
+  @Nullable KeptScan kept(boolean isAnyEnough) {
+    if (ranges == null || bounds.hasList()) {
+      return null;
+    }
+    return isAnyEnough && bounds.areExact(edges)
+        ? new KeptScan(ranges.sorted, true, 1)
         : new KeptScan(ranges.sorted, false, ranges.rowsMax);
+  }
+
+  /** The {@link RunningTotals} of an aggregate over the scan, once the rows were read; or null. */
+  @SuppressWarnings("ReferenceEquality") // The node itself.
+  @Nullable KeptScan totals(HashAggregate above) {
+    if (totalled == null && ranges != null) {
+      totalled = above;
+      boolean suits =
+          edges.size() == 1
+              && bounds.areExact(edges)
+              && ranges.groups.averageSize() >= TOTALLED_ROWS_MIN
+              && RunningTotals.suits(above);
+      totals = suits ? new RunningTotals(above, bounds, rangeColumn, factory).read() : null;
+    }
+    return totalled == above ? totals : null;
   }
 
   /** Counts a start, and tells whether {@link #start} would give rows. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -52,16 +53,19 @@ public final class RepeatedScans {
   }
 
   /**
-   * Those rows for the scans of a plan, by the scan itself.
+   * Those rows for the scans of a plan, and the totals of its aggregates, by the node itself.
    *
    * @param edges the sorts whose first rows a grouping needs
    */
   public IdentityHashMap<PhysicalPlan, KeptScan> keptIn(
-      PhysicalPlan plan, Function<PhysicalPlan.HashAggregate, List<PhysicalPlan.Sort>> edges) {
+      PhysicalPlan plan,
+      Subplans.Need need,
+      Function<PhysicalPlan.HashAggregate, List<PhysicalPlan.Sort>> edges) {
     var kept = new IdentityHashMap<PhysicalPlan, KeptScan>(0);
     if (keptCount == 0) {
       return kept;
     }
+    boolean isAnyEnough = need == Subplans.Need.ANY_ROW && onlyProjects(plan);
     Plans.visit(
         plan,
         node -> {
@@ -73,9 +77,19 @@ public final class RepeatedScans {
           if (order != null && first != null) {
             kept.put(order.scan(), first);
           } else if (all != null) {
-            kept.computeIfAbsent(node, _ -> all.kept());
+            kept.computeIfAbsent(node, _ -> all.kept(isAnyEnough));
+          } else if (node instanceof PhysicalPlan.HashAggregate groups) {
+            RepeatedRanges below = ranges.get(Pipelines.scan(groups.input()));
+            kept.computeIfAbsent(groups, _ -> below == null ? null : below.totals(groups));
           }
         });
     return kept;
+  }
+
+  /** Whether a plan has one row for each row of a scan. */
+  static boolean onlyProjects(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Project project
+        ? onlyProjects(project.input())
+        : plan instanceof PhysicalPlan.TableScan;
   }
 }
