@@ -93,12 +93,15 @@ enum AnalysisQuery implements FixedQuery {
     return sql;
   }
 
-  /** DuckDB has its own syntax for as-of joins and texts of times, and may choose another mode. */
+  /**
+   * DuckDB has its own syntax for joins by time and texts of times, and may choose another mode.
+   */
   @Override
   public boolean suits(TargetDialect dialect) {
     return switch (this) {
       case GAPS -> dialect == TargetDialect.TIMESCALE;
-      case AS_OF, MINUTE_BEFORE, MODE, DAYS_AS_TEXT -> dialect != TargetDialect.DUCKDB;
+      case AS_OF, MINUTE_BEFORE, TOTAL_SO_FAR, BEST_ROWS, MODE, DAYS_AS_TEXT ->
+          dialect != TargetDialect.DUCKDB;
       default -> true;
     };
   }
