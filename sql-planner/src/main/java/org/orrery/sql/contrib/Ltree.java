@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.label.BooleanFormula;
@@ -30,6 +31,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.KeptParses;
 import org.orrery.sql.function.kernel.Kernels;
 
 /**
@@ -40,6 +42,11 @@ final class Ltree {
 
   /** The most paths that {@code lca} takes without an array. */
   private static final int ANCESTOR_ARGUMENTS_MAX = 8;
+
+  private static final KeptParses<PathPattern> PATTERNS = new KeptParses<>(PathPattern::parse);
+
+  private static final KeptParses<BooleanFormula<LabelPattern>> CONDITIONS =
+      new KeptParses<>(BooleanFormula::ofLabels);
 
   private Ltree() {}
 
@@ -149,10 +156,11 @@ final class Ltree {
       ScalarKernel kernel =
           Kernels.test(
               1 - side,
-              (a, row) -> values(queries, a, 1 - side, row).stream().map(search).toList(),
+              (a, row) -> Each.mapped(values(queries, a, 1 - side, row), search),
               (tests, a, row) ->
-                  values(paths, a, side, row).stream()
-                      .anyMatch(path -> tests.stream().anyMatch(test -> test.test(path))));
+                  Each.any(
+                      values(paths, a, side, row),
+                      path -> Each.any(tests, test -> test.test(path))));
       list.pure(
           side == 0 ? name : commuted,
           BOOL,
@@ -187,13 +195,13 @@ final class Ltree {
   }
 
   private static Predicate<String> fitting(String query) {
-    PathPattern pattern = PathPattern.parse(query);
+    PathPattern pattern = PATTERNS.of(query);
     return path -> pattern.matches(LabelPath.labels(path));
   }
 
   private static Predicate<String> labelled(String query) {
-    BooleanFormula<LabelPattern> condition = BooleanFormula.ofLabels(query);
-    return path -> condition.holds(term -> LabelPath.labels(path).stream().anyMatch(term::matches));
+    BooleanFormula<LabelPattern> condition = CONDITIONS.of(query);
+    return path -> condition.holds(term -> Each.any(LabelPath.labels(path), term::matches));
   }
 
   /** The elements of an array, or a single value. */

@@ -26,6 +26,9 @@ public final class JsonWriter {
         sink.writeByte(']');
       }
       case JsonValue.JsonObject(var members) -> {
+        if (LazyJson.copy(members, sink)) {
+          return;
+        }
         sink.writeByte('{');
         String separator = "";
         for (var member : members.entrySet()) {

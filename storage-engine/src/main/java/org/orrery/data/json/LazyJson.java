@@ -9,6 +9,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteSink;
 
 /**
  * Trees of jsonb whose objects parse a member only when it is asked for by its key. A tree is for
@@ -38,6 +39,15 @@ public final class LazyJson {
       }
     }
     return new JsonValue.JsonArray(elements);
+  }
+
+  /** Appends an object's text if it has one, which is in jsonb's form already. */
+  static boolean copy(Map<String, JsonValue> members, ByteSink sink) {
+    if (members instanceof Members lazy) {
+      sink.writeBytes(lazy.text, lazy.from, lazy.to - lazy.from);
+      return true;
+    }
+    return false;
   }
 
   /** An array in an array is parsed whole, so that deep nesting is not read once for each level. */
@@ -116,6 +126,11 @@ public final class LazyJson {
         all = members;
       }
       return all;
+    }
+
+    @Override
+    public boolean isEmpty() {
+      return to - from == "{}".length();
     }
 
     @Override

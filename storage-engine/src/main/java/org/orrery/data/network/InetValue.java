@@ -14,6 +14,9 @@ import org.orrery.data.Vector;
  */
 public record InetValue(int bits, byte[] address) {
 
+  /** What {@link #depthWithin} gives for networks without a common address. */
+  public static final int APART = Integer.MIN_VALUE;
+
   private static final int V4_BYTES = 4;
 
   /** 4 or 6. */
@@ -41,11 +44,42 @@ public record InetValue(int bits, byte[] address) {
     return masked;
   }
 
-  /** Whether all of another network, and the other itself, is within this network. */
-  public boolean contains(InetValue other) {
-    return other.address.length == address.length
-        && other.bits >= bits
-        && Arrays.equals(masked(other.address, bits), network());
+  /**
+   * Compares the networks of two values in memory.
+   *
+   * @return how many more network bits the second has, or {@link #APART} when neither network
+   *     contains the other
+   */
+  public static int depthWithin(BytesVector outer, BytesVector inner, int row) {
+    int length = outer.lengths()[row];
+    if (length != inner.lengths()[row]) {
+      return APART;
+    }
+    byte[] a = outer.data();
+    byte[] b = inner.data();
+    int aAt = outer.offsets()[row];
+    int bAt = inner.offsets()[row];
+    int aBits = a[aAt + length / 2] & 0xff;
+    int bBits = b[bAt + length / 2] & 0xff;
+    int bits = Math.min(aBits, bBits);
+    return commonBits(a, aAt + 1, b, bAt + 1, bits) == bits ? bBits - aBits : APART;
+  }
+
+  /** The smallest network that contains this one and another of its family. */
+  public InetValue merged(InetValue other) {
+    int common = commonBits(address, 0, other.address, 0, Math.min(bits, other.bits));
+    return new InetValue(common, masked(address, common));
+  }
+
+  /** How many of the first bits of two addresses are equal, up to {@code most}. */
+  private static int commonBits(byte[] a, int aAt, byte[] b, int bAt, int most) {
+    for (int i = 0; 8 * i < most; i++) {
+      int different = (a[aAt + i] ^ b[bAt + i]) & 0xff;
+      if (different != 0) {
+        return Math.min(most, 8 * i + Integer.numberOfLeadingZeros(different << 24));
+      }
+    }
+    return most;
   }
 
   /** The value of a row. */

@@ -45,8 +45,11 @@ final class Alphabet {
     this.isAsciiOnly = isAsciiOnly;
     this.grownBytes = grownBytes;
     symbols.add(new Symbol(new BitSet(), Neighbour.NONE));
+    var borders = new BitSet();
+    borders.set(0, hasInnerEdges ? ascii.length : 1);
+    sets.forEach(set -> set.addAsciiBorders(borders));
     for (int c = 0; c < ascii.length; c++) {
-      ascii[c] = classify(c);
+      ascii[c] = borders.get(c) ? classify(c) : ascii[c - 1];
     }
     asciiSymbolCount = symbols.size();
   }

@@ -1,6 +1,7 @@
 package org.orrery.data.regex;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -32,6 +33,22 @@ record CharSet(
       }
     }
     return isNegated;
+  }
+
+  /** Adds each ASCII character that the set may tell from the one before it. */
+  void addAsciiBorders(BitSet borders) {
+    for (Range range : ranges) {
+      borders.set(Math.min(range.first, 0x80));
+      borders.set(Math.min(range.last + 1, 0x80));
+    }
+    if (classes.isEmpty() && complements.isEmpty()) {
+      return;
+    }
+    for (int c = 1; c < 0x80; c++) {
+      if (contains(c, true) != contains(c - 1, true)) {
+        borders.set(c);
+      }
+    }
   }
 
   /** Collects the members of a set, in both cases where the options ignore case. */

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Regex {
 
   /** Compiled expressions that are kept; the cache is emptied when it is full. */
-  private static final int CACHE_MAX = 512;
+  private static final int CACHE_MAX = 4096;
 
   /** The cache is emptied, too, when its automata have grown by so much. */
   private static final long CACHE_BYTES_MAX = 16 << 20;

@@ -7,7 +7,6 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 
 /** Arrays of any element type; see {@link ArrayValue} for the form in memory. */
 final class ArrayCodec implements TypeCodec {
@@ -29,8 +28,8 @@ final class ArrayCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String literal = TypeErrors.string(text, offset, length);
-    ArrayParser.parse(literal, elementType, typmod, settings).store((BytesVector) target, row);
+    ArrayParser.parse(text, offset, length, elementType, typmod, settings)
+        .store((BytesVector) target, row);
   }
 
   @Override

@@ -1,15 +1,15 @@
 package org.orrery.data.type;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.form.TypeCodec;
+import org.orrery.data.form.TypeErrors;
 
 /**
  * Reads array literals: optional bounds {@code [l:u]…=}, then nested braces. One object reads one
@@ -17,30 +17,52 @@ import org.orrery.data.form.FormatSettings;
  */
 final class ArrayParser {
 
-  private final String text;
-  private final List<@Nullable String> elements = new ArrayList<>();
+  /** The length of an element that is NULL. */
+  private static final int NULL = -1;
+
+  private final byte[] text;
+  private final int first;
+  private final int end;
   private final int[] sizes = new int[ArrayValue.DIMENSIONS_MAX];
   private final boolean hasNulls;
+  private final char delimiter;
+
+  /** The elements without their quotes and escapes, one after the other. */
+  private final byte[] contents;
+
+  private int written;
+  private int[] lengths = new int[16];
+  private int elementCount;
   private int depthMax;
   private int start;
   private int at;
 
-  private final char delimiter;
-
-  private ArrayParser(String text, boolean hasNulls, char delimiter) {
-    this.delimiter = delimiter;
+  private ArrayParser(byte[] text, int offset, int length, boolean hasNulls, char delimiter) {
     this.text = text;
+    this.first = offset;
+    this.end = offset + length;
     this.hasNulls = hasNulls;
+    this.delimiter = delimiter;
+    this.contents = new byte[length];
+    this.start = offset;
+    this.at = offset;
     Arrays.fill(sizes, -1);
   }
 
   /**
-   * The array that a literal means.
+   * The array that a literal in UTF-8 means.
    *
    * @throws OrreryException {@code 22P02}, {@code 2202E}, {@code 54000} or an element's error
    */
-  static ArrayValue parse(String text, SqlType elementType, int typmod, FormatSettings settings) {
-    return new ArrayParser(text, settings.arrayNulls(), ArrayCodec.delimiter(elementType))
+  static ArrayValue parse(
+      byte[] text,
+      int offset,
+      int length,
+      SqlType elementType,
+      int typmod,
+      FormatSettings settings) {
+    return new ArrayParser(
+            text, offset, length, settings.arrayNulls(), ArrayCodec.delimiter(elementType))
         .run(elementType, typmod, settings);
   }
 
@@ -55,10 +77,10 @@ final class ArrayParser {
     depthMax = depth();
     brace(0);
     skipSpaces();
-    if (at < text.length()) {
+    if (at < end) {
       throw malformed("Junk after closing right brace.");
     }
-    if (elements.isEmpty()) {
+    if (elementCount == 0) {
       if (!bounds.isEmpty()) {
         throw dimensionMismatch();
       }
@@ -69,14 +91,14 @@ final class ArrayParser {
     if (!bounds.isEmpty()) {
       checkBounds(bounds, lowerBounds);
     }
-    Vector values = Vector.allocate(elementType.kind(), elements.size());
-    for (int i = 0; i < elements.size(); i++) {
-      String element = elements.get(i);
-      if (element == null) {
+    Vector values = Vector.allocate(elementType.kind(), elementCount);
+    TypeCodec codec = elementType.codec();
+    for (int i = 0, from = 0; i < elementCount; i++) {
+      if (lengths[i] == NULL) {
         values.setNull(i);
       } else {
-        byte[] utf8 = element.getBytes(StandardCharsets.UTF_8);
-        elementType.codec().parseText(utf8, 0, utf8.length, typmod, settings, values, i);
+        codec.parseText(contents, from, lengths[i], typmod, settings, values, i);
+        from += lengths[i];
       }
     }
     return new ArrayValue(elementType, Arrays.copyOf(sizes, depthMax), lowerBounds, values);
@@ -98,7 +120,7 @@ final class ArrayParser {
     return OrreryException.of(
             SqlState.INVALID_TEXT_REPRESENTATION,
             "malformed array literal: \"%s\"",
-            text.substring(start))
+            TypeErrors.string(text, start, end - start))
         .withDetail(detail);
   }
 
@@ -110,12 +132,12 @@ final class ArrayParser {
         throw ArrayValue.tooManyDimensions(bounds.size() + 1);
       }
       at++;
-      int first = bound();
+      int given = bound();
       int lower = 1;
-      int upper = first;
+      int upper = given;
       if (peek() == ':') {
         at++;
-        lower = first;
+        lower = given;
         upper = bound();
       }
       if (peek() != ']') {
@@ -147,7 +169,7 @@ final class ArrayParser {
     while (Ascii.isDigit(peek())) {
       at++;
     }
-    String digits = text.substring(start, at);
+    String digits = TypeErrors.string(text, start, at - start);
     if (digits.isEmpty()) {
       throw malformed("\"[\" must introduce explicitly-specified array dimensions.");
     }
@@ -166,8 +188,8 @@ final class ArrayParser {
   /** Counts the braces that open before the first element. */
   private int depth() {
     int depth = 0;
-    for (int i = at; i < text.length(); i++) {
-      char c = text.charAt(i);
+    for (int i = at; i < end; i++) {
+      byte c = text[i];
       if (c == '{') {
         depth++;
       } else if (!Ascii.isSpace(c)) {
@@ -196,7 +218,7 @@ final class ArrayParser {
       skipSpaces();
       if (level + 1 < depthMax) {
         if (peek() != '{') {
-          throw at == text.length() ? endOfInput() : unexpectedElement();
+          throw at == end ? endOfInput() : unexpectedElement();
         }
         brace(level + 1);
       } else {
@@ -211,7 +233,7 @@ final class ArrayParser {
         return;
       }
       if (c != delimiter) {
-        throw at == text.length() ? endOfInput() : junk(c);
+        throw at == end ? endOfInput() : junk(c);
       }
       at++;
     }
@@ -226,7 +248,7 @@ final class ArrayParser {
 
   private OrreryException dimensionMismatch() {
     // Known only after the contents were counted, so the whole literal is shown.
-    start = 0;
+    start = first;
     return malformed("Specified array dimensions do not match array contents.");
   }
 
@@ -248,106 +270,69 @@ final class ArrayParser {
   }
 
   private void element() {
-    ArrayValue.checkCount(elements.size() + 1L);
+    ArrayValue.checkCount(elementCount + 1L);
     char c = peek();
-    if (at == text.length()) {
+    if (at == end) {
       throw endOfInput();
     }
     if (c == '{' || c == '}' || c == delimiter) {
       throw malformed("Unexpected \"" + c + "\" character.");
     }
-    elements.add(c == '"' ? quoted() : bare());
+    int length = c == '"' ? quoted() : bare();
+    if (elementCount == lengths.length) {
+      lengths = Arrays.copyOf(lengths, 2 * elementCount);
+    }
+    lengths[elementCount++] = length;
   }
 
-  private String quoted() {
-    var value = new StringBuilder();
+  /** Adds an element in quotes to the contents, and returns its length. */
+  private int quoted() {
+    int from = written;
     at++;
-    while (true) {
-      if (at == text.length()) {
-        throw endOfInput();
-      }
-      char c = text.charAt(at++);
-      if (c == '"') {
-        break;
-      }
-      if (c == '\\') {
-        if (at == text.length()) {
-          throw endOfInput();
-        }
-        c = text.charAt(at++);
-      }
-      value.append(c);
+    for (byte c = take(); c != '"'; c = take()) {
+      contents[written++] = c == '\\' ? take() : c;
     }
     skipSpaces();
-    if (at < text.length() && peek() != delimiter && peek() != '}') {
+    if (at < end && peek() != delimiter && peek() != '}') {
       throw junk(peek());
     }
-    return value.toString();
+    return written - from;
   }
 
-  private @Nullable String bare() {
-    int end = at;
-    while (end < text.length() && isOrdinary(text.charAt(end))) {
-      end++;
-    }
-    if (end == text.length() || (text.charAt(end) != delimiter && text.charAt(end) != '}')) {
-      return bareWithBlanksOrEscapes();
-    }
-    String element = text.substring(at, end);
-    at = end;
-    return hasNulls && element.equalsIgnoreCase("null") ? null : element;
-  }
-
-  private boolean isOrdinary(char c) {
-    return c > '"' && c != delimiter && c != '{' && c != '}' && c != '\\';
-  }
-
-  private @Nullable String bareWithBlanksOrEscapes() {
-    var value = new StringBuilder();
-    int kept = 0;
+  /** The same for an element without quotes. Blanks at its end do not belong to it. */
+  private int bare() {
+    int from = written;
+    int kept = from;
     boolean hasEscape = false;
-    while (true) {
-      if (at == text.length()) {
-        throw endOfInput();
+    for (byte c = take(); c != delimiter && c != '}'; c = take()) {
+      if (c == '{' || c == '"') {
+        throw junk((char) c);
       }
-      char c = text.charAt(at);
-      if (c == delimiter || c == '}') {
-        break;
-      }
-      if (c == '{') {
-        throw malformed("Unexpected \"{\" character.");
-      }
-      if (c == '"') {
-        throw malformed("Unexpected array element.");
-      }
-      at++;
-      if (c == '\\') {
-        if (at == text.length()) {
-          throw endOfInput();
-        }
-        c = text.charAt(at++);
-        hasEscape = true;
-        value.append(c);
-        kept = value.length();
-        continue;
-      }
-      value.append(c);
-      if (!Ascii.isSpace(c)) {
-        kept = value.length();
-      }
+      hasEscape |= c == '\\';
+      contents[written++] = c == '\\' ? take() : c;
+      kept = Ascii.isSpace(c) ? kept : written;
     }
-    value.setLength(kept);
-    String element = value.toString();
-    return hasNulls && !hasEscape && element.equalsIgnoreCase("null") ? null : element;
+    at--;
+    boolean isNull =
+        hasNulls && !hasEscape && Ascii.equalsIgnoreCase(contents, from, kept - from, "null");
+    written = isNull ? from : kept;
+    return isNull ? NULL : kept - from;
   }
 
   private void skipSpaces() {
-    while (at < text.length() && Ascii.isSpace(text.charAt(at))) {
+    while (Ascii.isSpace(peek())) {
       at++;
     }
   }
 
+  private byte take() {
+    if (at == end) {
+      throw endOfInput();
+    }
+    return text[at++];
+  }
+
   private char peek() {
-    return at < text.length() ? text.charAt(at) : 0;
+    return at < end ? (char) (text[at] & 0xff) : 0;
   }
 }

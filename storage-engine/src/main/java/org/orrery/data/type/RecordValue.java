@@ -194,13 +194,16 @@ public record RecordValue(
     return new RecordValue(currentTypes, currentNames, current, List.of());
   }
 
-  /** Reads a value that another one holds. A text, jsonb or record in memory needs no parsing. */
+  /** Reads a value that another one holds. A text, JSON or record in memory needs no parsing. */
   static void readStored(SqlType type, byte[] bytes, int at, int size, Vector target, int row) {
     if (type == BuiltinTypes.CIDR_ARRAY) {
       ArrayValue.read(BuiltinTypes.CIDR, bytes, at, size).store((BytesVector) target, row);
       return;
     }
-    if (type != BuiltinTypes.TEXT && type != BuiltinTypes.JSONB && type != BuiltinTypes.RECORD) {
+    if (type != BuiltinTypes.TEXT
+        && type != BuiltinTypes.JSON
+        && type != BuiltinTypes.JSONB
+        && type != BuiltinTypes.RECORD) {
       storedCodec(type).parseBinary(bytes, at, size, Typmods.NONE, target, row);
       return;
     }

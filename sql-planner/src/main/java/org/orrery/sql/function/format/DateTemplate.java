@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.form.Ascii;
+import org.orrery.sql.function.kernel.KeptParses;
 
 /** A parsed template for times. */
 final class DateTemplate {
@@ -54,6 +55,8 @@ final class DateTemplate {
     }
   }
 
+  private static final KeptParses<List<Part>> PARSED = new KeptParses<>(DateTemplate::parse);
+
   private final String template;
   private final List<Part> parts = new ArrayList<>();
   private int at;
@@ -62,7 +65,11 @@ final class DateTemplate {
     this.template = template;
   }
 
-  static List<Part> parse(String template) {
+  static List<Part> of(String template) {
+    return PARSED.of(template);
+  }
+
+  private static List<Part> parse(String template) {
     var parser = new DateTemplate(template);
     while (parser.at < template.length()) {
       parser.part();

@@ -40,17 +40,15 @@ public final class Formatting {
     bindNumbers(to);
     to.scalar(
         with(
-            DateTemplate::parse,
+            DateTemplate::of,
             (context, a, row, template) -> instant(context, Kernels.textAt(a, 0, row), template)),
         "to_timestamp(text,text)");
     to.scalar(
-        with(
-            DateTemplate::parse,
-            (_, a, row, template) -> date(Kernels.textAt(a, 0, row), template)),
+        with(DateTemplate::of, (_, a, row, template) -> date(Kernels.textAt(a, 0, row), template)),
         "to_date(text,text)");
     to.scalar(
         with(
-            NumberTemplate::parse,
+            NumberTemplate::of,
             (_, a, row, template) -> number(Kernels.textAt(a, 0, row), template)),
         "to_number(text,text)");
   }
@@ -71,7 +69,7 @@ public final class Formatting {
     to.scalar(timeText(context -> context.format().timeZone()), "to_char(timestamptz,text)");
     to.scalar(
         with(
-            DateTemplate::parse,
+            DateTemplate::of,
             (_, a, row, template) ->
                 template.isEmpty()
                     ? null
@@ -82,34 +80,34 @@ public final class Formatting {
   private static void bindNumbers(Bindings to) {
     to.scalar(
         with(
-            NumberTemplate::parse,
+            NumberTemplate::of,
             (_, a, row, template) ->
                 NumberTexts.ofInteger(template, Kernels.longAt(a, 0, row), 32, "integer")),
         "to_char(int4,text)");
     to.scalar(
         with(
-            NumberTemplate::parse,
+            NumberTemplate::of,
             (_, a, row, template) ->
                 NumberTexts.ofInteger(template, Kernels.longAt(a, 0, row), 64, "bigint")),
         "to_char(int8,text)");
     to.scalar(
         with(
-            NumberTemplate::parse,
+            NumberTemplate::of,
             (_, a, row, template) -> NumberTexts.ofNumeric(template, Kernels.numericAt(a, 0, row))),
         "to_char(numeric,text)");
     to.scalar(
         with(
-            NumberTemplate::parse,
+            NumberTemplate::of,
             (_, a, row, template) -> NumberTexts.ofFloat4(template, Kernels.doubleAt(a, 0, row))),
         "to_char(float4,text)");
     to.scalar(
         with(
-            NumberTemplate::parse,
+            NumberTemplate::of,
             (_, a, row, template) -> NumberTexts.ofFloat8(template, Kernels.doubleAt(a, 0, row))),
         "to_char(float8,text)");
   }
 
-  /** A kernel that parses its template, the second argument, when it changes: mostly once. */
+  /** A kernel that looks up its template, the second argument, when it changes: mostly once. */
   private static <T> ScalarKernel with(Function<String, T> parser, Use<T> use) {
     return (EvaluationContext context,
         Vector[] arguments,

@@ -9,6 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.function.kernel.KeptParses;
 
 /** A parsed template for numbers: its parts and what they say together. */
 final class NumberTemplate {
@@ -32,6 +33,8 @@ final class NumberTemplate {
       FIELDS.put(field.spelling().toLowerCase(Locale.ROOT), field);
     }
   }
+
+  private static final KeptParses<NumberTemplate> PARSED = new KeptParses<>(NumberTemplate::parse);
 
   private final List<Part> parts = new ArrayList<>();
 
@@ -66,7 +69,11 @@ final class NumberTemplate {
 
   private NumberTemplate() {}
 
-  static NumberTemplate parse(String text) {
+  static NumberTemplate of(String text) {
+    return PARSED.of(text);
+  }
+
+  private static NumberTemplate parse(String text) {
     var template = new NumberTemplate();
     int at = 0;
     while (at < text.length()) {

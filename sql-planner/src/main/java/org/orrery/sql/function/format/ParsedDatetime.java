@@ -112,7 +112,7 @@ public record ParsedDatetime(Type type, long days, long time, long zoneMicros) {
    * @throws OrreryException {@code 22007} or {@code 22008}, also when either is longer
    */
   public static ParsedDatetime parse(String text, String template) {
-    List<Part> parts = DateTemplate.parse(template);
+    List<Part> parts = DateTemplate.of(template);
     Type type = Type.of(parts);
     ScannedDate scanned = DateScanner.scanWhole(text, parts);
     long days = type.hasDate ? scanned.days(text) : 0;

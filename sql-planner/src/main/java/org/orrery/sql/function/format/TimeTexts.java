@@ -21,7 +21,7 @@ final class TimeTexts {
   private @Nullable String last;
 
   TimeTexts(String written) {
-    this.template = DateTemplate.parse(written);
+    this.template = DateTemplate.of(written);
     long finest = Timestamps.DAY;
     for (DateTemplate.Part part : template) {
       finest = Math.min(finest, unitMicros(part.field()));

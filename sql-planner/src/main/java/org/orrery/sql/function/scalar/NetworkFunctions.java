@@ -5,11 +5,11 @@ import static org.orrery.sql.function.kernel.Kernels.longAt;
 
 import java.math.BigInteger;
 import java.util.Arrays;
-import java.util.function.BiPredicate;
 import java.util.function.IntBinaryOperator;
 import java.util.function.UnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.BytesVector;
 import org.orrery.data.network.InetText;
 import org.orrery.data.network.InetValue;
 import org.orrery.sql.function.Bindings;
@@ -31,20 +31,27 @@ final class NetworkFunctions {
       to.scalar(comparison.bytes(), "network_" + comparison.suffix() + "(inet,inet)");
       to.scalar(comparison.longs(), "macaddr_" + comparison.suffix() + "(macaddr,macaddr)");
     }
-    test(to, (a, b) -> b.contains(a) && a.bits() > b.bits(), "network_sub");
-    test(to, (a, b) -> b.contains(a), "network_subeq");
-    test(to, (a, b) -> a.contains(b) && b.bits() > a.bits(), "network_sup");
-    test(to, (a, b) -> a.contains(b), "network_supeq");
-    test(to, (a, b) -> a.contains(b) || b.contains(a), "network_overlap");
-    test(to, (a, b) -> a.family() == b.family(), "inet_same_family");
+    containment(to, 1, 1, "network_sub");
+    containment(to, 1, 0, "network_subeq");
+    containment(to, 0, 1, "network_sup");
+    containment(to, 0, 0, "network_supeq");
+    containment(to, 0, InetValue.APART + 1, "network_overlap");
+    to.scalar(
+        Kernels.test(
+            (_, a, row) ->
+                InetValue.read(a[0], row).family() == InetValue.read(a[1], row).family()),
+        "inet_same_family(inet,inet)");
     bindParts(to);
     bindArithmetic(to);
   }
 
-  private static void test(Bindings to, BiPredicate<InetValue, InetValue> relation, String name) {
+  /** Binds whether the other argument lies so deep within the argument at {@code outer}. */
+  private static void containment(Bindings to, int outer, int depthMin, String name) {
     to.scalar(
         Kernels.test(
-            (_, a, row) -> relation.test(InetValue.read(a[0], row), InetValue.read(a[1], row))),
+            (_, a, row) ->
+                InetValue.depthWithin((BytesVector) a[outer], (BytesVector) a[1 - outer], row)
+                    >= depthMin),
         name + "(inet,inet)");
   }
 
@@ -150,11 +157,7 @@ final class NetworkFunctions {
     if (a.family() != b.family()) {
       throw Errors.invalidParameter("cannot merge addresses from different families");
     }
-    int bits = Math.min(a.bits(), b.bits());
-    while (!new InetValue(bits, a.address()).contains(new InetValue(bits, b.address()))) {
-      bits--;
-    }
-    return new InetValue(bits, new InetValue(bits, a.address()).network());
+    return a.merged(b);
   }
 
   private static void bindArithmetic(Bindings to) {

@@ -8,10 +8,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
-import org.orrery.data.json.JsonParser;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.JsonValue.JsonArray;
 import org.orrery.data.json.JsonValue.JsonBoolean;
@@ -24,6 +24,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
+import org.orrery.sql.function.kernel.KeptParses;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Binds the functions that take a path. */
@@ -31,6 +32,8 @@ public final class PathFunctions {
 
   private static final String ARGUMENTS = "(jsonb,jsonpath,jsonb,bool)";
   private static final JsonObject NO_VARIABLES = JsonObject.of(Map.of());
+
+  private static final KeptParses<JsonPath> PATHS = new KeptParses<>(JsonPath::parse);
 
   private PathFunctions() {}
 
@@ -54,8 +57,7 @@ public final class PathFunctions {
       to.scalar(
           kernel(usesZone, PathFunctions::first, TextPath::first),
           "jsonb_path_query_first" + suffix);
-      var paths = new LastPath();
-      to.set((context, a, _) -> query(context, a, paths, usesZone), "jsonb_path_query" + suffix);
+      to.set((context, a, _) -> query(context, a, usesZone), "jsonb_path_query" + suffix);
     }
     to.scalar(
         kernel(false, PathFunctions::exists, TextPath::exists),
@@ -98,13 +100,12 @@ public final class PathFunctions {
   }
 
   /**
-   * A kernel that parses its path, the second argument, when it changes: mostly once.
+   * A kernel that looks up its path, the second argument, when it changes: mostly once.
    *
    * @param ofText answers the same question for the paths that need no tree
    */
   private static ScalarKernel kernel(
       boolean usesZone, Question question, Function<JsonPath, TextPath.@Nullable Answer> ofText) {
-    var last = new LastPath();
     return (context, arguments, selection, count, result) -> {
       var paths = (BytesVector) arguments[1];
       int known = -1;
@@ -114,7 +115,7 @@ public final class PathFunctions {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (path == null || BytesVector.compare(paths, known, paths, row) != 0) {
-          path = last.of(paths.getString(row));
+          path = PATHS.of(paths.getString(row));
           known = row;
           direct = ofText.apply(path);
         }
@@ -146,25 +147,6 @@ public final class PathFunctions {
     return LazyJson.of(values.data(), start, start + values.lengths()[row]);
   }
 
-  /** Parses a path once for the calls that follow each other, row by row. Any thread. */
-  private static final class LastPath {
-    /** Longer paths are not kept beyond their statement. */
-    private static final int CHARACTERS_MAX = 1_000;
-
-    private record Parsed(String text, JsonPath path) {}
-
-    private volatile @Nullable Parsed last;
-
-    JsonPath of(String text) {
-      Parsed known = last;
-      if (known == null || !known.text.equals(text)) {
-        known = new Parsed(text, JsonPath.parse(text));
-        last = text.length() <= CHARACTERS_MAX ? known : null;
-      }
-      return known.path;
-    }
-  }
-
   private static boolean isEmptyObject(Vector values, int row) {
     var texts = (BytesVector) values;
     return texts.lengths()[row] == 2 && texts.data()[texts.offsets()[row]] == '{';
@@ -184,25 +166,28 @@ public final class PathFunctions {
     } else if (result instanceof LongVector truth) {
       truth.setLong(row, ((JsonBoolean) answer).value() ? 1 : 0);
     } else {
-      ((BytesVector) result).setString(row, answer.toText());
+      var text = new ByteSink(64);
+      answer.write(text);
+      ((BytesVector) result).setBytes(row, text);
     }
   }
 
   private static SetFunction.Rows query(
-      EvaluationContext context, @Nullable Object[] arguments, LastPath paths, boolean usesZone) {
+      EvaluationContext context, @Nullable Object[] arguments, boolean usesZone) {
     var document = (byte[]) Objects.requireNonNull(arguments[0]);
+    var variables = (byte[]) Objects.requireNonNull(arguments[2]);
     var evaluator =
         new PathEvaluator(
             context,
-            paths.of(Kernels.text(arguments[1])),
+            PATHS.of(Kernels.text(arguments[1])),
             LazyJson.of(document, 0, document.length),
-            variables(JsonParser.parse(Kernels.text(arguments[2]))),
+            variables(LazyJson.of(variables, 0, variables.length)),
             (Long) Objects.requireNonNull(arguments[3]) != 0,
             usesZone);
     List<JsonValue> found = all(evaluator);
     var values = new BytesVector(found.size());
     for (int i = 0; i < found.size(); i++) {
-      values.setString(i, found.get(i).toText());
+      store(found.get(i), values, i);
     }
     return VectorRows.of(context, found.size(), values);
   }
