@@ -14,7 +14,6 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.rule.PlanContext;
@@ -94,8 +93,7 @@ final class ColumnNeeds {
    */
   @Nullable PhysicalPlan grouped(PhysicalPlan rows, PlanContext context) {
     List<SqlType> types = rows.types();
-    if (keys().size() > KeyTable.COLUMNS_MAX
-        || Each.any(keys(), key -> of(key) == Need.WHOLE && !isSameIfEqual(types.get(key)))) {
+    if (Each.any(keys(), key -> of(key) == Need.WHOLE && !isSameIfEqual(types.get(key)))) {
       return null;
     }
     PhysicalPlan low = grouped(rows, Need.LEAST, context);

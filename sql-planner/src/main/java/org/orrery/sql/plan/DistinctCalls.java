@@ -13,7 +13,6 @@ import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.rows.KeyTable;
 
 /** Cheaper plans for aggregates with DISTINCT. */
 final class DistinctCalls {
@@ -74,7 +73,6 @@ final class DistinctCalls {
 
   private static boolean hasPlainFields(Expr.RowOf row) {
     return row.type() == BuiltinTypes.RECORD
-        && row.fields().size() < KeyTable.COLUMNS_MAX - 2
         && !Exprs.isVolatile(row)
         && Each.all(
             row.fields(),
@@ -115,9 +113,6 @@ final class DistinctCalls {
     }
     var keys = new ArrayList<>(plan.keys());
     keys.addAll(plan.calls().getFirst().arguments());
-    if (keys.size() > KeyTable.COLUMNS_MAX) {
-      return plan;
-    }
     List<Integer> all = IntStream.range(0, keys.size()).boxed().toList();
     return new PhysicalPlan.HashAggregate(
         new PhysicalPlan.HashAggregate(plan.input(), keys, List.of(all), List.of()),

@@ -60,7 +60,6 @@ final class KnownResults {
   static boolean suits(Vector[] arguments, BitSet varying, Vector result) {
     boolean makesString = result instanceof BytesVector;
     return !varying.isEmpty()
-        && varying.cardinality() <= KeyTable.COLUMNS_MAX
         && (makesString || (result instanceof IntervalVector && varying.cardinality() == 1))
         && varying.stream()
             .allMatch(

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.eval;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,15 +23,18 @@ import org.orrery.sql.exec.plan.Expr;
  */
 final class MemberRows {
 
+  /** The NULLs of a row without any. */
+  private static final BitSet NONE = new BitSet();
+
   private final List<SqlType> types;
   private final @Nullable ExecutionContext context;
   private final MemberKeys keys;
 
   /** Which columns of a key are NULL, as bits, for all keys. */
-  private final Set<Long> nullsOfKeys = new HashSet<>();
+  private final Set<BitSet> nullsOfKeys = new HashSet<>();
 
   /** Parts of the keys with certain NULLs, by these and by the columns that are left. */
-  private final Map<List<Long>, MemberKeys> parts = new HashMap<>();
+  private final Map<List<BitSet>, MemberKeys> parts = new HashMap<>();
 
   private final int[] found = new int[1];
 
@@ -47,10 +51,10 @@ final class MemberRows {
   }
 
   private @Nullable Batch noted(@Nullable Batch rows) {
-    long last = 0;
+    BitSet last = null;
     for (int i = 0; rows != null && i < rows.size(); i++) {
-      long nulls = nulls(rows.columns(), rows.position(i));
-      if (i == 0 || nulls != last) {
+      BitSet nulls = nulls(rows.columns(), rows.position(i));
+      if (!nulls.equals(last)) {
         nullsOfKeys.add(nulls);
         last = nulls;
       }
@@ -77,13 +81,17 @@ final class MemberRows {
         }
       }
     }
-    return new Expr.In(operand, values, nullsOfKeys.contains(1L));
+    return new Expr.In(operand, values, nullsOfKeys.stream().anyMatch(nulls -> nulls.get(0)));
   }
 
-  static long nulls(Vector[] row, int position) {
-    long nulls = 0;
+  /** The columns in which a row is NULL; not to be changed. */
+  static BitSet nulls(Vector[] row, int position) {
+    BitSet nulls = NONE;
     for (int column = 0; column < row.length; column++) {
-      nulls |= row[column].isNull(position) ? 1L << column : 0;
+      if (row[column].isNull(position)) {
+        nulls = nulls.isEmpty() ? new BitSet(row.length) : nulls;
+        nulls.set(column);
+      }
     }
     return nulls;
   }
@@ -94,8 +102,8 @@ final class MemberRows {
     keys.find(operands, selection, count, numbers);
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
-      long nulls = nulls(operands, row);
-      if (numbers[i] >= 0 && nulls == 0) {
+      BitSet nulls = nulls(operands, row);
+      if (numbers[i] >= 0 && nulls.isEmpty()) {
         result.set(row, 1L);
       } else if (isUnknown(operands, row, nulls)) {
         result.setNull(row);
@@ -105,20 +113,22 @@ final class MemberRows {
     }
   }
 
-  private boolean isUnknown(Vector[] operands, int row, long nulls) {
-    for (long ofKeys : nullsOfKeys) {
-      if ((nulls | ofKeys) != 0 && hasPart(operands, row, ofKeys, nulls | ofKeys)) {
+  private boolean isUnknown(Vector[] operands, int row, BitSet nulls) {
+    for (BitSet ofKeys : nullsOfKeys) {
+      if (!(nulls.isEmpty() && ofKeys.isEmpty()) && hasPart(operands, row, ofKeys, nulls)) {
         return true;
       }
     }
     return false;
   }
 
-  /** Whether a key with these NULLs is equal to the row in all columns but {@code ignored}. */
-  private boolean hasPart(Vector[] operands, int row, long nullsOfKey, long ignored) {
+  /** Whether a key with these NULLs is equal to the row in the columns where neither is NULL. */
+  private boolean hasPart(Vector[] operands, int row, BitSet nullsOfKey, BitSet nulls) {
+    var ignored = (BitSet) nulls.clone();
+    ignored.or(nullsOfKey);
     List<Integer> columns = new ArrayList<>();
     for (int column = 0; column < operands.length; column++) {
-      if ((ignored & (1L << column)) == 0) {
+      if (!ignored.get(column)) {
         columns.add(column);
       }
     }
@@ -131,7 +141,7 @@ final class MemberRows {
     return found[0] >= 0;
   }
 
-  private MemberKeys parts(long nullsOfKey, List<Integer> columns) {
+  private MemberKeys parts(BitSet nullsOfKey, List<Integer> columns) {
     Supplier<@Nullable Batch> all = keys.reader();
     return MemberKeys.of(
         columns.stream().map(types::get).toList(),
@@ -140,13 +150,15 @@ final class MemberRows {
   }
 
   private static @Nullable Batch parts(
-      @Nullable Batch keys, long nullsOfKey, List<Integer> columns) {
+      @Nullable Batch keys, BitSet nullsOfKey, List<Integer> columns) {
     if (keys == null) {
       return null;
     }
     Vector[] whole = keys.columns();
     int[] rows =
-        IntStream.range(0, keys.size()).filter(row -> nulls(whole, row) == nullsOfKey).toArray();
+        IntStream.range(0, keys.size())
+            .filter(row -> nulls(whole, row).equals(nullsOfKey))
+            .toArray();
     return new Batch(part(whole, columns), keys.size()).at(rows, rows.length);
   }
 

@@ -16,7 +16,6 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.top.KeptScan;
@@ -194,7 +193,7 @@ final class ListPlanner {
   }
 
   private @Nullable ListPlan counted(PhysicalPlan.SetOperation plan, ListDemand demand) {
-    ListPlan left = plan.types().size() < KeyTable.COLUMNS_MAX ? of(plan.left(), demand) : null;
+    ListPlan left = of(plan.left(), demand);
     ListPlan right = left == null ? null : of(plan.right(), demand);
     return left == null || right == null
         ? null
@@ -242,7 +241,7 @@ final class ListPlanner {
           values.rows().size() > 0
               && values.rows().size() <= VALUES_MAX / Math.max(1, values.types().size());
       case PhysicalPlan.Sort sort -> !sort.keys().isEmpty();
-      case PhysicalPlan.DistinctOn first -> first.keys().size() < KeyTable.COLUMNS_MAX;
+      case PhysicalPlan.DistinctOn _ -> true;
       case PhysicalPlan.Limit limit ->
           ListLimit.suits(limit)
               && (Each.all(computed, Exprs::isFixed) || !Plans.has(limit, tables::areFirstKept));

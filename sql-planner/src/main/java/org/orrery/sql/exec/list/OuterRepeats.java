@@ -32,8 +32,7 @@ final class OuterRepeats {
         node -> {
           if (node instanceof Expr.Outer outer
               && outer.correlation() == correlation
-              && ScanOrder.isKept(outer.type())
-              && read.size() < KeyTable.COLUMNS_MAX) {
+              && ScanOrder.isKept(outer.type())) {
             read.put(outer.index(), outer.type());
           }
         });

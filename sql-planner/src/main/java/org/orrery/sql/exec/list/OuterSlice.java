@@ -96,8 +96,7 @@ final class OuterSlice {
     var types = new ArrayList<SqlType>();
     for (int column = read.nextSetBit(0); column >= 0; column = read.nextSetBit(column + 1)) {
       Vector value = rows.column(column);
-      if (!(value instanceof LongVector || value instanceof BytesVector)
-          || types.size() == KeyTable.COLUMNS_MAX) {
+      if (!(value instanceof LongVector || value instanceof BytesVector)) {
         return null;
       }
       values[types.size()] = value;

@@ -47,10 +47,7 @@ final class FirstDistinctRows implements Operator {
 
   /** Whether a plan is such a DISTINCT, and its input may be read twice. */
   static boolean suits(PhysicalPlan.HashAggregate plan) {
-    return Plans.isDistinctScan(plan)
-        && plan.keys().size() <= KeyTable.COLUMNS_MAX
-        && Plans.isRepeatable(plan)
-        && !Plans.hasEffects(plan);
+    return Plans.isDistinctScan(plan) && Plans.isRepeatable(plan) && !Plans.hasEffects(plan);
   }
 
   /** At least so many rows, if the plan has them; null when they are too many. */

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
-import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
@@ -17,13 +16,10 @@ import org.orrery.storage.kernel.NullKernels;
 /**
  * Numbers distinct keys from 0 in order of first sight: the hash table of grouping, DISTINCT, IN
  * and hash joins. NULL equals NULL here. Open addressing over fixed-width rows of longs (one per
- * key column, one of NULL bits), which {@link KeyNormalizer} makes. Keys of one column that lie
- * close together are not hashed, but index an array.
+ * key column, one of NULL bits for each 64 of them), which {@link KeyNormalizer} makes. Keys of one
+ * column that lie close together are not hashed, but index an array.
  */
 public final class KeyTable {
-
-  /** Columns of a key: NULLs are bits of a long. */
-  public static final int COLUMNS_MAX = Long.SIZE;
 
   private static final int SMALL_ROWS = 16;
 
@@ -47,7 +43,7 @@ public final class KeyTable {
   /** Whether {@link #keys} stays empty, because {@link #rows} tell them. */
   private boolean derivesKeys;
 
-  /** The longs of the rows being looked up, by position; the last column has the NULL bits. */
+  /** The longs of the rows being looked up, by position; the last columns have the NULL bits. */
   private final long[][] current;
 
   private long[] rows;
@@ -87,7 +83,7 @@ public final class KeyTable {
 
   private int firstAdded;
 
-  /** A table for keys of these types, at most {@link #COLUMNS_MAX}. */
+  /** A table for keys of these types. */
   public KeyTable(List<SqlType> types) {
     this(types, null);
   }
@@ -98,20 +94,16 @@ public final class KeyTable {
    * @param deciding the columns that are compared; null for all
    */
   public KeyTable(List<SqlType> types, @Nullable List<Integer> deciding) {
-    if (types.size() > COLUMNS_MAX) {
-      throw OrreryException.notSupported(
-          "cannot hash rows of %d columns: the limit is %d", types.size(), COLUMNS_MAX);
-    }
     this.deciding = deciding;
     this.columns = deciding == null ? types.size() : deciding.size();
-    this.width = columns + 1;
+    this.width = columns + Math.max(1, Math.ceilDiv(columns, Long.SIZE));
     this.normalizers = new KeyNormalizer[columns];
     for (int i = 0; i < columns; i++) {
       normalizers[i] = new KeyNormalizer(types.get(deciding == null ? i : deciding.get(i)));
     }
     this.keys = new RowStore(types);
     this.current = new long[width][];
-    current[columns] = new long[0];
+    Arrays.fill(current, new long[0]);
     this.rows = new long[8 * width];
   }
 
@@ -127,7 +119,7 @@ public final class KeyTable {
         Arrays.stream(complete.normalizers).map(KeyNormalizer::new).toArray(KeyNormalizer[]::new);
     this.keys = complete.keys;
     this.current = new long[width][];
-    current[columns] = new long[0];
+    Arrays.fill(current, new long[0]);
     this.rows = complete.rows;
     this.slots = complete.slots;
     this.count = complete.count;
@@ -207,7 +199,7 @@ public final class KeyTable {
         values[i] = rows[(first + i) * width + column];
       }
       for (int i = 0; hasMetNulls && i < size; i++) {
-        if ((rows[(first + i) * width + columns] >>> column & 1) != 0) {
+        if ((rows[(first + i) * width + nullBitsOf(column)] >>> column & 1) != 0) {
           longs.setNull(i);
         }
       }
@@ -306,21 +298,27 @@ public final class KeyTable {
 
   private void setNullBits(Vector[] key, int @Nullable [] selection, int rowCount) {
     int extent = selection == null || rowCount == 0 ? rowCount : selection[rowCount - 1] + 1;
-    if (current[columns].length < extent) {
-      current[columns] =
-          new long[extent <= SMALL_ROWS ? SMALL_ROWS : Math.max(extent, Batch.ROWS_MAX)];
-    }
     int first = selection == null || rowCount == 0 ? 0 : selection[0];
-    if (hasMetNulls) {
-      Arrays.fill(current[columns], first, extent, 0);
+    for (int bits = columns; bits < width; bits++) {
+      if (current[bits].length < extent) {
+        current[bits] =
+            new long[extent <= SMALL_ROWS ? SMALL_ROWS : Math.max(extent, Batch.ROWS_MAX)];
+      } else if (hasMetNulls) {
+        Arrays.fill(current[bits], first, extent, 0);
+      }
     }
     for (int column = 0; column < columns; column++) {
       long[] bitmap = key[column].nulls();
       if (bitmap != null) {
         hasMetNulls = true;
-        NullKernels.mark(bitmap, first, extent, -1, 1L << column, current[columns]);
+        NullKernels.mark(bitmap, first, extent, -1, 1L << column, current[nullBitsOf(column)]);
       }
     }
+  }
+
+  /** Which long of a key has a column's NULL bit. */
+  private int nullBitsOf(int column) {
+    return columns + column / Long.SIZE;
   }
 
   /** Hashes only the keys that the grid does not know; false when it cannot serve the rows. */
@@ -497,7 +495,7 @@ public final class KeyTable {
 
   private int hashOf(int number) {
     long hash = 0;
-    for (int column = columns; column >= 0; column--) {
+    for (int column = width - 1; column >= 0; column--) {
       hash = mix(hash, rows[number * width + column]);
     }
     return fold(hash);
