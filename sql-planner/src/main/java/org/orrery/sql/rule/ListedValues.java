@@ -67,11 +67,13 @@ final class ListedValues extends RexShuttle {
     List<RexNode> branches = RelOptUtil.disjunctions(call);
     Map<List<Object>, Listed> lists = new LinkedHashMap<>();
     List<RexNode> others = new ArrayList<>();
-    for (RexNode branch : branches) {
+    // Each is visited once: twice would double the work at each level of nested conditions.
+    List<RexNode> visited = visitList(branches);
+    for (RexNode branch : visited) {
       List<RexCall> equalities =
           equalities(branch, branches.size() >= BRANCHES_WITH_PARAMETERS_MIN);
       if (equalities == null) {
-        others.add(branch.accept(this));
+        others.add(branch);
         continue;
       }
       List<Object> key = new ArrayList<>();
@@ -86,7 +88,7 @@ final class ListedValues extends RexShuttle {
     List<RexNode> result = new ArrayList<>();
     lists.values().forEach(list -> add(list, result));
     if (result.size() + others.size() == branches.size()) {
-      return super.visitCall(call);
+      return visited.equals(branches) ? call : call.clone(call.getType(), visited);
     }
     result.addAll(others);
     return RexUtil.composeDisjunction(rex, result);

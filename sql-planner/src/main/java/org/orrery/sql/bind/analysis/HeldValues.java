@@ -9,9 +9,13 @@ import org.orrery.sql.algebra.SubqueryFinder;
 
 /**
  * The operands of a form that names them several times, such as GREATEST. An operand that is
- * volatile or a subquery is computed once, before the form.
+ * volatile or a subquery is computed once, before the form. So is a large one, since nested forms
+ * would multiply its copies.
  */
 public final class HeldValues {
+  /** A smaller operand is repeated, so that rewrites see what the form compares. */
+  private static final int REPEATED_NODES_MAX = 200;
+
   private final Analysis analysis;
   private final List<RexNode> values = new ArrayList<>();
 
@@ -21,9 +25,13 @@ public final class HeldValues {
 
   /** What stands for an operand in the form. */
   public RexNode hold(RexNode value) {
-    if (!Volatility.isVolatile(value) && !SubqueryFinder.hasSubquery(value)) {
-      return value;
-    }
+    return isLarge(value) || Volatility.isVolatile(value) || SubqueryFinder.hasSubquery(value)
+        ? holdAlways(value)
+        : value;
+  }
+
+  /** What stands for a value that is computed before the form. */
+  public RexNode holdAlways(RexNode value) {
     values.add(value);
     var held = new PgForm.Held(values.size() - 1);
     return analysis.collations.standingFor(
@@ -36,6 +44,11 @@ public final class HeldValues {
         ? new Bound.Value(
             hold(value.rex()), value.type(), value.typmod(), value.position(), value.declared())
         : operand;
+  }
+
+  /** Whether a value is held even in a form that computes a volatile one several times. */
+  public static boolean isLarge(RexNode value) {
+    return value.nodeCount() > REPEATED_NODES_MAX;
   }
 
   /** The form with the computing of its operands before it. */

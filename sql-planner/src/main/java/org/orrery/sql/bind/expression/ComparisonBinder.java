@@ -171,7 +171,12 @@ final class ComparisonBinder {
   }
 
   Bound between(Expression.Between between) {
-    Bound operand = binder.bind(between.operand());
+    var held = new HeldValues(analysis);
+    Bound given = binder.bind(between.operand());
+    Bound operand =
+        given instanceof Bound.Value known && HeldValues.isLarge(known.rex())
+            ? held.hold(given)
+            : given;
     Function<String, RexNode> low = limit(between, operand, 0);
     Function<String, RexNode> high = limit(between, operand, 1);
     RexNode rex = range(low, high, between.negated());
@@ -179,7 +184,8 @@ final class ComparisonBinder {
       RexNode swapped = range(high, low, between.negated());
       rex = between.negated() ? all(List.of(rex, swapped)) : any(List.of(rex, swapped));
     }
-    return ExpressionBinder.bool(rex, ExpressionBinder.leftmost(between.position(), operand));
+    return ExpressionBinder.bool(
+        held.around(rex), ExpressionBinder.leftmost(between.position(), operand));
   }
 
   /** Compares the operand of BETWEEN with one of its limits, by an operator's symbol. */
@@ -255,9 +261,7 @@ final class ComparisonBinder {
     }
     var held = new HeldValues(analysis);
     Bound compared =
-        values.size() > 1
-                && operand instanceof Bound.Value known
-                && Volatility.isVolatile(known.rex())
+        values.size() > 1 && operand instanceof Bound.Value known && needsHolding(known)
             ? held.hold(operand)
             : operand;
     var tests = new ArrayList<RexNode>();
@@ -594,11 +598,18 @@ final class ComparisonBinder {
     return ExpressionBinder.bool(held.around(test), start);
   }
 
-  /** A row whose volatile fields are computed once; all but the last field are compared twice. */
+  private static boolean needsHolding(Bound.Value value) {
+    return HeldValues.isLarge(value.rex()) || Volatility.isVolatile(value.rex());
+  }
+
+  /**
+   * A row whose large or volatile fields are computed once; all but the last field are compared
+   * twice.
+   */
   private static Bound.Row once(Bound.Row row, HeldValues held) {
     var fields = new ArrayList<>(row.fields());
     for (int i = 0; i < fields.size() - 1; i++) {
-      if (fields.get(i) instanceof Bound.Value value && Volatility.isVolatile(value.rex())) {
+      if (fields.get(i) instanceof Bound.Value value && needsHolding(value)) {
         fields.set(i, held.hold(value));
       }
     }

@@ -6,6 +6,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -21,6 +22,9 @@ import org.orrery.sql.parser.ast.OperatorName;
 
 /** CASE, COALESCE, NULLIF, GREATEST and LEAST. */
 final class ConditionalBinder {
+
+  /** So many operands of GREATEST or LEAST are each compared with all others. */
+  private static final int PAIRED_OPERANDS_MAX = 6;
 
   private final ExpressionBinder binder;
   private final Analysis analysis;
@@ -149,9 +153,21 @@ final class ConditionalBinder {
               TypeNames.format(type, -1))
           .causedBy(e);
     }
+    RexNode best = best(converted(arguments, type, construct), type, minMax);
+    return new Bound.Value(best, type, common.typmod(), minMax.position())
+        .as(Bound.Value.sharedDomain(arguments));
+  }
+
+  /** The first operand that no other beats. Of many operands, the best of each half compete. */
+  private RexNode best(List<RexNode> given, SqlType type, Expression.MinMax minMax) {
     var held = new HeldValues(analysis);
+    int half = given.size() / 2;
     List<RexNode> operands =
-        converted(arguments, type, construct).stream().map(held::hold).toList();
+        given.size() <= PAIRED_OPERANDS_MAX
+            ? Each.mapped(given, held::hold)
+            : List.of(
+                held.holdAlways(best(given.subList(0, half), type, minMax)),
+                held.holdAlways(best(given.subList(half, given.size()), type, minMax)));
     var branches = new ArrayList<RexNode>();
     for (int i = 0; i < operands.size() - 1; i++) {
       branches.add(wins(operands, i, type, minMax));
@@ -159,12 +175,7 @@ final class ConditionalBinder {
     }
     RexNode last = operands.getLast();
     branches.add(last);
-    return new Bound.Value(
-            held.around(operands.size() == 1 ? alone(type, last) : choose(type, branches)),
-            type,
-            common.typmod(),
-            minMax.position())
-        .as(Bound.Value.sharedDomain(arguments));
+    return held.around(operands.size() == 1 ? alone(type, last) : choose(type, branches));
   }
 
   /** Whether an operand is not NULL and beaten by no other. */

@@ -1,6 +1,7 @@
 package org.orrery.sql.command.table;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -316,14 +317,9 @@ final class PartitionBounds {
       }
       case DdlStatement.PartitionBound.In(List<Expression> values, int position) -> {
         check(key.strategy() == Strategy.LIST, key, position);
-        var literals = new ArrayList<String>();
-        for (Expression value : values) {
-          String literal = literal(columns.getFirst(), value);
-          if (!literals.contains(literal)) {
-            literals.add(literal);
-          }
-        }
-        yield new PartitionBound.In(literals);
+        var literals = new LinkedHashSet<String>();
+        values.forEach(value -> literals.add(literal(columns.getFirst(), value)));
+        yield new PartitionBound.In(new ArrayList<>(literals));
       }
       case DdlStatement.PartitionBound.Range(
               List<Expression> from,

@@ -40,6 +40,9 @@ record JoinedKeys(HashJoin join, TableScan scan, int column) {
         return joined.isListable() ? joined : null;
       }
     }
+    if (plan instanceof PhysicalPlan.Spool) {
+      return null;
+    }
     for (PhysicalPlan input : Plans.inputs(plan)) {
       JoinedKeys below = of(input, scan);
       if (below != null) {

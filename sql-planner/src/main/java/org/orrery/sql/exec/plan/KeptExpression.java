@@ -95,13 +95,9 @@ public record KeptExpression(int column, SqlType type, Expr value) {
           b instanceof Expr.RowOf other
               && row.names().equals(other.names())
               && row.type() == other.type();
-      case Expr.Parameter _,
-          Expr.Outer _,
-          Expr.Let _,
-          Expr.Held _,
-          Expr.Constrained _,
-          Expr.Subquery _ ->
-          false;
+      case Expr.Let _ -> b instanceof Expr.Let;
+      case Expr.Held held -> held.equals(b);
+      case Expr.Parameter _, Expr.Outer _, Expr.Constrained _, Expr.Subquery _ -> false;
     };
   }
 }

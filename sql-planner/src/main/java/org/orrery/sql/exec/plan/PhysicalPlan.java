@@ -268,7 +268,8 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
     @Override
     public List<SqlType> types() {
       var all = new ArrayList<SqlType>();
-      keys.forEach(key -> all.add(input.types().get(key)));
+      List<SqlType> given = input.types();
+      keys.forEach(key -> all.add(given.get(key)));
       calls.forEach(call -> all.add(call.type()));
       if (groupingSets.size() > 1) {
         all.add(BuiltinTypes.INT4);

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.scan;
 import java.util.ArrayList;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
@@ -34,15 +35,11 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
   }
 
   private static boolean hasLongStrings(PhysicalPlan plan, ExecutionContext context) {
-    if (plan instanceof TableScan scan) {
-      return RowWidths.of(scan, context) >= GAIN_MIN;
-    }
-    for (PhysicalPlan input : Plans.inputs(plan)) {
-      if (hasLongStrings(input, context)) {
-        return true;
-      }
-    }
-    return false;
+    return switch (plan) {
+      case TableScan scan -> RowWidths.of(scan, context) >= GAIN_MIN;
+      case PhysicalPlan.Spool _ -> false;
+      default -> Each.any(Plans.inputs(plan), input -> hasLongStrings(input, context));
+    };
   }
 
   private static boolean isPlain(PhysicalPlan plan, ExecutionContext context) {
