@@ -118,7 +118,7 @@ final class PlanLowering {
           mayBeKeyed
               ? correlated.keyed(plan)
               : needsNoColumn ? lower(plan, ImmutableBitSet.of()).plan() : lower(plan);
-      if (subquery.isOneValue() && mayRunAhead(known)) {
+      if (subquery.isOneValue() && mayBeShared(known)) {
         known = new PhysicalPlan.Spool(context.nextCorrelation(), known);
       }
       subqueries.put(plan, known);
@@ -126,12 +126,12 @@ final class PlanLowering {
     return known;
   }
 
-  /** Whether a subquery's value may be computed before a row asks, and kept for all its copies. */
-  private static boolean mayRunAhead(PhysicalPlan plan) {
-    return Plans.isRepeatable(plan)
-        && (!Plans.readsAround(plan)
-            || (!Plans.hasExpression(plan, Exprs::isCallWithEffects)
-                && Plans.rowLock(plan) == null));
+  /** Whether a subquery's value may be kept for all its copies. */
+  private static boolean mayBeShared(PhysicalPlan plan) {
+    return !Plans.readsAround(plan)
+        || (Plans.isRepeatable(plan)
+            && !Plans.hasExpression(plan, Exprs::isCallWithEffects)
+            && Plans.rowLock(plan) == null);
   }
 
   /** Lowers the plans that run for each outer row. */

@@ -16,6 +16,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.Reevaluation;
@@ -27,6 +29,7 @@ import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.plan.estimate.RowEstimates;
@@ -55,6 +58,8 @@ final class SemiJoins {
 
   /** So few runs over these rows cost less than keeping them, even if none ends early. */
   private static final double RUNS_MAX = 10;
+
+  private static final double LISTED_ROWS_MAX = 1_000;
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -100,12 +105,49 @@ final class SemiJoins {
       NotIn notIn = NotIn.of(conjunct, filtered.columns().length, context);
       Lowered joined = notIn == null ? join(conjunct, filtered) : without(notIn, filtered);
       if (joined == null) {
-        last.add(expressions.over(List.of(filtered.plan())).lower(conjunct, filtered::column));
+        Expr test = expressions.over(List.of(filtered.plan())).lower(conjunct, filtered::column);
+        last.add(filtered.plan() instanceof PhysicalPlan.TableScan ? listed(test) : test);
       } else {
         filtered = joined;
       }
     }
     return last.isEmpty() ? filtered : filtered.over(put.filter(filtered.plan(), all(last)));
+  }
+
+  /**
+   * IN over a few volatile rows as ANY of their array; another test as it is. A join may read its
+   * input twice, while the array is made once, and an index can look its elements up.
+   */
+  private Expr listed(Expr test) {
+    if (!(test instanceof Expr.Subquery in)
+        || in.kind() != Expr.Subquery.Kind.ANY
+        || !in.isByKey()
+        || in.correlation() >= 0
+        || !(in.operands().size() == 1 && in.operands().getFirst() instanceof Expr.Input column)
+        || Plans.isRepeatable(in.plan())
+        || Plans.readsAround(in.plan())
+        || context.estimates().rows(in.plan()) > LISTED_ROWS_MAX) {
+      return test;
+    }
+    SqlType element = in.plan().types().getFirst();
+    SqlType array =
+        ScanOrder.isKept(element) && !element.isDefined() ? BuiltinTypes.arrayOf(element) : null;
+    if (array == null) {
+      return test;
+    }
+    var rows = new PhysicalPlan.Spool(context.nextCorrelation(), in.plan());
+    var values =
+        new Expr.Subquery(
+            Expr.Subquery.Kind.ARRAY,
+            rows,
+            -1,
+            List.of(),
+            List.of(),
+            List.of(),
+            false,
+            null,
+            array);
+    return context.quantified(column, values, in.operators().getFirst(), false);
   }
 
   /** Puts a condition over a plan. */

@@ -82,8 +82,18 @@ public final class Exprs {
     return !has(expression, node -> node instanceof Expr.Input || isVolatileCall(node));
   }
 
-  /** Whether an expression has one value for a whole run of its plan. */
+  /** Whether an expression has one value for a run of its plan, and may be computed before it. */
   public static boolean isKnownAtStart(Expr expression) {
+    return hasOneValueInRun(expression)
+        && !has(
+            expression,
+            node ->
+                node instanceof Expr.Subquery subquery
+                    && Plans.hasExpression(subquery.plan(), Exprs::changesState));
+  }
+
+  /** The same, but its subqueries may have effects, which should wait until a row needs them. */
+  public static boolean hasOneValueInRun(Expr expression) {
     return all(
         expression,
         node ->

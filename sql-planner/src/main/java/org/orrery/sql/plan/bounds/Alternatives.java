@@ -137,7 +137,7 @@ public final class Alternatives {
   }
 
   /** Whether a column is in an index, or rows are sorted or cut into chunks by it. */
-  private static boolean isIndexed(TableSchema table, int column) {
+  static boolean isIndexed(TableSchema table, int column) {
     int id = table.columns().get(column).columnId();
     TableSchema.Partitioning partitioning = table.partitioning();
     return table.sortColumnIds().contains(id)

@@ -46,22 +46,30 @@ public final class ConditionBounds {
   /** The scan's column by which a hypertable is cut; negative for none. */
   private final int timeInput;
 
+  /** Null unless a table is scanned. */
+  private final @Nullable TableSchema table;
+
   /**
    * Derives the bounds of one scan.
    *
    * @param columns positions in the schema of the scan's columns
    */
   public ConditionBounds(PlanContext context, List<Integer> columns, ScanIndexes indexes) {
-    this(context, columns, indexes, -1);
+    this(context, columns, indexes, -1, null);
   }
 
   /** Derives the bounds of a table's scan, which may have a whole number as its time. */
   public ConditionBounds(PlanContext context, TableScan scan, ScanIndexes indexes) {
-    this(context, scan.columns(), indexes, timeInput(scan));
+    this(context, scan.columns(), indexes, timeInput(scan), scan.table());
   }
 
   private ConditionBounds(
-      PlanContext context, List<Integer> columns, ScanIndexes indexes, int timeInput) {
+      PlanContext context,
+      List<Integer> columns,
+      ScanIndexes indexes,
+      int timeInput,
+      @Nullable TableSchema table) {
+    this.table = table;
     this.timeInput = timeInput;
     this.context = context;
     this.columns = columns;
@@ -409,7 +417,9 @@ public final class ConditionBounds {
   }
 
   private void addBound(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
-    if (!Exprs.isKnownAtStart(value)) {
+    Expr bare = column instanceof Expr.Relabel(Expr operand, var _) ? operand : column;
+    // Like PostgreSQL's, a look-up runs a subquery with effects even if the table has no rows.
+    if (!(isIndexed(bare) ? Exprs.hasOneValueInRun(value) : Exprs.isKnownAtStart(value))) {
       return;
     }
     if (value.type() == BuiltinTypes.TIMESTAMPTZ
@@ -417,7 +427,6 @@ public final class ConditionBounds {
       addLocal(column, comparison, value, bounds);
       return;
     }
-    Expr bare = column instanceof Expr.Relabel(Expr operand, var _) ? operand : column;
     if (bare instanceof Expr.Input(int index, SqlType type)) {
       if (index < columns.size()) {
         addBound(columns.get(index), type, comparison, value, bounds);
@@ -435,6 +444,13 @@ public final class ConditionBounds {
       addRounded(column, comparison, value, bounds);
       addComputed(column, comparison, value, bounds);
     }
+  }
+
+  private boolean isIndexed(Expr column) {
+    return table != null
+        && column instanceof Expr.Input(int index, SqlType _)
+        && index < columns.size()
+        && Alternatives.isIndexed(table, columns.get(index));
   }
 
   /** The whole number that a cast makes a wider one, as USING and UNION do; else null. */
