@@ -25,6 +25,9 @@ public final class EnumCommands {
 
   private static final int LABEL_BYTES_MAX = 63;
 
+  /** While two neighbours are further apart, a new value gets the number in their middle. */
+  private static final long HALVED_ROOM_MIN = 1 << 18;
+
   private final SessionAccess session;
 
   public EnumCommands(SessionAccess session) {
@@ -118,15 +121,25 @@ public final class EnumCommands {
     if (at == 0) {
       return after - EnumLabels.GAP;
     }
-    long middle = before + (after - before) / 2;
-    if (middle == before) {
+    long room = after - before;
+    if (room == 1) {
       throw OrreryException.of(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           "no more values fit between enum labels \"%s\" and \"%s\"",
           labels.get(at - 1).name(),
           labels.get(at).name());
     }
-    return middle;
+    if (room > HALVED_ROOM_MIN) {
+      return before + room / 2;
+    }
+    // Values keep coming beside one label, such as 'other', so the room is left on that side.
+    long below = at == 1 ? EnumLabels.GAP : before - labels.get(at - 2).number();
+    long above = at + 1 == labels.size() ? EnumLabels.GAP : labels.get(at + 1).number() - after;
+    if ((below > 2 * HALVED_ROOM_MIN) == (above > 2 * HALVED_ROOM_MIN)) {
+      return before + room / 2;
+    }
+    long step = (long) Math.sqrt((double) room);
+    return above > below ? before + step : after - step;
   }
 
   /** ALTER TYPE … RENAME VALUE. */

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.EnumLabels;
@@ -233,14 +234,25 @@ final class TypeRows {
     int oid = LABEL_OID_FIRST;
     for (TypeEntry type : catalog.definedTypes()) {
       if (type.definition() instanceof TypeEntry.Enumeration(List<EnumLabels.Label> labels)) {
+        boolean areApart = areApart(labels);
         for (int i = 0; i < labels.size(); i++) {
           rows.row()
               .set("oid", oid++)
               .set("enumtypid", type.oid())
-              .set("enumsortorder", (float) ((double) labels.get(i).number() / EnumLabels.GAP))
+              .set("enumsortorder", areApart ? sortOrder(labels.get(i)) : i + 1f)
               .set("enumlabel", labels.get(i).name());
         }
       }
     }
+  }
+
+  private static float sortOrder(EnumLabels.Label label) {
+    return (float) ((double) label.number() / EnumLabels.GAP);
+  }
+
+  /** Whether a {@code real} tells all labels apart. Otherwise PostgreSQL numbers them anew. */
+  private static boolean areApart(List<EnumLabels.Label> labels) {
+    return IntStream.range(1, labels.size())
+        .allMatch(i -> sortOrder(labels.get(i - 1)) < sortOrder(labels.get(i)));
   }
 }
