@@ -76,3 +76,16 @@ SELECT a FROM t WHERE a > greatest(1, 2, 3, 4, 10, 6, 7) ORDER BY 1;
 --> (a int4)
 --> 11
 --> 12
+
+-- Each type has two fields of the one before.
+CREATE TYPE pair0 AS (x int);
+DO $$ BEGIN
+  FOR i IN 1..14 LOOP EXECUTE format('CREATE TYPE pair%s AS (l pair%2$s, r pair%2$s)', i, i - 1); END LOOP;
+END $$;
+CREATE TABLE pairs (small pair1, large pair14);
+INSERT INTO pairs VALUES ('("(1)","(2)")');
+--> 1 row
+ALTER TYPE pair0 ADD ATTRIBUTE y int;
+TABLE pairs;
+--> (small pair1, large pair14)
+--> ("(1,)","(2,)") | NULL

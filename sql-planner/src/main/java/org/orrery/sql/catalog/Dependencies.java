@@ -190,6 +190,14 @@ public final class Dependencies {
   /** The columns of tables that keep values of a type, also within arrays and other types. */
   public List<StoredColumn> columnsOfType(int typeOid) {
     Set<StoredColumn> found = new LinkedHashSet<>();
+    addColumnsOfType(typeOid, new HashSet<>(), found);
+    return List.copyOf(found);
+  }
+
+  private void addColumnsOfType(int typeOid, Set<Integer> seenTypes, Set<StoredColumn> found) {
+    if (!seenTypes.add(typeOid)) {
+      return;
+    }
     for (Dependency edge : dependents(ObjectAddress.type(typeOid))) {
       ObjectAddress user = edge.dependent();
       CatalogEntry holder = holder(user);
@@ -197,12 +205,11 @@ public final class Dependencies {
         found.add(new StoredColumn(table, table.column(user.part())));
       }
       if (user.isColumn() && holder != null) {
-        found.addAll(columnsOfType(typeWith(user)));
+        addColumnsOfType(typeWith(user), seenTypes, found);
       } else if (user.classOid() == SystemClasses.PG_TYPE) {
-        found.addAll(columnsOfType(user.oid()));
+        addColumnsOfType(user.oid(), seenTypes, found);
       }
     }
-    return List.copyOf(found);
   }
 
   /** The type whose values have a relation's column, or a type's attribute, as a field. */

@@ -2,8 +2,10 @@ package org.orrery.sql.inheritance;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -67,10 +69,18 @@ public final class TableTree {
 
   /** The parents of a table, their parents and so on, each once. */
   public static List<TableEntry> ancestors(Catalog catalog, TableEntry table) {
-    return parents(catalog, table).stream()
-        .flatMap(parent -> Stream.concat(Stream.of(parent), ancestors(catalog, parent).stream()))
-        .distinct()
-        .toList();
+    var found = new LinkedHashMap<Integer, TableEntry>();
+    addAncestors(catalog, table, found);
+    return List.copyOf(found.values());
+  }
+
+  private static void addAncestors(
+      Catalog catalog, TableEntry table, Map<Integer, TableEntry> found) {
+    for (TableEntry parent : parents(catalog, table)) {
+      if (found.putIfAbsent(parent.oid(), parent) == null) {
+        addAncestors(catalog, parent, found);
+      }
+    }
   }
 
   /** A table, then its descendants, each once, parents before their children. */
