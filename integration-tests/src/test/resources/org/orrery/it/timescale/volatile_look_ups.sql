@@ -19,3 +19,9 @@ SELECT condition, answer, rows_read < 4000 AS few
 --> time > (SELECT chosen()) | {(404)} | t
 --> time = (SELECT (random() * 39999)::int) | {(1)} | t
 --> time IN (SELECT g * 100 + (random() * 99)::int FROM generate_series(1, 3) g) | {(3)} | t
+
+-- A function may give any number of rows, so they do not become an array, which would have to fit into memory.
+CREATE FUNCTION several() RETURNS SETOF int LANGUAGE sql AS 'SELECT generate_series(1, 3)';
+SELECT answer, rows_read < 4000 AS few FROM work_of('SELECT count(value) FROM readings WHERE time IN (SELECT several())', 'readings');
+--> (answer text, few bool)
+--> {(3)} | f

@@ -15,8 +15,10 @@ import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
@@ -59,6 +61,7 @@ final class SemiJoins {
   /** So few runs over these rows cost less than keeping them, even if none ends early. */
   private static final double RUNS_MAX = 10;
 
+  /** The most volatile rows of IN that become an array. */
   private static final double LISTED_ROWS_MAX = 1_000;
 
   private final PlanContext context;
@@ -126,7 +129,7 @@ final class SemiJoins {
         || !(in.operands().size() == 1 && in.operands().getFirst() instanceof Expr.Input column)
         || Plans.isRepeatable(in.plan())
         || Plans.readsAround(in.plan())
-        || context.estimates().rows(in.plan()) > LISTED_ROWS_MAX) {
+        || mostRows(in.plan()) > LISTED_ROWS_MAX) {
       return test;
     }
     SqlType element = in.plan().types().getFirst();
@@ -148,6 +151,29 @@ final class SemiJoins {
             null,
             array);
     return context.quantified(column, values, in.operators().getFirst(), false);
+  }
+
+  /** The rows that a plan has at most. An estimate will not do: an array cannot go to a file. */
+  private double mostRows(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Values values -> values.rows().size();
+      case PhysicalPlan.Project project -> mostRows(project.input());
+      case PhysicalPlan.Limit limit
+          when limit.tieKeys().isEmpty()
+              && limit.fetch() instanceof Expr.Constant(Long count, var _) ->
+          count;
+      case PhysicalPlan.FunctionScan scan
+          when Each.all(scan.calls(), SemiJoins::isConstantSeries) ->
+          context.estimates().rows(scan);
+      default -> Double.POSITIVE_INFINITY;
+    };
+  }
+
+  private static boolean isConstantSeries(Expr.Call call) {
+    return Oids.isBuiltIn(call.function().oid())
+        && call.function().name().equals("generate_series")
+        && call.type().isInteger()
+        && Each.all(call.arguments(), Expr.Constant.class::isInstance);
   }
 
   /** Puts a condition over a plan. */

@@ -24,7 +24,7 @@ import org.orrery.sql.exec.plan.Expr;
 final class MemberRows {
 
   /** The NULLs of a row without any. */
-  private static final BitSet NONE = new BitSet();
+  private static final BitSet NONE = new BitSet(0);
 
   private final List<SqlType> types;
   private final @Nullable ExecutionContext context;
