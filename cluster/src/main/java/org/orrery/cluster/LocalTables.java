@@ -514,6 +514,24 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
+  public boolean takesTentativeSchemas() {
+    return context.bulk().workshops().areUpgraded();
+  }
+
+  @Override
+  public int lastProvisionalId(long storageId) {
+    int last = 0;
+    for (ChunkPlace place :
+        context.meta().dropped().withAllFormer(storageId, context.meta()::index)) {
+      Chunk chunk = chunk(place);
+      if (chunk != null) {
+        last = Math.max(last, chunk.schema().lastProvisionalId());
+      }
+    }
+    return last;
+  }
+
+  @Override
   public double rowsEstimate(long storageId) {
     return estimate(storageId, Chunk::rowCount);
   }

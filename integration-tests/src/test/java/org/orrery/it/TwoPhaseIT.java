@@ -73,6 +73,31 @@ class TwoPhaseIT {
   }
 
   @Test
+  void preparedWritesToNewColumnsSurviveKills() throws SQLException {
+    for (String table : List.of("kept", "undone")) {
+      run(
+          "CREATE TABLE %s AS SELECT g AS id, 1 AS a FROM generate_series(1, 5000) g"
+              .formatted(table),
+          "BEGIN",
+          "ALTER TABLE %s DROP a, ADD b int DEFAULT 2".formatted(table),
+          "UPDATE %s SET b = 3 WHERE id <= 100".formatted(table),
+          "CHECKPOINT",
+          "INSERT INTO %s VALUES (0, 7)".formatted(table),
+          "PREPARE TRANSACTION '%s'".formatted(table));
+    }
+
+    server.kill();
+    server.start();
+    run(
+        "COMMIT PREPARED 'kept'",
+        "ROLLBACK PREPARED 'undone'",
+        "ALTER TABLE undone ADD b int DEFAULT 4");
+
+    assertThat(ask("SELECT sum(b) FROM kept")).containsExactly("10107");
+    assertThat(ask("SELECT sum(a + b) FROM undone")).containsExactly("25000");
+  }
+
+  @Test
   void whatIsPreparedSurvivesKills() throws SQLException {
     run(
         "CREATE TABLE parent (id int PRIMARY KEY, v text)",

@@ -8,8 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.cluster.placement.ChunkIndex;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.storage.api.CatalogEdit;
@@ -146,6 +149,33 @@ public final class DroppedChunks {
       }
     }
     return former;
+  }
+
+  /**
+   * A storage's chunks, and all that an older snapshot may read in their place, now or after a
+   * commit.
+   */
+  public List<ChunkPlace> withAllFormer(
+      long storageId, LongFunction<@Nullable ChunkIndex> present) {
+    List<ChunkPlace> all = new ArrayList<>();
+    ChunkIndex index = present.apply(storageId);
+    if (index != null) {
+      index.all().forEach(all::add);
+    }
+    for (Drop drop : drops) {
+      all.addAll(Each.kept(drop.places, place -> place.info().storageId() == storageId));
+    }
+    Source source = sources.get(storageId);
+    for (Move move : moves) {
+      if (move.to == storageId) {
+        all.addAll(move.places);
+        source = move.from;
+      }
+    }
+    if (source != null && source.isReadable) {
+      all.addAll(withAllFormer(source.storageId, present));
+    }
+    return all;
   }
 
   /** Forgets what no snapshot from {@code horizon} on can read. */

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.ConcurrentChange;
 import org.orrery.storage.api.schema.TableSchema;
@@ -24,6 +25,9 @@ final class ChunkOwner implements AutoCloseable {
   private final RowGuard rows;
   private @Nullable KeyGuard keys;
 
+  /** The chunk's schema when {@link #keys} was chosen. */
+  private TableSchema layout;
+
   /** Whether {@link ShardLocks} lists this owner. */
   boolean isLocking;
 
@@ -34,6 +38,7 @@ final class ChunkOwner implements AutoCloseable {
    */
   ChunkOwner(Chunk chunk, KeyFormatter formatter, BatchEntryCodec.Reader reader) {
     this.chunk = chunk;
+    this.layout = chunk.schema();
     this.reader = reader;
     this.formatter = formatter;
     this.rows = new RowGuard(chunk);
@@ -102,8 +107,8 @@ final class ChunkOwner implements AutoCloseable {
    *     for none
    * @throws org.orrery.base.error.OrreryException {@code 40001} caused by {@link HeldByOther}
    */
-  long[] lockKeys(int indexOid, Batch keys, long transactionId, int sub) {
-    KeyGuard guard = keys(List.of());
+  long[] lockKeys(TableSchema schema, int indexOid, Batch keys, long transactionId, int sub) {
+    KeyGuard guard = guards(indexOid) ? this.keys : keysOf(schema);
     if (guard == null) {
       throw OwnerErrors.concurrentUpdate();
     }
@@ -132,31 +137,29 @@ final class ChunkOwner implements AutoCloseable {
     }
   }
 
-  /** The guard of the chunk's keys and of a writer's tentative keys, and of no others. */
+  /** Whether the present guard finds a key. It may be that of a writer with further keys. */
+  private boolean guards(int indexOid) {
+    return keys != null
+        && layout.hasLayoutOf(chunk.schema())
+        && Each.any(keys.schema().uniqueKeys(), key -> key.indexOid() == indexOid);
+  }
+
+  /** The guard of the chunk's keys, or of the writer's if these are tentative; null for no keys. */
   private @Nullable KeyGuard keysOf(TableSchema written) {
-    List<UniqueKey> tentative = written.tentativeKeys();
+    TableSchema own = chunk.schema();
+    TableSchema guarded = written.isTentative() ? written : own;
     KeyGuard guard = keys;
-    if (guard != null && !guard.schema().tentativeKeys().equals(tentative)) {
+    if (guard != null
+        && (guard.schema().version() != guarded.version() || !layout.hasLayoutOf(own))) {
       guard.awaitProposed();
       guard.close();
       keys = null;
     }
-    return keys(tentative);
-  }
-
-  /** The guard of the chunk's keys; a new one has the tentative keys too. */
-  private @Nullable KeyGuard keys(List<UniqueKey> tentative) {
-    TableSchema schema = chunk.schema();
-    KeyGuard guard = keys;
-    if (guard != null && guard.schema().version() != schema.version()) {
-      guard.close();
-      guard = null;
+    if (keys == null && !guarded.uniqueKeys().isEmpty()) {
+      keys = new KeyGuard(chunk, guarded.laidOutAs(own), formatter, reader);
+      layout = own;
     }
-    if (guard == null && !(schema.uniqueKeys().isEmpty() && tentative.isEmpty())) {
-      guard = new KeyGuard(chunk, schema.withMoreKeys(tentative), formatter, reader);
-    }
-    keys = guard;
-    return guard;
+    return keys;
   }
 
   /** The rows checked last are on their way. */

@@ -84,7 +84,7 @@ final class KeyGuard implements AutoCloseable {
     this.hasTime = new boolean[schema.uniqueKeys().size()];
     for (UniqueKey key : schema.uniqueKeys()) {
       hasTime[probes.size()] = key.columnIds().contains(timeId);
-      probes.add(new KeyProbe(chunk, key));
+      probes.add(new KeyProbe(chunk, key, schema.isTentative()));
       encoders.add(new KeyEncoder(schema, key));
     }
     this.neededColumns =

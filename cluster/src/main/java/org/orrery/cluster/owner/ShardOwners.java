@@ -405,7 +405,7 @@ public final class ShardOwners implements AutoCloseable {
           ChunkOwner owner = activate(place, schema);
           var _ = locks.in(owner);
           return CompletableFuture.completedFuture(
-              owner.lockKeys(key.indexOid(), keys, transactionId, sub));
+              owner.lockKeys(schema, key.indexOid(), keys, transactionId, sub));
         });
   }
 
@@ -533,9 +533,9 @@ public final class ShardOwners implements AutoCloseable {
       long chunkId = place.info().chunkId();
       Chunk chunk = shard.chunk(chunkId);
       if (chunk == null && isPlaced.test(chunkId)) {
-        entry.ownerCreate(place.info(), schema);
+        entry.ownerCreate(place.info(), schema.lasting());
       } else if (chunk != null && schema.isNewTo(chunk.schema())) {
-        entry.schemaBump(chunkId, schema);
+        entry.schemaBump(chunkId, schema.lasting());
       }
       if (entry.size() >= PREPARATION_BYTES) {
         send();
@@ -563,8 +563,13 @@ public final class ShardOwners implements AutoCloseable {
       owner = new ChunkOwner(present(place, schema), formatter, reader);
       owners.put(chunkId, owner);
     }
-    if (owner.chunk().schema().version() < schema.version()) {
-      Proposals.await(step(new EntryBuilder(1024).schemaBump(chunkId, schema)));
+    if (schema.isNewTo(owner.chunk().schema())) {
+      Proposals.await(step(new EntryBuilder(1024).schemaBump(chunkId, schema.lasting())));
+    }
+    if (schema.isTentative() && !owner.chunk().schema().hasColumnsOf(schema)) {
+      // A writer that was rolled back has made the chunk only after this one had numbered its
+      // columns.
+      throw OwnerErrors.concurrentUpdate();
     }
     return owner;
   }
@@ -597,7 +602,7 @@ public final class ShardOwners implements AutoCloseable {
       if (!isPlaced.test(chunkId)) {
         throw OwnerErrors.concurrentUpdate();
       }
-      Proposals.await(step(new EntryBuilder(1024).ownerCreate(place.info(), schema)));
+      Proposals.await(step(new EntryBuilder(1024).ownerCreate(place.info(), schema.lasting())));
       chunk = shard.chunk(chunkId);
     }
     if (chunk == null) {

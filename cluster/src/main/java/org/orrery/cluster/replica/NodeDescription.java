@@ -45,8 +45,11 @@ public record NodeDescription(
    */
   public record Version(String name, int protocol, int protocolMin) {
 
-    /** 2: the catalog may say which nodes keep a hypertable. 3: segments may have dense blocks. */
-    private static final int PROTOCOL = 3;
+    /**
+     * 2: the catalog may say which nodes keep a hypertable. 3: segments may have dense blocks. 4:
+     * chunks may have provisional columns.
+     */
+    private static final int PROTOCOL = 4;
 
     private static final int PROTOCOL_MIN = 1;
 

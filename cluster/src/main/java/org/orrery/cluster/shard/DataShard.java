@@ -230,7 +230,7 @@ public final class DataShard implements LogStateMachine {
     switch (kind) {
       case OWNER_CREATE -> create(index, entry);
       case OWNER_DROP -> drop(content.getLong());
-      case SCHEMA_BUMP -> changeSchema(index, content.getLong(), sharedSchema(entry));
+      case SCHEMA_BUMP, WIDEN -> changeSchema(index, content.getLong(), sharedSchema(entry));
       case APPEND -> append(index, touched(index, content.getLong()), entry);
       case STAGE -> stage(index, touched(index, content.getLong()), entry);
       case STAGE_DELETE -> stageDelete(index, touched(index, content.getLong()), content);

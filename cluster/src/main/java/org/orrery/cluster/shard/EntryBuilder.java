@@ -18,6 +18,7 @@ import org.orrery.storage.manifest.SchemaCodec;
  * OWNER_CREATE u64 chunk, u64 storage, u64 range start, u64 range end, u64 created µs, schema
  * OWNER_DROP   u64 chunk
  * SCHEMA_BUMP  u64 chunk, schema
+ * WIDEN        u64 chunk, schema of provisional columns
  * APPEND       u64 chunk, u64 commit timestamp, rows
  * STAGE        u64 chunk, u64 transaction, u32 sub-transaction, rows
  * STAGE_DELETE u64 chunk, u64 transaction, u32 sub-transaction, u32 count, count × u64 row id
@@ -91,7 +92,7 @@ public final class EntryBuilder {
 
   /** Gives a chunk a newer schema. */
   public EntryBuilder schemaBump(long chunkId, TableSchema schema) {
-    int start = begin(EntryKind.SCHEMA_BUMP);
+    int start = begin(schema.isTentative() ? EntryKind.WIDEN : EntryKind.SCHEMA_BUMP);
     sink.writeLong(chunkId);
     SchemaCodec.encode(schema, sink);
     return end(start);

@@ -12,9 +12,14 @@ enum EntryKind {
   TXN_COMMIT(8),
   TXN_ABORT(9),
   RESOLVE(10),
-  JOIN_SUBS(11);
+  JOIN_SUBS(11),
+  /**
+   * As {@link #SCHEMA_BUMP} with a tentative schema. Earlier versions must refuse it, or they would
+   * lose columns.
+   */
+  WIDEN(12);
 
-  private static final EntryKind[] BY_CODE = new EntryKind[12];
+  private static final EntryKind[] BY_CODE = new EntryKind[13];
 
   static {
     for (EntryKind kind : values()) {

@@ -58,7 +58,6 @@ final class WriteBuffers {
     boolean isOther =
         buffer != null
             && (buffer.schema().version() != schema.version()
-                || !buffer.schema().tentativeKeys().equals(schema.tentativeKeys())
                 || buffer.areSuccessors() != areSuccessors);
     if (isOther) {
       stage();

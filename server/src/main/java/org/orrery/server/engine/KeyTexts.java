@@ -1,7 +1,6 @@
 package org.orrery.server.engine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,7 @@ final class KeyTexts implements KeyFormatter {
         Object kept = column.get(position);
         values.add((settings, _) -> text(type, kept, settings));
       } else {
-        Batch row = copied(rows, position, table.columns().size());
+        Batch row = copied(rows, position, schema, table);
         values.add((settings, computed) -> text(written, computed.value(part, row), settings));
       }
     }
@@ -75,9 +74,12 @@ final class KeyTexts implements KeyFormatter {
             .collect(Collectors.joining(", ", names + "=(", ")"));
   }
 
-  private static Batch copied(Batch rows, int position, int width) {
-    var columns = new Vector[width];
-    Arrays.setAll(columns, i -> Vector.of(rows.column(i).kind(), rows.column(i).get(position)));
+  private static Batch copied(Batch rows, int position, TableSchema schema, TableEntry table) {
+    var columns = new Vector[table.columns().size()];
+    for (int i = 0; i < columns.length; i++) {
+      Vector values = rows.column(schema.indexOf(table.columns().get(i).number()));
+      columns[i] = Vector.of(values.kind(), values.get(position));
+    }
     return new Batch(columns, 1);
   }
 
@@ -116,7 +118,7 @@ final class KeyTexts implements KeyFormatter {
   /** The catalog of the database that a table is in; null when it is not known any more. */
   private @Nullable CatalogValue catalogOf(TableSchema schema) {
     SharedCatalog shared = catalog;
-    return shared == null ? null : shared.holding(schema.tableOid(), schema.storageId());
+    return shared == null ? null : shared.holding(schema);
   }
 
   private static Map<Integer, SqlType> types(TableEntry table, List<IndexEntry> indexes) {

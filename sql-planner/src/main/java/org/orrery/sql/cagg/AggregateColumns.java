@@ -90,7 +90,8 @@ public final class AggregateColumns {
       throw Invariant.broken("a continuous aggregate without columns");
     }
     session.authorize(plan);
-    return NewColumns.of(table.lastColumnNumber() + 1, definition.name(), results.getLast());
+    return NewColumns.of(
+        NewColumns.nextNumber(session, table), definition.name(), results.getLast());
   }
 
   private void apply(ContinuousAggregate before, AggregateQuery query, ColumnEntry column) {

@@ -22,6 +22,7 @@ import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.cluster.ChunkPlacement;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * The newest committed catalogs of a node's databases, kept up to date by the store. Readers take
@@ -341,16 +342,17 @@ public final class SharedCatalog {
   }
 
   /**
-   * The database whose table keeps its rows in a storage, as committed or else as a running
-   * transaction made it; null when there is none.
+   * The database that has a schema's table in its storage, as committed or else as a running
+   * transaction made it; null when there is none. Only its writer has a tentative schema.
    */
-  public @Nullable CatalogValue holding(int tableOid, long storageId) {
+  public @Nullable CatalogValue holding(TableSchema schema) {
     return Stream.concat(
             databases.values().stream().map(Database::value), uncommitted.values().stream())
         .filter(
             value ->
-                value.relation(tableOid) instanceof TableEntry table
-                    && table.storageId() == storageId)
+                value.relation(schema.tableOid()) instanceof TableEntry table
+                    && table.storageId() == schema.storageId()
+                    && (!schema.isTentative() || table.version() == -schema.version()))
         .findFirst()
         .orElse(null);
   }

@@ -12,14 +12,11 @@ import org.orrery.storage.api.schema.TableSchema;
  */
 public final class WriterColumn {
 
-  /** Above all numbers of tables' columns, below the numbers of stored keys. */
-  private static final int NUMBER = 16_383;
-
   /** What PostgreSQL called rows that are older than all transactions. */
   private static final long FROZEN = 2;
 
   static final ColumnSchema COLUMN =
-      new ColumnSchema(NUMBER, "xmin", PhysicalKind.LONG, false, FROZEN);
+      new ColumnSchema(TableSchema.WRITER_ID, "xmin", PhysicalKind.LONG, false, FROZEN);
 
   /** A table of nothing but this column, for reading it. */
   public static final TableSchema ALONE =

@@ -1,14 +1,12 @@
 package org.orrery.sql.session;
 
-import java.util.List;
 import java.util.Objects;
-import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
-import org.orrery.storage.api.schema.UniqueKey;
 
 /** Compares a table's columns and keys in a transaction with those that a rollback would leave. */
 public final class CommittedSchemas {
@@ -50,31 +48,26 @@ public final class CommittedSchemas {
         && !isSame(newest.storageSchema(committed), now.storageSchema(table));
   }
 
+  /** A table as it is committed; null unless its rows are in the same storage. */
+  public static @Nullable TableEntry committed(TransactionAccess session, TableEntry table) {
+    return inSameStorage(session.catalogOf(session.catalog().database()), table);
+  }
+
   /**
-   * The committed schema with the transaction's new keys as tentative ones; null if the table's
-   * columns or its committed keys have changed too.
+   * Whether chunks can take rows of the table's present columns and still serve after any rollback.
    */
-  public static @Nullable TableSchema withTentativeKeys(
-      TransactionAccess session, TableEntry table) {
+  public static boolean mayBeTentative(TransactionAccess session, TableEntry table) {
+    TableSchema now = session.catalog().storageSchema(table);
     CatalogValue newest = session.catalogOf(session.catalog().database());
     TableEntry committed = inSameStorage(newest, table);
-    if (committed == null) {
-      return null;
+
+    for (SavedCatalog saved = session.savedCatalog(); saved != null; saved = saved.earlier()) {
+      TableEntry then = inSameStorage(saved.own(), table);
+      if (then != null && !agree(saved.own().storageSchema(then), now)) {
+        return false;
+      }
     }
-    TableSchema before = newest.storageSchema(committed);
-    TableSchema now = session.catalog().storageSchema(table);
-    if (!before.qualifiedName().equals(now.qualifiedName())
-        || !hasSameColumns(
-            before, now, (a, b) -> a.name().equals(b.name()) && a.isNotNull() == b.isNotNull())
-        || !Objects.equals(before.partitioning(), now.partitioning())
-        || !now.uniqueKeys().containsAll(before.uniqueKeys())) {
-      return null;
-    }
-    return before.withMoreKeys(
-        now.uniqueKeys().stream()
-            .filter(key -> !before.uniqueKeys().contains(key))
-            .map(UniqueKey::asTentative)
-            .toList());
+    return committed == null || agree(newest.storageSchema(committed), now);
   }
 
   /** A table as another catalog has it; null unless its rows are in the same storage there. */
@@ -89,23 +82,21 @@ public final class CommittedSchemas {
   private static boolean isSame(TableSchema a, TableSchema b) {
     return a.uniqueKeys().equals(b.uniqueKeys())
         && Objects.equals(a.identity(), b.identity())
-        && hasSameColumns(a, b, (_, _) -> true);
+        && a.columns().size() == b.columns().size()
+        && IntStream.range(0, a.columns().size())
+            .allMatch(i -> a.columns().get(i).isStoredAs(b.columns().get(i)));
   }
 
-  /** Whether rows are stored alike in both, and their columns agree in a further respect. */
-  private static boolean hasSameColumns(
-      TableSchema a, TableSchema b, BiPredicate<ColumnSchema, ColumnSchema> agree) {
-    List<ColumnSchema> columns = a.columns();
-    if (columns.size() != b.columns().size()) {
-      return false;
-    }
-    for (int i = 0; i < columns.size(); i++) {
-      ColumnSchema column = columns.get(i);
-      ColumnSchema other = b.columns().get(i);
-      if (column.columnId() != other.columnId()
-          || column.kind() != other.kind()
-          || !Objects.deepEquals(column.missingValue(), other.missingValue())
-          || !agree.test(column, other)) {
+  /**
+   * Whether a later schema stores each column as an earlier one does, or has added it to the
+   * table's own.
+   */
+  private static boolean agree(TableSchema earlier, TableSchema later) {
+    for (ColumnSchema column : later.columns()) {
+      int place = earlier.indexOf(column.columnId());
+      if (place < 0
+          ? column.columnId() >= TableSchema.WRITER_ID
+          : !column.isStoredAs(earlier.columns().get(place))) {
         return false;
       }
     }

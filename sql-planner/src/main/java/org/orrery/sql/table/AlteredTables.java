@@ -2,6 +2,7 @@ package org.orrery.sql.table;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Relation;
@@ -11,12 +12,20 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
- * Tables whose columns or keys a transaction has changed before it writes to them. A chunk has one
- * schema. It adopts a writer's newer schema, and keeps that schema even if the writer rolls back.
- * So the rows first move to a storage of the transaction's own, which a rollback takes away. New
- * keys alone move no rows: they are written as tentative keys, which no chunk adopts.
+ * Tables whose columns or keys a transaction has changed before it writes to them. A chunk adopts a
+ * writer's newer schema, and keeps it even if the writer rolls back. So such a writer's schema is
+ * {@linkplain TableSchema#isTentative tentative}. Where that is not enough, the rows first move to
+ * a storage of the transaction's own, which a rollback takes away.
  */
 public final class AlteredTables {
+  /**
+   * A table with fewer rows is copied in a few milliseconds, and then a rollback leaves no column
+   * behind.
+   */
+  private static final int WIDENED_ROWS_MIN = 4096;
+
+  /** Once a new column has to skip so many numbers, rollbacks leave no further columns behind. */
+  private static final int SKIPPED_NUMBERS_MAX = 16;
 
   private AlteredTables() {}
 
@@ -28,8 +37,23 @@ public final class AlteredTables {
   public static boolean settle(SessionAccess session, Relation relation) {
     TableEntry table = altered(session, relation);
     return table != null
-        && CommittedSchemas.withTentativeKeys(session, table) == null
+        && (!CommittedSchemas.mayBeTentative(session, table)
+            || isBetterCopied(session, table)
+            || !session.tables().takesTentativeSchemas())
         && settleForChunks(session, relation);
+  }
+
+  /** Whether a table has new columns that should not stay in its chunks after a rollback. */
+  private static boolean isBetterCopied(SessionAccess session, TableEntry table) {
+    TableEntry committed = CommittedSchemas.committed(session, table);
+    if (committed == null) {
+      return false;
+    }
+    int last = committed.lastColumnNumber();
+    int added = Each.kept(table.columns(), column -> column.number() > last).size();
+    return added > 0
+        && (table.lastColumnNumber() - last - added >= SKIPPED_NUMBERS_MAX
+            || session.tables().rowsEstimate(table.storageId()) < WIDENED_ROWS_MIN);
   }
 
   /** As {@link #settle}, for a command that gives chunks their table's schema as it is. */
@@ -56,11 +80,10 @@ public final class AlteredTables {
         && table.storageId() == schema.storageId()
         && table.version() == schema.version()
         && CommittedSchemas.mayBeTakenBack(session, table)) {
-      TableSchema tentative = CommittedSchemas.withTentativeKeys(session, table);
-      if (tentative == null) {
+      if (!CommittedSchemas.mayBeTentative(session, table)) {
         throw Invariant.broken("a rollback may take back the schema of " + schema.qualifiedName());
       }
-      return tentative;
+      return schema.asTentative();
     }
     return schema;
   }

@@ -13,9 +13,11 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.collation.CollatedFunctions;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.session.PlannedStatement;
+import org.orrery.sql.session.SessionAccess;
 
 /** The columns of new relations. */
 public final class NewColumns {
@@ -35,6 +37,12 @@ public final class NewColumns {
       throw OrreryException.of(
           SqlState.TOO_MANY_COLUMNS, "tables can have at most %d columns", COLUMNS_MAX);
     }
+  }
+
+  /** The number of a table's next column. It skips columns that rollbacks have left in chunks. */
+  public static int nextNumber(SessionAccess session, TableEntry table) {
+    return 1
+        + Math.max(table.lastColumnNumber(), session.tables().lastProvisionalId(table.storageId()));
   }
 
   /** Refuses the name of a system column. */

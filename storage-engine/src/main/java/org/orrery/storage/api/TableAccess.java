@@ -160,6 +160,22 @@ public interface TableAccess extends ChunkLookup {
     return 0;
   }
 
+  /**
+   * Whether writes may have {@linkplain TableSchema#isTentative tentative} schemas, which older
+   * nodes do not know.
+   */
+  default boolean takesTentativeSchemas() {
+    return false;
+  }
+
+  /**
+   * The greatest {@link TableSchema#lastProvisionalId} of the chunks that a storage's readers may
+   * meet.
+   */
+  default int lastProvisionalId(long storageId) {
+    return 0;
+  }
+
   /** About how many rows a storage has. Looks at a few chunks, however many there are. */
   double rowsEstimate(long storageId);
 

@@ -269,7 +269,8 @@ public interface Transaction extends AutoCloseable {
 
   /**
    * From now on each write and row lock uses the schema that {@code settled} makes of the given
-   * one. Chunks adopt these schemas but for their tentative keys, and no rollback undoes that.
+   * one. Chunks adopt what is {@linkplain TableSchema#lasting lasting} of these schemas, and no
+   * rollback undoes that.
    */
   default void settleSchemas(UnaryOperator<TableSchema> settled) {}
 

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -41,6 +42,9 @@ public final class BatchEntryCodec {
 
   /** What a reader's vector may hold while no body needs it. */
   private static final int UNUSED_BYTES_MAX = 64 << 10;
+
+  /** Of so many lacking columns a reader keeps the values. */
+  private static final int MISSING_MAX = 64;
 
   private BatchEntryCodec() {}
 
@@ -224,6 +228,9 @@ public final class BatchEntryCodec {
 
     private @Nullable BitSet lacking;
 
+    /** The values of columns that recent bodies lacked, as all do with a provisional column. */
+    private final IdentityHashMap<ColumnSchema, Vector> missing = new IdentityHashMap<>();
+
     /** Vectors for reuse, by the code of their kind: bodies of many tables come by turns. */
     private final Vector[][] vectors = new Vector[KIND_CODE_MAX + 1][0];
 
@@ -288,10 +295,23 @@ public final class BatchEntryCodec {
         if (columns[i] == null) {
           lacking = lacking == null ? new BitSet() : lacking;
           lacking.set(i);
-          ColumnSchema added = schema.get(i);
-          columns[i] = Vector.repeated(added.kind(), added.missingValue(), Batch.ROWS_MAX);
+          columns[i] = missingValues(schema.get(i));
         }
       }
+    }
+
+    private Vector missingValues(ColumnSchema column) {
+      Vector values = missing.get(column);
+      if (values == null) {
+        values = Vector.repeated(column.kind(), column.missingValue(), Batch.ROWS_MAX);
+        if (missing.size() == MISSING_MAX) {
+          missing.clear();
+        }
+        if (values.retainedBytes() <= UNUSED_BYTES_MAX) {
+          missing.put(column, values);
+        }
+      }
+      return values;
     }
 
     /** The next batch, valid until the one after it; null at the end. */

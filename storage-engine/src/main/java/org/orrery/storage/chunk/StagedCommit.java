@@ -99,7 +99,7 @@ final class StagedCommit {
 
   private static boolean areOf(StagedRows.Part[] parts, TableSchema schema) {
     for (StagedRows.Part part : parts) {
-      if (part.schema().version() != schema.version()) {
+      if (!part.schema().hasLayoutOf(schema)) {
         return false;
       }
     }
@@ -112,7 +112,7 @@ final class StagedCommit {
     staged.forHidden((_, _) -> isHidden[0] = true);
     return part.count() > 0
         && !isHidden[0]
-        && part.schema().version() == schema.version()
+        && part.schema().hasLayoutOf(schema)
         && (DeleteBatch.count(staged.deletes()) == staged.deletes().size()
             || staged.deletes().within(RowIds.staged(part.first()), part.count()).isEmpty());
   }

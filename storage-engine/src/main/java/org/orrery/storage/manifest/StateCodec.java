@@ -9,7 +9,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.base.list.Each;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
@@ -214,7 +213,7 @@ final class StateCodec {
       sink.writeByte(column.isNotNull() ? 1 : 0);
       encodeValue(column.missingValue(), sink);
     }
-    List<UniqueKey> keys = Each.kept(schema.uniqueKeys(), key -> !key.isTentative());
+    List<UniqueKey> keys = schema.uniqueKeys();
     sink.writeInt(keys.size());
     for (UniqueKey key : keys) {
       sink.writeInt(key.indexOid());

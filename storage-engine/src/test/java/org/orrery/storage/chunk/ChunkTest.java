@@ -192,7 +192,7 @@ class ChunkTest {
     chunk.applyAppend(1, 10, batch(A, B));
     chunk.applyStage(2, 7, 0, batch(C));
     chunk.applyStageDelete(3, 7, 0, new long[] {idOf(B, at(10))});
-    var probe = new KeyProbe(chunk, KEY);
+    var probe = new KeyProbe(chunk, KEY, false);
     var fresh = new Row(9, "a", 0.0);
 
     KeyMatches other = probe.probe(batch(A, B, C, fresh, new Row(1, null, 0.0)), 8);
@@ -237,7 +237,7 @@ class ChunkTest {
             List.of()));
 
     KeyMatches matches =
-        new KeyProbe(chunk, key).probe(batch(new Row(9, "a", 5.0), new Row(9, "a", 6.0)), 8);
+        new KeyProbe(chunk, key, false).probe(batch(new Row(9, "a", 5.0), new Row(9, "a", 6.0)), 8);
 
     assertThat(kinds(matches, 2)).containsExactly(KeyMatches.Kind.COMMITTED, KeyMatches.Kind.NONE);
   }

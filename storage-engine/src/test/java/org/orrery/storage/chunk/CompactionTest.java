@@ -279,7 +279,7 @@ class CompactionTest {
   void aKeyProbeFollowsAndKeepsNoFile() {
     addSegment(0, 3000);
     addSegment(3000, 3000);
-    var probe = new KeyProbe(shard.chunk, Tables.KEY);
+    var probe = new KeyProbe(shard.chunk, Tables.KEY, false);
     Row known = some(8, 1).getFirst();
     assertThat(probe.probe(Tables.batch(known), 0).kind(0)).isEqualTo(KeyMatches.Kind.COMMITTED);
 

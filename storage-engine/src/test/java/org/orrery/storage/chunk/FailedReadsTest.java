@@ -91,7 +91,7 @@ class FailedReadsTest {
     boolean hasFailed = true;
     for (int reads = 0; hasFailed; reads++) {
       var shard = new ShardDouble(watched(FileStore.class, store), first.log);
-      var probe = new KeyProbe(shard.chunk, KEY);
+      var probe = new KeyProbe(shard.chunk, KEY, false);
       readsLeft = reads;
       try {
         var _ = probe.probe(batch(wanted), 8);

@@ -23,7 +23,7 @@ class ProbedRowsTest {
   private static final Row ROW = new Row(1, "a", 1.0);
 
   private final ShardDouble shard = new ShardDouble(new SimFileStore(), new TreeMap<>());
-  private final KeyProbe probe = new KeyProbe(shard.chunk, KEY);
+  private final KeyProbe probe = new KeyProbe(shard.chunk, KEY, false);
 
   private KeyMatches.Kind probed() {
     return probe.probe(batch(ROW), 8).kind(0);

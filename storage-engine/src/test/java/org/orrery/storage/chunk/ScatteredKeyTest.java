@@ -41,7 +41,7 @@ class ScatteredKeyTest {
 
   private final SimFileStore store = new SimFileStore();
   private final ShardDouble shard = new ShardDouble(store, new TreeMap<>());
-  private final KeyProbe probe = new KeyProbe(shard.chunk, KEY);
+  private final KeyProbe probe = new KeyProbe(shard.chunk, KEY, false);
 
   ScatteredKeyTest() {
     shard.apply((chunk, _) -> chunk.applySchema(SCHEMA));

@@ -205,7 +205,7 @@ class SealCrashTest {
     shard.apply((chunk, index) -> chunk.applyAppend(index, 10, Tables.batch(some(0, 1000))));
     shard.seal(10);
     Tables.Named victim = Tables.scan(shard.chunk, NOW).get(5);
-    var probe = new KeyProbe(shard.chunk, Tables.KEY);
+    var probe = new KeyProbe(shard.chunk, Tables.KEY, false);
 
     KeyMatches before = probe.probe(Tables.batch(victim.row(), new Row(5000, "tag1", 1.0)), 0);
     shard.apply((chunk, index) -> Tables.delete(chunk, index, 20, new long[] {victim.rowId()}));

@@ -103,7 +103,7 @@ class SortedPendingTest {
   @Test
   void aKeyThatIsFoundKeepsItsNameAndAFreeKeyHindersNothing() {
     stage(0, 0, 100);
-    try (var probe = new KeyProbe(shard.chunk, Tables.KEY)) {
+    try (var probe = new KeyProbe(shard.chunk, Tables.KEY, false)) {
       assertThat(probe.probe(Tables.batch(new Row(3, "other", 0.0)), WRITER).isEmpty()).isTrue();
       assertThat(seal().source().numbers()).isNotNull();
       SealedStaged sorted = seal();

@@ -119,9 +119,10 @@ final class ColumnCommands {
   }
 
   private void add(TableEntry table, ColumnEntry given, List<TableDefinition.Sequence> sequences) {
-    NewColumns.checkCount(table.lastColumnNumber() + 1);
+    int number = NewColumns.nextNumber(session, table);
+    NewColumns.checkCount(number);
     PartitionBounds.requireNoWholeRow(session.catalog(), table);
-    ColumnEntry column = given.withNumber(table.lastColumnNumber() + 1);
+    ColumnEntry column = given.withNumber(number);
     var change = new CatalogChange(session.catalog());
     for (TableDefinition.Sequence sequence : sequences) {
       SequenceCommands.create(

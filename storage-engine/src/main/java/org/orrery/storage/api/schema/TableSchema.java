@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.storage.kernel.PartitionHash;
 
 /**
@@ -13,7 +14,8 @@ import org.orrery.storage.kernel.PartitionHash;
  *
  * @param tableOid the relation's OID, for error fields
  * @param storageId where the rows are; positive, from {@code CatalogStore.allocateOids}
- * @param version grows with every change of the schema
+ * @param version grows with every change of the schema; negated in a {@linkplain #isTentative
+ *     tentative} one
  * @param schemaName its schema, for error fields
  * @param name its name, for error messages
  * @param columns live columns, in attribute order, then the columns that are kept for unique keys
@@ -42,6 +44,11 @@ public record TableSchema(
 
   /** The numbers of columns that are kept for unique keys only begin here. */
   public static final int KEPT_ID_MIN = 16_384;
+
+  /**
+   * The number of the column that says which transaction has written a row; above a table's own.
+   */
+  public static final int WRITER_ID = KEPT_ID_MIN - 1;
 
   public TableSchema {
     columns = List.copyOf(columns);
@@ -134,27 +141,63 @@ public record TableSchema(
         hasOwnOrder);
   }
 
-  /** This schema with further keys. */
-  public TableSchema withMoreKeys(List<UniqueKey> more) {
+  private TableSchema with(int newVersion, List<ColumnSchema> newColumns, List<UniqueKey> keys) {
     return new TableSchema(
         tableOid,
         storageId,
-        version,
+        newVersion,
         schemaName,
         name,
-        columns,
-        Stream.concat(uniqueKeys.stream(), more.stream()).toList(),
+        newColumns,
+        keys,
         partitioning,
         sortColumnIds,
         indexes,
         hasOwnOrder);
   }
 
-  /** The keys that are {@linkplain UniqueKey#isTentative tentative}; they come last. */
-  public List<UniqueKey> tentativeKeys() {
-    return uniqueKeys.isEmpty() || !uniqueKeys.getLast().isTentative()
-        ? List.of()
-        : uniqueKeys.stream().filter(UniqueKey::isTentative).toList();
+  /**
+   * Whether a rollback may take back this schema's columns or keys. Its writer keeps all other
+   * writers out. Owners check its keys for that writer, and chunks adopt nothing of it but the
+   * columns that they lack.
+   */
+  public boolean isTentative() {
+    return version < 0;
+  }
+
+  /** This schema while a rollback may take it back. */
+  public TableSchema asTentative() {
+    return with(-Math.abs(version), columns, uniqueKeys);
+  }
+
+  /** What a chunk may keep of this schema, whatever becomes of its writer. */
+  public TableSchema lasting() {
+    return isTentative()
+        ? with(-1, Each.mapped(columns, ColumnSchema::asProvisional), List.of())
+        : this;
+  }
+
+  /**
+   * This schema's keys over the columns of a chunk, which has adopted what it {@link #lasting may}.
+   */
+  public TableSchema laidOutAs(TableSchema chunk) {
+    return with(version, chunk.columns, uniqueKeys);
+  }
+
+  /** Whether rows of another schema lose no value in this one. */
+  public boolean hasColumnsOf(TableSchema other) {
+    for (ColumnSchema column : other.columns) {
+      int place = indexOf(column.columnId());
+      if (place < 0 || columns.get(place).kind() != column.kind()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether two schemas that one chunk has had have the same columns. */
+  public boolean hasLayoutOf(TableSchema other) {
+    return version == other.version && columns.size() == other.columns.size();
   }
 
   /**
@@ -169,15 +212,57 @@ public record TableSchema(
   /** Whether a chunk with the schema {@code present} becomes another one by this. */
   public boolean isNewTo(TableSchema present) {
     boolean isOtherOrder = !present.hasOwnOrder || !present.sortColumnIds.equals(sortColumnIds);
-    return version > present.version || (hasOwnOrder && isOtherOrder);
+    return version > present.version
+        || (hasOwnOrder && isOtherOrder)
+        || (isTentative() && !present.hasColumnsOf(this));
   }
 
   /** What a chunk with this schema has when it is given {@code next}: the newer, in its order. */
   public TableSchema followedBy(TableSchema next) {
-    TableSchema newer = next.version > version ? next : this;
+    if (next.isTentative()) {
+      return widened(next.lasting().columns);
+    }
+    TableSchema newer = next.version > version ? next.widened(undecidedBy(next)) : this;
     return next.hasOwnOrder
         ? newer.orderedBy(next.sortColumnIds)
         : hasOwnOrder ? newer.orderedBy(sortColumnIds) : newer;
+  }
+
+  /**
+   * The provisional columns behind a table's last one. Segments may hold values under their
+   * numbers, which the table does not know to be used.
+   */
+  private List<ColumnSchema> undecidedBy(TableSchema table) {
+    int last =
+        table.columns.stream()
+            .mapToInt(ColumnSchema::columnId)
+            .filter(id -> id < WRITER_ID)
+            .max()
+            .orElse(0);
+    return Each.kept(
+        columns,
+        each -> each.isProvisional() && each.columnId() > last && each.columnId() < WRITER_ID);
+  }
+
+  /** This schema, and behind its columns any of {@code further} that it lacks. */
+  private TableSchema widened(List<ColumnSchema> further) {
+    List<ColumnSchema> lacking = Each.kept(further, each -> indexOf(each.columnId()) < 0);
+    return lacking.isEmpty()
+        ? this
+        : with(version, Stream.concat(columns.stream(), lacking.stream()).toList(), uniqueKeys);
+  }
+
+  /**
+   * The greatest number of a provisional column that was the table's own; 0 for none. No new column
+   * may get it.
+   */
+  public int lastProvisionalId() {
+    int last = 0;
+    for (int i = columns.size() - 1; i >= 0 && columns.get(i).isProvisional(); i--) {
+      int id = columns.get(i).columnId();
+      last = id < WRITER_ID ? Math.max(last, id) : last;
+    }
+    return last;
   }
 
   /** What the names of sessions' schemas begin with. */

@@ -32,6 +32,7 @@ public final class KeyProbe implements AutoCloseable {
 
   private final Chunk chunk;
   private final UniqueKey key;
+  private final boolean isTentative;
 
   /**
    * The indexes of the present search. Between searches only their rows hold them: a chunk may
@@ -43,7 +44,14 @@ public final class KeyProbe implements AutoCloseable {
   private Map<SealedRows, SegmentKeys> segments = new HashMap<>();
   private @Nullable TableSchema schema;
 
-  public KeyProbe(Chunk chunk, UniqueKey key) {
+  /**
+   * A probe that knows nothing yet.
+   *
+   * @param isTentative whether the key is of a {@linkplain TableSchema#isTentative tentative}
+   *     schema
+   */
+  public KeyProbe(Chunk chunk, UniqueKey key, boolean isTentative) {
+    this.isTentative = isTentative;
     this.chunk = chunk;
     this.key = key;
   }
@@ -117,7 +125,7 @@ public final class KeyProbe implements AutoCloseable {
 
   /** Forgets what is gone too; false when a segment of the version was let go. */
   private boolean follow(ChunkVersion version) {
-    if (schema == null || schema.version() != version.schema().version()) {
+    if (schema == null || !schema.hasLayoutOf(version.schema())) {
       close();
       schema = version.schema();
     }
@@ -279,7 +287,7 @@ public final class KeyProbe implements AutoCloseable {
         // writer may have deleted the newest of duplicates before it made the key.
         for (int row = hotIndexes[i].find(wanted, hash);
             row >= 0;
-            row = key.isTentative() ? hotIndexes[i].findOlder(row, wanted, hash) : -1) {
+            row = isTentative ? hotIndexes[i].findOlder(row, wanted, hash) : -1) {
           if (table.deletes().deletedAt(row) == DeleteSet.NOT_DELETED
               && committed(index, RowIds.hot(table.firstArrival() + row))) {
             return;
