@@ -3,6 +3,7 @@ package org.orrery.sql.exec.plan;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
+import org.orrery.sql.function.kernel.CanonicalValue;
 
 /**
  * Tells for which types storage's statistics and indexes follow the order of the comparison
@@ -21,6 +22,8 @@ public final class ScanOrder {
         || type == BuiltinTypes.NUMERIC
         || type == BuiltinTypes.UUID
         || type == BuiltinTypes.LTREE
+        || type == BuiltinTypes.BIT
+        || type == BuiltinTypes.VARBIT
         || type == BuiltinTypes.BYTEA;
   }
 
@@ -32,6 +35,20 @@ public final class ScanOrder {
   /** Whether storage finds the values of a type that equal a given one. */
   public static boolean isFound(SqlType type) {
     return isRanged(type) || TypeOrder.isUnsigned(type);
+  }
+
+  /**
+   * Whether a type's values have parts, and are equal only with equal bytes. Storage finds them
+   * too, but its order is not theirs.
+   */
+  public static boolean isFoundByBytes(SqlType type) {
+    boolean hasParts =
+        type.isArray()
+            || type.variety() == SqlType.Variety.RANGE
+            || type.variety() == SqlType.Variety.MULTIRANGE
+            || type == BuiltinTypes.TIMETZ
+            || type == BuiltinTypes.HSTORE;
+    return hasParts && !type.isDefined() && !CanonicalValue.isNeeded(type);
   }
 
   /** Whether values of two such types are in one order, so that they compare as they are kept. */

@@ -86,7 +86,9 @@ public record KeyFilter(
 
   /** Whether a filter can list values of a type. */
   public static boolean canList(SqlType type) {
-    return ScanOrder.isRanged(type) || type == BuiltinTypes.BPCHAR;
+    return ScanOrder.isRanged(type)
+        || type == BuiltinTypes.BPCHAR
+        || ScanOrder.isFoundByBytes(type);
   }
 
   /** A filter of a few values, which may repeat, of a type that it {@link #canList}. */
@@ -250,10 +252,13 @@ public record KeyFilter(
     return ranges;
   }
 
-  /** Whether values of two types are equal, and in order, as storage has them. */
+  /**
+   * Whether values of two types are equal as storage has them; integers and times are in its order
+   * too.
+   */
   private static boolean isSameOrder(SqlType a, SqlType b) {
     return (a.kind() == PhysicalKind.LONG && b.kind() == PhysicalKind.LONG)
-        || (ScanOrder.isRanged(a) && ScanOrder.isSame(a, b));
+        || ((ScanOrder.isRanged(a) || ScanOrder.isFoundByBytes(a)) && ScanOrder.isSame(a, b));
   }
 
   /** Whether it tests integers or times, which the statistics of blocks bound. */

@@ -104,6 +104,15 @@ public final class SortKeys {
         : null;
   }
 
+  /**
+   * Whether a function gives equal keys for equal values of a type that has several forms of them.
+   */
+  public static boolean isCanonical(FunctionDef function, SqlType type) {
+    // The keys that earlier builds made of users' types miss some equal values.
+    int oid = type.isDefined() ? OF_FIELDS.oid() : FUNCTION.oid();
+    return function.oid() == oid && !isCollatable(type) && CanonicalValue.isNeeded(type);
+  }
+
   /** The text that has a key; null when the key does not tell. */
   public static byte @Nullable [] textOf(Collation collation, byte[] key) {
     int start = key.length - 1;

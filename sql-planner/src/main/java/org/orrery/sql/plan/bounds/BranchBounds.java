@@ -12,6 +12,7 @@ import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.rule.PlanContext;
 
@@ -51,7 +52,7 @@ public record BranchBounds(PlanContext context) {
     List<Expr> values = values(branches, column, EnumSet.of(open, closed, Comparison.EQUAL));
     SqlType type = values.isEmpty() ? null : values.getFirst().type();
     // Storage finds equal values of these types, but in an order of its own.
-    if (type != null && !type.isArray() && !TypeOrder.isUnsigned(type)) {
+    if (type != null && !ScanOrder.isFoundByBytes(type) && !TypeOrder.isUnsigned(type)) {
       bounds.add(
           new Bound(column, closed, outermost(values, open == Comparison.GREATER ? "<=" : ">=")));
     }

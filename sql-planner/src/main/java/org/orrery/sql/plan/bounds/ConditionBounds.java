@@ -24,7 +24,6 @@ import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.function.collation.SortKeys;
-import org.orrery.sql.function.kernel.CanonicalValue;
 import org.orrery.sql.function.time.ComparedTimes;
 import org.orrery.sql.function.time.InverseEdge.Unit;
 import org.orrery.sql.function.time.ListEdge;
@@ -434,6 +433,7 @@ public final class ConditionBounds {
       if (type == BuiltinTypes.UUID && !expressions.isEmpty()) {
         addTimeOfUuid(bare, comparison, value, bounds);
       }
+      addCanonical(bare, comparison, value, bounds);
       return;
     }
     keptAs(column).forEach(each -> addBound(each.column(), each.type(), comparison, value, bounds));
@@ -562,7 +562,7 @@ public final class ConditionBounds {
     }
     boolean isEquality = comparison == Comparison.EQUAL || comparison == Comparison.ANY;
     boolean isKnown = isEquality ? ScanOrder.isFound(type) : ScanOrder.isRanged(type);
-    isKnown |= comparison == Comparison.EQUAL && isPlainArray(type);
+    isKnown |= isEquality && ScanOrder.isFoundByBytes(type);
     isKnown |= type == BuiltinTypes.JSONB && PrefixCondition.isEdge(value);
     Expr comparable = isKnown ? comparable(type, comparison, value) : null;
     if (comparable != null) {
@@ -570,9 +570,28 @@ public final class ConditionBounds {
     }
   }
 
-  /** Whether a type is of arrays that are equal only with equal bytes. */
-  private static boolean isPlainArray(SqlType type) {
-    return type.isArray() && !type.isDefined() && !CanonicalValue.isNeeded(type);
+  /**
+   * What an equality says of the one form in which a unique index keeps a column's equal values.
+   */
+  private void addCanonical(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
+    SqlType type = column.type();
+    boolean isList = comparison == Comparison.ANY;
+    if (isList
+        ? value.type().element() != type
+        : comparison != Comparison.EQUAL || value.type() != type) {
+      return;
+    }
+    for (KeptExpression kept : expressions) {
+      if (kept.value() instanceof Expr.Call key
+          && SortKeys.isCanonical(key.function(), type)
+          && keptAs(Expr.Call.of(key.function(), column)).contains(kept)) {
+        Expr one = Expr.Call.of(key.function(), isList ? new Expr.Input(0, type) : value);
+        SqlType keys = Objects.requireNonNull(BuiltinTypes.arrayOf(key.type()));
+        bounds.add(
+            new Bound(
+                kept.column(), comparison, isList ? new Expr.ArrayCast(value, one, keys) : one));
+      }
+    }
   }
 
   /** The value as storage's statistics of a column of the type order it; null when they do not. */
