@@ -86,3 +86,22 @@ SELECT attname, attnum FROM pg_attribute WHERE attrelid = 'notes'::regclass AND 
 --> (attname name, attnum int2)
 --> mail | 1
 --> body | 2
+
+-- A new collation or time zone rewrites nothing, unless a check or an index depends on it.
+SET TimeZone = 'UTC';
+CREATE TABLE visits (id int CHECK (id > 0), name text, at timestamp, low text CHECK (low < 'a'));
+CREATE INDEX ON visits ((id + 1));
+INSERT INTO visits VALUES (1, 'a', '2026-01-01', 'B'), (2, 'B', '2026-01-02', 'B');
+--> 2 rows
+UPDATE former SET node = pg_relation_filenode('visits');
+--> 1 row
+ALTER TABLE visits ALTER name TYPE text COLLATE "en-x-icu", ALTER at TYPE timestamptz;
+SELECT name, at, node = pg_relation_filenode('visits') AS unmoved FROM visits, former ORDER BY name;
+--> (name text, at timestamptz, unmoved bool)
+--> a | 2026-01-01 00:00:00+00 | t
+--> B | 2026-01-02 00:00:00+00 | t
+ALTER TABLE visits ALTER low TYPE text COLLATE "en-x-icu";
+--> ERROR | 23514 | check constraint "visits_low_check" of relation "visits" is violated by some row
+--> schema: migrations_in_place
+--> table: visits
+--> constraint: visits_low_check

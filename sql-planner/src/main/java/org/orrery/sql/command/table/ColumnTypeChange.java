@@ -234,14 +234,8 @@ final class ColumnTypeChange {
   }
 
   private void apply(TableEntry table, List<Change> changes) {
-    // Under another collation the keys of indexes and the results of checks may be others.
     boolean keepsRows =
-        changes.stream()
-            .allMatch(
-                each ->
-                    keepsValues(each)
-                        && keepsDerived(table, each)
-                        && each.before().collationOid() == each.after().collationOid());
+        changes.stream().allMatch(each -> keepsValues(each) && keepsDerived(table, each));
     var change = new CatalogChange(session.catalog());
     TableEntry changed = table.nextVersion();
     for (Change each : changes) {
@@ -525,7 +519,7 @@ final class ColumnTypeChange {
         || (after.domainOid() != 0 && after.domainOid() != before.domainOid())) {
       return false;
     }
-    Set<SqlType> texts = Set.of(BuiltinTypes.TEXT, BuiltinTypes.VARCHAR);
+    Set<SqlType> texts = Set.of(BuiltinTypes.TEXT, BuiltinTypes.VARCHAR, BuiltinTypes.CITEXT);
     boolean isAlike =
         before.type().equals(after.type())
             || (texts.contains(before.type()) && texts.contains(after.type()))
@@ -536,13 +530,20 @@ final class ColumnTypeChange {
   /** Whether what the table has computed or checked by the former type holds for the new one. */
   private boolean keepsDerived(TableEntry table, Change change) {
     ColumnEntry before = change.before();
-    if (before.type() == change.after().type() || !isSameTimeInUtc(before, change.after())) {
-      return !isKeyLosingWidth(table, before, change.after());
+    ColumnEntry after = change.after();
+    boolean changesZone = before.type() != after.type() && isSameTimeInUtc(before, after);
+    boolean changesOrder =
+        before.collationOid() != after.collationOid()
+            || (before.type() == BuiltinTypes.CITEXT) != (after.type() == BuiltinTypes.CITEXT);
+    if (!changesZone && !changesOrder) {
+      return !isKeyLosingWidth(table, before, after);
     }
-    return before.missingText() == null
-        && table.hypertable() == null
-        && table.checks().isEmpty()
-        && session.catalog().allIndexes(table.oid()).stream().allMatch(IndexEntry::isPlain);
+    var indexes = new ArrayList<>(session.catalog().allIndexes(table.oid()));
+    indexes.addAll(ChunkIndexes.checkedOfChunks(session.catalog(), table.oid()));
+    return (changesOrder || before.missingText() == null)
+        && table.checks().stream().noneMatch(check -> reads(table, check.conditionSql(), before))
+        && indexes.stream()
+            .noneMatch(index -> reads(table, index, before) && (changesOrder || !index.isPlain()));
   }
 
   /** Padded texts of one width are equal by their bytes; without it, a unique index needs keys. */
