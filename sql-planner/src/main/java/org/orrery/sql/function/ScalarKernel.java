@@ -2,6 +2,7 @@ package org.orrery.sql.function;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 
@@ -47,6 +48,40 @@ public interface ScalarKernel {
         Vector result) {
       for (int i = 0; i < count; i++) {
         evaluate(context, arguments, selection == null ? i : selection[i], result);
+      }
+    }
+  }
+
+  /**
+   * A test that finds the rows which pass without a value for each row. Its function is not strict.
+   */
+  interface Selecting extends ScalarKernel {
+    /**
+     * Writes the positions that pass to {@code target}, which may be {@code selection}, and returns
+     * their number.
+     */
+    int select(
+        EvaluationContext context,
+        Vector[] arguments,
+        int @Nullable [] selection,
+        int count,
+        int[] target);
+
+    @Override
+    default void evaluate(
+        EvaluationContext context,
+        Vector[] arguments,
+        int @Nullable [] selection,
+        int count,
+        Vector result) {
+      var passing = new int[count];
+      int passed = select(context, arguments, selection, count, passing);
+      long[] values = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        values[selection == null ? i : selection[i]] = 0;
+      }
+      for (int i = 0; i < passed; i++) {
+        values[passing[i]] = 1;
       }
     }
   }

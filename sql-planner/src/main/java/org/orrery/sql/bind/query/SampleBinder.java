@@ -5,16 +5,22 @@ import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.LongVector;
+import org.orrery.base.list.Each;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.LimitRel;
+import org.orrery.sql.algebra.PgAggregate;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Clause;
@@ -24,17 +30,18 @@ import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.RowSampler;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.TableRef;
 
-/**
- * TABLESAMPLE: each row is taken or not by chance, with REPEATABLE by its place in the table and
- * the seed. SYSTEM takes rows as BERNOULLI does: there are no pages to take.
- */
+/** TABLESAMPLE, as a condition on the ids of a table's rows; see {@link RowSampler}. */
 final class SampleBinder {
+  /**
+   * SYSTEM_ROWS chooses among about twice its rows and so many more. Fewer than it needs come once
+   * in 10^40 times.
+   */
+  private static final int SPARE_ROWS = 100;
 
-  private static final long MIX = 0x9E3779B97F4A7C15L;
-  private static final double STEPS = 1L << 53;
   private static final FunctionDef CHANCE =
       FunctionDef.internal(
           0,
@@ -53,6 +60,23 @@ final class SampleBinder {
           false,
           FunctionDef.Volatility.IMMUTABLE,
           Kernels.toLong((_, a, row) -> size(a, row)));
+
+  /** The percentage that gives enough rows for a sample's size, of a table's count. */
+  private static final FunctionDef ENOUGH =
+      FunctionDef.internal(
+          0,
+          "tablesample_percentage",
+          List.of(BuiltinTypes.INT8, BuiltinTypes.INT8),
+          BuiltinTypes.FLOAT8,
+          true,
+          FunctionDef.Volatility.IMMUTABLE,
+          Kernels.toDouble(
+              (_, a, row) ->
+                  100
+                      * Math.min(
+                          1,
+                          (2.0 * Kernels.longAt(a, 0, row) + SPARE_ROWS)
+                              / Kernels.longAt(a, 1, row))));
 
   private final Analysis analysis;
   private final Scope scope;
@@ -97,22 +121,57 @@ final class SampleBinder {
     }
 
     if (isByCount) {
-      return someRows(scan, sample);
+      return someRows(scan, width, sample);
     }
-    var operands = new ArrayList<RexNode>();
-    operands.add(number(sample.arguments().getFirst(), BuiltinTypes.FLOAT8));
+    RexNode percentage = number(sample.arguments().getFirst(), BuiltinTypes.FLOAT8);
     Expression seed = sample.repeatable();
-    if (seed != null) {
-      operands.add(number(seed, BuiltinTypes.FLOAT8));
-    }
-    operands.add(analysis.rex.makeInputRef(scan, width));
-    operands.add(analysis.rex.makeInputRef(scan, width + 1));
-    RexNode isTaken = analysis.call(sampler(seed != null), BuiltinTypes.BOOL, operands);
-    return Relations.filter(scan, isTaken, Set.of());
+    return filtered(
+        scan,
+        width,
+        method.equals("system"),
+        percentage,
+        seed == null ? null : number(seed, BuiltinTypes.FLOAT8));
   }
 
-  /** SYSTEM_ROWS: the first rows in a random order. */
-  private RelNode someRows(RelNode scan, TableRef.TableSample sample) {
+  private RelNode filtered(
+      RelNode scan, int width, boolean takesPages, RexNode percentage, @Nullable RexNode seed) {
+    List<RexNode> operands =
+        List.of(
+            percentage,
+            seed == null ? analysis.constant(BuiltinTypes.FLOAT8, 0.0) : seed,
+            analysis.rex.makeInputRef(scan, width),
+            analysis.rex.makeInputRef(scan, width + 1));
+    FunctionDef sampler = new RowSampler(takesPages, seed != null).function();
+    return Relations.filter(scan, analysis.call(sampler, BuiltinTypes.BOOL, operands), Set.of());
+  }
+
+  /** How many rows a scan has, which its segments know without being read. */
+  private RexNode countOf(RelNode scan) {
+    FunctionDef function =
+        Each.kept(
+                analysis.catalog.functions().functions("count"),
+                each -> each.argumentTypes().isEmpty())
+            .getFirst();
+    var type = analysis.relType(BuiltinTypes.INT8);
+    AggregateCall count =
+        AggregateCall.create(
+            new PgAggregate(function, type),
+            false,
+            false,
+            false,
+            List.of(),
+            List.of(),
+            -1,
+            null,
+            RelCollations.EMPTY,
+            type,
+            null);
+    return RexSubQuery.scalar(
+        LogicalAggregate.create(scan, List.of(), ImmutableBitSet.of(), null, List.of(count)));
+  }
+
+  /** SYSTEM_ROWS: the first rows of a larger sample, in a random order. */
+  private RelNode someRows(RelNode scan, int tableWidth, TableRef.TableSample sample) {
     if (sample.repeatable() != null) {
       throw OrreryException.notSupported(
               "tablesample method system_rows does not support REPEATABLE")
@@ -124,10 +183,20 @@ final class SampleBinder {
     int width = columns.size();
     columns.add(analysis.call(CHANCE, BuiltinTypes.INT8, List.of()));
     names.add("$chance");
+    RexNode size = analysis.fold(analysis.call(SIZE, BuiltinTypes.INT8, List.of(count)));
+    RelNode enough =
+        Reevaluation.isPlainValue(size) && Reevaluation.isRepeatable(size)
+            ? filtered(
+                scan,
+                tableWidth,
+                false,
+                analysis.call(ENOUGH, BuiltinTypes.FLOAT8, List.of(size, countOf(scan))),
+                null)
+            : scan;
     RelNode shuffled =
         LogicalSort.create(
-            Relations.project(scan, columns, names), RelCollations.of(width), null, null);
-    RexNode size = analysis.fold(analysis.call(SIZE, BuiltinTypes.INT8, List.of(count)));
+            Relations.project(enough, columns, names), RelCollations.of(width), null, null);
+
     return Relations.project(
         new LimitRel(shuffled, null, size, false),
         columns.subList(0, width),
@@ -136,7 +205,7 @@ final class SampleBinder {
 
   private static long size(Vector[] arguments, int row) {
     if (arguments[0].isNull(row)) {
-      throw nullArgument();
+      throw RowSampler.nullArgument();
     } else if (Kernels.longAt(arguments, 0, row) < 0) {
       throw OrreryException.of(
           SqlState.INVALID_TABLESAMPLE_ARGUMENT, "sample size must not be negative");
@@ -144,77 +213,8 @@ final class SampleBinder {
     return Kernels.longAt(arguments, 0, row);
   }
 
-  private static OrreryException nullArgument() {
-    return OrreryException.of(
-        SqlState.INVALID_TABLESAMPLE_ARGUMENT, "TABLESAMPLE parameter cannot be null");
-  }
-
   private RexNode number(Expression expression, SqlType type) {
     Bound value = ExpressionBinder.plain(scope, Clause.FROM_FUNCTION).bind(expression);
     return analysis.coercion.required(value, type, "TABLESAMPLE");
-  }
-
-  /** Takes percentage, seed if there is one, chunk and row; it has no row in {@code pg_proc}. */
-  private static FunctionDef sampler(boolean isRepeatable) {
-    List<SqlType> types =
-        isRepeatable
-            ? List.of(
-                BuiltinTypes.FLOAT8, BuiltinTypes.FLOAT8, BuiltinTypes.INT8, BuiltinTypes.INT8)
-            : List.of(BuiltinTypes.FLOAT8, BuiltinTypes.INT8, BuiltinTypes.INT8);
-    return new FunctionDef(
-        isRepeatable ? Integer.MIN_VALUE : Integer.MIN_VALUE + 1,
-        "pg_catalog",
-        "tablesample",
-        types,
-        types.stream().map(_ -> "").toList(),
-        List.of(),
-        false,
-        BuiltinTypes.BOOL,
-        List.of(),
-        false,
-        isRepeatable ? FunctionDef.Volatility.IMMUTABLE : FunctionDef.Volatility.VOLATILE,
-        false,
-        new FunctionDef.Implementation.Scalar(
-            Kernels.test(
-                (context, a, row) -> {
-                  double percentage =
-                      percentage(a[0].isNull(row) ? null : Kernels.doubleAt(a, 0, row));
-                  long chance =
-                      isRepeatable
-                          ? hash(
-                              seed(a, row),
-                              ((LongVector) a[2]).getLong(row),
-                              ((LongVector) a[3]).getLong(row))
-                          : context.rng().nextLong();
-                  return (chance >>> 11) / STEPS * 100 < percentage;
-                })));
-  }
-
-  private static long seed(Vector[] arguments, int row) {
-    if (arguments[1].isNull(row)) {
-      throw OrreryException.of(
-          SqlState.INVALID_TABLESAMPLE_REPEAT, "TABLESAMPLE REPEATABLE parameter cannot be null");
-    }
-    return Double.doubleToLongBits(Kernels.doubleAt(arguments, 1, row));
-  }
-
-  private static double percentage(@Nullable Double given) {
-    if (given == null) {
-      throw nullArgument();
-    }
-    if (given.isNaN() || given < 0 || given > 100) {
-      throw OrreryException.of(
-          SqlState.INVALID_TABLESAMPLE_ARGUMENT, "sample percentage must be between 0 and 100");
-    }
-    return given;
-  }
-
-  private static long hash(long... parts) {
-    long hash = 0;
-    for (long part : parts) {
-      hash = (hash ^ part) * MIX;
-      hash ^= hash >>> 32;
-    }
-    return hash * MIX;
   }
 }

@@ -145,7 +145,7 @@ final class AnalyzeCommand {
   private static String sample(long rows) {
     return rows <= SAMPLE_ROWS
         ? ""
-        : " TABLESAMPLE SYSTEM (" + Math.max(100.0 * SAMPLE_ROWS / rows, 1e-6) + ")";
+        : " TABLESAMPLE BERNOULLI (" + Math.max(100.0 * SAMPLE_ROWS / rows, 1e-6) + ")";
   }
 
   /**

@@ -108,6 +108,18 @@ final class CallEvaluator implements Evaluator {
   }
 
   @Override
+  public int filter(Batch input, int @Nullable [] selection, int count, int[] target) {
+    return kernel instanceof ScalarKernel.Selecting test
+        ? test.select(
+            context,
+            Evaluator.evaluateAll(arguments, input, selection, count),
+            selection,
+            count,
+            target)
+        : Evaluator.super.filter(input, selection, count, target);
+  }
+
+  @Override
   public boolean isUniform() {
     return varying == NONE;
   }
