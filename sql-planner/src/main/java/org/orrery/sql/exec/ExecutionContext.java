@@ -69,6 +69,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private @Nullable Map<Integer, QueryMemory.Share> resultShares;
   private final Map<String, Long> numbers = new ConcurrentHashMap<>();
   private final Map<Long, Object> namings = new ConcurrentHashMap<>();
+  private volatile boolean mayRowsMove;
   private final List<Runnable> closings = new ArrayList<>();
   private final AtomicLong scannedRows = new AtomicLong();
   private @Nullable Map<Object, Object> kept;
@@ -354,13 +355,26 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
    */
   @SuppressWarnings("ReferenceEquality") // the same object stands for the same names
   public void named(long chunkId, Object naming) {
-    Object earlier = namings.putIfAbsent(chunkId, naming);
+    Object earlier = mayRowsMove ? null : namings.putIfAbsent(chunkId, naming);
     if (earlier != null && earlier != naming) {
       throw OrreryException.of(
               SqlState.SERIALIZATION_FAILURE,
               "could not serialize access due to rows that were moved")
           .causedBy(new ConcurrentChange());
     }
+  }
+
+  /**
+   * Says that the execution compares no row ids, so that they may change between its scans of a
+   * chunk.
+   */
+  public void letRowsMove() {
+    mayRowsMove = true;
+  }
+
+  /** See {@link #letRowsMove}. */
+  public boolean mayRowsMove() {
+    return mayRowsMove;
   }
 
   /** Lets rows have other ids from now on, for a cursor that reads its tables a second time. */

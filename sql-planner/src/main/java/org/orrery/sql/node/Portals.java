@@ -224,7 +224,7 @@ final class Portals {
    * must not call functions with the rights of a SECURITY DEFINER function that writes.
    *
    * <p>A query whose calls have effects is left as it is: its calls would be made too early, and a
-   * rollback to a savepoint would undo them for good.
+   * rollback to a savepoint would undo them for good. So is a query of a large table.
    */
   void beforeWrite() {
     keepUnread(query -> !query.bearsWrites());

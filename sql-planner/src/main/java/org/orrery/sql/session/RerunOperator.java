@@ -23,8 +23,12 @@ import org.orrery.storage.api.ConcurrentChange;
  */
 public final class RerunOperator implements Operator {
 
+  /** The rows of smaller tables are kept at less cost than later writes are hidden from them. */
+  private static final int LARGE_ROWS_MIN = 16_384;
+
   private final PlannedStatement planned;
   private final boolean isCursor;
+  private boolean mayPause;
   private ExecutionContext context;
   private @Nullable Operator rows;
   private RowStore.@Nullable Reader kept;
@@ -46,6 +50,12 @@ public final class RerunOperator implements Operator {
     this.planned = planned;
     this.context = context;
     this.isCursor = isCursor;
+    this.mayPause = isCursor;
+  }
+
+  /** Says before the first row that other statements may run between its rows. */
+  public void mayPause() {
+    mayPause = true;
   }
 
   /** Says how many more rows a cursor's reader has asked for, which may be computed together. */
@@ -115,7 +125,7 @@ public final class RerunOperator implements Operator {
 
   /**
    * Whether the transaction may write before the query goes on. That is so if its own calls have
-   * effects: it is then blind to all later writes.
+   * effects, or it reads a large table: it is then blind to all later writes.
    */
   public boolean bearsWrites() {
     if (rows == null && !planned.locksRows()) {
@@ -130,7 +140,7 @@ public final class RerunOperator implements Operator {
    */
   private void prepareForWrites() {
     PhysicalPlan plan = planned.plan();
-    if (isBlind || planned.isWriting() || !hasCallsBetweenWrites()) {
+    if (isBlind || planned.isWriting() || !(hasCallsBetweenWrites() || pausesInLargeTable())) {
       return;
     }
     isBlind = true;
@@ -148,6 +158,22 @@ public final class RerunOperator implements Operator {
         || (planned.callsWriter()
             && Plans.hasExpression(
                 plan, context.session(StatementTriggers.Source.class)::mayWrite));
+  }
+
+  /**
+   * Whether too many rows may be left to read them before a write. No fence hides changes of
+   * catalogs.
+   */
+  private boolean pausesInLargeTable() {
+    return mayPause
+        && !planned.locksRows()
+        && Plans.has(
+            planned.plan(),
+            node ->
+                node instanceof PhysicalPlan.TableScan scan
+                    && !scan.isByKey()
+                    && context.access().rowsEstimate(scan.table().storageId()) >= LARGE_ROWS_MIN)
+        && !Plans.has(planned.plan(), PhysicalPlan.SystemScan.class::isInstance);
   }
 
   private static boolean sharesSnapshot(Expr node) {

@@ -21,6 +21,9 @@ public interface Operators extends Subplans {
   /** The positions of a union's inputs that this run reads. Other partitions may not be locked. */
   List<Integer> chosen(PhysicalPlan.Append union);
 
+  /** Starts a sort that uses no index, and is not measured. */
+  Operator sorted(PhysicalPlan.Sort sort);
+
   /** Starts a join over given left rows. */
   Operator join(PhysicalPlan.NestedLoop join, Operator left);
 

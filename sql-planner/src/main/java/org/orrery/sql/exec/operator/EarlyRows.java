@@ -94,7 +94,7 @@ final class EarlyRows implements Operator {
     // The later rows come from a second run, which must find the same first ones.
     return isByChunks(sort, factory) && !Plans.mayReadSettings(sort)
         ? new EarlyRows(sort, rowCount, true, factory, null)
-        : OrderedScanOperator.sorted(sort, factory);
+        : factory.sorted(sort);
   }
 
   /** Whether a top-N reads little more than the best chunk of a large hypertable. */
@@ -115,7 +115,7 @@ final class EarlyRows implements Operator {
     return rowCount <= Batch.ROWS_MAX - SPARE_ROWS
             && (isWorthTop(sort.input(), factory) || isByChunks(sort, factory))
         ? new EarlyRows(sort, (int) rowCount, false, factory, null)
-        : OrderedScanOperator.sorted(sort, factory);
+        : factory.sorted(sort);
   }
 
   /** Finding the first rows of a large table costs far less than sorting it, even a few times. */

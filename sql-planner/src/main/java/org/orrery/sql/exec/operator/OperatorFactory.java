@@ -181,6 +181,7 @@ public final class OperatorFactory implements Portioning.Factory {
   public Operator startCursor(PhysicalPlan plan, LongSupplier needed) {
     whole = plan;
     isOfCursor = true;
+    Portioning.beforeCursor(plan, context);
     if (isCounted(plan) && Plans.hasExpression(plan, Exprs::changesState)) {
       return whole(new NeededRows(this, needed).of(plan));
     }
@@ -196,6 +197,7 @@ public final class OperatorFactory implements Portioning.Factory {
   }
 
   private Operator ofCursor(PhysicalPlan.Sort sort) {
+
     Operator ordered = OrderedScanOperator.ofCursor(sort, this);
     return ordered == null ? EarlyRows.ofCursor(sort, this) : ordered;
   }
@@ -246,6 +248,13 @@ public final class OperatorFactory implements Portioning.Factory {
     return plan instanceof PhysicalPlan.HashJoin
         ? operator
         : MeasuredOperator.of(plan, operator, context, null);
+  }
+
+  @Override
+  public Operator sorted(PhysicalPlan.Sort sort) {
+    // Portions would measure the sort a second time.
+    Operator divided = context.measures() == null ? portioning.start(sort, this) : null;
+    return divided != null ? divided : new SortOperator(create(sort.input()), sort, context);
   }
 
   @Override

@@ -7,6 +7,8 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.storage.api.TableAccess;
@@ -49,6 +51,22 @@ public final class Portioning {
     return new Portioning(null, trial);
   }
 
+  /**
+   * Allows portions for a cursor that only passes on the ids of one table's rows, for WHERE CURRENT
+   * OF.
+   */
+  public static void beforeCursor(PhysicalPlan plan, ExecutionContext context) {
+    PhysicalPlan node = plan;
+    while (node instanceof PhysicalPlan.Project project) {
+      node = project.input();
+    }
+    if (node instanceof PhysicalPlan.Sort sort
+        && Pipelines.scan(sort.input()) != null
+        && !Plans.hasSubqueries(plan)) {
+      context.letRowsMove();
+    }
+  }
+
   /** Whether the factory is a portion's, whose rows are a part of a large table. */
   public boolean isOfPortion() {
     return given != null;
@@ -72,7 +90,10 @@ public final class Portioning {
     ExecutionContext context = factory.context();
     PhysicalPlan.TableScan scan =
         context.isParallelSafe() && context.hasTables() ? SeparablePlan.scanOf(plan) : null;
-    if (scan == null || scan == uncut || (trial != null && scan == trial.plan().scan())) {
+    if (scan == null
+        || scan == uncut
+        || (scan.withRowIds() && !context.mayRowsMove())
+        || (trial != null && scan == trial.plan().scan())) {
       return null;
     }
     ScanSpread spread = context.session(ScanSpread.class);

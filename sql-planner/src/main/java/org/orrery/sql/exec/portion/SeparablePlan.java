@@ -88,8 +88,7 @@ record SeparablePlan(
       }
     }
     ScanIndexes.Asked asked = scan.indexes().asked();
-    return !scan.withRowIds()
-        && scan.indexes().optional().isEmpty()
+    return scan.indexes().optional().isEmpty()
         && asked.terms().isEmpty()
         && asked.nullColumns().isEmpty()
         && asked.oneOf().isEmpty()

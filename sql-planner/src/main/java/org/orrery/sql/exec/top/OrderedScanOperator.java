@@ -25,7 +25,6 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.sort.RowOrder;
-import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.statistics.TransactionCounters;
@@ -139,17 +138,12 @@ public final class OrderedScanOperator implements Operator {
    * @param rowsNeeded how many are needed at least
    */
   public static @Nullable Operator all(PhysicalPlan.Sort sort, long rowsNeeded, Operators factory) {
-    return of(sort, rowsNeeded, Demand.SOME_MORE, factory, () -> sorted(sort, factory));
+    return of(sort, rowsNeeded, Demand.SOME_MORE, factory, () -> factory.sorted(sort));
   }
 
   /** All rows of a sort for a cursor, which may read few or all; null when no index helps. */
   public static @Nullable Operator ofCursor(PhysicalPlan.Sort sort, Operators factory) {
-    return of(sort, CURSOR_ROWS, Demand.ANY, factory, () -> sorted(sort, factory));
-  }
-
-  /** All rows of a sort, found without an index. */
-  public static Operator sorted(PhysicalPlan.Sort sort, Operators factory) {
-    return new SortOperator(factory.create(sort.input()), sort, factory.context());
+    return of(sort, CURSOR_ROWS, Demand.ANY, factory, () -> factory.sorted(sort));
   }
 
   /**
@@ -306,7 +300,7 @@ public final class OrderedScanOperator implements Operator {
     var rest =
         new PhysicalPlan.Limit(
             sort, new Expr.Constant(rowCount, BuiltinTypes.INT8), null, List.of());
-    return new LimitOperator(sorted(sort, factory), rest, factory.expressions());
+    return new LimitOperator(factory.sorted(sort), rest, factory.expressions());
   }
 
   /** Makes so many rows ready, if there are, and sorts them by the keys that the index lacks. */

@@ -106,7 +106,7 @@ public final class TimeRounds implements Operator {
   private Operator begin(PhysicalPlan.TableScan scan) {
     rest = null;
     if (rowCount > SortOperator.TOP_ROWS_MAX) {
-      return OrderedScanOperator.sorted(over(scan), factory);
+      return factory.sorted(over(scan));
     }
     var first = new RowStore(sort.types());
     try (Operator found = top.apply(over(scan), (int) rowCount)) {
@@ -121,12 +121,12 @@ public final class TimeRounds implements Operator {
     long last = ((LongVector) first.columnOf(row, time.column())).getLong(RowStore.positionOf(row));
     boolean isDescending = time.isDescending();
     if (last == (isDescending ? Long.MIN_VALUE : Long.MAX_VALUE)) {
-      return OrderedScanOperator.sorted(over(scan), factory);
+      return factory.sorted(over(scan));
     }
     rowCount *= GROWTH;
     rest = key.before(key.scan(), last, !isDescending);
     long edge = isDescending ? last - 1 : last + 1;
-    return OrderedScanOperator.sorted(over(key.before(scan, edge, isDescending)), factory);
+    return factory.sorted(over(key.before(scan, edge, isDescending)));
   }
 
   private PhysicalPlan.Sort over(PhysicalPlan.TableScan scan) {

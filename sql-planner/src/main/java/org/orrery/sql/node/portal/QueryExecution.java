@@ -24,6 +24,7 @@ public final class QueryExecution implements Execution {
   private final ExecutionContext context;
 
   private boolean isCursor;
+  private boolean mayPause;
   private @Nullable ResultSink ruleClient;
   private @Nullable RerunOperator operator;
   private @Nullable Batch first;
@@ -61,6 +62,7 @@ public final class QueryExecution implements Execution {
   /** A query then makes its calls with effects only for the rows that are fetched. */
   @Override
   public void mayStopEarly() {
+    mayPause = true;
     isCursor |=
         !planned.isWriting()
             && !planned.locksRows()
@@ -129,6 +131,9 @@ public final class QueryExecution implements Execution {
   private RerunOperator operator() {
     if (operator == null) {
       operator = new RerunOperator(planned, context, isCursor);
+      if (mayPause) {
+        operator.mayPause();
+      }
     }
     return operator;
   }
