@@ -120,4 +120,11 @@ public final class Batch {
     }
     return at(positions, positions.length);
   }
+
+  /** The same positions of other columns. */
+  public Batch withColumns(Vector[] others) {
+    var view = new Batch(others, rowCount);
+    view.select(selection, selectedCount);
+    return view;
+  }
 }

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec;
 
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -30,6 +31,21 @@ public interface Operator extends AutoCloseable {
    * others beat may then be left out.
    */
   default void readFirst(List<SortKey> order, int rows) {}
+
+  /**
+   * Promises that from the next batch on, the reader calls {@link #complete} before it reads a
+   * column. Columns may be null until then.
+   */
+  default void defer() {}
+
+  /**
+   * Fills in deferred columns of the last batch.
+   *
+   * @param rows that batch's columns with the rows that are still wanted; a later call has no
+   *     further rows
+   * @param columns null for all
+   */
+  default void complete(Batch rows, @Nullable BitSet columns) {}
 
   /**
    * Starts over with the outer rows that are bound now, also after {@link #close}. False when the

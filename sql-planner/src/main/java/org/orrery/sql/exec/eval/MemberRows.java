@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
@@ -100,15 +101,16 @@ final class MemberRows {
   void test(Vector[] operands, int @Nullable [] selection, int count, Vector result) {
     var numbers = new int[count];
     keys.find(operands, selection, count, numbers);
+    boolean haveKeysNulls = nullsOfKeys.stream().anyMatch(each -> !each.isEmpty());
+    long[] answers = ((LongVector) result).values();
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
       BitSet nulls = nulls(operands, row);
-      if (numbers[i] >= 0 && nulls.isEmpty()) {
-        result.set(row, 1L);
-      } else if (isUnknown(operands, row, nulls)) {
+      boolean isFound = numbers[i] >= 0 && nulls.isEmpty();
+      answers[row] = isFound ? 1 : 0;
+      result.setNotNull(row);
+      if (!isFound && (haveKeysNulls || !nulls.isEmpty()) && isUnknown(operands, row, nulls)) {
         result.setNull(row);
-      } else {
-        result.set(row, 0L);
       }
     }
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Operators;
@@ -42,6 +43,10 @@ public final class HashJoinOperator implements Operator {
   private final JoinPairs pairs;
   private final @Nullable Evaluator residual;
   private final BitSet read;
+
+  /** The columns of a pair that the residual reads; null without one. */
+  private final @Nullable BitSet tested;
+
   private final @Nullable SinglePartners single;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
   private final IntFunction<Operator> leftOfTable;
@@ -50,6 +55,11 @@ public final class HashJoinOperator implements Operator {
   private final int tablesAReading;
 
   private @Nullable Operator left;
+
+  /** The rows of {@link #left}, of which only the keys are read at first. */
+  private @Nullable DeferredInput keyed;
+
+  private boolean isDeferring;
   private @Nullable Batch leftBatch;
   private boolean isProbed;
   private boolean isLast;
@@ -107,7 +117,8 @@ public final class HashJoinOperator implements Operator {
     this.foundCounts = new int[finders.length];
     PhysicalPlan.HashJoin join = build.join();
     this.residual = join.residual() == null ? null : factory.expressions().compile(join.residual());
-    this.read = read(join, wanted);
+    this.tested = join.residual() == null ? null : Exprs.inputSet(List.of(join.residual()));
+    this.read = read(join, wanted, tested);
     this.pairs = new JoinPairs(join.kind(), join.left().types(), join.right().types(), residual);
     pairs.copyOnly(read, build.columns());
     this.isOneEnough = join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI;
@@ -130,7 +141,8 @@ public final class HashJoinOperator implements Operator {
   }
 
   /** The columns of a pair that are read. */
-  private static BitSet read(PhysicalPlan.HashJoin join, @Nullable BitSet wanted) {
+  private static BitSet read(
+      PhysicalPlan.HashJoin join, @Nullable BitSet wanted, @Nullable BitSet tested) {
     var read = new BitSet();
     if (join.kind().givesPairs()) {
       read.set(0, join.left().types().size() + join.right().types().size());
@@ -138,8 +150,8 @@ public final class HashJoinOperator implements Operator {
         read.and(wanted);
       }
     }
-    if (join.residual() != null) {
-      Exprs.inputs(join.residual()).forEach(read::set);
+    if (tested != null) {
+      read.or(tested);
     }
     return read;
   }
@@ -150,16 +162,61 @@ public final class HashJoinOperator implements Operator {
       factory.context().checkCancelled();
       Batch batch = leftBatch == null ? nextLeft() : leftBatch;
       Batch output =
-          batch == null
-              ? null
-              : single == null
-                  ? paired(batch)
-                  : single.join(batch, finders[0], finders[0].find(batch));
+          batch == null ? null : single == null ? paired(batch) : withPartner(batch, single);
       if (output != null) {
         return output;
       }
     }
     return isLast ? pairs.finishRight(build.rows(), unmatched) : null;
+  }
+
+  private @Nullable Batch withPartner(Batch batch, SinglePartners partners) {
+    int foundCount = finders[0].find(batch);
+    if (tested != null && foundCount > 0) {
+      completeLeft(counting(batch, foundCount), tested);
+    }
+    Batch output = partners.join(batch, finders[0], foundCount);
+    if (output != null && !isDeferring) {
+      completeLeft(output, null);
+    }
+    return output;
+  }
+
+  /** The left rows that may be in the result, or decide it. */
+  private Batch counting(Batch batch, int foundCount) {
+    boolean dropsOthers =
+        switch (build.join().kind()) {
+          case INNER, RIGHT, SEMI, RIGHT_SEMI, RIGHT_ANTI -> tables.size() == 1;
+          case LEFT, FULL, ANTI -> false;
+        };
+    return dropsOthers && foundCount < batch.size()
+        ? batch.at(finders[0].positions(), foundCount)
+        : batch;
+  }
+
+  private void completeLeft(Batch rows, @Nullable BitSet columns) {
+    if (keyed != null) {
+      var _ = keyed.complete(rows, columns);
+    }
+  }
+
+  private BitSet keyColumns() {
+    var columns = new BitSet();
+    build.join().alternatives().forEach(keys -> keys.left().forEach(columns::set));
+    return columns;
+  }
+
+  /** Only single partners are put beside the left columns; other pairs are copies. */
+  @Override
+  public void defer() {
+    isDeferring = single != null;
+  }
+
+  @Override
+  public void complete(Batch rows, @Nullable BitSet columns) {
+    if (isDeferring && !isProbed) {
+      completeLeft(rows, columns);
+    }
   }
 
   @Override
@@ -169,13 +226,14 @@ public final class HashJoinOperator implements Operator {
 
   /** The next left rows; null at the end of a reading. */
   private @Nullable Batch nextLeft() {
-    if (left == null) {
+    if (left == null || keyed == null) {
       left = leftOfTable.apply(firstTable);
+      keyed = new DeferredInput(left, this::keyColumns);
       if (needs != null) {
         left.readLate(needs);
       }
     }
-    Batch batch = areAllDecided() ? null : left.next();
+    Batch batch = areAllDecided() ? null : keyed.next();
     if (batch == null) {
       left.close();
       firstTable += tablesAReading;
@@ -198,10 +256,15 @@ public final class HashJoinOperator implements Operator {
   /** The next output of a left batch whose rows may have many partners; null for none yet. */
   private @Nullable Batch paired(Batch batch) {
     if (leftBatch == null) {
-      leftBatch = batch;
       for (int i = 0; i < firstTable + tablesAReading; i++) {
         foundCounts[i] = finders[i].find(batch);
       }
+      Batch counting = counting(batch, foundCounts[0]);
+      if (counting.size() == 0) {
+        return null;
+      }
+      completeLeft(counting, null);
+      leftBatch = batch;
       pairs.startLeft();
       leftRowCount += batch.size();
       isLayered = suitsLayers();

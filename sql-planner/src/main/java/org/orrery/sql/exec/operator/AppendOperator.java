@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ final class AppendOperator implements Operator {
   private @Nullable ChosenPartitions chosen;
   private @Nullable Operator current;
   private int nextInput;
+  private boolean isDeferring;
   private long rejectedByEnded;
 
   /** An operator that may leave out the rows that fail some filters. */
@@ -69,6 +71,9 @@ final class AppendOperator implements Operator {
           return null;
         }
         current = start.apply(append.inputs().get(nextInput++));
+        if (isDeferring) {
+          current.defer();
+        }
       }
       Batch batch = current.next();
       if (batch != null) {
@@ -77,6 +82,21 @@ final class AppendOperator implements Operator {
       rejectedByEnded += current.rejectedCount();
       current.close();
       current = null;
+    }
+  }
+
+  @Override
+  public void defer() {
+    isDeferring = true;
+    if (current != null) {
+      current.defer();
+    }
+  }
+
+  @Override
+  public void complete(Batch rows, @Nullable BitSet columns) {
+    if (current != null) {
+      current.complete(rows, columns);
     }
   }
 

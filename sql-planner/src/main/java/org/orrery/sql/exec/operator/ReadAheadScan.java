@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
@@ -68,6 +69,11 @@ final class ReadAheadScan implements Operator {
   private RowStore.@Nullable Reader ready;
   private volatile boolean hasFailed;
   private boolean isTimed;
+  private boolean isDeferring;
+
+  /** The scan of the last batch; null if that batch was read ahead, with all columns. */
+  private @Nullable TableScanOperator giver;
+
   private long timedFromNanos;
 
   private ReadAheadScan(PhysicalPlan.TableScan scan, OperatorFactory factory, ScanSplits splits) {
@@ -95,6 +101,7 @@ final class ReadAheadScan implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    giver = null;
     Batch batch = ready == null ? null : ready.next();
     while (batch == null && (!parts.isEmpty() || beginPart())) {
       Part head = parts.getFirst();
@@ -110,7 +117,11 @@ final class ReadAheadScan implements Operator {
       } else if (head.rows.isAtEnd()) {
         parts.removeFirst();
       } else if (!readsRound()) {
+        if (isDeferring) {
+          head.rows.defer();
+        }
         batch = head.nextOfBlock();
+        giver = batch == null ? null : head.rows;
       }
     }
     return batch;
@@ -187,6 +198,18 @@ final class ReadAheadScan implements Operator {
   }
 
   @Override
+  public void defer() {
+    isDeferring = true;
+  }
+
+  @Override
+  public void complete(Batch rows, @Nullable BitSet columns) {
+    if (giver != null) {
+      giver.complete(rows, columns);
+    }
+  }
+
+  @Override
   public void readFirst(List<SortKey> order, int rows) {
     first.readFirst(order, rows);
   }
@@ -240,6 +263,7 @@ final class ReadAheadScan implements Operator {
         Batch batch = nextOfBlock();
         if (batch != null) {
           waiting = waiting == null ? new RowStore(scan.types()) : waiting;
+          rows.complete(batch, null);
           waiting.append(batch);
           waitingBytes.addAndGet(waiting.retainedBytes() - bytes);
           bytes = waiting.retainedBytes();

@@ -142,14 +142,33 @@ final class SharedInput implements PortionSource {
     return new Operator() {
       private @Nullable SharedInput input;
       private @Nullable Operator rows;
+      private boolean isDeferring;
 
       @Override
       public @Nullable Batch next() {
         if (rows == null) {
           input = prepare.get();
           rows = input.start();
+          if (isDeferring) {
+            rows.defer();
+          }
         }
         return rows.next();
+      }
+
+      @Override
+      public void defer() {
+        isDeferring = true;
+        if (rows != null) {
+          rows.defer();
+        }
+      }
+
+      @Override
+      public void complete(Batch batch, @Nullable BitSet columns) {
+        if (rows != null) {
+          rows.complete(batch, columns);
+        }
       }
 
       @Override
@@ -420,13 +439,8 @@ final class SharedInput implements PortionSource {
     }
     List<Expr> outputs = project.expressions();
     boolean isParallelSafe = Each.all(outputs, Pipelines::isParallelSafe);
-    BitSet wanted = null;
-    if (isParallelSafe && project.input() instanceof HashJoin) {
-      wanted = new BitSet();
-      for (Expr output : outputs) {
-        Exprs.inputs(output).forEach(wanted::set);
-      }
-    }
+    BitSet wanted =
+        isParallelSafe && project.input() instanceof HashJoin ? Exprs.inputSet(outputs) : null;
     List<ColumnRange> kept =
         filters.isEmpty() || !above.isEmpty() ? above : KeyFilter.keptRanges(filters, project);
     List<KeyFilter> below = KeyFilter.below(filters, outputs);

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.plan;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -75,6 +76,13 @@ public final class Exprs {
           }
         });
     return inputs;
+  }
+
+  /** The input columns that any of some expressions reads. */
+  public static BitSet inputSet(List<Expr> expressions) {
+    var read = new BitSet();
+    expressions.forEach(each -> inputs(each).forEach(read::set));
+    return read;
   }
 
   /** Whether an expression has the same value for all rows of its input. */

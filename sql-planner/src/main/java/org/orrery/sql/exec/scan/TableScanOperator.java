@@ -2,6 +2,7 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -66,6 +67,7 @@ public final class TableScanOperator implements Operator {
   private boolean hasBegun;
   private boolean isAtEnd;
   private boolean isLate;
+  private boolean isDeferring;
 
   /** The cursor's rows: the rows that an index has found, else all rows that were looked at. */
   private long rowsRead;
@@ -271,6 +273,21 @@ public final class TableScanOperator implements Operator {
   }
 
   @Override
+  public void defer() {
+    isDeferring = true;
+  }
+
+  @Override
+  public void complete(Batch rows, @Nullable BitSet columns) {
+    if (isDeferring && reading != null) {
+      int loaded = loadAll(reading.cursor(), rows, columns);
+      if (measure != null) {
+        measure.read(reading.chunkOfBlock(), loaded, 0, 0);
+      }
+    }
+  }
+
+  @Override
   public void readFirst(List<SortKey> order, int rows) {
     int width = scan.columns().size();
     boolean hasOthers = order.size() < width && Each.all(order, key -> key.column() < width);
@@ -371,8 +388,9 @@ public final class TableScanOperator implements Operator {
       contenders.select(
           batch, block.isGathered(), column -> load(block, columns, column, wanted(batch)));
     }
-    RowSelection wanted = hasText || !isMoved ? wanted(batch) : null;
-    loadAll(block, columns, columnCount, wanted);
+    if (!isDeferring) {
+      int _ = loadAll(block, batch, null);
+    }
     count(block, passed);
     measure(columns, passed, block.visibleCount() - passed);
     return batch;
@@ -426,7 +444,9 @@ public final class TableScanOperator implements Operator {
 
   private void measure(Vector[] columns, int kept, int removed) {
     if (measure != null && reading != null) {
-      int loaded = (int) Arrays.stream(columns).filter(Objects::nonNull).count();
+      int loaded =
+          (int)
+              Arrays.stream(columns).limit(scan.columns().size()).filter(Objects::nonNull).count();
       measure.read(reading.chunkOfBlock(), loaded, kept, removed);
     }
   }
@@ -437,19 +457,34 @@ public final class TableScanOperator implements Operator {
     if (rows == null) {
       return null;
     }
-    return new RowSelection(isMoved ? visibleRows.inBlock(rows, batch.size()) : rows, batch.size());
+    if (isMoved) {
+      return new RowSelection(visibleRows.inBlock(rows, batch.size()), batch.size());
+    }
+    // A late column keeps the positions, and a reader may change its own.
+    return new RowSelection(
+        isLate && isDeferring ? Arrays.copyOf(rows, batch.size()) : rows, batch.size());
   }
 
-  private void loadAll(
-      ScanCursor block, Vector[] columns, int columnCount, @Nullable RowSelection wanted) {
-    for (int column = 0; column < columnCount; column++) {
-      if (isLate && !isMoved && columns[column] == null) {
+  /** Loads some columns, or all for null, for a batch's rows; returns how many it lacked. */
+  private int loadAll(ScanCursor block, Batch rows, @Nullable BitSet chosen) {
+    Vector[] columns = rows.columns();
+    RowSelection wanted = null;
+    int loaded = 0;
+    for (int column = 0; column < scan.columns().size(); column++) {
+      if (columns[column] != null || (chosen != null && !chosen.get(column))) {
+        continue;
+      }
+      if (loaded++ == 0 && (hasText || !isMoved)) {
+        wanted = wanted(rows);
+      }
+      if (isLate && !isMoved) {
         columns[column] = block.lateColumn(column, wanted);
         splits.hasLoaded();
       } else {
         load(block, columns, column, wanted);
       }
     }
+    return loaded;
   }
 
   private void load(ScanCursor block, Vector[] columns, int column, @Nullable RowSelection wanted) {

@@ -1,11 +1,13 @@
 package org.orrery.sql.exec.stream;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
@@ -22,12 +24,14 @@ public final class FilterOperator implements Operator {
   private static final int SMALL_ROWS = 64;
 
   private final Operator input;
+  private final DeferredInput tested;
   private final List<Evaluator> oneTime = new ArrayList<>(0);
   private final Evaluator ofRows;
   private final LateError late;
   private int[] selection = new int[0];
   private boolean isStarted;
   private boolean isRefused;
+  private boolean isDeferring;
 
   /** What a one-time conjunct has raised. It counts only if the others admit a row. */
   private @Nullable OrreryException failure;
@@ -46,6 +50,7 @@ public final class FilterOperator implements Operator {
     }
     this.ofRows = compiler.compile(oneTime.isEmpty() ? condition : allOf(rest));
     this.late = new LateError(rest);
+    this.tested = new DeferredInput(input, () -> Exprs.inputSet(rest));
   }
 
   private static Expr allOf(List<Expr> conjuncts) {
@@ -75,7 +80,7 @@ public final class FilterOperator implements Operator {
     }
     while (!isRefused) {
       late.raise();
-      Batch batch = input.next();
+      Batch batch = tested.next();
       if (batch == null) {
         return null;
       }
@@ -92,7 +97,8 @@ public final class FilterOperator implements Operator {
         kept = filter(late.rowsBefore(e, batch, this::filter));
       }
       if (kept > 0) {
-        return batch.at(selection, kept);
+        Batch passing = batch.at(selection, kept);
+        return isDeferring ? passing : tested.complete(passing, null);
       }
     }
     return null;
@@ -105,6 +111,16 @@ public final class FilterOperator implements Operator {
   @Override
   public void readLate(Needs needs) {
     input.readLate(needs);
+  }
+
+  @Override
+  public void defer() {
+    isDeferring = true;
+  }
+
+  @Override
+  public void complete(Batch rows, @Nullable BitSet columns) {
+    var _ = tested.complete(rows, columns);
   }
 
   @Override

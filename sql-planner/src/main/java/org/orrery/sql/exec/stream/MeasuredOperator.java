@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.stream;
 
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.data.Batch;
@@ -74,6 +75,16 @@ public final class MeasuredOperator implements Operator {
   @Override
   public void readLate(Needs needs) {
     measured.readLate(needs == Needs.DIFFERENT_ROWS ? Needs.ROWS : needs);
+  }
+
+  @Override
+  public void defer() {
+    measured.defer();
+  }
+
+  @Override
+  public void complete(Batch rows, @Nullable BitSet columns) {
+    measured.complete(rows, columns);
   }
 
   @Override

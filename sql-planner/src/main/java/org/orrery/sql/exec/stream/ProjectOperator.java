@@ -1,10 +1,13 @@
 package org.orrery.sql.exec.stream;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.ColumnEvaluators;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
@@ -20,6 +23,11 @@ public final class ProjectOperator implements Operator {
   private final LateError late;
   private final List<Expr> expressions;
 
+  /** The input columns that outputs are computed from; null unless the others are deferred. */
+  private @Nullable BitSet operands;
+
+  private @Nullable Batch last;
+
   public ProjectOperator(Operator input, List<Expr> expressions, ExpressionCompiler compiler) {
     this.input = input;
     this.expressions = expressions;
@@ -34,6 +42,10 @@ public final class ProjectOperator implements Operator {
     if (batch == null) {
       return null;
     }
+    if (operands != null) {
+      input.complete(batch, operands);
+      last = batch;
+    }
     try {
       return project(batch);
     } catch (OrreryException e) {
@@ -42,14 +54,45 @@ public final class ProjectOperator implements Operator {
   }
 
   private Batch project(Batch batch) {
-    var projected = new Batch(columns.evaluate(batch), batch.rowCount());
-    projected.select(batch.selection(), batch.size());
-    return projected;
+    return batch.withColumns(columns.evaluate(batch));
   }
 
   @Override
   public void readLate(Needs needs) {
     input.readLate(needs);
+  }
+
+  @Override
+  public void defer() {
+    operands = Exprs.inputSet(Each.kept(expressions, each -> passed(each) < 0));
+    input.defer();
+  }
+
+  /** The input column that an expression passes on; else -1. */
+  private static int passed(Expr output) {
+    return switch (output) {
+      case Expr.Input column -> column.index();
+      case Expr.Relabel relabel -> passed(relabel.operand());
+      default -> -1;
+    };
+  }
+
+  @Override
+  public void complete(Batch rows, @Nullable BitSet wanted) {
+    if (last == null) {
+      return;
+    }
+    Vector[] outputs = rows.columns();
+    var sources = new BitSet();
+    for (int i = 0; i < outputs.length; i++) {
+      if (outputs[i] == null && (wanted == null || wanted.get(i))) {
+        sources.set(passed(expressions.get(i)));
+      }
+    }
+    input.complete(rows.withColumns(last.columns()), sources);
+    for (int i = 0; i < outputs.length; i++) {
+      outputs[i] = outputs[i] == null ? last.column(passed(expressions.get(i))) : outputs[i];
+    }
   }
 
   @Override

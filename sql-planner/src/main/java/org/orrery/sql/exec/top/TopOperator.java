@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.top;
 
+import java.util.BitSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -7,6 +8,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.TypeOrder;
+import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -30,7 +32,13 @@ public final class TopOperator implements Operator {
 
   private static final int BUFFER_ROWS_MIN = 2 * Batch.ROWS_MAX;
 
+  /**
+   * After so many batches a smaller buffer is cut too, so that fewer blocks have a row to decode.
+   */
+  private static final int BATCHES_A_CUT = 8;
+
   private final Operator input;
+  private final DeferredInput keyed;
   private final PhysicalPlan.Sort sort;
   private final int rowsWanted;
   private final @Nullable TopBound bound;
@@ -45,6 +53,7 @@ public final class TopOperator implements Operator {
   private @Nullable SpillFile file;
   private @Nullable SortOperator sortedFile;
   private int givenCount;
+  private int batchesSinceCut;
 
   /**
    * A top-N.
@@ -59,12 +68,19 @@ public final class TopOperator implements Operator {
       @Nullable TopBound bound) {
     this.bound = bound;
     this.input = input;
+    this.keyed = new DeferredInput(input, () -> keyColumns(sort));
     this.sort = sort;
     this.rowsWanted = rowsWanted;
     this.context = context;
     this.memory = context.memory().share("A sort");
     this.order = new RowOrder(sort.keys(), sort.types());
     this.buffer = new RowStore(sort.types());
+  }
+
+  private static BitSet keyColumns(PhysicalPlan.Sort sort) {
+    var columns = new BitSet();
+    sort.keys().forEach(key -> columns.set(key.column()));
+    return columns;
   }
 
   @Override
@@ -134,7 +150,7 @@ public final class TopOperator implements Operator {
       isRead = true;
       try (input) {
         input.readFirst(sort.keys(), rowsWanted);
-        for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        for (Batch batch = keyed.next(); batch != null; batch = keyed.next()) {
           add(batch);
         }
       }
@@ -147,7 +163,7 @@ public final class TopOperator implements Operator {
     if (file != null) {
       int count = selectCandidates(batch);
       if (count > 0) {
-        file.append(batch.at(selection, count));
+        file.append(keyed.complete(batch.at(selection, count), null));
       }
       return;
     }
@@ -162,7 +178,9 @@ public final class TopOperator implements Operator {
     memory.set(buffer.retainedBytes());
     // Each cut lets the scan skip more.
     boolean isDue = bound != null && buffer.rowCount() > rowsWanted + (isCut ? rowsWanted / 2 : 0);
-    if (isDue || buffer.rowCount() >= Math.max(BUFFER_ROWS_MIN, 2L * rowsWanted)) {
+    int rowsMin = ++batchesSinceCut < BATCHES_A_CUT ? BUFFER_ROWS_MIN : 0;
+    if (isDue || buffer.rowCount() >= Math.max(rowsMin, 2L * rowsWanted)) {
+      batchesSinceCut = 0;
       cut();
     }
   }
@@ -180,7 +198,11 @@ public final class TopOperator implements Operator {
   private void keep(Batch batch) {
     int candidates = selectCandidates(batch);
     if (!isCut) {
-      buffer.append(candidates == batch.size() ? batch : batch.at(selection, candidates));
+      if (candidates > 0) {
+        buffer.append(
+            keyed.complete(
+                candidates == batch.size() ? batch : batch.at(selection, candidates), null));
+      }
       return;
     }
     Vector[] columns = batch.columns();
@@ -203,7 +225,7 @@ public final class TopOperator implements Operator {
       }
     }
     if (kept > 0) {
-      buffer.append(batch.at(selection, kept));
+      buffer.append(keyed.complete(batch.at(selection, kept), null));
     }
   }
 
