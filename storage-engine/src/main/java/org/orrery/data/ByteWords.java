@@ -34,6 +34,11 @@ public final class ByteWords {
 
   /** A hash for tables in memory. */
   public static int hash(byte[] bytes, int offset, int length) {
+    return (int) (longHash(bytes, offset, length) >>> 32);
+  }
+
+  /** A hash whose upper half is {@link #hash}. */
+  public static long longHash(byte[] bytes, int offset, int length) {
     long hash = (long) length << (Long.SIZE - Byte.SIZE);
     int end = offset + length;
     for (int at = offset; at + Long.BYTES < end; at += Long.BYTES) {
@@ -43,7 +48,7 @@ public final class ByteWords {
     long tail =
         length < Long.BYTES ? shortWord(bytes, offset, length) : word(bytes, end - Long.BYTES);
     hash = (hash ^ tail) * 0x9E3779B97F4A7C15L;
-    return (int) (((hash ^ (hash >>> 32)) * 0xD6E8FEB86659FD93L) >>> 32);
+    return (hash ^ (hash >>> 32)) * 0xD6E8FEB86659FD93L;
   }
 
   /**

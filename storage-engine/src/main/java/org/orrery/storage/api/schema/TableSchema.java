@@ -292,6 +292,11 @@ public record TableSchema(
     return firstKey(_ -> true, true);
   }
 
+  /** Whether the column at a position is a hypertable's time. */
+  public boolean isTime(int position) {
+    return partitioning != null && indexOf(partitioning.timeColumnId) == position;
+  }
+
   /** Whether the columns at some positions hold a key, so that values of them name one row. */
   public boolean hasKeyAmong(IntPredicate positions) {
     return firstKey(positions, false) != null;

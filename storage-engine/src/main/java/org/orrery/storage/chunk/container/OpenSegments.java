@@ -21,6 +21,7 @@ public final class OpenSegments {
   private final long heapBytesMax;
 
   private final DecodedBlocks decoded = new DecodedBlocks();
+  private final SieveRoom sieves = new SieveRoom();
   private final ReentrantLock lock = new ReentrantLock();
 
   /** What sums of runs, sorted times and pages have taken since all were forgotten. */
@@ -47,6 +48,10 @@ public final class OpenSegments {
   /** The blocks of these segments that look-ups have decoded. */
   DecodedBlocks decoded() {
     return decoded;
+  }
+
+  SieveRoom sieves() {
+    return sieves;
   }
 
   /** A segment was opened; the caller holds no lock. */
@@ -107,6 +112,7 @@ public final class OpenSegments {
    * from their files again, so that kept blocks do not hide damage on the disk for long.
    */
   public void refresh() {
+    sieves.sweep();
     lock.lock();
     try {
       shrink(max, Long.MAX_VALUE);

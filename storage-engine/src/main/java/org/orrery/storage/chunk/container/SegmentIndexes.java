@@ -20,6 +20,7 @@ import org.orrery.base.seam.StoredFile;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.index.DeletedStretches;
 import org.orrery.storage.chunk.index.SegmentIndex;
@@ -53,6 +54,7 @@ public final class SegmentIndexes {
   private final Map<ScanRequest.FirstOf, FirstRows> firstRows = new ConcurrentHashMap<>();
   private final FirstRowsWithin.Kept firstRowsWithin = new FirstRowsWithin.Kept();
   private final DeletedStretches stretches = new DeletedStretches();
+  private final Map<List<Integer>, KeySieve> sieves = new ConcurrentHashMap<>();
 
   /** Held while damage is looked after: the readers of one query meet it side by side. */
   private final ReentrantLock mending = new ReentrantLock();
@@ -136,6 +138,15 @@ public final class SegmentIndexes {
   long retainedBytes() {
     return firstRows.values().stream().mapToLong(FirstRows::retainedBytes).sum()
         + firstRowsWithin.retainedBytes();
+  }
+
+  /** See {@link KeySieve#of}. */
+  KeySieve sieve(List<Integer> columnIds, List<ColumnSchema> key) {
+    KeySieve sieve = sieves.get(columnIds);
+    return sieve != null
+        ? sieve
+        : sieves.computeIfAbsent(
+            columnIds, _ -> new KeySieve(key, segment.rowCount(), files.openSegments().sieves()));
   }
 
   /** The deleted stretches of the segment's own order. */
@@ -505,6 +516,7 @@ public final class SegmentIndexes {
 
   /** Lets the files go. Idempotent. */
   void release() {
+    sieves.values().forEach(KeySieve::forget);
     lock.lock();
     try {
       isClosed = true;

@@ -118,6 +118,17 @@ public record KeyRanges(
     return new KeyRanges(index, columns, ranges, pruners);
   }
 
+  /** The same with fewer values, at least one, in the list of the last column. */
+  public KeyRanges withLast(List<Object> values) {
+    var last =
+        new ColumnRange(ranges.getLast().column(), values.getFirst(), values.getLast(), values);
+    var newRanges = new ArrayList<>(ranges);
+    var newPruners = new ArrayList<>(pruners);
+    newRanges.set(ranges.size() - 1, last);
+    newPruners.set(ranges.size() - 1, pruner(last, columns.getLast()));
+    return new KeyRanges(index, columns, newRanges, newPruners);
+  }
+
   private static BlockPruner pruner(ColumnRange range, ColumnSchema column) {
     return isNull(range) ? BlockPruner.ofNull(column.kind()) : BlockPruner.of(range, column.kind());
   }

@@ -2,6 +2,7 @@ package org.orrery.storage.chunk.key;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -18,6 +19,8 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
+import org.orrery.storage.chunk.container.KeyBits;
+import org.orrery.storage.chunk.container.KeySieve;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.index.KeyRanges;
@@ -31,7 +34,8 @@ import org.orrery.storage.kernel.SortKernels;
  * decoded once for all keys that it may hold, and searched in the same way. Appends in time order
  * meet no block at all. A key that many blocks may hold, as a second key of random values, is
  * looked up in the segment's index instead. A key that begins with a hypertable's time has no index
- * until searching blocks has cost as much as writing one. One thread.
+ * until searching blocks has cost as much as writing one. A {@link KeySieve} spares most searches
+ * for random keys that the segment lacks. One thread.
  */
 final class SegmentKeys implements AutoCloseable {
 
@@ -73,6 +77,9 @@ final class SegmentKeys implements AutoCloseable {
   private long[] visits = new long[16];
   private int visitCount;
   private int decoded = -1;
+
+  /** Blocks that the present search has read, less the rows that it has found. */
+  private int missCount;
 
   /** Searches of blocks that an index would have saved. */
   private long needlessVisits;
@@ -153,12 +160,50 @@ final class SegmentKeys implements AutoCloseable {
    * @param positions where the {@code i}th key is in them, for the first {@code count}
    */
   void find(Vector[] keys, int[] positions, int count, Visitor visitor) {
+    int first = 0;
+    while (first < count && !(visitor.isWanted(first) && mayHold(keys, positions[first]))) {
+      first++;
+    }
+    if (first == count) {
+      return;
+    }
+    KeySieve sieve = KeySieve.of(rows, columnIds, List.of(columns));
+    KeyBits bits = sieve == null ? null : sieve.bits();
+    missCount = 0;
+    search(
+        keys,
+        positions,
+        count,
+        bits == null ? null : passing(bits, keys, positions, count),
+        visitor);
+    if (sieve != null) {
+      sieve.missed(missCount, Objects.requireNonNull(reader));
+    }
+  }
+
+  /** Tests in a loop of its own, in which the misses of the cache overlap. */
+  private static boolean[] passing(KeyBits bits, Vector[] keys, int[] positions, int count) {
+    var hashes = new long[count];
+    for (int i = 0; i < count; i++) {
+      hashes[i] = KeyBits.hash(keys, positions[i]);
+    }
+    var passes = new boolean[count];
+    for (int i = 0; i < count; i++) {
+      passes[i] = bits.mayHave(hashes[i]);
+    }
+    return passes;
+  }
+
+  /** Looks for the keys that have passed the sieve; {@code passes} is null for all. */
+  private void search(
+      Vector[] keys, int[] positions, int count, boolean @Nullable [] passes, Visitor visitor) {
     visitCount = 0;
     boolean isIndexQuicker =
         sortedColumn < 0 && blockCount > BOUNDS_A_LOOKUP && rows.indexes().by(columnIds) != null;
     for (int i = 0; i < count; i++) {
       int before = visitCount;
-      if (visitor.isWanted(i)
+      if ((passes == null || passes[i])
+          && visitor.isWanted(i)
           && mayHold(keys, positions[i])
           && (isIndexQuicker || !addVisits(keys, positions[i], i, VISITS_A_LOOKUP))) {
         visitCount = before;
@@ -176,6 +221,8 @@ final class SegmentKeys implements AutoCloseable {
       if (sortPrefix.length < columns.length && last < visitCount && blockOf(last) == block) {
         hashed = hashed == null ? new BlockKeys(stored, wanted, keys, positions, count) : hashed;
         decode(block);
+        // It serves many keys, whatever it has.
+        missCount--;
         hashed.fill(vectors, rowsOf(block));
         for (; at < visitCount && blockOf(at) == block; at++) {
           hashed.find((int) visits[at], block * Batch.ROWS_MAX, visitor);
@@ -227,6 +274,7 @@ final class SegmentKeys implements AutoCloseable {
     if (found == null) {
       return false;
     }
+    missCount += found.count() == 0 ? 1 : 0;
     for (int ordinal : found.toArray()) {
       if (visitor.isWanted(index)) {
         visitor.visit(index, ordinal);
@@ -292,6 +340,7 @@ final class SegmentKeys implements AutoCloseable {
         isEncoded = true;
       }
       if (stored.encode(vectors, at) && stored.isSame(wanted)) {
+        missCount--;
         visitor.visit(index, first + at);
         if (!visitor.isWanted(index)) {
           return;
@@ -418,6 +467,7 @@ final class SegmentKeys implements AutoCloseable {
       }
     }
     decoded = block;
+    missCount++;
   }
 
   /** Lets the file go; what was read of it stays. */

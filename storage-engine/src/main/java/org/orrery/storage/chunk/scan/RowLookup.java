@@ -14,6 +14,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
@@ -21,6 +22,8 @@ import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotIndex;
 import org.orrery.storage.chunk.container.HotIndexes;
 import org.orrery.storage.chunk.container.HotView;
+import org.orrery.storage.chunk.container.KeyBits;
+import org.orrery.storage.chunk.container.KeySieve;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.index.KeyRanges;
@@ -93,6 +96,10 @@ public final class RowLookup {
   private final List<TermLookup> terms;
   private @Nullable List<Object> rowIds;
   private final boolean isPlain;
+
+  /** Whether the chunk has several segments, of which at most one has a wanted key. */
+  private boolean hasRivals;
+
   private boolean hasMissed;
   private boolean hasMissedKey;
 
@@ -128,6 +135,7 @@ public final class RowLookup {
 
   /** Looks for rows that the scan names by former ids where a version of their chunk has them. */
   void follow(ChunkVersion version) {
+    hasRivals = version.segments().length + version.pending().length > 1;
     List<Object> asked = request.lookups().rowIds();
     if (asked != null && version.translations().length > 0) {
       rowIds =
@@ -148,8 +156,8 @@ public final class RowLookup {
     return new WantedRows(rows, rows.length);
   }
 
-  private static int placeOf(List<Object> rowIds, long rowId) {
-    int place = Collections.binarySearch(rowIds, rowId, PlainOrder::compare);
+  private static int placeOf(List<Object> ascending, Object value) {
+    int place = Collections.binarySearch(ascending, value, PlainOrder::compare);
     return place < 0 ? -place - 1 : place;
   }
 
@@ -272,6 +280,68 @@ public final class RowLookup {
       Vector missing = Vector.of(first.kind(), first.missingValue());
       return wanted.pruners().getFirst().wants(missing, 0) ? null : new WantedRows(new int[0], 0);
     }
+    KeySieve sieve =
+        hasRivals && isOfUniqueKey(wanted)
+            ? KeySieve.of(rows, wanted.index(), wanted.columns())
+            : null;
+    KeyBits bits = sieve == null ? null : sieve.bits();
+    KeyRanges passing = bits == null ? wanted : sifted(wanted, bits);
+    WantedRows found =
+        passing == null
+            ? new WantedRows(new int[0], 0)
+            : search(rows, reader, passing, areScattered);
+    if (sieve != null && bits == null && found != null) {
+      sieve.missed(countWithinBounds(wanted, reader) - found.count(), reader);
+    }
+    return found;
+  }
+
+  private boolean isOfUniqueKey(KeyRanges wanted) {
+    return wanted.isOfValues()
+        && wanted.columns().size() == wanted.index().size()
+        && Each.any(request.schema().uniqueKeys(), key -> key.columnIds().equals(wanted.index()));
+  }
+
+  /** The wanted keys that pass a filter; null for none. */
+  private static @Nullable KeyRanges sifted(KeyRanges wanted, KeyBits bits) {
+    long hash = 0;
+    for (int i = 0; i < wanted.ranges().size() - 1; i++) {
+      hash = KeyBits.hash(hash, wanted.ranges().get(i).low());
+    }
+    long before = hash;
+    ScanRequest.ColumnRange last = wanted.ranges().getLast();
+    if (last.anyOf() == null) {
+      return bits.mayHave(KeyBits.hash(before, last.low())) ? wanted : null;
+    }
+    List<Object> passing =
+        Each.kept(last.anyOf(), value -> bits.mayHave(KeyBits.hash(before, value)));
+    return passing.isEmpty() ? null : wanted.withLast(passing);
+  }
+
+  /**
+   * How many of the wanted keys lie between a segment's extremes, so that a block is read for them.
+   */
+  private static int countWithinBounds(KeyRanges wanted, SealedRows.Reader reader) {
+    int count = 1;
+    for (int i = 0; i < wanted.ranges().size(); i++) {
+      ScanRequest.ColumnRange range = wanted.ranges().get(i);
+      List<Object> values =
+          range.anyOf() != null
+              ? range.anyOf()
+              : range.low() == null ? List.of() : List.of(range.low());
+      count *=
+          reader.summary(wanted.columns().get(i).columnId())
+                      instanceof ScanCursor.BlockStatistics(int _, var min, var max)
+                  && min != null
+                  && max != null
+              ? placeOf(values, max) - placeOf(values, min)
+              : values.size();
+    }
+    return count;
+  }
+
+  private @Nullable WantedRows search(
+      SealedRows rows, SealedRows.Reader reader, KeyRanges wanted, boolean areScattered) {
     if (isSorted(rows, wanted)) {
       List<Object> listed = wanted.ranges().getLast().anyOf();
       boolean isWithinKey = wanted.columns().size() > 1;
