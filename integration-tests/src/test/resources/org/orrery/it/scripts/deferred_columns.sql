@@ -79,3 +79,31 @@ SELECT digest_of('SELECT zone, sum(value), max(body) FROM events e JOIN zones z 
 SELECT digest_of('SELECT top, sum(value) FROM events e JOIN devices d ON d.device = e.device AND e.id % 300 > d.top GROUP BY 1');
 --> (digest_of text)
 --> 3 -80282865
+
+-- So do nested loops and OFFSET.
+SELECT kind, digest_of(format('SELECT * FROM events e %s JOIN zones z ON (e.id + z.zone) %% 2999 = 0 AND e.body > z.zone::text', kind))
+  FROM unnest(ARRAY['INNER', 'LEFT', 'RIGHT']) kind ORDER BY 1;
+--> (kind text, digest_of text)
+--> INNER | 161 -15837682317
+--> LEFT | 11692 165290409489
+--> RIGHT | 161 -15837682317
+SELECT digest_of('SELECT * FROM events e WHERE ' || rest) FROM unnest(ARRAY[
+  'EXISTS (SELECT FROM zones z WHERE (e.id + z.zone) % 2999 = 0)',
+  'NOT EXISTS (SELECT FROM zones z WHERE (e.id + z.zone) % 51 = 0)',
+  'body IS NOT NULL AND device IS NOT NULL AND unit IS NOT NULL']) rest;
+--> (digest_of text)
+--> 196 16486897206
+--> 229 -7552499436
+--> 11541 157293102274
+SELECT count(*), bool_and(body IS NULL OR body LIKE md5(id::text) || '%') FROM (SELECT * FROM events OFFSET 9000 LIMIT 1500) e;
+--> (count int8, bool_and bool)
+--> 1500 | t
+
+-- A block without NULL can have rows whose fields are NULL.
+CREATE TYPE reading AS (low int, high int);
+CREATE TABLE pairs AS SELECT (g, nullif(g % 100, 0))::reading AS pair FROM generate_series(1, 5000) g;
+--> 5000 rows
+CHECKPOINT;
+SELECT count(*) FROM pairs WHERE pair IS NOT NULL;
+--> (count int8)
+--> 4950

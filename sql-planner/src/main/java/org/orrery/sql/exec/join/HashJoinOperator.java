@@ -119,7 +119,14 @@ public final class HashJoinOperator implements Operator {
     this.residual = join.residual() == null ? null : factory.expressions().compile(join.residual());
     this.tested = join.residual() == null ? null : Exprs.inputSet(List.of(join.residual()));
     this.read = read(join, wanted, tested);
-    this.pairs = new JoinPairs(join.kind(), join.left().types(), join.right().types(), residual);
+    this.pairs =
+        new JoinPairs(
+            join.kind(),
+            join.left().types(),
+            join.right().types(),
+            residual,
+            tested,
+            () -> completePaired(null));
     pairs.copyOnly(read, build.columns());
     this.isOneEnough = join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI;
     this.decidesRight = join.kind() == JoinKind.RIGHT_SEMI || join.kind() == JoinKind.RIGHT_ANTI;
@@ -194,6 +201,12 @@ public final class HashJoinOperator implements Operator {
         : batch;
   }
 
+  private void completePaired(@Nullable BitSet columns) {
+    if (leftBatch != null) {
+      completeLeft(counting(leftBatch, foundCounts[0]), columns);
+    }
+  }
+
   private void completeLeft(Batch rows, @Nullable BitSet columns) {
     if (keyed != null) {
       var _ = keyed.complete(rows, columns);
@@ -259,16 +272,18 @@ public final class HashJoinOperator implements Operator {
       for (int i = 0; i < firstTable + tablesAReading; i++) {
         foundCounts[i] = finders[i].find(batch);
       }
-      Batch counting = counting(batch, foundCounts[0]);
-      if (counting.size() == 0) {
+      if (counting(batch, foundCounts[0]).size() == 0) {
         return null;
       }
-      completeLeft(counting, null);
       leftBatch = batch;
+      if (tested != null) {
+        completePaired(tested);
+      }
       pairs.startLeft();
       leftRowCount += batch.size();
       isLayered = suitsLayers();
       if (isLayered) {
+        completePaired(null);
         return layer(batch, foundCounts[0]);
       }
       if (candidates != null) {
@@ -287,8 +302,9 @@ public final class HashJoinOperator implements Operator {
     if (output != null || !isDone) {
       return output;
     }
+    Batch rest = pairs.finishLeft(batch);
     leftBatch = null;
-    return pairs.finishLeft(batch);
+    return rest;
   }
 
   private boolean suitsLayers() {

@@ -29,10 +29,21 @@ public final class JoinPairs {
   /** Smaller batches of right rows are gathered into larger ones. */
   private static final int WHOLE_ROWS_MIN = 128;
 
+  /** Where at most one in so many pairs passes, only those get the other columns. */
+  private static final int PAIRS_A_PASSING_MIN = 4;
+
   private final JoinKind kind;
   private final int leftWidth;
   private final List<SqlType> types;
   private final @Nullable Evaluator condition;
+
+  /**
+   * The columns that the condition reads, which alone are copied for all pairs; null without a
+   * condition.
+   */
+  private final @Nullable BitSet tested;
+
+  private final Runnable completeLeft;
   private int[] leftPositions = new int[0];
   private int[] rightRows = new int[0];
   private int[] selection = new int[0];
@@ -58,11 +69,20 @@ public final class JoinPairs {
 
   private int repeatedPosition = -1;
 
+  /**
+   * The pairs of a join.
+   *
+   * @param completeLeft gives the left batch its columns beside the {@code tested} ones
+   */
   public JoinPairs(
       JoinKind kind,
       List<SqlType> leftTypes,
       List<SqlType> rightTypes,
-      @Nullable Evaluator condition) {
+      @Nullable Evaluator condition,
+      @Nullable BitSet tested,
+      Runnable completeLeft) {
+    this.tested = tested;
+    this.completeLeft = completeLeft;
     this.kind = kind;
     this.leftWidth = leftTypes.size();
     this.types = new ArrayList<>(leftTypes);
@@ -253,7 +273,10 @@ public final class JoinPairs {
     if (rows == 0) {
       return null;
     }
-    Batch batch = passing(pairs(rows));
+    var batch = new Batch(new Vector[types.size()], rows);
+    if (tested != null) {
+      batch = passing(filled(batch, tested));
+    }
     for (int i = 0; i < batch.size() && kind != JoinKind.INNER; i++) {
       int pair = batch.position(i);
       leftMatched.set(leftPositions[pair]);
@@ -267,6 +290,9 @@ public final class JoinPairs {
     if (!kind.givesPairs() || batch.size() == 0) {
       return null;
     }
+    completeLeft.run();
+    batch =
+        filled(batch.size() <= rows / PAIRS_A_PASSING_MIN ? movedTogether(batch) : batch, copied);
     return inOrder == null
         ? batch
         : inOrder.merged(Objects.requireNonNull(leftRows), batch, leftPositions);
@@ -283,14 +309,25 @@ public final class JoinPairs {
     return pairs;
   }
 
-  private Batch pairs(int rows) {
+  /** Drops the pairs that are not selected; returns the others without columns. */
+  private Batch movedTogether(Batch pairs) {
+    for (int i = 0; i < pairs.size(); i++) {
+      leftPositions[i] = leftPositions[pairs.position(i)];
+      rightRows[i] = rightRows[pairs.position(i)];
+    }
+    return new Batch(new Vector[types.size()], pairs.size());
+  }
+
+  /** Copies the columns that the pairs lack of the wanted ones, which are all for null. */
+  private Batch filled(Batch pairs, @Nullable BitSet wanted) {
+    int rows = pairs.rowCount();
     Batch left = Objects.requireNonNull(leftRows);
     RowStore right = Objects.requireNonNull(rightRowStore);
-    var columns = new Vector[types.size()];
+    Vector[] columns = pairs.columns();
     boolean isLeftInPlace = isInPlace(leftPositions, rows, left.rowCount());
     boolean isRightInPlace = isInPlace(rightRows, rows, right.rowCount());
     for (int column = 0; column < columns.length; column++) {
-      if (copied != null && !copied.get(column)) {
+      if (columns[column] != null || (wanted != null && !wanted.get(column))) {
         continue;
       }
       if (column < leftWidth) {
@@ -311,7 +348,7 @@ public final class JoinPairs {
         rightColumns.get(column - leftWidth).copy(rightRows, null, rows, columns[column]);
       }
     }
-    return new Batch(columns, rows);
+    return pairs;
   }
 
   /** Whether the pairs have all rows of one side in their places, so that none is copied. */
@@ -345,6 +382,7 @@ public final class JoinPairs {
     if (kept == 0) {
       return null;
     }
+    completeLeft.run();
     return left.at(selection, kept);
   }
 

@@ -10,6 +10,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.join.JoinPairs;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowLists;
 
@@ -54,12 +55,15 @@ final class JoinedLists implements Operator {
     this.left = below.rows();
     this.right = right;
     this.slice = operators.slice();
+    Expr test = condition == null ? null : below.moved(condition);
     this.pairs =
         new JoinPairs(
             join.kind(),
             leftTypes,
             join.rightTypes(),
-            condition == null ? null : operators.compile(below.moved(condition)));
+            test == null ? null : operators.compile(test),
+            test == null ? null : Exprs.inputSet(List.of(test)),
+            () -> {});
     pairs.keepLeftOrder();
   }
 

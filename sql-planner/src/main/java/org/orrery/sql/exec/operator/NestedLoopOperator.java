@@ -1,11 +1,13 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
@@ -16,6 +18,7 @@ import org.orrery.sql.exec.join.JoinCandidates;
 import org.orrery.sql.exec.join.JoinPairs;
 import org.orrery.sql.exec.join.RowsByKey;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -41,6 +44,10 @@ final class NestedLoopOperator implements Operator {
   private final PhysicalPlan.NestedLoop join;
   private final OperatorFactory factory;
   private final Operator left;
+
+  /** The left rows with the columns that the condition reads; null where all are read. */
+  private final @Nullable DeferredInput tested;
+
   private final @Nullable SharedLoop shared;
   private final JoinPairs pairs;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
@@ -131,12 +138,16 @@ final class NestedLoopOperator implements Operator {
             join.correlation(),
             join.kind().givesPairs() ? Subplans.Need.ALL_ROWS : Subplans.Need.FIRST_ROWS);
     Expr condition = join.condition();
+    BitSet read = condition == null ? null : Exprs.inputSet(List.of(condition));
+    this.tested = read == null || isCorrelated() ? null : new DeferredInput(left, () -> read);
     this.pairs =
         new JoinPairs(
             join.kind(),
             join.left().types(),
             join.right().types(),
-            condition == null ? null : factory.expressions().compile(condition));
+            condition == null ? null : factory.expressions().compile(condition),
+            read,
+            this::completeLeft);
     pairs.keepLeftOrder();
   }
 
@@ -181,7 +192,11 @@ final class NestedLoopOperator implements Operator {
         if (held != null) {
           throw held;
         }
-        leftBatch = different == null ? left.next() : different.of(left.next());
+        leftBatch = tested == null ? left.next() : tested.next();
+        if (different != null) {
+          completeLeft();
+          leftBatch = different.of(leftBatch);
+        }
         leftIndex = 0;
         rightRow = 0;
         pairs.startLeft();
@@ -201,12 +216,18 @@ final class NestedLoopOperator implements Operator {
           run.close();
           factory.context().leaveOuter(join.correlation());
         }
-        leftBatch = null;
         Batch rest = pairs.finishLeft(held == null ? batch : batch.range(0, leftIndex));
+        leftBatch = null;
         if (rest != null) {
           return rest;
         }
       }
+    }
+  }
+
+  private void completeLeft() {
+    if (tested != null && leftBatch != null) {
+      var _ = tested.complete(leftBatch, null);
     }
   }
 

@@ -50,8 +50,9 @@ final class ScanFilter {
    * A conjunct and the columns that it reads.
    *
    * @param wantsNull whether it is IS NULL of a column
+   * @param wantsValue whether it is IS NOT NULL of a column
    */
-  private record Condition(Evaluator test, int[] columns, boolean wantsNull) {}
+  private record Condition(Evaluator test, int[] columns, boolean wantsNull, boolean wantsValue) {}
 
   private ScanFilter(
       List<Range> ranges, @Nullable KeyTests keys, List<Condition> rest, List<Expr> conjuncts) {
@@ -113,12 +114,18 @@ final class ScanFilter {
     List<Condition> conditions = new ArrayList<>(rest.size());
     for (Expr conjunct : rest) {
       int[] inputs = inputs(conjunct, isRanged.length);
-      boolean wantsNull =
-          conjunct instanceof Expr.IsNull(Expr.Input _, boolean isNegated)
-              && !isNegated
-              && inputs.length == 1;
+      Expr.IsNull test =
+          conjunct instanceof Expr.IsNull own
+                  && own.operand() instanceof Expr.Input
+                  && inputs.length == 1
+              ? own
+              : null;
       conditions.add(
-          new Condition(expressions.forScan(conjunct).compile(conjunct), inputs, wantsNull));
+          new Condition(
+              expressions.forScan(conjunct).compile(conjunct),
+              inputs,
+              test != null && !test.isNegated(),
+              test != null && test.isNegated()));
     }
     return new ScanFilter(ranges, keys, conditions, rest);
   }
@@ -231,6 +238,9 @@ final class ScanFilter {
     }
     for (int place = 0; place < rest.size() && count > 0; place++) {
       int i = order.at(place);
+      if (rest.get(i).wantsValue() && hasNoNull(block, rest.get(i))) {
+        continue;
+      }
       for (int column : rest.get(i).columns()) {
         columns.load(column);
       }
@@ -247,13 +257,16 @@ final class ScanFilter {
   /** Whether statistics say that a column has no NULL where a conjunct wants one. */
   private boolean lacksNulls(ScanCursor block) {
     for (int i = 0; i < rest.size(); i++) {
-      BlockStatistics statistics =
-          rest.get(i).wantsNull() ? block.statistics(rest.get(i).columns()[0]) : null;
-      if (statistics != null && statistics.nullCount() == 0) {
+      if (rest.get(i).wantsNull() && hasNoNull(block, rest.get(i))) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean hasNoNull(ScanCursor block, Condition ofColumn) {
+    BlockStatistics statistics = block.statistics(ofColumn.columns()[0]);
+    return statistics != null && statistics.nullCount() == 0;
   }
 
   private static boolean isOutside(@Nullable BlockStatistics statistics, Range range) {

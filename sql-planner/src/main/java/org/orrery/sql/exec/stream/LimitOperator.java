@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.stream;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -10,6 +11,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
@@ -22,6 +24,10 @@ import org.orrery.sql.exec.sort.RowOrder;
 public final class LimitOperator implements Operator {
 
   private final Operator input;
+
+  /** The input without the columns of rows that are skipped; null for a short offset. */
+  private final @Nullable DeferredInput skipping;
+
   private final PhysicalPlan.Limit limit;
   private final RowOrder ties;
 
@@ -53,6 +59,10 @@ public final class LimitOperator implements Operator {
     this.toKeep = count(limit.fetch(), expressions, Long.MAX_VALUE, true);
     this.input =
         input.apply(() -> toKeep > Long.MAX_VALUE - toSkip ? Long.MAX_VALUE : toKeep + toSkip);
+    this.skipping =
+        toSkip > Batch.ROWS_MAX && tiedTypes.isEmpty()
+            ? new DeferredInput(this.input, BitSet::new)
+            : null;
   }
 
   /**
@@ -114,7 +124,7 @@ public final class LimitOperator implements Operator {
   @Override
   public @Nullable Batch next() {
     while (toKeep > 0) {
-      Batch batch = input.next();
+      Batch batch = skipping == null ? input.next() : skipping.next();
       if (batch == null) {
         return null;
       }
@@ -132,7 +142,8 @@ public final class LimitOperator implements Operator {
         lastRow.appendRow(batch.columns(), batch.position(first + kept - 1));
         kept += tiesIn(batch, first + kept);
       }
-      return cut(batch, first, kept);
+      Batch rows = cut(batch, first, kept);
+      return skipping == null ? rows : skipping.complete(rows, null);
     }
     Batch rest = lastRow.rowCount() > 0 && !isPastLast ? nextTies() : null;
     if (rest == null) {
