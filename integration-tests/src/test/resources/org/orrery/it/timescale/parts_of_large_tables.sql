@@ -61,6 +61,49 @@ FETCH ALL FROM walk;
 --> 191999
 COMMIT;
 
+-- Under any condition, a sort by time has the rows and the order of a sort by something equal.
+CREATE FUNCTION is_odd(n int) RETURNS bool STABLE LANGUAGE plpgsql AS 'BEGIN RETURN n % 2 = 1; END';
+CREATE FUNCTION values_of(rest text) RETURNS int[] LANGUAGE plpgsql AS $$
+DECLARE
+  found int[];
+BEGIN
+  EXECUTE format('SELECT array(SELECT value FROM readings %s)', rest) INTO found;
+  RETURN found;
+END $$;
+SELECT count(*), bool_and(values_of(format('%s ORDER BY time %s, device %2$s', rest, way)) = values_of(rest || ' ORDER BY value ' || way))
+  FROM unnest(ARRAY['ASC', 'DESC']) way, unnest(ARRAY['WHERE device = 3', 'WHERE device IN (0, 199) OR value % 19200 = 7',
+    'WHERE device < 9 AND is_odd(value)', 'WHERE value % 50 = (SELECT count(*) FROM generate_series(1, 3))', 'WHERE value < 0',
+    'JOIN generate_series(1, 30) g ON g = device', 'RIGHT JOIN generate_series(198, 200) g ON g = device']) rest;
+--> (count int8, bool_and bool)
+--> 14 | t
+BEGIN;
+DECLARE walk CURSOR FOR SELECT value FROM readings WHERE is_odd(value) ORDER BY time DESC, device DESC;
+CREATE TABLE counted AS SELECT seq_tup_read AS before FROM pg_stat_xact_user_tables WHERE relid = 'readings'::regclass;
+--> 1 rows
+MOVE 10000 IN walk;
+--> 10000 rows
+FETCH walk;
+--> (value int4)
+--> 171999
+CLOSE walk;
+SELECT seq_tup_read - before < 96000 AS few FROM counted, pg_stat_xact_user_tables WHERE relid = 'readings'::regclass;
+--> (few bool)
+--> t
+COMMIT;
+
+-- More keys than a list holds still bound the time.
+CREATE TABLE staged AS SELECT time, device FROM readings WHERE value >= 186000 OR value = 5 UNION ALL SELECT NULL, 1;
+--> 6002 rows
+SELECT cardinality(values_of(rest)), blocks_of('SELECT value FROM readings ' || rest) < blocks_of('SELECT time FROM readings') AS few
+  FROM unnest(ARRAY['JOIN staged USING (time, device)',
+    $$r JOIN staged s ON s.time = time_bucket('30 min', r.time) AND s.device = r.device AND s.device <> 5$$]) rest;
+--> (cardinality int4, few bool)
+--> 6001 | t
+--> 5970 | t
+SELECT count(*) FROM readings r WHERE NOT EXISTS (SELECT FROM staged s WHERE (s.time, s.device) = (r.time, r.device));
+--> (count int8)
+--> 185999
+
 -- The time gains its zone in place.
 CREATE TABLE former AS SELECT pg_relation_filenode('readings') AS node;
 --> 1 rows

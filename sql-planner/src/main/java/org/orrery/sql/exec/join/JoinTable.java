@@ -9,8 +9,10 @@ import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Runs;
 import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Selections;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
@@ -19,6 +21,7 @@ import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.LongKeys;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySpans;
 import org.orrery.storage.kernel.RangeKernels;
 
 /**
@@ -190,6 +193,8 @@ public final class JoinTable {
               : PackedKeys.ofColumn(rows, column, areFew);
       if (values != null) {
         filters.add(KeyFilter.of(columns.left().get(key), type, values).from(rows, column));
+      } else if (type.kind() == PhysicalKind.LONG && type != BuiltinTypes.TID) {
+        filters.add(KeyFilter.within(columns.left().get(key), type, KeySpans.around(rows, column)));
       } else if (areFew && others != null && KeyFilter.canList(type)) {
         filters.add(
             KeyFilter.ofValues(columns.left().get(key), type, values(others, key))

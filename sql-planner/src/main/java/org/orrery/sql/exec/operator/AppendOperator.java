@@ -182,12 +182,12 @@ final class AppendOperator implements Operator {
   }
 
   private static boolean excludes(KeyRange range, KeyFilter filter) {
-    KeySpans spans = filter.spans();
-    if (spans != null) {
+    KeySpans spans = filter.extent();
+    List<Object> values = filter.listed();
+    if (spans != null && (values == null || values.size() > TESTED_KEYS_MAX)) {
       return range.excludes(Comparison.GREATER_OR_EQUAL, spans.low())
           || range.excludes(Comparison.LESS_OR_EQUAL, spans.high());
     }
-    List<Object> values = filter.listed();
     return values != null
         && values.size() <= TESTED_KEYS_MAX
         && range.excludesAll(Comparison.EQUAL, values);

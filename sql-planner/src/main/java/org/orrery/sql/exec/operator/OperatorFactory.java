@@ -53,6 +53,7 @@ import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
 import org.orrery.sql.exec.top.AnyRow;
+import org.orrery.sql.exec.top.ChunkRounds;
 import org.orrery.sql.exec.top.NearestRows;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.RepeatedOrder;
@@ -254,7 +255,7 @@ public final class OperatorFactory implements Portioning.Factory {
   public Operator sorted(PhysicalPlan.Sort sort) {
     // Portions would measure the sort a second time.
     Operator divided = context.measures() == null ? portioning.start(sort, this) : null;
-    return divided != null ? divided : new SortOperator(create(sort.input()), sort, context);
+    return divided != null ? divided : ChunkRounds.orAtOnce(sort, this);
   }
 
   @Override
@@ -283,7 +284,7 @@ public final class OperatorFactory implements Portioning.Factory {
           new ProjectSetOperator(projectSet, this, create(projectSet.input()));
       case PhysicalPlan.HashAggregate aggregate ->
           new AggregateOperator(aggregate, this, List.of());
-      case PhysicalPlan.Sort sort -> new SortOperator(create(sort.input()), sort, context);
+      case PhysicalPlan.Sort sort -> ChunkRounds.orAtOnce(sort, this);
       case PhysicalPlan.Limit limit -> limit(limit);
       case PhysicalPlan.DistinctOn distinct -> distinctOn(distinct);
       case PhysicalPlan.LockRows lock -> lockRows(lock, Long.MAX_VALUE);

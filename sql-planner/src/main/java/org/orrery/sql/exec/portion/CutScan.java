@@ -27,6 +27,9 @@ record CutScan(List<Portion> portions, double rows) {
   /** Fewer portions would leave threads idle, and save little memory. */
   private static final int CUTS_MIN = 3;
 
+  /** So many series have enough rows for portions of whole chunks, which repeat no look-up. */
+  private static final int SERIES_MIN = 16;
+
   /** About how many rows some splits give; 0 if they are too few for portions. */
   static double manyRows(ScanSplits splits, long portionRows, TableAccess access) {
     ScanRequest request = splits.request();
@@ -48,15 +51,18 @@ record CutScan(List<Portion> portions, double rows) {
     CutScan best = null;
     for (SeparablePlan.Key key : plan.keys()) {
       int position = request.columns()[key.column()];
-      boolean isTime = SeparablePlan.isTime(plan.scan(), position);
+      boolean isTime = plan.scan().table().isTime(position);
       if (Each.any(
           request.ranges(),
-          range -> range.column() != position && isLookedUp(plan.scan(), range))) {
+          range ->
+              range.column() != position
+                  && isLookedUp(plan.scan(), range)
+                  && !(isTime && hasManyValues(range)))) {
         continue;
       }
       List<Object> cuts =
           isTime
-              ? betweenChunks(splits.all(), portionRows)
+              ? List.<Object>copyOf(splits.betweenChunks(portionRows))
               : access.cuts(request, splits.all(), position, portionRows);
       if (cuts.size() > (best == null ? CUTS_MIN - 1 : best.portions.size())) {
         best = new CutScan(portions(key, cuts, !isTime), rows);
@@ -67,9 +73,13 @@ record CutScan(List<Portion> portions, double rows) {
 
   /** Whether an index finds the keys of a join, which each portion would ask again. */
   private static boolean isLookedUp(PhysicalPlan.TableScan scan, ScanRequest.ColumnRange range) {
-    return SeparablePlan.isTime(scan, range.column())
+    return scan.table().isTime(range.column())
         ? range.anyOf() != null
         : SearchCosts.leadsOrder(scan.table(), range.column());
+  }
+
+  private static boolean hasManyValues(ScanRequest.ColumnRange range) {
+    return range.anyOf() != null && range.anyOf().size() >= SERIES_MIN;
   }
 
   private static double rowsOf(Split split, ScanRequest request, TableAccess access) {
@@ -80,21 +90,6 @@ record CutScan(List<Portion> portions, double rows) {
                 || (range.high() instanceof Long high && high < split.chunk().rangeEnd() - 1));
     TimeSpan span = isCut ? access.timeSpan(split) : null;
     return split.rowsEstimate() * (range == null || span == null ? 1.0 : span.shareWithin(range));
-  }
-
-  private static List<Object> betweenChunks(List<Split> byRange, long portionRows) {
-    var cuts = new ArrayList<Object>();
-    long rows = 0;
-    long end = Long.MIN_VALUE;
-    for (Split split : byRange) {
-      if (rows >= portionRows && split.chunk().rangeStart() >= end) {
-        cuts.add(split.chunk().rangeStart());
-        rows = 0;
-      }
-      rows += split.rowsEstimate();
-      end = Math.max(end, split.chunk().rangeEnd());
-    }
-    return cuts;
   }
 
   /** Even a column that is NOT NULL may have NULLs for an old snapshot. */

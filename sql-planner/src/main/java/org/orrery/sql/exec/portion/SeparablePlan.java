@@ -80,7 +80,7 @@ record SeparablePlan(
   /** Whether nothing but a range of time leaves storage fewer rows to read. */
   private static boolean isWhole(PhysicalPlan.TableScan scan) {
     for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
-      if (isTime(scan, bound.column())
+      if (scan.table().isTime(bound.column())
           ? bound.comparison() == PhysicalPlan.TableScan.Comparison.ANY
               || bound.comparison() == PhysicalPlan.TableScan.Comparison.EQUAL
           : SearchCosts.leadsOrder(scan.table(), bound.column())) {
@@ -94,12 +94,6 @@ record SeparablePlan(
         && asked.oneOf().isEmpty()
         && asked.excluded().isEmpty()
         && asked.tids() == null;
-  }
-
-  /** Whether a column of the scan's table is a hypertable's time. */
-  static boolean isTime(PhysicalPlan.TableScan scan, int position) {
-    TableSchema.Partitioning partitioning = scan.table().partitioning();
-    return partitioning != null && scan.table().indexOf(partitioning.timeColumnId()) == position;
   }
 
   /** Null unless a column separates the rows, and any thread may run the plan. */
@@ -245,7 +239,7 @@ record SeparablePlan(
         table.sortColumnIds().isEmpty() ? -1 : table.indexOf(table.sortColumnIds().getFirst());
     return keys.stream()
         .map(key -> scan.columns().get(key.column))
-        .anyMatch(position -> position == first || isTime(scan, position));
+        .anyMatch(position -> position == first || scan.table().isTime(position));
   }
 
   /**
@@ -282,6 +276,6 @@ record SeparablePlan(
                 groups.calls(), call -> GroupedCall.isMergeable(call, groups.input().types())))
         || (filter != null
             && !Exprs.inputs(filter).stream()
-                .allMatch(column -> isTime(scan, scan.columns().get(column))));
+                .allMatch(column -> scan.table().isTime(scan.columns().get(column))));
   }
 }

@@ -51,6 +51,16 @@ public abstract sealed class LongKeys {
     return (max - min) >>> 6 < Math.min(wordsMax, Integer.MAX_VALUE >> 1);
   }
 
+  /** The least key, if there is one. */
+  public long min() {
+    return min;
+  }
+
+  /** The greatest key, if there is one. */
+  public long max() {
+    return max;
+  }
+
   /** How many different values there are. */
   public abstract int count();
 

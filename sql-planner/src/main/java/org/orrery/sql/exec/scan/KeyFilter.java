@@ -194,6 +194,11 @@ public record KeyFilter(
     return ranges;
   }
 
+  /** Ranges that hold all values, if these are integers or times; else null. */
+  public @Nullable KeySpans extent() {
+    return longs == null ? spans : KeySpans.of(longs.min(), longs.max());
+  }
+
   /** Whether no row passes. */
   public boolean isEmpty() {
     return listed != null && listed.isEmpty();
@@ -238,6 +243,10 @@ public record KeyFilter(
     List<ColumnRange> ranges = ranges(filters, scan.columns(), scan.columnTypes());
     for (KeyFilter filter : filters) {
       int column = filter.column < scan.columns().size() ? scan.columns().get(filter.column) : -1;
+      if (filter.longs != null && filter.listed == null && scan.table().isTime(column)) {
+        // Too many to look up, but they still leave chunks out.
+        ranges.add(new ColumnRange(column, filter.longs.min(), filter.longs.max()));
+      }
       Integer width =
           filter.type == BuiltinTypes.BPCHAR ? scan.indexes().widths().get(column) : null;
       if (width != null && filter.listed != null) {

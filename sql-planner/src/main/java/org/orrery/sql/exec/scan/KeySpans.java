@@ -2,10 +2,17 @@ package org.orrery.sql.exec.scan;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.sql.exec.rows.KeySteps;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.kernel.RangeKernels;
 
 /** Ranges of integers or times that ascend and do not overlap. Their ends are included. */
 public final class KeySpans {
+
+  /** The range of a column is cut into 2 to the power of so many parts. */
+  private static final int PART_BITS = 6;
 
   private final long[] lows;
   private final long[] highs;
@@ -18,6 +25,38 @@ public final class KeySpans {
   /** One range. */
   public static KeySpans of(long low, long high) {
     return new KeySpans(new long[] {low}, new long[] {high});
+  }
+
+  /**
+   * A few ranges that hold all values of a column of longs. A late row among many new ones gets a
+   * range of its own.
+   */
+  public static KeySpans around(RowStore rows, int column) {
+    KeySteps all = KeySteps.ofOne(rows, column);
+    int shift =
+        Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(all.max() - all.min()) - PART_BITS);
+    var lows = new long[1 << PART_BITS];
+    var highs = new long[lows.length];
+    Arrays.fill(lows, all.max());
+    Arrays.fill(highs, all.min());
+    RowStore.Reader reader = rows.reader();
+    for (Batch page = reader.next(); page != null; page = reader.next()) {
+      var values = (LongVector) page.column(column);
+      for (int row = 0; row < page.size(); row++) {
+        long value = values.isNull(row) ? all.min() : values.getLong(row);
+        int part = (int) ((value - all.min()) >>> shift);
+        lows[part] = Math.min(lows[part], value);
+        highs[part] = Math.max(highs[part], value);
+      }
+    }
+    int count = 0;
+    for (int part = 0; part < lows.length; part++) {
+      if (lows[part] <= highs[part]) {
+        lows[count] = lows[part];
+        highs[count++] = highs[part];
+      }
+    }
+    return union(lows, highs, count);
   }
 
   /** The union of the first {@code count} ranges, none of which is empty. Overwrites the arrays. */

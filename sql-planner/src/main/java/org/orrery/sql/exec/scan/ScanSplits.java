@@ -202,6 +202,25 @@ public final class ScanSplits implements SharedWork {
   }
 
   /**
+   * Ascending times that no chunk reaches across, with so many rows at least before and between
+   * them.
+   */
+  public List<Long> betweenChunks(long rowsMin) {
+    var cuts = new ArrayList<Long>();
+    long rows = 0;
+    long end = Long.MIN_VALUE;
+    for (Split split : all()) {
+      if (rows >= rowsMin && split.chunk().rangeStart() >= end) {
+        cuts.add(split.chunk().rangeStart());
+        rows = 0;
+      }
+      rows += split.rowsEstimate();
+      end = Math.max(end, split.chunk().rangeEnd());
+    }
+    return cuts;
+  }
+
+  /**
    * The splits that are read first and begin at one time, as the chunks of a space dimension do.
    */
   public List<Split> first() {

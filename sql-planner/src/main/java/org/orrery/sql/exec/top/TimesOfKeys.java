@@ -1,9 +1,7 @@
 package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
@@ -37,7 +35,8 @@ public final class TimesOfKeys {
     var below = new ArrayList<KeyFilter>(0);
     for (KeyFilter filter : filters) {
       Expr value = project.expressions().get(filter.column());
-      if (filter.longs() == null || !(value instanceof Expr.Call)) {
+      KeySpans wanted = value instanceof Expr.Call && !filter.isEmpty() ? filter.extent() : null;
+      if (wanted == null) {
         continue;
       }
       RisingKey key =
@@ -47,8 +46,7 @@ public final class TimesOfKeys {
       }
       int input = Exprs.inputs(value).iterator().next();
       RisingKey ofInput = RisingKey.of(project.input(), input, factory);
-      KeySpans times =
-          ofInput != null && ofInput.isTime() ? times(key, filter.longs().values(), factory) : null;
+      KeySpans times = ofInput != null && ofInput.isTime() ? times(key, wanted, factory) : null;
       if (times != null) {
         below.add(KeyFilter.within(input, project.input().types().get(input), times));
       }
@@ -72,7 +70,7 @@ public final class TimesOfKeys {
   }
 
   /** Times outside of which no row has one of some keys; null when all rows are to be read. */
-  private static @Nullable KeySpans times(RisingKey key, long[] wanted, Operators factory) {
+  private static @Nullable KeySpans times(RisingKey key, KeySpans wanted, Operators factory) {
     ScanSplits splits = TableScanOperator.splits(key.scan(), factory);
     long start = Long.MAX_VALUE;
     long end = Long.MIN_VALUE;
@@ -82,12 +80,12 @@ public final class TimesOfKeys {
     }
     // So no sum below overflows.
     boolean isNear = start > Long.MIN_VALUE / 2 && end < Long.MAX_VALUE / 2;
-    if (splits.rows() < TopByTime.ROWS_MIN || wanted.length == 0 || !isNear) {
+    if (splits.rows() < TopByTime.ROWS_MIN || !isNear) {
       return null;
     }
-    LongSummaryStatistics keys = Arrays.stream(wanted).summaryStatistics();
-    Long first = turn(key, start, end, each -> each >= keys.getMin());
-    Long behind = turn(key, start, end, each -> each > keys.getMax());
+
+    Long first = turn(key, start, end, each -> each >= wanted.low());
+    Long behind = turn(key, start, end, each -> each > wanted.high());
     if (first == null || behind == null || (first == start && behind > end)) {
       return null;
     }
