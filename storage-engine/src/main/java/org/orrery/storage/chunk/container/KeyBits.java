@@ -66,11 +66,11 @@ public final class KeyBits {
   }
 
   private int firstWord(long hash) {
-    return WORDS_A_KEY * (int) ((hash >>> 32) * (words.length / WORDS_A_KEY) >>> 32);
+    return WORDS_A_KEY * (int) (((hash >>> 32) * (words.length / WORDS_A_KEY)) >>> 32);
   }
 
   private static long mask(long hash, int word) {
-    long places = hash * 0x9E3779B97F4A7C15L >>> (16 + 12 * word);
+    long places = (hash * 0x9E3779B97F4A7C15L) >>> (16 + 12 * word);
     return 1L << places | 1L << (places >>> 6);
   }
 
