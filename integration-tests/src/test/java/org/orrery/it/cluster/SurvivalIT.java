@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,6 +88,42 @@ class SurvivalIT {
     NAMES.forEach(name -> cluster.node(name).kill());
     cluster.startAll(name -> cluster.node(name).start());
     clients.awaitProgress();
+  }
+
+  @Test
+  @Lengthy
+  void migrationsAreWholeOrGoneUnderTheNextLeader() throws SQLException {
+    try (OrreryCluster cluster = OrreryCluster.start("512m");
+        Connection session = cluster.connect(cluster.leader());
+        Statement statement = session.createStatement()) {
+      String leader = cluster.leader();
+      String other = cluster.others(leader).getFirst();
+      migrate(statement, "kept");
+      statement.execute("COMMIT");
+      migrate(statement, "undone");
+
+      cluster.node(leader).kill();
+
+      assertThat(cluster.answer(other, "SELECT sum(b) FROM kept")).containsExactly("10107");
+      var _ = cluster.ask(other, "ALTER TABLE undone ADD b text DEFAULT 'four'");
+      assertThat(cluster.ask(other, "SELECT sum(a + length(b)) FROM undone"))
+          .containsExactly("25000");
+    }
+  }
+
+  /** Leaves a transaction open that has altered a new hypertable and written to it in place. */
+  private static void migrate(Statement statement, String table) throws SQLException {
+    for (String sql :
+        List.of(
+            "CREATE TABLE %s AS SELECT g AS id, 1 AS a FROM generate_series(1, 5000) g",
+            "SELECT create_hypertable('%s', by_range('id', 2000), migrate_data => true)",
+            "BEGIN",
+            "ALTER TABLE %s DROP a, ADD b int DEFAULT 2",
+            "UPDATE %s SET b = 3 WHERE id <= 100",
+            "CHECKPOINT",
+            "INSERT INTO %s VALUES (-1, 7)")) {
+      statement.execute(sql.formatted(table));
+    }
   }
 
   @Test
