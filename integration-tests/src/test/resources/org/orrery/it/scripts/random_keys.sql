@@ -68,3 +68,21 @@ DELETE FROM tokens WHERE n % 1000 = 0;
 --> 40 rows
 INSERT INTO tokens SELECT * FROM tokens_of(500, 40000, 500) ON CONFLICT DO NOTHING;
 --> 40 rows
+
+-- Many references are checked in the key's order, but the error names the first bad row.
+CREATE TABLE uses (id uuid REFERENCES tokens, name text, realm bigint,
+  FOREIGN KEY (name, realm) REFERENCES tokens (name, realm) DEFERRABLE INITIALLY DEFERRED);
+INSERT INTO uses SELECT id, name, realm FROM tokens_of(1, 40000, 7);
+--> 5715 rows
+INSERT INTO uses SELECT id FROM tokens_of(1, 45000, 7);
+--> ERROR | 23503 | insert or update on table "uses" violates foreign key constraint "uses_id_fkey"
+--> detail: Key (id)=(a8225fc4-1204-4a06-c16c-f142c105e33d) is not present in table "tokens".
+--> schema: random_keys
+--> table: uses
+--> constraint: uses_id_fkey
+INSERT INTO uses SELECT NULL, name, realm FROM tokens_of(1, 45000, 7);
+--> ERROR | 23503 | insert or update on table "uses" violates foreign key constraint "uses_name_realm_fkey"
+--> detail: Key (name, realm)=(4f8ca7eac8d906a5, 1) is not present in table "tokens".
+--> schema: random_keys
+--> table: uses
+--> constraint: uses_name_realm_fkey

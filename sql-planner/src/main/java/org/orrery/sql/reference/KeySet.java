@@ -9,13 +9,16 @@ import java.util.stream.IntStream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.kernel.CancelCheck;
 
 /** Some rows of a store of keys, in order. Immutable. */
 final class KeySet {
@@ -135,6 +138,36 @@ final class KeySet {
       found[i] = number[0] < 0 || indexes[number[0]] == i ? -1 : indexes[number[0]];
     }
     return found;
+  }
+
+  /** The indexes of the keys, which have no NULL, in storage's order of some columns. */
+  int[] orderBy(int[] columns, CancelCheck cancel) {
+    int[] indexes = IntStream.range(0, rows.length).toArray();
+    MergeSort.sort(
+        indexes,
+        (a, b) -> {
+          cancel.after(columns.length);
+          return compare(columns, rows[a], rows[b]);
+        });
+    return indexes;
+  }
+
+  private int compare(int[] columns, int a, int b) {
+    int order = 0;
+    for (int i = 0; i < columns.length && order == 0; i++) {
+      order =
+          PlainOrder.compare(
+              keys.columnOf(a, columns[i]),
+              RowStore.positionOf(a),
+              keys.columnOf(b, columns[i]),
+              RowStore.positionOf(b));
+    }
+    return order;
+  }
+
+  /** The keys at some indexes. */
+  KeySet at(int[] indexes) {
+    return new KeySet(keys, Arrays.stream(indexes).map(index -> rows[index]).toArray());
   }
 
   /** The first of the keys, of which there is one. */

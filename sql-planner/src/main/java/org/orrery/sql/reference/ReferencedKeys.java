@@ -27,6 +27,7 @@ import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
+import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.inheritance.ReferencedParts;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.session.CommittedSchemas;
@@ -63,7 +64,7 @@ final class ReferencedKeys {
         keys,
         (part, conversions) ->
             CommittedSchemas.isAsCommitted(session, part.referenced()) && part.index().isEnforced()
-                ? lockKeys(part, keys, conversions)
+                ? lockInOrder(part, keys, conversions)
                 : lockTable(part, keys, conversions));
   }
 
@@ -162,6 +163,24 @@ final class ReferencedKeys {
 
   private static Vector converted(Batch keys, int column, @Nullable Evaluator conversion) {
     return conversion == null ? keys.column(column) : conversion.evaluate(keys, null, keys.size());
+  }
+
+  /**
+   * Sorts many keys first, or each batch of them would decode blocks all over the table. Keys of a
+   * hypertable mostly come in the order of time, which is as good.
+   */
+  private boolean[] lockInOrder(ForeignKey locked, KeySet keys, @Nullable Evaluator[] conversions) {
+    if (keys.size() <= Batch.ROWS_MAX || locked.referenced().hypertable() != null) {
+
+      return lockKeys(locked, keys, conversions);
+    }
+    int[] order = keys.orderBy(locked.keyOrder(), new CancelCheck(session.execution()));
+    boolean[] found = lockKeys(locked, keys.at(order), conversions);
+    var present = new boolean[found.length];
+    for (int i = 0; i < found.length; i++) {
+      present[order[i]] = found[i];
+    }
+    return present;
   }
 
   /** Finds keys through storage, which locks each. */
