@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Scheduler;
@@ -520,15 +521,13 @@ final class LocalTables implements TableAccess {
 
   @Override
   public int lastProvisionalId(long storageId) {
-    int last = 0;
-    for (ChunkPlace place :
-        context.meta().dropped().withAllFormer(storageId, context.meta()::index)) {
-      Chunk chunk = chunk(place);
-      if (chunk != null) {
-        last = Math.max(last, chunk.schema().lastProvisionalId());
-      }
-    }
-    return last;
+    List<ChunkPlace> shared =
+        context.meta().dropped().withAllFormer(storageId, context.meta()::index);
+    return Stream.concat(shared.stream(), context.chunkViews().placedIn(storageId))
+        .map(this::chunk)
+        .mapToInt(chunk -> chunk == null ? 0 : chunk.schema().lastProvisionalId())
+        .max()
+        .orElse(0);
   }
 
   @Override

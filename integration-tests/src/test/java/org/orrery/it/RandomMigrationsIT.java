@@ -90,12 +90,23 @@ class RandomMigrationsIT {
           case 0 -> both("SAVEPOINT s");
           case 1 -> both("ROLLBACK TO s");
           case 2 -> aside("CHECKPOINT");
+          case 3 -> reshape();
           default -> {
             both("SAVEPOINT step");
             both(both(statements.next()) ? "RELEASE step" : "ROLLBACK TO step; RELEASE step");
           }
         }
       }
+    }
+
+    /** Changes a hypertable's chunks within the transaction, where that is possible. */
+    private void reshape() throws SQLException {
+      String step = statements.ofChunks();
+      before.add("-- " + step);
+      both("SAVEPOINT step");
+      String answer = text(Outcome.of(ours, step));
+      assertThat(answer).as(this::description).doesNotContain("error XX", "error 40");
+      both(answer.startsWith("error") ? "ROLLBACK TO step; RELEASE step" : "RELEASE step");
     }
 
     private void kill() throws SQLException {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.placement.SpacePoint;
@@ -102,16 +103,19 @@ public final class ChunkViews {
     return place;
   }
 
+  /** The chunks that open transactions put into a storage. */
+  public Stream<ChunkPlace> placedIn(long storageId) {
+    return views.values().stream()
+        .flatMap(view -> view.placed().stream())
+        .filter(placed -> placed.info().storageId() == storageId);
+  }
+
   /** The chunk that an open transaction gives a number in a storage; null for none. */
   public @Nullable ChunkPlace numbered(long storageId, long number) {
-    for (View view : views.values()) {
-      for (ChunkPlace placed : view.placed()) {
-        if (placed.info().storageId() == storageId && placed.info().number() == number) {
-          return placed;
-        }
-      }
-    }
-    return null;
+    return placedIn(storageId)
+        .filter(placed -> placed.info().number() == number)
+        .findFirst()
+        .orElse(null);
   }
 
   void set(long transactionId, View view) {

@@ -27,6 +27,14 @@ public final class RandomMigrations {
     return dice.percent(35) ? alteration() : dice.percent(75) ? write() : query();
   }
 
+  /** A change of a hypertable's chunks that leaves its rows as they are. */
+  public String ofChunks() {
+    return "DO $$DECLARE c regclass[] := array(SELECT show_chunks('t')); i int := %d; BEGIN %s; END$$"
+        .formatted(
+            1 + dice.below(3),
+            dice.any("CALL split_chunk(c[i])", "CALL merge_chunks(c[i], c[i + 1])"));
+  }
+
   private String alteration() {
     String column = column();
     String added =
@@ -47,6 +55,7 @@ public final class RandomMigrations {
                 "DROP COLUMN " + column,
                 "RENAME %s TO %s".formatted(column, column()),
                 "ALTER %s %s NOT NULL".formatted(dice.any(column, "k"), dice.any("SET", "DROP")),
+                "ALTER k TYPE bigint USING k + 1",
                 "DROP CONSTRAINT " + key,
                 "ADD CONSTRAINT %s UNIQUE (%s)"
                     .formatted(key, dice.any("id", "k, id", column + ", id")));

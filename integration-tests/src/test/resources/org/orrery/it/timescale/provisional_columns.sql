@@ -44,3 +44,25 @@ ALTER TABLE readings ADD COLUMN tried int DEFAULT 1;
 SELECT attnum, (SELECT sum(tried) FROM readings) FROM pg_attribute WHERE attrelid = 'readings'::regclass AND attname = 'tried';
 --> (attnum int2, sum int8)
 --> 22 | 6002
+
+-- Chunks that only the open transaction knows keep such columns too.
+CREATE TABLE parts AS SELECT g AS time FROM generate_series(0, 5999) g;
+--> 6000 rows
+SET client_min_messages = warning;
+SELECT created FROM create_hypertable('parts', by_range('time', 6000), migrate_data => true);
+--> (created bool)
+--> t
+BEGIN;
+DO $$DECLARE whole regclass := show_chunks('parts'); BEGIN CALL split_chunk(whole); END$$;
+SAVEPOINT s;
+ALTER TABLE parts ADD COLUMN tried text DEFAULT 'old';
+UPDATE parts SET tried = 'new' WHERE time = 5000;
+--> 1 rows
+ROLLBACK TO s;
+ALTER TABLE parts ADD COLUMN kept int DEFAULT 1;
+UPDATE parts SET kept = 2 WHERE time = 5001;
+--> 1 rows
+COMMIT;
+SELECT sum(kept) FROM parts;
+--> (sum int8)
+--> 6001
