@@ -2,6 +2,9 @@ package org.orrery.storage.codec;
 
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,13 @@ import org.jspecify.annotations.Nullable;
  * the callers at a start. Every read past the end is {@code XX001}. Not thread-safe.
  */
 public final class DecodeCursor {
+  /** So many numbers are read sooner from a copy in an array. */
+  private static final int COPIED_NUMBERS_MIN = 8;
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+  private byte[] copied = {};
 
   /** A block's header, nearly always. */
   private static final int AHEAD_BYTES = 64;
@@ -133,6 +143,23 @@ public final class DecodeCursor {
       value |= (source.get(ValueLayout.JAVA_BYTE, at + i) & 0xFFL) << (8 * i);
     }
     return value;
+  }
+
+  /** Reads {@code count} such numbers of so many bytes each into the start of {@code target}. */
+  void getAllTruncated(int bytes, long[] target, int count) {
+    if (count < COPIED_NUMBERS_MIN || bytes == 0) {
+      for (int i = 0; i < count; i++) {
+        target[i] = getTruncated(bytes);
+      }
+      return;
+    }
+    int length = bytes * count;
+    copied = copied.length < length + Long.BYTES ? new byte[2 * length] : copied;
+    getBytes(copied, 0, length);
+    long mask = -1L >>> (Long.SIZE - Byte.SIZE * bytes);
+    for (int i = 0; i < count; i++) {
+      target[i] = (long) WORDS.get(copied, i * bytes) & mask;
+    }
   }
 
   /** An unsigned LEB128 number. */

@@ -13,6 +13,12 @@ final class IntegerDecoder {
   /** A loop in which each value follows from the one so far before it compiles to vector code. */
   private static final int STRIDE = 64;
 
+  /**
+   * Between jumps that come more often, adding up all differences is quicker than a loop for each
+   * run.
+   */
+  private static final int STEP_ROWS_MIN = 32;
+
   private final int[] intWords = new int[BlockLimits.BLOCK_ROWS_MAX];
   private final int[] ints = new int[BlockLimits.BLOCK_ROWS_MAX];
 
@@ -108,9 +114,7 @@ final class IntegerDecoder {
     int bytes = cursor.getByte();
     Corruption.check(bytes > 0 && bytes <= Long.BYTES, "raw width");
     base = cursor.getZigZag();
-    for (int i = 0; i < count; i++) {
-      longs[i] = cursor.getTruncated(bytes);
-    }
+    cursor.getAllTruncated(bytes, longs, count);
   }
 
   private void openWindow(DecodeCursor cursor) {
@@ -139,12 +143,14 @@ final class IntegerDecoder {
   }
 
   private void readExceptions(DecodeCursor cursor, int exceptionBytes) {
+    cursor.getAllTruncated(2, distances, exceptionCount);
     for (int i = 0; i < exceptionCount; i++) {
-      positions[i] = (int) cursor.getTruncated(2);
+      positions[i] = (int) distances[i];
       Corruption.check(positions[i] < count, "exception position");
     }
+    cursor.getAllTruncated(exceptionBytes, distances, exceptionCount);
     for (int i = 0; i < exceptionCount; i++) {
-      distances[i] = EncodeBuffer.unZigZag(cursor.getTruncated(exceptionBytes));
+      distances[i] = EncodeBuffer.unZigZag(distances[i]);
     }
   }
 
@@ -239,7 +245,9 @@ final class IntegerDecoder {
   }
 
   private void unpackTo(long[] target, int at) {
-    if (width <= Integer.SIZE) {
+    if (width == 0) {
+      Runs.fill(target, at, at + count, base);
+    } else if (width <= Integer.SIZE) {
       BitPack32.unpack(intWords, count, width, ints);
       widen(ints, base, target, at, count);
     } else {
@@ -286,7 +294,7 @@ final class IntegerDecoder {
   }
 
   private void decodeDeltas(long[] target, int at) {
-    if (width == 0) {
+    if (width == 0 && exceptionCount <= count / STEP_ROWS_MIN) {
       decodeSteps(target, at);
       return;
     }
