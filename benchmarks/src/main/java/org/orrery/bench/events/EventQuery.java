@@ -3,7 +3,10 @@ package org.orrery.bench.events;
 import java.util.Locale;
 import org.orrery.bench.target.TargetDialect;
 
-/** What people ask of a log of page views. */
+/**
+ * What people ask of a log of page views. A {@code #} stands for the number of the run, so that a
+ * server cannot reuse what it has found before.
+ */
 enum EventQuery {
   VISITORS("SELECT count(DISTINCT visitor) FROM views"),
   DAILY_VISITORS(
@@ -31,10 +34,17 @@ enum EventQuery {
       SELECT count(*) FROM views v WHERE NOT EXISTS (SELECT 1 FROM views e WHERE e.visitor =
       v.visitor AND e.time < v.time)
       """),
-  LIKE("SELECT count(*) FROM views WHERE url LIKE '%search%'"),
-  ILIKE("SELECT count(*) FROM views WHERE url ILIKE '%Search_All%'"),
-  REGEX("SELECT count(*) FROM views WHERE regexp_like(url, '(search|lookup)_all/[0-9]+a')"),
-  FAILED_PAGES("SELECT count(*) FROM views WHERE url LIKE '%catalog%' AND status <> 200");
+  LIKE("SELECT count(*) FROM views WHERE url LIKE '%search%#%'"),
+  ILIKE("SELECT count(*) FROM views WHERE url ILIKE '%Search_All%#%'"),
+  REGEX("SELECT count(*) FROM views WHERE regexp_like(url, '(search|lookup)_all/[0-9]+#')"),
+  FAILED_PAGES("SELECT count(*) FROM views WHERE url LIKE '%catalog%#%' AND status <> 200"),
+  SAME_SEARCH("SELECT count(*) FROM views WHERE url LIKE '%search%'"),
+  NEW_FIELD("SELECT avg(coalesce(details ->> 'millis', '#')::float8) FROM views"),
+  SAME_FIELDS(
+      """
+      SELECT details ->> 'country', avg((details ->> 'millis')::float8) FROM views WHERE site <> #
+      GROUP BY 1 ORDER BY 1
+      """);
 
   private final String sql;
 
@@ -46,7 +56,8 @@ enum EventQuery {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  String sql(TargetDialect dialect) {
-    return dialect == TargetDialect.DUCKDB ? sql.replace("regexp_like", "regexp_matches") : sql;
+  String sql(TargetDialect dialect, int run) {
+    String text = sql.replace("#", Integer.toString(run));
+    return dialect == TargetDialect.DUCKDB ? text.replace("regexp_like", "regexp_matches") : text;
   }
 }

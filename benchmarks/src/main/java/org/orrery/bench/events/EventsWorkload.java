@@ -25,7 +25,7 @@ public final class EventsWorkload {
   private static final String TABLE =
       """
       CREATE TABLE views (time timestamp NOT NULL, id bigint, visitor bigint, site int, status int,
-        device text, url text, seconds float8)
+        device text, url text, seconds float8, details jsonb)
       """;
 
   private static final int VIEWS_A_VISITOR = 5;
@@ -51,7 +51,7 @@ public final class EventsWorkload {
       for (EventQuery query : EventQuery.values()) {
         progress.println("asking " + query.label());
         progress.flush();
-        measurement.ask(query.label(), (target, _) -> query.sql(target.dialect()));
+        measurement.ask(query.label(), (target, run) -> query.sql(target.dialect(), run));
       }
     }
     return report;
@@ -64,7 +64,9 @@ public final class EventsWorkload {
       write(file);
       for (Target target : targets) {
         try (Connection session = target.connect()) {
-          Jdbc.execute(session, TABLE);
+          Jdbc.execute(
+              session,
+              target.dialect() == TargetDialect.DUCKDB ? TABLE.replace("jsonb", "json") : TABLE);
           if (target.dialect() == TargetDialect.TIMESCALE) {
             Jdbc.execute(session, "SELECT create_hypertable('views', 'time')");
           }
@@ -100,10 +102,16 @@ public final class EventsWorkload {
                 random.nextInt(10_000) == 0 ? "500" : "200",
                 "device" + visitor % 20,
                 url,
-                Double.toString(random.nextExponential())));
+                Double.toString(random.nextExponential()),
+                details(row, visitor)));
         lines.write('\n');
       }
     }
+  }
+
+  private static String details(int row, long visitor) {
+    return "{\"country\": \"c%d\", \"millis\": %d, \"session\": \"%x\"}"
+        .formatted(visitor % 30, scrambled(row) % 2_000, visitor);
   }
 
   private static long scrambled(int number) {

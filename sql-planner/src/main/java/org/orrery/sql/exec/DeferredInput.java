@@ -11,10 +11,10 @@ import org.orrery.data.Batch;
  */
 public final class DeferredInput {
   /** A short statement does not pay for finding out which columns it reads. */
-  private static final int ROWS_BEFORE = 2 * Batch.ROWS_MAX;
+  public static final int ROWS_BEFORE = 2 * Batch.ROWS_MAX;
 
   private final Operator input;
-  private final Supplier<BitSet> deciding;
+  private Supplier<BitSet> deciding;
   private int rowsBefore = ROWS_BEFORE;
 
   /** Null until the input defers its columns. */
@@ -28,6 +28,17 @@ public final class DeferredInput {
     this.deciding = deciding;
   }
 
+  /** From the next batch on, the reader completes the deciding columns itself, if it needs them. */
+  public void leaveAllToReader() {
+    deciding = BitSet::new;
+    first = first == null ? null : new BitSet();
+  }
+
+  /** Whether the last batch may lack columns. */
+  public boolean isDeferring() {
+    return last != null;
+  }
+
   /** The next batch, which has the deciding columns at least; null at the end. */
   public @Nullable Batch next() {
     if (first == null && rowsBefore <= 0) {
@@ -37,7 +48,7 @@ public final class DeferredInput {
     last = null;
     Batch batch = input.next();
     if (batch != null && first == null) {
-      rowsBefore -= batch.size();
+      rowsBefore -= batch.rowCount();
     } else if (batch != null) {
       input.complete(batch, first);
       last = batch;

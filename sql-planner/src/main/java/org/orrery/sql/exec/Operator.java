@@ -2,9 +2,11 @@ package org.orrery.sql.exec;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.storage.api.DerivedValues;
 
 /** A running operator. Used by one thread. */
 public interface Operator extends AutoCloseable {
@@ -33,6 +35,12 @@ public interface Operator extends AutoCloseable {
   default void readFirst(List<SortKey> order, int rows) {}
 
   /**
+   * Promises, before the first batch, that the reader has a use for some columns only. The others
+   * may then be NULL. Only long inputs ask for the set, on any thread.
+   */
+  default void readOnly(Supplier<BitSet> columns) {}
+
+  /**
    * Promises that from the next batch on, the reader calls {@link #complete} before it reads a
    * column. Columns may be null until then.
    */
@@ -46,6 +54,14 @@ public interface Operator extends AutoCloseable {
    * @param columns null for all
    */
   default void complete(Batch rows, @Nullable BitSet columns) {}
+
+  /**
+   * What was computed from a column of the last batch; null unless its rows lie as in a sealed
+   * block.
+   */
+  default @Nullable DerivedValues derived(int column) {
+    return null;
+  }
 
   /**
    * Starts over with the outer rows that are bound now, also after {@link #close}. False when the

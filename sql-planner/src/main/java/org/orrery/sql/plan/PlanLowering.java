@@ -305,6 +305,10 @@ final class PlanLowering {
         kept.add(column);
       }
     }
+    kept =
+        project.getInput() instanceof WindowRel window
+            ? WindowLowering.withArguments(kept, window)
+            : kept;
     ImmutableBitSet used = RelOptUtil.InputFinder.bits(kept, null);
     Lowered input = lower(project.getInput(), used);
     List<Expr> lowered =

@@ -2,14 +2,23 @@ package org.orrery.sql.plan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.WindowCall;
@@ -43,7 +52,10 @@ final class WindowLowering {
         used = call.filter() < 0 ? used : used.set(call.filter());
       }
     }
-    Lowered input = plans.lower(window.getInput(), used);
+    Lowered below = plans.lower(window.getInput(), used);
+    // The columns of conditions need not be sorted.
+    Lowered input =
+        below.plan() instanceof PhysicalPlan.TableScan ? below.narrowed(used::get) : below;
     List<SqlType> types = PlanLowering.types(window.getInput().getRowType());
     int[] columns = Arrays.copyOf(input.columns(), width + window.calls().size());
     int inputWidth = input.plan().types().size();
@@ -60,6 +72,49 @@ final class WindowLowering {
             plans.sortKeys(window.order(), types, input::column),
             distinct),
         columns);
+  }
+
+  /**
+   * Expressions over a window's rows that take a call's argument where they would compute it again,
+   * as in {@code f(doc) - lag(f(doc))}. The window then need not carry the document.
+   */
+  static List<RexNode> withArguments(List<RexNode> outputs, WindowRel window) {
+    if (!(window.getInput() instanceof LogicalProject below)) {
+      return outputs;
+    }
+    List<RexNode> columns = below.getProjects();
+    var arguments = new HashMap<RexNode, RexNode>();
+    for (int read : RelOptUtil.InputFinder.bits(outputs, null)) {
+      for (int column :
+          read < columns.size()
+              ? List.<Integer>of()
+              : window.calls().get(read - columns.size()).arguments()) {
+        RexNode value = columns.get(column);
+        if (RexUtil.isDeterministic(value)
+            && !Effects.has(value)
+            && !SubqueryFinder.hasSubquery(value)
+            && keepsPlaces(value, columns)) {
+          arguments.put(value, new RexInputRef(column, value.getType()));
+        }
+      }
+    }
+    return new RexShuttle() {
+      @Override
+      public RexNode visitCall(RexCall call) {
+        RexNode argument = arguments.get(call);
+        return argument == null ? super.visitCall(call) : argument;
+      }
+    }.apply(outputs);
+  }
+
+  /** Whether a projection passes on the columns that a value reads, each at its place. */
+  private static boolean keepsPlaces(RexNode value, List<RexNode> columns) {
+    return Each.all(
+        RelOptUtil.InputFinder.bits(value).asList(),
+        i ->
+            i < columns.size()
+                && columns.get(i) instanceof RexInputRef passed
+                && passed.getIndex() == i);
   }
 
   private static RelCollation ascending(List<Integer> columns) {

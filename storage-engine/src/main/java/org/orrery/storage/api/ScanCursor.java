@@ -48,6 +48,11 @@ public interface ScanCursor extends RowFacts, AutoCloseable {
     return column(index, wanted);
   }
 
+  /** What was computed from a column of the block; null unless the block is sealed. */
+  default @Nullable DerivedValues derived(int index) {
+    return null;
+  }
+
   /**
    * Passes over the segment that the block begins, if all its rows are visible and a reader needs
    * no more than its facts. The next call must then be {@link #next}.

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -93,8 +94,8 @@ public final class ColumnEvaluators {
       evaluateInOrder(batch, columns);
     } else if (rowsBeforeSharing > 0) {
       rowsBeforeSharing -= batch.size();
-      if (rowsBeforeSharing <= 0) {
-        shareCalls();
+      if (rowsBeforeSharing <= 0 && mayCompileAgain() && RepeatedCalls.of(expressions) != null) {
+        compileAgain(compiler);
       }
     }
     if (repeated != null) {
@@ -108,14 +109,21 @@ public final class ColumnEvaluators {
     return columns;
   }
 
-  /** Subqueries would lose what they have kept, and calls of users' functions can be counted. */
-  private void shareCalls() {
-    if (!Exprs.any(
-        expressions, each -> Exprs.hasSubquery(each) || Exprs.has(each, Exprs::runsStatements))) {
-      repeated = RepeatedCalls.of(expressions);
-    }
-    if (repeated != null) {
-      together = compiler.sharing(repeated).compileAll(expressions).toArray(Evaluator[]::new);
+  /** Whether {@link #compileAgain} may be called. */
+  public boolean mayCompileAgain() {
+    return ordered.length == 0 && Each.all(expressions, ExpressionCompiler::mayCompileAgain);
+  }
+
+  /** Has another compiler make the evaluators of the computed columns, which then share calls. */
+  public void compileAgain(ExpressionCompiler other) {
+    rowsBeforeSharing = 0;
+    repeated = RepeatedCalls.of(expressions);
+    ExpressionCompiler sharing = repeated == null ? other : other.sharing(repeated);
+    together = evaluators.clone();
+    for (int i = 0; i < together.length; i++) {
+      if (!(expressions.get(i) instanceof Expr.Input)) {
+        together[i] = sharing.compile(expressions.get(i));
+      }
     }
   }
 

@@ -3,7 +3,6 @@ package org.orrery.sql.exec.eval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -16,6 +15,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.ScanValues;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.RandomNumbers;
@@ -53,8 +53,15 @@ public final class ExpressionCompiler {
 
   private final SettledSubqueries settled;
 
-  /** See {@link #with}. */
-  private Function<Expr, @Nullable Evaluator> given = _ -> null;
+  /** See {@link #wrapping}. */
+  private @Nullable Wrapper wrapper;
+
+  /** Decides the evaluator of each node of an expression. */
+  @FunctionalInterface
+  public interface Wrapper {
+    /** The evaluator of a node, of which {@code own} makes the usual one with {@code compiler}. */
+    Evaluator of(Expr node, ExpressionCompiler compiler, Supplier<Evaluator> own);
+  }
 
   /**
    * A compiler for one execution.
@@ -87,6 +94,7 @@ public final class ExpressionCompiler {
     var inner = new ExpressionCompiler(context, operators, variables, settled);
     inner.held = values;
     inner.ofScan = ofScan;
+    inner.wrapper = wrapper;
     return inner;
   }
 
@@ -122,6 +130,25 @@ public final class ExpressionCompiler {
         || (function.oid() == RANDOM && context.session(RandomNumbers.class).isSeeded());
   }
 
+  /**
+   * Whether a new evaluator may take over. Most subqueries would lose what they have kept, and
+   * calls of users' functions can be counted.
+   */
+  public static boolean mayCompileAgain(Expr expression) {
+    return !Exprs.has(
+        expression,
+        node ->
+            node instanceof Expr.Subquery subquery
+                ? !isSpooledValue(subquery)
+                : Exprs.runsStatements(node));
+  }
+
+  private static boolean isSpooledValue(Expr.Subquery subquery) {
+    return subquery.kind() == Expr.Subquery.Kind.SCALAR
+        && subquery.plan() instanceof PhysicalPlan.Spool
+        && SettledSubqueries.maySettle(subquery);
+  }
+
   /** Evaluators for several expressions. */
   public List<Evaluator> compileAll(List<? extends Expr> expressions) {
     var evaluators = new ArrayList<Evaluator>(expressions.size());
@@ -145,19 +172,21 @@ public final class ExpressionCompiler {
     return inner;
   }
 
-  /** A compiler that takes evaluators from a function, unless that gives null. */
-  public ExpressionCompiler with(Function<Expr, @Nullable Evaluator> evaluators) {
-    var compiler = new ExpressionCompiler(context, operators, variables, settled);
-    compiler.given = evaluators;
-    return compiler;
+  /** A compiler that has a wrapper decide its evaluators. */
+  public ExpressionCompiler wrapping(Wrapper evaluators) {
+    ExpressionCompiler inner = holding(held);
+    inner.wrapper = evaluators;
+    return inner;
   }
 
   /** An evaluator for an expression. */
   public Evaluator compile(Expr expression) {
-    Evaluator other = given.apply(expression);
-    if (other != null) {
-      return other;
-    }
+    return wrapper == null
+        ? shared(expression)
+        : wrapper.of(expression, this, () -> shared(expression));
+  }
+
+  private Evaluator shared(Expr expression) {
     return repeated == null ? own(expression) : repeated.of(expression, () -> own(expression));
   }
 

@@ -12,6 +12,7 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.storage.api.DerivedValues;
 
 /**
  * Joins left rows with the rows of a {@link JoinBuild} that have equal keys. Several operators may
@@ -43,6 +44,7 @@ public final class HashJoinOperator implements Operator {
   private final JoinPairs pairs;
   private final @Nullable Evaluator residual;
   private final BitSet read;
+  private final @Nullable BitSet wanted;
 
   /** The columns of a pair that the residual reads; null without one. */
   private final @Nullable BitSet tested;
@@ -109,6 +111,7 @@ public final class HashJoinOperator implements Operator {
       boolean isOneByOne,
       @Nullable BitSet wanted) {
     this.build = build;
+    this.wanted = wanted;
     this.factory = factory;
     this.leftOfTable = leftOfTable;
     this.tables = build.tables();
@@ -213,6 +216,17 @@ public final class HashJoinOperator implements Operator {
     }
   }
 
+  private BitSet readOfLeft() {
+    BitSet columns = keyColumns();
+    columns.or(read);
+    if (isOneEnough && wanted == null) {
+      columns.set(0, build.join().left().types().size());
+    } else if (isOneEnough) {
+      columns.or(wanted);
+    }
+    return columns;
+  }
+
   private BitSet keyColumns() {
     var columns = new BitSet();
     build.join().alternatives().forEach(keys -> keys.left().forEach(columns::set));
@@ -223,6 +237,13 @@ public final class HashJoinOperator implements Operator {
   @Override
   public void defer() {
     isDeferring = single != null;
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int column) {
+    return single != null && !isProbed && left != null && single.isLeft(column)
+        ? left.derived(column)
+        : null;
   }
 
   @Override
@@ -242,6 +263,7 @@ public final class HashJoinOperator implements Operator {
     if (left == null || keyed == null) {
       left = leftOfTable.apply(firstTable);
       keyed = new DeferredInput(left, this::keyColumns);
+      left.readOnly(this::readOfLeft);
       if (needs != null) {
         left.readLate(needs);
       }

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.join;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -22,6 +23,8 @@ import org.orrery.sql.exec.rows.SpillPartitions;
  * too much memory. Several threads may read the input, and several may probe the tables afterwards.
  */
 public final class JoinBuild implements AutoCloseable {
+  /** So many rows are scanned while one is kept. */
+  private static final int SCANNED_A_KEPT_ROW = 16;
 
   private final HashJoin join;
   private final Operators factory;
@@ -29,6 +32,8 @@ public final class JoinBuild implements AutoCloseable {
   private final List<JoinTable> tables = new ArrayList<>();
   private final List<PagedColumn> columns = new ArrayList<>();
   private final AtomicLong rowsLeft = new AtomicLong();
+  private final AtomicBoolean hasReader = new AtomicBoolean();
+  private final long scannedBefore;
   private RowStore rows;
   private @Nullable JoinCandidates candidates;
 
@@ -46,6 +51,7 @@ public final class JoinBuild implements AutoCloseable {
     this.join = join;
     this.factory = factory;
     this.level = level;
+    this.scannedBefore = factory.context().scannedRows();
     this.memory = factory.context().memory().hashShare("A hash join");
     this.rows = new RowStore(join.right().types());
   }
@@ -131,6 +137,10 @@ public final class JoinBuild implements AutoCloseable {
   }
 
   private RowStore read(Operator input) {
+    if (!hasReader.getAndSet(true) && rowsLeft.get() < Integer.MAX_VALUE) {
+      // Giving up would lose what the joins within the input have read.
+      rowsLeft.addAndGet((factory.context().scannedRows() - scannedBefore) / SCANNED_A_KEPT_ROW);
+    }
     var part = new RowStore(rows.types());
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {

@@ -92,6 +92,10 @@ final class SinglePartners {
     };
   }
 
+  boolean isLeft(int column) {
+    return column < leftWidth;
+  }
+
   private void copyRows(JoinTable.Finder finder, int count) {
     for (int i = 0; i < count; i++) {
       partners[i] = finder.first(i);

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -40,7 +41,7 @@ final class ListOperators {
     this.trial = trial;
     this.slice = slice;
     this.planner = planner;
-    this.compiler = planner.factory().expressions().with(this::evaluator);
+    this.compiler = planner.factory().expressions().wrapping(this::evaluator);
   }
 
   OuterSlice slice() {
@@ -72,10 +73,11 @@ final class ListOperators {
         new OuterSlice(correlation, slice, planner.rowsMax(plan)), planner, ofSubquery);
   }
 
-  private @Nullable Evaluator evaluator(Expr node) {
-    return outerWork.remove(node)
-        ? new OwnersValue(factory().expressions().with(this::evaluator).compile(node))
-        : node instanceof Expr.Subquery subquery ? ofNested(subquery) : null;
+  private Evaluator evaluator(Expr node, ExpressionCompiler around, Supplier<Evaluator> own) {
+    boolean isOuterWork = outerWork.remove(node);
+    Evaluator nested = node instanceof Expr.Subquery subquery ? ofNested(subquery, around) : null;
+    Evaluator ofRows = nested == null ? own.get() : nested;
+    return isOuterWork ? new OwnersValue(ofRows) : ofRows;
   }
 
   /** Marks an expression of outer rows alone, and returns it. */
@@ -84,7 +86,7 @@ final class ListOperators {
     return work;
   }
 
-  private @Nullable Evaluator ofNested(Expr.Subquery subquery) {
+  private @Nullable Evaluator ofNested(Expr.Subquery subquery, ExpressionCompiler around) {
     ListPlan plan = planner.expressions().listOf(subquery);
     if (plan == null) {
       return null;
@@ -93,7 +95,7 @@ final class ListOperators {
     return new NestedSubquery(
         subquery,
         new SliceRuns(plan, subquery.plan().types(), operators, true),
-        compiler,
+        around,
         factory().context());
   }
 

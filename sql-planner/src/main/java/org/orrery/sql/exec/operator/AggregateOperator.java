@@ -2,6 +2,7 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -430,6 +431,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     input.readLate(needs());
     long valuesBefore = hasDistinct ? target.distinctCount() : 0;
     long rows = 0;
+    input.readOnly(this::readColumns);
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
@@ -446,6 +448,19 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       }
     }
     return target;
+  }
+
+  private BitSet readColumns() {
+    var read = new BitSet();
+    plan.keys().forEach(read::set);
+    for (AggregateCall call : plan.calls()) {
+      call.arguments().forEach(read::set);
+      call.order().forEach(key -> read.set(key.column()));
+      if (call.filter() >= 0) {
+        read.set(call.filter());
+      }
+    }
+    return read;
   }
 
   /** Frees the readers' groups. */

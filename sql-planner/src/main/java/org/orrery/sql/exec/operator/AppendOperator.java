@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
@@ -20,6 +21,7 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBounds;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.SharedScans;
+import org.orrery.storage.api.DerivedValues;
 
 /** All rows of one input after the other. An input starts when the one before it has ended. */
 final class AppendOperator implements Operator {
@@ -35,6 +37,7 @@ final class AppendOperator implements Operator {
   private @Nullable Operator current;
   private int nextInput;
   private boolean isDeferring;
+  private @Nullable Supplier<BitSet> read;
   private long rejectedByEnded;
 
   /** An operator that may leave out the rows that fail some filters. */
@@ -71,6 +74,9 @@ final class AppendOperator implements Operator {
           return null;
         }
         current = start.apply(append.inputs().get(nextInput++));
+        if (read != null) {
+          current.readOnly(read);
+        }
         if (isDeferring) {
           current.defer();
         }
@@ -86,11 +92,21 @@ final class AppendOperator implements Operator {
   }
 
   @Override
+  public void readOnly(Supplier<BitSet> columns) {
+    read = columns;
+  }
+
+  @Override
   public void defer() {
     isDeferring = true;
     if (current != null) {
       current.defer();
     }
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int column) {
+    return current == null ? null : current.derived(column);
   }
 
   @Override

@@ -109,7 +109,13 @@ final class FirstRanks {
 
     LeadingRows of(Operator rows, ExecutionContext context) {
       return new LeadingRows(
-          rows, window.input().types(), groups(window), window.order().getFirst(), count, context);
+          rows,
+          window.input().types(),
+          groups(window),
+          window.order().getFirst(),
+          count,
+          context.hasTables() ? Plans.tableRows(window.input(), context.access()) : 0,
+          context);
     }
   }
 

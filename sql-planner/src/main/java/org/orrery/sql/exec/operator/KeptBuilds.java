@@ -261,15 +261,19 @@ final class KeptBuilds {
     return Plans.isClosed(plan) && Plans.isRepeatable(plan);
   }
 
+  /** Counts a reading of all right rows of a join; true if it is the one to {@link #keep}. */
+  synchronized boolean wantsNext(HashJoin join) {
+    return ++known(join).madeCount == 2 && isSteady(join.right());
+  }
+
   /**
    * Offers all right rows of a join; true when they are kept, and the caller must not close them.
    */
   synchronized boolean keep(HashJoin join, JoinBuild build) {
-    Known known = known(join);
-    if (++known.madeCount != 2 || !build.servesSeveralRuns() || !isSteady(join.right())) {
+    if (!build.servesSeveralRuns()) {
       return false;
     }
-    known.kept = build;
+    known(join).kept = build;
     context.whenClosed(build::close);
     return true;
   }

@@ -17,9 +17,11 @@ import org.orrery.sql.exec.join.JoinTable;
 import org.orrery.sql.exec.join.LeftRowsFirst;
 import org.orrery.sql.exec.join.PartitionedJoin;
 import org.orrery.sql.exec.operator.SharedInput.Chain;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.TurnedJoins;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
@@ -171,7 +173,7 @@ final class PreparedJoins implements AutoCloseable {
     if (few != null && join.kind().givesLeft() && first != null && first.hasAtMost(few.rowsMax())) {
       return tested(join, join.left(), first, few);
     }
-    JoinBuild build = kept != null ? kept : build(join, ofRight, first == null);
+    JoinBuild build = kept != null ? kept : build(join, ofRight, first == null, wanted);
     if (build.isGivenUp()) {
       return turned(
           TurnedJoins.restored(join, Objects.requireNonNull(TurnedJoins.of(join))), filters);
@@ -322,6 +324,7 @@ final class PreparedJoins implements AutoCloseable {
         || context.measures() != null) {
       return Long.MAX_VALUE;
     }
+
     long rows =
         KEPT_ROWS_MIN
             + RIGHT_ROWS_A_LEFT_ROW_MAX
@@ -332,9 +335,32 @@ final class PreparedJoins implements AutoCloseable {
         : Long.MAX_VALUE;
   }
 
+  /** The right columns that a join and its reader need. */
+  private static BitSet readOfRight(HashJoin join, @Nullable BitSet wanted) {
+    int leftWidth = join.left().types().size();
+    int width = join.right().types().size();
+    BitSet read =
+        join.residual() == null
+            ? new BitSet()
+            : Exprs.inputSet(List.of(join.residual())).get(leftWidth, leftWidth + width);
+    join.alternatives().forEach(keys -> keys.right().forEach(read::set));
+    boolean givesRight = join.kind() != JoinKind.SEMI && join.kind() != JoinKind.ANTI;
+    if (join.ifFew() != null || (givesRight && wanted == null)) {
+      read.set(0, width);
+    } else if (givesRight && wanted != null) {
+      int first = join.kind().givesPairs() ? leftWidth : 0;
+      read.or(wanted.get(first, first + width));
+    }
+    return read;
+  }
+
   /** Reads the right input of a join. */
-  private JoinBuild build(HashJoin join, List<KeyFilter> filters, boolean mayTurn) {
+  private JoinBuild build(
+      HashJoin join, List<KeyFilter> filters, boolean mayTurn, @Nullable BitSet wanted) {
     Operator given = givenRight(join);
+    boolean mayBeKept = given == null && filters.isEmpty() && factory.builds().wantsNext(join);
+    // A later run may have another reader.
+    Supplier<BitSet> read = () -> readOfRight(join, mayBeKept ? null : wanted);
     JoinBuild build =
         JoinBuild.of(
             join,
@@ -344,9 +370,16 @@ final class PreparedJoins implements AutoCloseable {
             reader ->
                 given != null
                     ? List.of(reader.apply(given))
-                    : ParallelParts.read(join.right(), factory, filters, true, reader));
-    if (!build.isGivenUp()
-        && (given != null || !filters.isEmpty() || !factory.builds().keep(join, build))) {
+                    : ParallelParts.read(
+                        join.right(),
+                        factory,
+                        filters,
+                        true,
+                        rows -> {
+                          rows.readOnly(read);
+                          return reader.apply(rows);
+                        }));
+    if (!build.isGivenUp() && !(mayBeKept && factory.builds().keep(join, build))) {
       owned.add(build);
     }
     return build;

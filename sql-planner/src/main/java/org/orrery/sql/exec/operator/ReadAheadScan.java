@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -21,6 +22,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.storage.api.DerivedValues;
 
 /**
  * A scan of several chunks whose rows are passed on. While few rows pass its filter, other threads
@@ -70,6 +72,7 @@ final class ReadAheadScan implements Operator {
   private volatile boolean hasFailed;
   private boolean isTimed;
   private boolean isDeferring;
+  private @Nullable Supplier<BitSet> read;
 
   /** The scan of the last batch; null if that batch was read ahead, with all columns. */
   private @Nullable TableScanOperator giver;
@@ -133,11 +136,12 @@ final class ReadAheadScan implements Operator {
     }
     ScanSplits chunk = later.next();
     TableScanOperator before = ended.poll();
-    return parts.add(
-        new Part(
-            before == null
-                ? new TableScanOperator(scan, factory, chunk)
-                : before.successor(chunk)));
+    TableScanOperator rows =
+        before == null ? new TableScanOperator(scan, factory, chunk) : before.successor(chunk);
+    if (before == null && read != null) {
+      rows.readOnly(read);
+    }
+    return parts.add(new Part(rows));
   }
 
   private boolean isWorthReadingAhead() {
@@ -198,8 +202,19 @@ final class ReadAheadScan implements Operator {
   }
 
   @Override
+  public void readOnly(Supplier<BitSet> columns) {
+    read = columns;
+    first.readOnly(columns);
+  }
+
+  @Override
   public void defer() {
     isDeferring = true;
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int column) {
+    return giver == null ? null : giver.derived(column);
   }
 
   @Override

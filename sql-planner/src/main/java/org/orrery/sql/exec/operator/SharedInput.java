@@ -39,6 +39,7 @@ import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.top.TimesOfKeys;
 import org.orrery.sql.exec.window.WindowSlices;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
@@ -162,6 +163,11 @@ final class SharedInput implements PortionSource {
         if (rows != null) {
           rows.defer();
         }
+      }
+
+      @Override
+      public @Nullable DerivedValues derived(int column) {
+        return rows == null ? null : rows.derived(column);
       }
 
       @Override

@@ -52,10 +52,13 @@ final class ConditionOrder {
     return order.length > 1 && turn == SAMPLED_EVERY - 1;
   }
 
-  /** Looks at the columns that a conjunct reads. */
+  /** Looks at the columns that a conjunct reads, unless it has done without them. */
   void weigh(int conjunct, Batch batch, int[] columns) {
     long bytes = 0;
     for (int column : columns) {
+      if (batch.column(column) == null) {
+        return;
+      }
       if (batch.column(column) instanceof BytesVector strings && strings.dictionary() == null) {
         bytes += RowScatter.stringBytes(batch, column);
       }

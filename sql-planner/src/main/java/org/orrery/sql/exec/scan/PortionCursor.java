@@ -5,6 +5,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor;
 
 /** Hides the rows of other portions. Statistics decide most blocks. */
@@ -128,6 +129,11 @@ final class PortionCursor implements ScanCursor {
   @Override
   public @Nullable BlockStatistics statistics(int index) {
     return all.statistics(index);
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int index) {
+    return all.derived(index);
   }
 
   @Override

@@ -7,8 +7,12 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.sql.exec.DeferredInput;
+import org.orrery.sql.exec.derived.Derivation;
+import org.orrery.sql.exec.derived.DerivedConditions;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Selections;
@@ -41,7 +45,10 @@ final class ScanFilter {
   private final List<Condition> rest;
   private final LateError late;
   private final ConditionOrder order;
+  private final ExpressionCompiler expressions;
   private boolean isWeighed;
+  private int rowsBeforeDeriving = DeferredInput.ROWS_BEFORE;
+  private @Nullable DerivedConditions derived;
 
   /** Values from {@code low} to {@code high}, both included, of a column of the output. */
   private record Range(int column, long low, long high) {}
@@ -52,10 +59,16 @@ final class ScanFilter {
    * @param wantsNull whether it is IS NULL of a column
    * @param wantsValue whether it is IS NOT NULL of a column
    */
-  private record Condition(Evaluator test, int[] columns, boolean wantsNull, boolean wantsValue) {}
+  private record Condition(
+      Expr conjunct, Evaluator test, int[] columns, boolean wantsNull, boolean wantsValue) {}
 
   private ScanFilter(
-      List<Range> ranges, @Nullable KeyTests keys, List<Condition> rest, List<Expr> conjuncts) {
+      List<Range> ranges,
+      @Nullable KeyTests keys,
+      List<Condition> rest,
+      List<Expr> conjuncts,
+      ExpressionCompiler expressions) {
+    this.expressions = expressions;
     this.late = new LateError(conjuncts);
     this.order = new ConditionOrder(conjuncts);
     this.ranges = ranges;
@@ -81,7 +94,9 @@ final class ScanFilter {
       ExpressionCompiler expressions) {
     KeyTests keys = KeyTests.of(ofJoins, scan.columnTypes());
     if (scan.filter() == null) {
-      return keys == null ? null : new ScanFilter(List.of(), keys, List.of(), List.of());
+      return keys == null
+          ? null
+          : new ScanFilter(List.of(), keys, List.of(), List.of(), expressions);
     }
     var isRanged = new boolean[scan.columns().size()];
     List<Expr> rest = new ArrayList<>();
@@ -122,12 +137,13 @@ final class ScanFilter {
               : null;
       conditions.add(
           new Condition(
+              conjunct,
               expressions.forScan(conjunct).compile(conjunct),
               inputs,
               test != null && !test.isNegated(),
               test != null && test.isNegated()));
     }
-    return new ScanFilter(ranges, keys, conditions, rest);
+    return new ScanFilter(ranges, keys, conditions, rest, expressions);
   }
 
   private static int[] inputs(Expr expression, int columnCount) {
@@ -184,7 +200,18 @@ final class ScanFilter {
    * @param target takes the positions; the batch's selection stays
    * @return how many rows pass; when that is all of them, {@code target} is not written
    */
-  int filter(ScanCursor block, Batch batch, Columns columns, int[] target) {
+  int filter(ScanCursor block, Batch batch, Derivation.Source source, int[] target) {
+    if (derived == null && !rest.isEmpty()) {
+      rowsBeforeDeriving -= batch.rowCount();
+      derived =
+          rowsBeforeDeriving > 0
+              ? null
+              : new DerivedConditions(Each.mapped(rest, Condition::conjunct), expressions);
+    }
+    if (derived != null) {
+      derived.begin(batch, source);
+    }
+    Columns columns = source::load;
     isWeighed = order.beginBlock();
     try {
       return select(block, batch, columns, target);
@@ -241,17 +268,30 @@ final class ScanFilter {
       if (rest.get(i).wantsValue() && hasNoNull(block, rest.get(i))) {
         continue;
       }
-      for (int column : rest.get(i).columns()) {
-        columns.load(column);
-      }
+      int kept = test(i, batch, columns).filter(batch, selection, count, target);
       if (isWeighed) {
         order.weigh(i, batch, rest.get(i).columns());
       }
-      int kept = rest.get(i).test().filter(batch, selection, count, target);
       selection = kept < count ? target : selection;
       count = kept;
     }
     return count;
+  }
+
+  /** The evaluator of a conjunct, ready for a batch. */
+  private Evaluator test(int conjunct, Batch batch, Columns columns) {
+    Evaluator deriving = derived == null ? null : derived.test(conjunct);
+    if (deriving != null) {
+      return deriving;
+    }
+    Condition condition = rest.get(conjunct);
+    for (int column : condition.columns()) {
+      columns.load(column);
+    }
+    if (derived != null && derived.takesOver(conjunct, batch)) {
+      order.weigh(conjunct, batch, condition.columns());
+    }
+    return condition.test();
   }
 
   /** Whether statistics say that a column has no NULL where a conjunct wants one. */

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -19,6 +20,8 @@ import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.UnreadColumns;
+import org.orrery.sql.exec.derived.Derivation;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -26,6 +29,7 @@ import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.statistics.TransactionCounters;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.RowFacts;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -64,6 +68,7 @@ public final class TableScanOperator implements Operator {
   private @Nullable Predicate<RowFacts> summary;
   private final VisibleRows visibleRows = new VisibleRows();
   private @Nullable Contenders contenders;
+  private @Nullable UnreadColumns unread;
   private boolean hasBegun;
   private boolean isAtEnd;
   private boolean isLate;
@@ -112,7 +117,9 @@ public final class TableScanOperator implements Operator {
 
   /** A scan of other splits of the request, which takes over the filter of this ended one. */
   public TableScanOperator successor(ScanSplits others) {
-    return new TableScanOperator(scan, context, others, filter);
+    var next = new TableScanOperator(scan, context, others, filter);
+    next.unread = unread;
+    return next;
   }
 
   private static boolean hasText(PhysicalPlan.TableScan scan) {
@@ -273,8 +280,22 @@ public final class TableScanOperator implements Operator {
   }
 
   @Override
+  public void readOnly(Supplier<BitSet> columns) {
+    unread = scan.filter() == null ? null : new UnreadColumns(scan.filter(), columns);
+  }
+
+  @Override
   public void defer() {
     isDeferring = true;
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int column) {
+    DerivedValues stored =
+        reading == null || column >= scan.columns().size()
+            ? null
+            : reading.cursor().derived(column);
+    return stored != null && isMoved ? visibleRows.moved(stored) : stored;
   }
 
   @Override
@@ -370,8 +391,7 @@ public final class TableScanOperator implements Operator {
     }
     if (filter != null && !passes && batch.size() > 0) {
       selection = withRoom(selection, batch);
-      int kept =
-          filter.filter(block, batch, column -> load(block, columns, column, null), selection);
+      int kept = filter.filter(block, batch, source(block, columns), selection);
       if (kept < batch.size()) {
         batch.select(selection, kept);
       } else if (isSummarised(block)) {
@@ -380,7 +400,7 @@ public final class TableScanOperator implements Operator {
     }
     if (batch.size() == 0) {
       count(block, 0);
-      measure(columns, 0, block.visibleCount());
+      measure(columns, 0, 0, block.visibleCount());
       return null;
     }
     int passed = batch.size();
@@ -388,12 +408,27 @@ public final class TableScanOperator implements Operator {
       contenders.select(
           batch, block.isGathered(), column -> load(block, columns, column, wanted(batch)));
     }
+    int spared = unread == null ? 0 : unread.replaceIn(batch);
     if (!isDeferring) {
       int _ = loadAll(block, batch, null);
     }
     count(block, passed);
-    measure(columns, passed, block.visibleCount() - passed);
+    measure(columns, spared, passed, block.visibleCount() - passed);
     return batch;
+  }
+
+  private Derivation.Source source(ScanCursor block, Vector[] columns) {
+    return new Derivation.Source() {
+      @Override
+      public @Nullable DerivedValues derived(int column) {
+        return TableScanOperator.this.derived(column);
+      }
+
+      @Override
+      public void load(int column) {
+        TableScanOperator.this.load(block, columns, column, null);
+      }
+    };
   }
 
   private static int[] withRoom(int[] positions, Batch batch) {
@@ -438,16 +473,16 @@ public final class TableScanOperator implements Operator {
       return false;
     }
     count(block, block.visibleCount());
-    measure(NO_COLUMNS, 0, 0);
+    measure(NO_COLUMNS, 0, 0, 0);
     return true;
   }
 
-  private void measure(Vector[] columns, int kept, int removed) {
+  private void measure(Vector[] columns, int spared, int kept, int removed) {
     if (measure != null && reading != null) {
       int loaded =
           (int)
               Arrays.stream(columns).limit(scan.columns().size()).filter(Objects::nonNull).count();
-      measure.read(reading.chunkOfBlock(), loaded, kept, removed);
+      measure.read(reading.chunkOfBlock(), loaded - spared, kept, removed);
     }
   }
 

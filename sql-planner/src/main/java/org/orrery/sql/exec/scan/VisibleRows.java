@@ -1,6 +1,9 @@
 package org.orrery.sql.exec.scan;
 
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor;
 
 /**
@@ -87,18 +90,46 @@ final class VisibleRows {
   }
 
   /** Where ascending rows, which kept their order, were in the block before they were moved. */
-  int[] inBlock(int[] rows, int count) {
+  int[] inBlock(int @Nullable [] rows, int count) {
     int[] places = new int[count];
     int run = 0;
     int before = 0;
     for (int i = 0; i < count; i++) {
-      while (rows[i] - before >= ends[run] - starts[run]) {
+      int row = rows == null ? i : rows[i];
+      while (row - before >= ends[run] - starts[run]) {
         before += ends[run] - starts[run];
         run++;
       }
-      places[i] = starts[run] + rows[i] - before;
+      places[i] = starts[run] + row - before;
     }
     return places;
+  }
+
+  /** What was computed from a column, for the moved rows; null unless they keep their order. */
+  @Nullable DerivedValues moved(DerivedValues stored) {
+    if (isAnyOrder) {
+      return null;
+    }
+    return new DerivedValues() {
+      @Override
+      public boolean read(Object formula, int @Nullable [] selection, int count, Vector target) {
+        boolean isKnown = stored.read(formula, inBlock(selection, count), count, target);
+        if (isKnown) {
+          moveTogether(target);
+        }
+        return isKnown;
+      }
+
+      @Override
+      public void keep(Object formula, int @Nullable [] selection, int count, Vector results) {
+        int[] places = inBlock(selection, count);
+        Vector spread = Vector.allocate(results.kind(), Batch.ROWS_MAX);
+        for (int i = 0; i < count; i++) {
+          spread.copyFrom(results, selection == null ? i : selection[i], places[i]);
+        }
+        stored.keep(formula, places, count, spread);
+      }
+    };
   }
 
   /** Makes the visible rows the first ones. */

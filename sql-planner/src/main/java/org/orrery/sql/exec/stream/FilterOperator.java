@@ -3,17 +3,22 @@ package org.orrery.sql.exec.stream;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
+import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.UnreadColumns;
 import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.derived.DerivingInput;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.storage.api.DerivedValues;
 
 /**
  * Rows for which a condition is true. Conjuncts that read no row are tested once, before the input
@@ -26,9 +31,13 @@ public final class FilterOperator implements Operator {
   private final Operator input;
   private final DeferredInput tested;
   private final List<Evaluator> oneTime = new ArrayList<>(0);
-  private final Evaluator ofRows;
+  private final List<Expr> rest = new ArrayList<>();
+  private final ExpressionCompiler compiler;
+  private final DerivingInput deriving;
+  private Evaluator ofRows;
   private final LateError late;
   private int[] selection = new int[0];
+  private @Nullable UnreadColumns unread;
   private boolean isStarted;
   private boolean isRefused;
   private boolean isDeferring;
@@ -38,7 +47,7 @@ public final class FilterOperator implements Operator {
 
   public FilterOperator(Operator input, Expr condition, ExpressionCompiler compiler) {
     this.input = input;
-    var rest = new ArrayList<Expr>();
+    this.compiler = compiler;
     int plain = 0;
     for (Expr conjunct : Exprs.conjuncts(condition)) {
       if (!Exprs.isSameForAllRows(conjunct) || !Exprs.isSteady(conjunct)) {
@@ -50,6 +59,7 @@ public final class FilterOperator implements Operator {
     }
     this.ofRows = compiler.compile(oneTime.isEmpty() ? condition : allOf(rest));
     this.late = new LateError(rest);
+    this.deriving = new DerivingInput(input, () -> rest);
     this.tested = new DeferredInput(input, () -> Exprs.inputSet(rest));
   }
 
@@ -90,6 +100,10 @@ public final class FilterOperator implements Operator {
       if (selection.length < batch.size()) {
         selection = new int[batch.size() <= SMALL_ROWS ? SMALL_ROWS : Batch.ROWS_MAX];
       }
+      if (deriving.beginsAt(batch)) {
+        ofRows = deriving.compiler(compiler).compile(allOf(rest));
+        tested.leaveAllToReader();
+      }
       int kept;
       try {
         kept = filter(batch);
@@ -98,10 +112,29 @@ public final class FilterOperator implements Operator {
       }
       if (kept > 0) {
         Batch passing = batch.at(selection, kept);
-        return isDeferring ? passing : tested.complete(passing, null);
+        return isDeferring ? passing : completed(passing);
       }
     }
     return null;
+  }
+
+  private Batch completed(Batch passing) {
+    if (unread == null || !tested.isDeferring()) {
+      return tested.complete(passing, null);
+    }
+    // The input may use its own array of columns again.
+    Batch rows = passing.withColumns(passing.columns().clone());
+    int _ = unread.replaceIn(rows);
+    Vector[] columns = rows.columns();
+    var lacking = new BitSet();
+    for (int i = 0; i < columns.length; i++) {
+      lacking.set(i, columns[i] == null);
+    }
+    input.complete(passing, lacking);
+    for (int i = lacking.nextSetBit(0); i >= 0; i = lacking.nextSetBit(i + 1)) {
+      columns[i] = passing.column(i);
+    }
+    return rows;
   }
 
   private int filter(Batch batch) {
@@ -114,8 +147,24 @@ public final class FilterOperator implements Operator {
   }
 
   @Override
+  public void readOnly(Supplier<BitSet> columns) {
+    unread = new UnreadColumns(allOf(rest), columns);
+    input.readOnly(
+        () -> {
+          BitSet read = Exprs.inputSet(rest);
+          read.or(columns.get());
+          return read;
+        });
+  }
+
+  @Override
   public void defer() {
     isDeferring = true;
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int column) {
+    return input.derived(column);
   }
 
   @Override

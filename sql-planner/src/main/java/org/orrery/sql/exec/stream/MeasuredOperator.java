@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.stream;
 
 import java.util.BitSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.data.Batch;
@@ -8,6 +9,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.storage.api.DerivedValues;
 
 /** Measures another operator. */
 public final class MeasuredOperator implements Operator {
@@ -78,8 +80,18 @@ public final class MeasuredOperator implements Operator {
   }
 
   @Override
+  public void readOnly(Supplier<BitSet> columns) {
+    measured.readOnly(columns);
+  }
+
+  @Override
   public void defer() {
     measured.defer();
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int column) {
+    return measured.derived(column);
   }
 
   @Override

@@ -9,11 +9,13 @@ import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.derived.DerivingInput;
 import org.orrery.sql.exec.eval.ColumnEvaluators;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.storage.api.DerivedValues;
 
 /** Computes columns. */
 public final class ProjectOperator implements Operator {
@@ -23,16 +25,29 @@ public final class ProjectOperator implements Operator {
   private final LateError late;
   private final List<Expr> expressions;
 
-  /** The input columns that outputs are computed from; null unless the others are deferred. */
+  private final ExpressionCompiler compiler;
+  private final DerivingInput deriving;
+
+  /**
+   * The input columns that are completed before the outputs are computed; null until the input
+   * defers.
+   */
   private @Nullable BitSet operands;
 
   private @Nullable Batch last;
+  private boolean isDeferring;
+
+  private boolean isDeriving;
 
   public ProjectOperator(Operator input, List<Expr> expressions, ExpressionCompiler compiler) {
     this.input = input;
+    this.compiler = compiler;
     this.expressions = expressions;
     this.columns = new ColumnEvaluators(expressions, compiler);
     this.late = new LateError(expressions);
+    this.deriving =
+        new DerivingInput(input, () -> columns.mayCompileAgain() ? computedOutputs() : List.of());
+    input.readOnly(() -> Exprs.inputSet(expressions));
   }
 
   @Override
@@ -46,6 +61,28 @@ public final class ProjectOperator implements Operator {
       input.complete(batch, operands);
       last = batch;
     }
+    if (deriving.beginsAt(batch)) {
+      isDeriving = true;
+      columns.compileAgain(deriving.compiler(compiler));
+      deferInput();
+    }
+    Batch output = computed(batch);
+    if (!isDeferring) {
+      complete(output, null);
+    }
+    return output;
+  }
+
+  private void deferInput() {
+    operands = isDeriving ? new BitSet() : Exprs.inputSet(computedOutputs());
+    input.defer();
+  }
+
+  private List<Expr> computedOutputs() {
+    return Each.kept(expressions, each -> passed(each) < 0);
+  }
+
+  private Batch computed(Batch batch) {
     try {
       return project(batch);
     } catch (OrreryException e) {
@@ -64,8 +101,8 @@ public final class ProjectOperator implements Operator {
 
   @Override
   public void defer() {
-    operands = Exprs.inputSet(Each.kept(expressions, each -> passed(each) < 0));
-    input.defer();
+    isDeferring = true;
+    deferInput();
   }
 
   /** The input column that an expression passes on; else -1. */
@@ -75,6 +112,12 @@ public final class ProjectOperator implements Operator {
       case Expr.Relabel relabel -> passed(relabel.operand());
       default -> -1;
     };
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int column) {
+    int below = passed(expressions.get(column));
+    return below < 0 ? null : input.derived(below);
   }
 
   @Override

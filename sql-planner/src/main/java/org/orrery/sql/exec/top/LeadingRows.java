@@ -33,6 +33,12 @@ public final class LeadingRows implements Operator {
   /** With more values of all groups together, the remaining rows all pass. */
   private static final int VALUES_MAX = 1 << 20;
 
+  /**
+   * Groups that report in turn look small at first, so this part of the input is read before they
+   * are judged.
+   */
+  private static final int TRIAL_SHARE = 12;
+
   /** So many rows wait beside twice those that the last test has kept. */
   private static final int WAITING_ROWS = 8 * Batch.ROWS_MAX;
 
@@ -40,6 +46,7 @@ public final class LeadingRows implements Operator {
   private final List<Integer> groups;
   private final SortKey key;
   private final int count;
+  private final long trialRows;
   private final KeyTable table;
   private final QueryMemory.Share memory;
   private final int[] numbers = new int[Batch.ROWS_MAX];
@@ -62,7 +69,9 @@ public final class LeadingRows implements Operator {
       List<Integer> groups,
       SortKey key,
       int count,
+      long inputRows,
       ExecutionContext context) {
+    this.trialRows = Math.max(VALUES_MAX / 16, inputRows / TRIAL_SHARE);
     this.input = input;
     this.groups = groups;
     this.key = key;
@@ -116,7 +125,7 @@ public final class LeadingRows implements Operator {
         testedAt = WAITING_ROWS + 2 * keptCount;
       }
       // Groups may be small, and then the sort gets most rows anyway.
-      boolean isFutile = rowsRead > VALUES_MAX / 16 && 2L * table.count() * count > rowsRead;
+      boolean isFutile = rowsRead > trialRows && 2L * table.count() * count > rowsRead;
       if (isFutile || (long) table.count() * count > VALUES_MAX || memory.isTight()) {
         return;
       }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.orrery.storage.segment.DecodedBlocks;
+import org.orrery.storage.segment.DerivedBlocks;
 
 /**
  * The open segments of all shards of a node. When there are too many, idle segments are closed by
@@ -21,6 +22,7 @@ public final class OpenSegments {
   private final long heapBytesMax;
 
   private final DecodedBlocks decoded = new DecodedBlocks();
+  private final DerivedBlocks derived = new DerivedBlocks();
   private final SieveRoom sieves = new SieveRoom();
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -48,6 +50,10 @@ public final class OpenSegments {
   /** The blocks of these segments that look-ups have decoded. */
   DecodedBlocks decoded() {
     return decoded;
+  }
+
+  DerivedBlocks derived() {
+    return derived;
   }
 
   SieveRoom sieves() {
@@ -113,6 +119,7 @@ public final class OpenSegments {
    */
   public void refresh() {
     sieves.sweep();
+    derived.sweep();
     lock.lock();
     try {
       shrink(max, Long.MAX_VALUE);

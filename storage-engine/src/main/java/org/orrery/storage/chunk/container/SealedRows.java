@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.segment.BlockPruner;
@@ -90,6 +91,9 @@ public interface SealedRows {
     default DoubleVector.@Nullable Late late(int columnId) {
       return null;
     }
+
+    /** What was computed from a block of a column, for use until the reader is closed. */
+    DerivedValues derived(int columnId, int block);
 
     /** The statistics of all rows, for a column that the file has. */
     BlockStatistics summary(int columnId);

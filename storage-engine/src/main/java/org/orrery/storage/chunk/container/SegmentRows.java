@@ -13,6 +13,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.DamagedSegment;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.TimeSpan;
 import org.orrery.storage.chunk.row.RowVersions;
@@ -22,6 +23,7 @@ import org.orrery.storage.segment.BlockDecoder;
 import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.BlockStats;
 import org.orrery.storage.segment.ColumnStatistics;
+import org.orrery.storage.segment.DerivedBlocks;
 import org.orrery.storage.segment.SegmentFormat;
 import org.orrery.storage.segment.SegmentHandle;
 import org.orrery.storage.segment.SegmentMeta;
@@ -253,12 +255,10 @@ final class SegmentRows implements SealedRows {
         copy(columnId, block, wanted, target, wanted.positions(), 0);
         return;
       }
-      if (decoder == null) {
-        decoder = files.decoders().take();
-      }
+
       requireSound();
       try {
-        segment.decode(segment.columnIndex(columnId), block, wanted, target, decoder);
+        segment.decode(segment.columnIndex(columnId), block, wanted, target, decoder());
       } catch (OrreryException e) {
         decoder = null;
         decoder =
@@ -321,6 +321,24 @@ final class SegmentRows implements SealedRows {
       }
       BlockStats whole = segment.summary().columns().get(segment.columnIndex(columnId));
       return new LateColumn(this, columnId, whole.nullCount() > 0, known);
+    }
+
+    @Override
+    public DerivedValues derived(int columnId, int block) {
+      requireSound();
+      return files
+          .openSegments()
+          .derived()
+          .of(
+              new DerivedBlocks.Column(isReleased, columnId),
+              block,
+              segment.blockRows(block),
+              decoder());
+    }
+
+    private BlockDecoder decoder() {
+      decoder = decoder == null ? files.decoders().take() : decoder;
+      return decoder;
     }
 
     @Override

@@ -5,6 +5,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.mvcc.DeletedRows;
@@ -116,6 +117,13 @@ abstract class BlockSource implements AutoCloseable {
 
   /** A column of doubles whose blocks are read later, until this is closed; null for none. */
   DoubleVector.@Nullable Late late(int columnId) {
+    return null;
+  }
+
+  /**
+   * What was computed from a block of a column that the container has; null if it keeps nothing.
+   */
+  @Nullable DerivedValues derived(int columnId, int block) {
     return null;
   }
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.RowFacts;
 import org.orrery.storage.api.ScanCursor;
@@ -219,6 +220,12 @@ final class ChunkCursor implements ScanCursor {
       }
     }
     return column(index, wanted);
+  }
+
+  @Override
+  public @Nullable DerivedValues derived(int index) {
+    int columnId = columns[index].columnId();
+    return current().hasColumn(columnId) ? current().derived(columnId, block) : null;
   }
 
   private Vector missing(int index, ColumnSchema column) {

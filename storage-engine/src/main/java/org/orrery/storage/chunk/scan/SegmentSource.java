@@ -11,6 +11,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -252,6 +253,11 @@ class SegmentSource extends BlockSource {
   @Override
   @Nullable BlockStatistics statistics(int columnId, int block) {
     return rows.statistics(columnId, block);
+  }
+
+  @Override
+  DerivedValues derived(int columnId, int block) {
+    return reader.derived(columnId, block);
   }
 
   @Override

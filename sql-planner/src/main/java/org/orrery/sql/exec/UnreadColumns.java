@@ -1,0 +1,61 @@
+package org.orrery.sql.exec;
+
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.function.Supplier;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+
+/**
+ * The columns of a long input that only its conditions read. They go on as NULLs, so nobody decodes
+ * them or keeps their values. One thread at a time.
+ */
+public final class UnreadColumns {
+  private final Supplier<BitSet> read;
+  private final Expr condition;
+  private int rowsBefore = DeferredInput.ROWS_BEFORE;
+  private int[] unread = {};
+  private Vector[] nulls = {};
+
+  /** The columns of a condition that are not among those that are {@code read}. */
+  public UnreadColumns(Expr condition, Supplier<BitSet> read) {
+    this.condition = condition;
+    this.read = read;
+  }
+
+  /** Puts NULLs into the unread columns of a batch; returns how many of these it lacked. */
+  public int replaceIn(Batch batch) {
+    if (rowsBefore > 0) {
+      rowsBefore -= batch.rowCount();
+      if (rowsBefore <= 0) {
+        begin(read.get());
+      }
+    }
+    int lacked = 0;
+    for (int i = 0; i < unread.length && batch.rowCount() <= Batch.ROWS_MAX; i++) {
+      lacked += batch.column(unread[i]) == null ? 1 : 0;
+      batch.columns()[unread[i]] = nulls[i];
+    }
+    return lacked;
+  }
+
+  private void begin(BitSet wanted) {
+    var columns = new LinkedHashMap<Integer, Vector>();
+    Exprs.visit(
+        condition,
+        node -> {
+          if (node instanceof Expr.Input(int column, SqlType type)
+              && !wanted.get(column)
+              && !columns.containsKey(column)) {
+            Vector none = Vector.allocate(type.kind(), Batch.ROWS_MAX);
+            none.setAllNull(Batch.ROWS_MAX);
+            columns.put(column, none);
+          }
+        });
+    unread = columns.keySet().stream().mapToInt(column -> column).toArray();
+    nulls = columns.values().toArray(Vector[]::new);
+  }
+}
