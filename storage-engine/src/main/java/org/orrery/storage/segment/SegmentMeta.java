@@ -37,7 +37,7 @@ public record SegmentMeta(
   }
 
   /** Whether a column is part of the sort key. */
-  boolean isSortedBy(int columnId) {
+  public boolean isSortedBy(int columnId) {
     return sortColumns.stream().anyMatch(each -> each.columnId() == columnId);
   }
 

@@ -44,8 +44,8 @@ public final class SegmentWriter implements AutoCloseable {
   private @Nullable SeriesPieces pieces;
 
   /**
-   * For each column, whether single values are fetched by their place. That is the use of a plain
-   * table's other columns, while keys are searched and so decoded by the block.
+   * For each column, whether single values are fetched by their place. Keys are searched, and so
+   * decoded by the block.
    */
   private final boolean[] isLookedUp;
 
@@ -78,13 +78,8 @@ public final class SegmentWriter implements AutoCloseable {
     directory = new DirectoryBuilder(this.columns);
     groupBuffers = new EncodeBuffer[columns.size()];
     isLookedUp = new boolean[columns.size()];
-    boolean isPlainTable =
-        meta.timeColumnId() == SegmentMeta.NO_TIME_COLUMN
-            && columns.stream()
-                .noneMatch(each -> each.columnId() == SegmentFormat.ORDINAL_COLUMN_ID);
     for (int c = 0; c < columns.size(); c++) {
       groupBuffers[c] = new EncodeBuffer(1 << 12);
-      isLookedUp[c] = isPlainTable && !meta.isSortedBy(columns.get(c).columnId());
     }
     try {
       file = files.open(path, FileStore.Mode.CREATE);
@@ -96,6 +91,13 @@ public final class SegmentWriter implements AutoCloseable {
         meta, isDense ? SegmentFormat.MAJOR : SegmentFormat.MAJOR_NOT_DENSE, header);
     header.putInt(Crc.of(header.array(), 0, SegmentFormat.HEADER_CRC_AT));
     write(header);
+  }
+
+  /** Says that single rows will be fetched, which are then cheaper to unpack and take more room. */
+  public void expectLookUps() {
+    for (int c = 0; c < columns.size(); c++) {
+      isLookedUp[c] = !meta.isSortedBy(columns.get(c).columnId());
+    }
   }
 
   /** Appends rows [from, from + rowCount) of vectors, all begun by one commit. */

@@ -28,7 +28,7 @@ class LookedUpStringsTest {
   private final BytesVector values = new BytesVector(ROWS);
 
   /** Both columns get the same values; each block has longer ones than the block before. */
-  private SegmentReader segment(int timeColumnId) {
+  private SegmentReader segment(boolean isLookedUp) {
     for (int row = 0; row < ROWS; row++) {
       int length = row % 1500 == 1499 ? 9000 : random.nextInt(40 << (row / BLOCK_ROWS));
       var text = new StringBuilder();
@@ -39,10 +39,13 @@ class LookedUpStringsTest {
       }
     }
     var key = List.of(new SortColumn(1, false, false));
-    var meta = new SegmentMeta(new UUID(7, 11), 16384, 3, 1, 0, 10, 20, 5, 5, key, timeColumnId);
+    var meta = new SegmentMeta(new UUID(7, 11), 16384, 3, 1, 0, 10, 20, 5, 5, key, 1);
     var columns =
         List.of(new SegmentColumn(1, PhysicalKind.BYTES), new SegmentColumn(2, PhysicalKind.BYTES));
     try (var writer = new SegmentWriter(files, PATH, meta, columns, /* isDense= */ true)) {
+      if (isLookedUp) {
+        writer.expectLookUps();
+      }
       writer.append(new Vector[] {values, values}, 0, ROWS, 5);
       writer.finish();
     }
@@ -58,16 +61,16 @@ class LookedUpStringsTest {
   }
 
   @Test
-  void onlyTheKeyOfAPlainTableIsUnpackedWhole() {
-    try (SegmentReader reader = segment(SegmentMeta.NO_TIME_COLUMN)) {
+  void onlyTheKeyOfLookedUpRowsIsUnpackedWhole() {
+    try (SegmentReader reader = segment(/* isLookedUp= */ true)) {
       assertThat(isUnpackedWhole(reader, KEY)).isTrue();
       assertThat(isUnpackedWhole(reader, OTHER)).isFalse();
     }
   }
 
   @Test
-  void aChunkKeepsTheFramesThatCompressBest() {
-    try (SegmentReader reader = segment(1)) {
+  void scannedRowsKeepTheFramesThatCompressBest() {
+    try (SegmentReader reader = segment(/* isLookedUp= */ false)) {
       assertThat(isUnpackedWhole(reader, OTHER)).isTrue();
     }
   }
@@ -76,7 +79,7 @@ class LookedUpStringsTest {
   @ValueSource(ints = {0, 200_000, 64 << 20})
   void lookUpsGiveTheValuesWhateverRoomThereIs(int roomBytes) {
     var decoders = new DecoderPool(new DecodedBlocks(roomBytes));
-    try (SegmentReader reader = segment(SegmentMeta.NO_TIME_COLUMN)) {
+    try (SegmentReader reader = segment(/* isLookedUp= */ true)) {
       for (int round = 0; round < 3000; round++) {
         int block = random.nextInt(ROWS / BLOCK_ROWS);
         int[] rows =
@@ -106,7 +109,7 @@ class LookedUpStringsTest {
   @Test
   void aBlockThatFitsIsKeptWholeWhileThereIsRoom() {
     var decoders = new DecoderPool(new DecodedBlocks(1 << 20));
-    try (SegmentReader reader = segment(SegmentMeta.NO_TIME_COLUMN)) {
+    try (SegmentReader reader = segment(/* isLookedUp= */ true)) {
       var wanted = new RowSelection(new int[] {500}, 1);
       reader.copy(OTHER, 3, wanted, new BytesVector(1), new int[1], 0, decoders);
       var withoutRoom = new DecoderPool(new DecodedBlocks(0));

@@ -110,6 +110,7 @@ public final class Derivation {
   }
 
   /** Null for other rows than the source's, such as the elements of an array that is cast. */
+  @SuppressWarnings("ReferenceEquality") // The very columns of the source.
   @Nullable DerivedValues stored(Batch input, int column) {
     return source != null && input.columns() == columns ? source.derived(column) : null;
   }

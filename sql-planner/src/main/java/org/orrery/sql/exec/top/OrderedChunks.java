@@ -140,7 +140,7 @@ final class OrderedChunks implements Operator {
   }
 
   /** Whether the order is first by a hypertable's time. */
-  private static boolean isByTime(TableSchema schema, IndexOrder order) {
+  static boolean isByTime(TableSchema schema, IndexOrder order) {
     TableSchema.Partitioning partitioning = schema.partitioning();
     return partitioning != null
         && order.fixedCount() < order.columnIds().size()

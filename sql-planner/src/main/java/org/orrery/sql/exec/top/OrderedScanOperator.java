@@ -19,7 +19,6 @@ import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.scan.ColumnSamples;
 import org.orrery.sql.exec.scan.LookupBudget;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -189,13 +188,21 @@ public final class OrderedScanOperator implements Operator {
     ScanIndexes others = scan.indexes();
     boolean isOther =
         match.valueCount() == 0 && (others.ofBounds() != 0 || !others.asked().excluded().isEmpty());
-    if (isOther && isValueRare(scan, rowCount, factory)) {
+    double rareRows = RareValues.rowsBeside(index, scan, request, rowCount, factory.context());
+    // Storage counts the rows, as one value may be frequent. A top-N by time ends at the first
+    // chunk that has many.
+    if (rareRows <= RARE_ROWS_MAX
+        && (OrderedChunks.isByTime(scan.table(), index)
+            || factory.findsAtMost(scan, RARE_ROWS_MAX))) {
       return null;
     }
+    long rowsMin =
+        (long)
+            Math.min(
+                rareRows * LookupBudget.LOOKUP_COST, (double) rowCount / (isOther ? SHARE : 1));
     long lookupsMax =
         demand == Demand.ANY ? Math.max(Batch.ROWS_MAX, rowCount / SHARE) : Long.MAX_VALUE;
-    var budget =
-        new LookupBudget(rowsNeeded, rowCount, isOther ? rowCount / SHARE : rowCount, lookupsMax);
+    var budget = new LookupBudget(rowsNeeded, rowCount, rowsMin, lookupsMax);
     if (scan.table().partitioning() == null && !FewRows.asksForValues(scan)) {
       budget.askBy(rowsMax -> factory.findsAtMost(scan, rowsMax));
     }
@@ -213,30 +220,6 @@ public final class OrderedScanOperator implements Operator {
     return input == null
         ? null
         : new OrderedScanOperator(sort, match, rowsNeeded, demand, factory, input, budget, whole);
-  }
-
-  /**
-   * Whether another index has few rows for the scan's value. Storage counts them only if most
-   * values have few.
-   */
-  private static boolean isValueRare(
-      PhysicalPlan.TableScan scan, long rowCount, Operators factory) {
-    for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
-      int column = scan.columns().indexOf(bound.column());
-      if (bound.comparison() == PhysicalPlan.TableScan.Comparison.EQUAL
-          && column >= 0
-          && scan.table().partitioning() == null
-          && FewRows.isIndexed(scan.table(), bound.column())
-          && rowCount
-              <= RARE_ROWS_MAX
-                  * factory
-                      .context()
-                      .session(ColumnSamples.class)
-                      .valueCount(scan.table(), bound.column(), scan.types().get(column))) {
-        return factory.findsAtMost(scan, RARE_ROWS_MAX);
-      }
-    }
-    return false;
   }
 
   @Override

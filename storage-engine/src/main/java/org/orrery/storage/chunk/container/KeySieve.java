@@ -11,9 +11,8 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.schema.ColumnSchema;
 
 /**
- * Tells which values of a unique key a segment lacks. Random keys, such as UUIDs, lie within the
- * bounds of a block of every segment, so each new row and each look-up would decode one block of
- * each.
+ * Tells which values of a key a segment lacks. Random keys, such as UUIDs, lie within the bounds of
+ * a block of every segment, so each new row and each look-up would decode one block of each.
  *
  * <p>Searches that find nothing pay for the {@link KeyBits}. Once they have been as many as the
  * segment has blocks, each adds one block. So no statement waits for a whole segment, and keys that
@@ -64,8 +63,12 @@ public final class KeySieve {
     return complete;
   }
 
-  /** Notes searches that have each read a block in vain. */
-  public void missed(int count, SealedRows.Reader reader) {
+  /**
+   * Notes searches that have each read a block in vain.
+   *
+   * @param isUnique whether writers need the sieve too
+   */
+  public void missed(int count, boolean isUnique, SealedRows.Reader reader) {
     if (count <= 0 || complete != null || !lock.tryLock()) {
       return;
     }
@@ -74,7 +77,10 @@ public final class KeySieve {
       missCount += count;
       if (begun == null && missCount > blockCount) {
         missCount = 0;
-        long bytes = room.take(this, (long) rowCount * KeyBits.BYTES_A_KEY);
+        long bytes =
+            isUnique || room.hasSpare()
+                ? room.take(this, (long) rowCount * KeyBits.BYTES_A_KEY)
+                : 0;
         begun = bytes == 0 ? null : new KeyBits(bytes);
       }
       if (begun != null) {

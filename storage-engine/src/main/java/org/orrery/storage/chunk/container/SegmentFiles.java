@@ -22,6 +22,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.storage.api.schema.ColumnSchema;
@@ -371,6 +372,15 @@ public final class SegmentFiles implements SegmentOpener {
   }
 
   /**
+   * Whether readers fetch scattered rows: of a plain table, or by an index on neither series nor
+   * time.
+   */
+  private static boolean isLookedUp(TableSchema schema) {
+    return schema.partitioning() == null
+        || Each.any(schema.indexes(), index -> !schema.sortColumnIds().contains(index.getFirst()));
+  }
+
+  /**
    * Makes a segment durable under its name, and its map if the map needs a file.
    *
    * @param names old ids of its rows, asked for once they are written; without any there is no map
@@ -391,6 +401,9 @@ public final class SegmentFiles implements SegmentOpener {
     }
     SegmentFile file;
     try (var writer = new SegmentWriter(files, temporary, meta, columns, isDense())) {
+      if (isLookedUp(schema)) {
+        writer.expectLookUps();
+      }
       rows.accept(writer);
       SegmentSummary summary = writer.finish();
       // Not of the file as it is read: what a disk once read wrongly would be damaged for good.

@@ -34,6 +34,11 @@ final class SieveRoom {
     return given;
   }
 
+  /** Whether there is room beside the half that is left to unique keys. */
+  synchronized boolean hasSpare() {
+    return bytes < bytesMax / 2;
+  }
+
   synchronized void giveBack(KeySieve sieve) {
     bytes -= Objects.requireNonNullElse(taken.remove(sieve), 0L);
   }

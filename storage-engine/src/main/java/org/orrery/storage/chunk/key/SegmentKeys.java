@@ -177,7 +177,7 @@ final class SegmentKeys implements AutoCloseable {
         bits == null ? null : passing(bits, keys, positions, count),
         visitor);
     if (sieve != null) {
-      sieve.missed(missCount, Objects.requireNonNull(reader));
+      sieve.missed(missCount, /* isUnique= */ true, Objects.requireNonNull(reader));
     }
   }
 

@@ -270,11 +270,20 @@ public final class ChunkScan {
     long first = RowIds.sealed(segment.file().container(), 0);
     int rows = segment.rows().rowCount();
     try {
-      FirstRowsSource few = FirstRowsSource.of(segment, reader, request, ownDeletes, rivals);
-      if (few != null) {
-        return few;
+      // The rows of a few identifiers are found sooner than the first rows of all.
+      int identifiers = lookup == null ? 0 : lookup.identifierCount(segment.rows());
+      boolean isLookupFirst = identifiers > 0 && !FirstRowsSource.areAtHand(segment, request);
+      WantedRows found =
+          lookup != null && isLookupFirst ? lookup.in(segment.rows(), reader, first) : null;
+      if (found == null || found.count() > (long) identifiers * WantedRows.FEW) {
+        FirstRowsSource few = FirstRowsSource.of(segment, reader, request, ownDeletes, rivals);
+        if (few != null) {
+          return few;
+        }
       }
-      WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader, first);
+      if (lookup != null && !isLookupFirst) {
+        found = lookup.in(segment.rows(), reader, first);
+      }
       if (found != null && (found.areFew() || found.areScattered())) {
         return gathered(segment, reader, request, ownDeletes, found);
       }

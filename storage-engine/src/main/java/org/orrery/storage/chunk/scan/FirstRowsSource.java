@@ -107,6 +107,16 @@ final class FirstRowsSource extends BlockSource {
             listed(enough, segment.rows(), reader, request));
   }
 
+  /** Whether a segment has the first rows of a request at hand, and they fit into one block. */
+  static boolean areAtHand(SegmentView segment, ScanRequest request) {
+    ScanRequest.FirstOf wanted = request.firstOf();
+    FirstRows known =
+        wanted == null
+            ? null
+            : segment.rows().indexes().firstRows().get(FirstRows.byId(request.schema(), wanted));
+    return known != null && known != FirstRows.NONE && known.count() <= Batch.ROWS_MAX;
+  }
+
   /** Searches many first rows for a few series, in whose order they are; else null. */
   private static int @Nullable [] listed(
       FirstRows first, SealedRows rows, SealedRows.Reader reader, ScanRequest request) {

@@ -21,6 +21,7 @@ import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
+import org.orrery.storage.kernel.RadixSort;
 import org.orrery.storage.kernel.SortKernels;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.mvcc.StagedRows;
@@ -92,25 +93,9 @@ public final class RowFetch implements AutoCloseable {
   /** Indexes of the names, ascending by name. */
   private static int[] order(long[] ids) {
     var order = new int[ids.length];
-    if (SortKernels.isAscending(ids, ids.length)) {
-      Arrays.setAll(order, i -> i);
-      return order;
-    }
-    long[] sorted = ids.clone();
-    Arrays.sort(sorted);
-    // How many of the equal names that begin at a place are entered.
-    var entered = new int[ids.length];
-    for (int i = 0; i < ids.length; i++) {
-      int first = 0;
-      for (int end = sorted.length; first < end; ) {
-        int middle = (first + end) >>> 1;
-        if (sorted[middle] < ids[i]) {
-          first = middle + 1;
-        } else {
-          end = middle;
-        }
-      }
-      order[first + entered[first]++] = i;
+    Arrays.setAll(order, i -> i);
+    if (!SortKernels.isAscending(ids, ids.length)) {
+      new RadixSort(order, ids.clone()).sort(0, ids.length);
     }
     return order;
   }

@@ -280,10 +280,7 @@ public final class RowLookup {
       Vector missing = Vector.of(first.kind(), first.missingValue());
       return wanted.pruners().getFirst().wants(missing, 0) ? null : new WantedRows(new int[0], 0);
     }
-    KeySieve sieve =
-        hasRivals && isOfUniqueKey(wanted)
-            ? KeySieve.of(rows, wanted.index(), wanted.columns())
-            : null;
+    KeySieve sieve = sieve(rows, wanted);
     KeyBits bits = sieve == null ? null : sieve.bits();
     KeyRanges passing = bits == null ? wanted : sifted(wanted, bits);
     WantedRows found =
@@ -291,9 +288,43 @@ public final class RowLookup {
             ? new WantedRows(new int[0], 0)
             : search(rows, reader, passing, areScattered);
     if (sieve != null && bits == null && found != null) {
-      sieve.missed(countWithinBounds(wanted, reader) - found.count(), reader);
+      sieve.missed(
+          countWithinBounds(wanted, reader) - found.count(), isOfUniqueKey(wanted), reader);
     }
     return found;
+  }
+
+  /**
+   * The sieve of a key that most segments lack: a unique one, or an identifier among many chunks.
+   */
+  private @Nullable KeySieve sieve(SealedRows rows, KeyRanges wanted) {
+    boolean isRare =
+        (hasRivals && isOfUniqueKey(wanted))
+            || (!isPlain && wanted.columns().size() == 1 && isOfIdentifiers(rows, wanted));
+    return isRare
+        ? KeySieve.of(rows, wanted.index().subList(0, wanted.columns().size()), wanted.columns())
+        : null;
+  }
+
+  /** Whether an index is asked for values of a column that has no part in the order of the rows. */
+  private static boolean isOfIdentifiers(SealedRows rows, KeyRanges wanted) {
+    return (wanted.columns().size() > 1 || wanted.isOfValues())
+        && wanted.ranges().getFirst().low() != null
+        && !rows.meta().isSortedBy(wanted.index().getFirst());
+  }
+
+  /** For how many identifiers, such as traces or orders, a scan of first rows asks an index. */
+  int identifierCount(SealedRows rows) {
+    if (request.firstOf() == null) {
+      return 0;
+    }
+    for (KeyRanges each : keys) {
+      if (isOfIdentifiers(rows, each)) {
+        List<Object> listed = each.ranges().getFirst().anyOf();
+        return listed == null ? 1 : listed.size();
+      }
+    }
+    return 0;
   }
 
   private boolean isOfUniqueKey(KeyRanges wanted) {
