@@ -123,7 +123,7 @@ public final class CatalogChange {
     }
     AclEntry kept = lists;
     for (int part : lists.lists().keySet()) {
-      if (part > 0 && after.columns().stream().noneMatch(column -> column.number() == part)) {
+      if (part > 0 && after.columnNumbered(part) == null) {
         kept = kept.with(part, null);
       }
     }

@@ -1,7 +1,7 @@
 package org.orrery.sql.catalog;
 
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public record CommentEntry(int classOid, int oid, Map<Integer, String> texts)
 
   /** With another comment on a part; null for none. */
   public CommentEntry with(int part, @Nullable String text) {
-    var next = new TreeMap<>(texts);
+    var next = new HashMap<>(texts);
     if (text == null) {
       next.remove(part);
     } else {

@@ -161,7 +161,7 @@ final class Comments {
     }
     CommentEntry kept = comments;
     for (int part : comments.texts().keySet()) {
-      if (part != 0 && after.columns().stream().noneMatch(column -> column.number() == part)) {
+      if (part != 0 && after.columnNumbered(part) == null) {
         kept = kept.with(part, null);
       }
     }

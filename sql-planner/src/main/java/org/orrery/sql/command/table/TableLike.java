@@ -1,5 +1,6 @@
 package org.orrery.sql.command.table;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.parser.PgParser;
@@ -105,12 +107,7 @@ final class TableLike {
                 SqlNames.schema(catalog, alteration.table().schemaOid()),
                 alteration.table().name()),
             OrreryException.NO_POSITION);
-    for (ColumnEntry column : columns) {
-      comment(
-          ObjectAddress.column(sourceOid, column.number()),
-          ObjectAddress.column(
-              oid, ColumnCommands.column(alteration.table(), column.name()).number()));
-    }
+    commentColumns(alteration.table());
     if (including.contains(LikeOption.CONSTRAINTS)
         && (catalog.relation(sourceOid) instanceof ChunkRelation chunk
                 ? chunk.described()
@@ -136,6 +133,24 @@ final class TableLike {
     if (including.contains(LikeOption.STATISTICS)
         && catalog.relation(sourceOid) instanceof TableEntry source) {
       new StatisticsCommands(session).copy(source, alteration.table(), this::comment);
+    }
+  }
+
+  private void commentColumns(TableEntry table) {
+    CommentEntry source = session.catalog().comment(SystemClasses.PG_CLASS, sourceOid);
+    if (source == null || !including.contains(LikeOption.COMMENTS)) {
+      return;
+    }
+    CommentEntry there = session.catalog().comment(SystemClasses.PG_CLASS, table.oid());
+    var texts = new HashMap<Integer, String>(there == null ? Map.of() : there.texts());
+    for (ColumnEntry column : columns) {
+      String text = source.texts().get(column.number());
+      if (text != null) {
+        texts.put(ColumnCommands.column(table, column.name()).number(), text);
+      }
+    }
+    if (!texts.isEmpty()) {
+      session.put(new CommentEntry(SystemClasses.PG_CLASS, table.oid(), texts));
     }
   }
 
