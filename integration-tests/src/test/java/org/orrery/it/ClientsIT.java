@@ -285,6 +285,31 @@ class ClientsIT {
   }
 
   @Test
+  void aPortalSkipsLockedRowsAndLocksOnlyThoseItGives() throws SQLException {
+    requireNonNull(subject).execute("CREATE TABLE tasks AS SELECT generate_series(1, 50) AS id");
+    var taken = new ArrayList<Integer>();
+
+    try (Connection first = connect();
+        Connection second = connect()) {
+      for (Connection worker : List.of(first, second)) {
+        worker.setAutoCommit(false);
+        try (Statement statement = worker.createStatement()) {
+          statement.setMaxRows(2);
+          try (ResultSet rows =
+              statement.executeQuery("SELECT id FROM tasks ORDER BY id FOR UPDATE SKIP LOCKED")) {
+            while (rows.next()) {
+              taken.add(rows.getInt(1));
+              worker.createStatement().execute("DELETE FROM tasks WHERE id = " + taken.getLast());
+            }
+          }
+        }
+      }
+    }
+
+    assertThat(taken).containsExactly(1, 2, 3, 4);
+  }
+
+  @Test
   void aPortalMakesNoCallsForRowsThatAreNotFetched() throws SQLException {
     requireNonNull(subject).execute("CREATE SEQUENCE fetched");
     try (Connection connection = connect();

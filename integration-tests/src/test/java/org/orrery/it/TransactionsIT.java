@@ -58,6 +58,7 @@ class TransactionsIT {
             "waits",
             "rows",
             "locks",
+            "queues",
             "sessions",
             "advisory",
             "conflicts",

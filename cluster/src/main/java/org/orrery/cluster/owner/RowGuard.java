@@ -120,13 +120,13 @@ final class RowGuard {
     boolean[] locked = new boolean[rowIds.length];
     for (int i = 0; i < rowIds.length; i++) {
       try {
-        long name = free(rowIds[i], snapshot, request.lock(), proposed, !request.skipHeld());
+        long name = free(rowIds[i], snapshot, request.lock(), proposed, !request.skipsHeld());
         if (name != GONE) {
           take(name, request);
           locked[i] = true;
         }
       } catch (OrreryException e) {
-        if (!request.skipHeld() || !(e.getCause() instanceof HeldByOther)) {
+        if (!request.skips(e)) {
           throw e;
         }
       }

@@ -1,6 +1,9 @@
 package org.orrery.cluster.owner;
 
+import org.orrery.base.error.OrreryException;
+import org.orrery.storage.api.ConcurrentChange;
 import org.orrery.storage.api.RowLock;
+import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.Snapshot;
 
 /**
@@ -9,10 +12,21 @@ import org.orrery.storage.api.Snapshot;
  * @param sub the sub-transaction whose rollback releases them
  * @param snapshot what the statement sees
  * @param rowIds not to be modified
- * @param skipHeld whether rows that others hold are left out
+ * @param policy says which rows are left out; the owner never waits
  */
 public record RowLockRequest(
-    long transactionId, int sub, Snapshot snapshot, long[] rowIds, RowLock lock, boolean skipHeld) {
+    long transactionId, int sub, Snapshot snapshot, long[] rowIds, RowLock lock, RowWait policy) {
+
+  boolean skipsHeld() {
+    return policy == RowWait.SKIP_LOCKED || policy == RowWait.SKIP_CHANGED;
+  }
+
+  /** Whether a row is left out for which locking has failed like this. */
+  boolean skips(OrreryException error) {
+    return error.getCause() instanceof HeldByOther
+        ? skipsHeld()
+        : error.getCause() instanceof ConcurrentChange && policy == RowWait.SKIP_CHANGED;
+  }
 
   /** The snapshot as the transaction has it once it has written. */
   Snapshot ownSnapshot() {

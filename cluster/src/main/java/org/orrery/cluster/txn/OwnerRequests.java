@@ -242,7 +242,7 @@ final class OwnerRequests {
             snapshot,
             rowIds,
             lock,
-            wait == RowWait.SKIP_LOCKED);
+            wait == RowWait.SKIP_CHANGED && isolation.isRepeatable() ? RowWait.SKIP_LOCKED : wait);
     ShardOwners owners = lockedShards.add(place.shard(), rowIds.length);
     if (wait == RowWait.BLOCK) {
       return waits.await(() -> owners.lock(schema, place, request));

@@ -49,6 +49,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private Snapshot snapshot;
   private @Nullable List<KeyChanges> heldChanges;
   private boolean mayHeldBeGone;
+  private boolean hasGivenRows;
   private final @Nullable Object[] parameters;
   private final Scheduler scheduler;
   private final QueryMemory memory;
@@ -121,6 +122,16 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
       again.measures = measures;
     }
     return again;
+  }
+
+  /** Says that its reader has rows, so that the statement cannot run again. */
+  public void markRowsGiven() {
+    hasGivenRows = true;
+  }
+
+  /** See {@link #markRowsGiven}. */
+  public boolean hasGivenRows() {
+    return hasGivenRows;
   }
 
   /** The same execution for another thread, which binds outer rows of its own and closes it. */

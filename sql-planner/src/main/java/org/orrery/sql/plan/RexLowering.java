@@ -278,8 +278,8 @@ final class RexLowering {
     } else if (subquery.kind() == Expr.Subquery.Kind.ANY && subquery.correlation() < 0) {
       plan = new DecidingRows(subquery.operators().getFirst(), context).of(plan);
     } else if (subquery.kind() == Expr.Subquery.Kind.EXISTS
-        && Plans.hasExpression(plan, Exprs::changesState)) {
-      // A limit saves calls with effects.
+        && (Plans.hasExpression(plan, Exprs::changesState) || Plans.rowLock(plan) != null)) {
+      // A limit saves calls with effects, and locks.
       plan = Plans.first(plan, 1);
     } else if (subquery.kind() == Expr.Subquery.Kind.EXISTS
         && subquery.correlation() < 0

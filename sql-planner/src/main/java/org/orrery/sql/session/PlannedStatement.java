@@ -133,6 +133,17 @@ public record PlannedStatement(
     return false;
   }
 
+  /**
+   * Whether a cursor locks only the rows that are fetched, also while its transaction writes. That
+   * takes SKIP LOCKED, which may pass over a changed row instead of running again.
+   */
+  public boolean locksAsFetched() {
+    return locksRows()
+        && !callsWriter()
+        && Plans.skipsLockedRows(plan)
+        && !Plans.has(plan, PhysicalPlan.SystemScan.class::isInstance);
+  }
+
   /** How it or one of its subqueries locks rows; null if none does. */
   public @Nullable RowLock rowLock() {
     var found = new ArrayList<RowLock>(0);

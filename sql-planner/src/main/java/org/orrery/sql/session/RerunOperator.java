@@ -89,7 +89,12 @@ public final class RerunOperator implements Operator {
       savepoint = context.transaction().savepoint();
     }
     try {
-      return SessionAccess.of(context).rerunPoint().<@Nullable Batch>repeat(context, this::run);
+      Batch first =
+          SessionAccess.of(context).rerunPoint().<@Nullable Batch>repeat(context, this::run);
+      if (isCursor) {
+        context.markRowsGiven();
+      }
+      return first;
     } finally {
       if (savepoint > 0) {
         context.transaction().release(savepoint);
@@ -101,6 +106,9 @@ public final class RerunOperator implements Operator {
     context = execution;
     try {
       prepareForWrites();
+      if (fence > 0) {
+        context.hideWrites(fence);
+      }
       var factory = new OperatorFactory(context);
       rows =
           isCursor
@@ -112,7 +120,7 @@ public final class RerunOperator implements Operator {
       return kept == null ? rows.next() : kept.next();
     } catch (OrreryException e) {
       if (e.getCause() instanceof ConcurrentChange) {
-        close();
+        closeRun();
         if (savepoint > 0) {
           context.undo(savepoint);
         } else if (!planned.isWriting() && planned.callsWriter()) {
@@ -125,29 +133,41 @@ public final class RerunOperator implements Operator {
 
   /**
    * Whether the transaction may write before the query goes on. That is so if its own calls have
-   * effects, or it reads a large table: it is then blind to all later writes.
+   * effects, it reads a large table or it locks rows as they are fetched. It is then blind to all
+   * later writes.
    */
   public boolean bearsWrites() {
-    if (rows == null && !planned.locksRows()) {
+    if (planned.locksRows() && !locksAsFetched()) {
+      return false;
+    }
+    if (rows == null) {
       prepareForWrites();
     }
-    return isBlind && !planned.locksRows();
+    return isBlind;
+  }
+
+  private boolean locksAsFetched() {
+    return isCursor && planned.locksAsFetched();
   }
 
   /**
    * Sets a fence if a query may read tables, itself or in a stable function, after its volatile
-   * functions have written. A snapshot from before the transaction's first write needs none.
+   * functions have written. A snapshot from before the transaction's first write needs none, unless
+   * a second run may replace it.
    */
   private void prepareForWrites() {
     PhysicalPlan plan = planned.plan();
-    if (isBlind || planned.isWriting() || !(hasCallsBetweenWrites() || pausesInLargeTable())) {
+    if (isBlind || planned.isWriting()) {
       return;
     }
-    isBlind = true;
-    if (context.snapshot().transactionId() != 0
-        && (Plans.scansStorage(plan) || Plans.hasExpression(plan, RerunOperator::sharesSnapshot))) {
+    boolean isLocking = locksAsFetched();
+    isBlind = isLocking || hasCallsBetweenWrites() || pausesInLargeTable();
+    if (isLocking
+        || (isBlind
+            && context.snapshot().transactionId() != 0
+            && (Plans.scansStorage(plan)
+                || Plans.hasExpression(plan, RerunOperator::sharesSnapshot)))) {
       fence = context.transaction().fence();
-      context.hideWrites(fence);
     }
   }
 
@@ -186,7 +206,8 @@ public final class RerunOperator implements Operator {
   private static boolean locksFirst(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.Project project -> locksFirst(project.input());
-      case PhysicalPlan.Limit limit -> locksFirst(limit.input());
+      case PhysicalPlan.Limit limit ->
+          limit.input() instanceof PhysicalPlan.LockRows && limit.tieKeys().isEmpty();
       default -> plan instanceof PhysicalPlan.LockRows;
     };
   }
@@ -204,13 +225,25 @@ public final class RerunOperator implements Operator {
     return error.causedBy(new IllegalStateException("the statement cannot run again", error));
   }
 
-  @Override
-  public void close() {
+  /** Ends a run before the next. A cursor stays blind to what was written since it was opened. */
+  private void closeRun() {
+    closeRows();
+    if (!locksAsFetched()) {
+      close();
+    }
+  }
+
+  private void closeRows() {
     if (rows != null) {
       rows.close();
       rows = null;
       kept = null;
     }
+  }
+
+  @Override
+  public void close() {
+    closeRows();
     isBlind = false;
     if (fence > 0) {
       int former = fence;

@@ -7,5 +7,10 @@ public enum RowWait {
   /** {@code 55P03}. */
   NOWAIT,
   /** It is left out. */
-  SKIP_LOCKED
+  SKIP_LOCKED,
+  /**
+   * It is left out. At READ COMMITTED, so is a row that another transaction has held and changed
+   * since the snapshot. This is for a statement that cannot run again.
+   */
+  SKIP_CHANGED
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.Operator;
@@ -12,21 +13,23 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
+import org.orrery.sql.exec.write.LockRowsOperator;
 
 /**
- * Runs a plan whose calls have effects for no more rows than its reader needs. So {@code WHERE
- * pg_try_advisory_lock(id) LIMIT 1} takes one lock, not one for each row of a batch.
+ * Runs a plan with row locks, or calls with effects, for no more rows than its reader needs. So
+ * {@code WHERE pg_try_advisory_lock(id) LIMIT 1} takes one lock, not one for each row of a batch.
  *
  * @param needed how many more rows the reader needs
  */
 record NeededRows(OperatorFactory factory, LongSupplier needed) {
 
-  /** Whether the calls at the top of a plan must see no row in vain. */
+  /** Whether the locks or calls at the top of a plan must see no row in vain. */
   static boolean matter(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.Project project ->
@@ -49,6 +52,7 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
       case PhysicalPlan.Values values ->
           Exprs.any(values.rows().expressions(), each -> Exprs.has(each, Exprs::changesState));
       case PhysicalPlan.Spool spool -> matter(spool.input());
+      case PhysicalPlan.LockRows _ -> true;
       default -> false;
     };
   }
@@ -139,6 +143,11 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
               factory.expressions());
       case PhysicalPlan.TableScan scan -> of(filterApart(scan), above);
       case PhysicalPlan.Sort sort -> inOrder(sort, above);
+      // A cursor that has given rows cannot run again, so it must be able to skip a changed row.
+      case PhysicalPlan.LockRows lock
+          when !Exprs.any(above, Exprs::mayWrite)
+              && (!factory.isOfCursor() || lock.skipsLocked()) ->
+          locked(lock, _ -> Math.max(1, needed.getAsLong()), factory);
       case PhysicalPlan.Values values -> new ValuesOperator(values, factory.expressions(), 1);
       case PhysicalPlan.ProjectSet sets -> {
         // Nobody knows how many rows a call will give.
@@ -156,6 +165,28 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
           new SliceOperator(new AppendOperator(append, factory, this::of), needed);
       default -> new SliceOperator(factory.input(plan, above), needed);
     };
+  }
+
+  /** Locks rows in rounds; see {@link LockRowsOperator}. */
+  static Operator locked(
+      PhysicalPlan.LockRows lock, LongUnaryOperator round, OperatorFactory factory) {
+    return new LockRowsOperator(
+        lock, rest -> new NeededRows(factory, rest).toLock(lock.input()), factory.context(), round);
+  }
+
+  private Operator toLock(PhysicalPlan plan) {
+    long rows = needed.getAsLong();
+    boolean isFew = rows < Long.MAX_VALUE;
+    boolean isSorted = Pipelines.isOverSort(plan);
+    if (isFew && factory.isCounted(plan) && (!isSorted || isTestedInOrder(plan))) {
+      return of(plan);
+    }
+    if (!isSorted) {
+      return isFew ? JoinInRounds.of(plan, rows, factory) : factory.create(plan);
+    }
+    return isFew && factory.isOfCursor()
+        ? factory.sortedForCursor(plan)
+        : factory.overSort(plan, sort -> factory.inOrder(sort, rows));
   }
 
   private Operator inOrder(PhysicalPlan.Sort sort, List<Expr> above) {

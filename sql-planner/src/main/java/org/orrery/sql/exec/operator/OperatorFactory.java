@@ -65,7 +65,6 @@ import org.orrery.sql.exec.top.TimeOrder;
 import org.orrery.sql.exec.top.TopByTime;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
-import org.orrery.sql.exec.write.LockRowsOperator;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
@@ -183,7 +182,8 @@ public final class OperatorFactory implements Portioning.Factory {
     whole = plan;
     isOfCursor = true;
     Portioning.beforeCursor(plan, context);
-    if (isCounted(plan) && Plans.hasExpression(plan, Exprs::changesState)) {
+    if (isCounted(plan)
+        && (Plans.hasExpression(plan, Exprs::changesState) || Plans.skipsLockedRows(plan))) {
       return whole(new NeededRows(this, needed).of(plan));
     }
     return whole(
@@ -198,7 +198,6 @@ public final class OperatorFactory implements Portioning.Factory {
   }
 
   private Operator ofCursor(PhysicalPlan.Sort sort) {
-
     Operator ordered = OrderedScanOperator.ofCursor(sort, this);
     return ordered == null ? EarlyRows.ofCursor(sort, this) : ordered;
   }
@@ -489,7 +488,7 @@ public final class OperatorFactory implements Portioning.Factory {
   }
 
   /** Whether a plan below a limit must run for the needed rows only. */
-  private boolean isCounted(PhysicalPlan plan) {
+  boolean isCounted(PhysicalPlan plan) {
     return context.measures() == null && NeededRows.matter(plan);
   }
 
@@ -544,22 +543,14 @@ public final class OperatorFactory implements Portioning.Factory {
   }
 
   private Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {
-    if (rowsNeeded < Long.MAX_VALUE
-        && isCounted(lock.input())
-        && (!isOverSort(lock.input()) || NeededRows.isTestedInOrder(lock.input()))) {
-      return new LockRowsOperator(
-          lock, needed -> new NeededRows(this, needed).of(lock.input()), context, rowsNeeded);
-    }
-    boolean isFew = rowsNeeded < Long.MAX_VALUE;
-    Operator input =
-        isOverSort(lock.input())
-            ? overSort(lock.input(), sort -> inOrder(sort, rowsNeeded))
-            : isFew ? JoinInRounds.of(lock.input(), rowsNeeded, this) : create(lock.input());
-    return new LockRowsOperator(lock, _ -> input, context, rowsNeeded);
+    return NeededRows.locked(lock, count -> rowsNeeded - count, this);
   }
 
-  private Operator overSort(
-      PhysicalPlan plan, Function<PhysicalPlan.Sort, Operator> operatorOfSort) {
+  boolean isOfCursor() {
+    return isOfCursor;
+  }
+
+  Operator overSort(PhysicalPlan plan, Function<PhysicalPlan.Sort, Operator> operatorOfSort) {
     return switch (plan) {
       case PhysicalPlan.Sort sort ->
           MeasuredOperator.of(

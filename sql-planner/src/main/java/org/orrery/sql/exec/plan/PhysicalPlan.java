@@ -352,6 +352,11 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
         RowLock lock,
         RowWait policy) {}
 
+    /** Whether the locks of all tables have SKIP LOCKED. */
+    public boolean skipsLocked() {
+      return tables.stream().allMatch(table -> table.policy() == RowWait.SKIP_LOCKED);
+    }
+
     @Override
     public List<SqlType> types() {
       return input.types();

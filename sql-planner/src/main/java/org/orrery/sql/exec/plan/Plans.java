@@ -452,6 +452,12 @@ public final class Plans {
     return null;
   }
 
+  /** Whether a plan locks rows, and all its locks have SKIP LOCKED. */
+  public static boolean skipsLockedRows(PhysicalPlan plan) {
+    return has(plan, PhysicalPlan.LockRows.class::isInstance)
+        && !has(plan, node -> node instanceof PhysicalPlan.LockRows lock && !lock.skipsLocked());
+  }
+
   /** Whether a plan has a recursion. */
   public static boolean isRecursive(PhysicalPlan plan) {
     return has(plan, node -> node instanceof PhysicalPlan.RecursiveUnion);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -16,12 +17,13 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * Locks the rows that its input was made of, in order, and leaves out the rows that cannot be
- * locked. All rows are locked before the first row is given, so that the statement can start again
- * until then; but no more rows than {@code rowsNeeded}.
+ * locked. It works in rounds, and locks all rows of a round before it gives the first. So a
+ * statement with one round can start again until then.
  */
 public final class LockRowsOperator implements Operator {
 
@@ -29,49 +31,69 @@ public final class LockRowsOperator implements Operator {
   private final Operator input;
   private final ExecutionContext context;
   private final QueryMemory.Share memory;
-  private final long rowsNeeded;
+  private final LongUnaryOperator round;
   private long count;
-  private final RowStore rows;
+
+  /** The count at which this round ends. */
+  private long end;
+
+  private @Nullable Batch batch;
+  private int passed;
+  private boolean isInputOver;
+  private RowStore rows;
   private RowStore.@Nullable Reader locked;
 
-  /** Locks the rows of an input that may ask how many more are needed. */
+  /**
+   * Locks the rows of an input that may ask how many more are needed.
+   *
+   * @param round says how many rows the next round locks, given the rows of the rounds before
+   */
   public LockRowsOperator(
       PhysicalPlan.LockRows plan,
       Function<LongSupplier, Operator> input,
       ExecutionContext context,
-      long rowsNeeded) {
+      LongUnaryOperator round) {
     this.plan = plan;
-
     this.context = context;
     this.memory = context.memory().share("FOR UPDATE");
-    this.rowsNeeded = rowsNeeded;
+    this.round = round;
+    this.end = round.applyAsLong(0);
     this.rows = new RowStore(plan.types());
-    this.input = input.apply(() -> rowsNeeded - count);
+    this.input = input.apply(() -> end - count);
   }
 
   @Override
   public @Nullable Batch next() {
-    if (locked == null) {
-      lockAll();
-      locked = rows.reader();
+    Batch more = locked == null ? null : locked.next();
+    if (more != null || isInputOver) {
+      return more;
     }
+    end = count + Math.min(round.applyAsLong(count), Long.MAX_VALUE - count);
+    if (rows.rowCount() > 0) {
+      rows.close();
+      rows = new RowStore(plan.types());
+    }
+    lockRound();
+    locked = rows.reader();
     return locked.next();
   }
 
-  private void lockAll() {
-    while (count < rowsNeeded) {
-      Batch batch = input.next();
+  private void lockRound() {
+    while (count < end) {
+      if (batch == null || passed == batch.size()) {
+        batch = input.next();
+        passed = 0;
+      }
       if (batch == null) {
-        break;
+        isInputOver = true;
+        return;
       }
-      for (int from = 0; from < batch.size() && count < rowsNeeded; ) {
-        context.checkCancelled();
-        int to = (int) Math.min(batch.size(), from + (rowsNeeded - count));
-        Batch part = lock(batch, from, to);
-        rows.append(part);
-        count += part.size();
-        from = to;
-      }
+      context.checkCancelled();
+      int to = passed + (int) Math.min(batch.size() - passed, end - count);
+      Batch part = lock(batch, passed, to);
+      passed = to;
+      rows.append(part);
+      count += part.size();
       memory.hold(rows);
     }
   }
@@ -106,7 +128,7 @@ public final class LockRowsOperator implements Operator {
                         ids,
                         ids.length,
                         table.lock(),
-                        table.policy());
+                        policy(table));
             for (int i = 0; i < done.length; i++) {
               isLocked[ofChunk.get(i)] = done[i];
             }
@@ -120,6 +142,12 @@ public final class LockRowsOperator implements Operator {
       }
     }
     return batch.at(positions, kept);
+  }
+
+  private RowWait policy(PhysicalPlan.LockRows.Table table) {
+    return table.policy() == RowWait.SKIP_LOCKED && context.hasGivenRows()
+        ? RowWait.SKIP_CHANGED
+        : table.policy();
   }
 
   private static TableSchema schemaOf(PhysicalPlan.LockRows.Table table, Batch batch, int row) {

@@ -59,14 +59,18 @@ public final class QueryExecution implements Execution {
     context.measure(measures);
   }
 
-  /** A query then makes its calls with effects only for the rows that are fetched. */
+  /**
+   * A query then makes its calls with effects, and skips locked rows, only for the rows that are
+   * fetched.
+   */
   @Override
   public void mayStopEarly() {
     mayPause = true;
     isCursor |=
         !planned.isWriting()
-            && !planned.locksRows()
-            && Plans.hasExpression(planned.plan(), Exprs::changesState);
+            && (planned.locksRows()
+                ? planned.locksAsFetched()
+                : Plans.hasExpression(planned.plan(), Exprs::changesState));
   }
 
   @Override

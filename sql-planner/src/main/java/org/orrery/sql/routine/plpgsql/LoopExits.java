@@ -3,6 +3,7 @@ package org.orrery.sql.routine.plpgsql;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Branch;
@@ -26,7 +27,8 @@ final class LoopExits {
     return query instanceof SelectStatement select
         && !select.isSelectInto()
         && select.limit() == null
-        && select.locking().isEmpty()
+        && Each.all(
+            select.locking(), each -> each.lockWait() == SelectStatement.LockWait.SKIP_LOCKED)
         && (select.with() == null || !select.with().isWriting())
         && new LoopExits(loop.name()).mayLeave(loop.body());
   }
