@@ -104,7 +104,6 @@
               <!-- A second JVM would start a second cluster, which costs what it saves. -->
               <forkCount>1</forkCount>
               <reportsDirectory>${project.build.directory}/follower-reports</reportsDirectory>
-              <summaryFile>${project.build.directory}/follower-reports/summary.xml</summaryFile>
               <systemPropertyVariables>
                 <orrery.it.subject>follower</orrery.it.subject>
               </systemPropertyVariables>
