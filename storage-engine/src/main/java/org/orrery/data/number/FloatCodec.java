@@ -26,6 +26,8 @@ public final class FloatCodec implements TypeCodec {
   /** The bits of a double's mantissa that a float lacks. */
   private static final int FLOAT_LOST_BITS = 29;
 
+  private static final FloatCodec DOUBLES = new FloatCodec(false);
+
   private final boolean isSingle;
   private final String typeName;
 
@@ -50,7 +52,12 @@ public final class FloatCodec implements TypeCodec {
   /** Reads a text as {@code float8} does. */
   public static double parseDouble(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return new FloatCodec(false).parse(bytes, 0, bytes.length);
+    return parseDouble(bytes, 0, bytes.length);
+  }
+
+  /** Reads some bytes as {@code float8} does. */
+  public static double parseDouble(byte[] text, int offset, int length) {
+    return DOUBLES.parse(text, offset, length);
   }
 
   private double parse(byte[] text, int offset, int length) {

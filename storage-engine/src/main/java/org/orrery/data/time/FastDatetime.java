@@ -1,5 +1,7 @@
 package org.orrery.data.time;
 
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Interval;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 
@@ -15,6 +17,8 @@ final class FastDatetime {
 
   private static final int DATE_LENGTH = 10;
   private static final int CLOCK_LENGTH = 8;
+  private static final String DAY = " day";
+  private static final int DAYS_DIGITS_MAX = 9;
   private static final double[] POWERS = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
 
   private FastDatetime() {}
@@ -91,6 +95,27 @@ final class FastDatetime {
     return isUsual
         ? ((hour * 60L + minute) * 60 + second) * Dates.MICROS_PER_SECOND + micros
         : UNUSUAL;
+  }
+
+  /**
+   * The interval of {@code HH:MM:SS[.f]}, {@code N days} or both, as PostgreSQL and pandas write
+   * it; else null.
+   */
+  static @Nullable Interval interval(byte[] text, int offset, int length) {
+    int end = offset + length;
+    int at = offset;
+    int days = 0;
+    for (; at < end && at - offset < DAYS_DIGITS_MAX && Ascii.isDigit(text[at]); at++) {
+      days = 10 * days + text[at] - '0';
+    }
+    if (at == offset || !Ascii.equalsIgnoreCase(text, at, Math.min(end - at, DAY.length()), DAY)) {
+      long micros = time(text, offset, length);
+      return micros == UNUSUAL ? null : new Interval(0, 0, micros);
+    }
+    at += DAY.length();
+    at += at < end && text[at] == 's' ? 1 : 0;
+    long micros = at == end ? 0 : text[at] == ' ' ? time(text, at + 1, end - at - 1) : UNUSUAL;
+    return micros == UNUSUAL ? null : new Interval(0, days, micros);
   }
 
   private static long fraction(byte[] text, int point, int digits) {

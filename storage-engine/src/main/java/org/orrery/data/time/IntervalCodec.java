@@ -21,9 +21,9 @@ public final class IntervalCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    long micros = FastDatetime.time(text, offset, length);
-    if (micros != FastDatetime.UNUSUAL) {
-      store(new Interval(0, 0, micros), typmod, target, row);
+    Interval usual = FastDatetime.interval(text, offset, length);
+    if (usual != null) {
+      store(usual, typmod, target, row);
       return;
     }
     String word = TypeErrors.string(text, offset, length);

@@ -96,12 +96,23 @@ final class RangeCodec implements TypeCodec {
     Vector value = Vector.of(subtype.kind(), bound);
     var text = new ByteSink(32);
     subtype.codec().formatText(value, 0, settings, text);
-    String plain = text.toString();
-    boolean isQuoted =
-        plain.isEmpty()
-            || plain.chars().anyMatch(c -> "\"\\()[],".indexOf(c) >= 0 || Ascii.isSpace(c));
-    sink.writeString(
-        isQuoted ? '"' + plain.replace("\\", "\\\\").replace("\"", "\"\"") + '"' : plain);
+    byte[] plain = text.array();
+    boolean isQuoted = text.length() == 0;
+    for (int i = 0; i < text.length() && !isQuoted; i++) {
+      isQuoted = "\"\\()[],".indexOf(plain[i]) >= 0 || Ascii.isSpace(plain[i]);
+    }
+    if (!isQuoted) {
+      sink.writeBytes(plain, 0, text.length());
+      return;
+    }
+    sink.writeByte('"');
+    for (int i = 0; i < text.length(); i++) {
+      if (plain[i] == '"' || plain[i] == '\\') {
+        sink.writeByte(plain[i]);
+      }
+      sink.writeByte(plain[i]);
+    }
+    sink.writeByte('"');
   }
 
   @Override

@@ -5,9 +5,8 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 
-/** The geometric types; {@link Shape} describes their forms. */
+/** The geometric types; {@link Shape} and {@link ShapeText} describe their forms. */
 record ShapeCodec(Shape.Kind kind) implements TypeCodec {
 
   @Override
@@ -19,12 +18,12 @@ record ShapeCodec(Shape.Kind kind) implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    Shape.parse(kind, TypeErrors.string(text, offset, length)).store(target, row);
+    ShapeText.parse(kind, text, offset, length).store(target, row);
   }
 
   @Override
   public void formatText(Vector source, int row, FormatSettings settings, ByteSink sink) {
-    sink.writeString(Shape.read(kind, source, row).toText(settings));
+    ShapeText.write(Shape.read(kind, source, row), settings.extraFloatDigits(), sink);
   }
 
   @Override
