@@ -55,6 +55,7 @@ class TransactionsIT {
   Stream<DynamicContainer> sessionsMeetAsInPostgres() {
     return Stream.of(
             "relations",
+            "concurrent_indexes",
             "waits",
             "rows",
             "locks",
@@ -103,6 +104,31 @@ class TransactionsIT {
           .singleElement(STRING)
           .contains("" + (100 + writer));
     }
+  }
+
+  /** PostgreSQL's message depends on the phase in which it meets the row. */
+  @Test
+  void aDuplicateThatIsWrittenMeanwhileFailsAConcurrentIndexOnAnExpression() throws SQLException {
+    List<Scenario.Step> steps =
+        List.of(
+            new Scenario.Step("setup", "CREATE TABLE t (id int PRIMARY KEY, name text)"),
+            new Scenario.Step("setup", "INSERT INTO t VALUES (1, 'ann')"),
+            new Scenario.Step("a", "BEGIN"),
+            new Scenario.Step("a", "INSERT INTO t VALUES (2, 'Ann')"),
+            new Scenario.Step("b", "CREATE UNIQUE INDEX CONCURRENTLY i ON t (lower(name))"),
+            new Scenario.Step("a", "COMMIT"),
+            new Scenario.Step(
+                "c", "SELECT indisvalid FROM pg_index WHERE indexrelid = 'i'::regclass"),
+            new Scenario.Step("c", "SELECT count(*) FROM t"));
+
+    Map<String, List<String>> results =
+        ScenarioRunner.play(new Scenario("", steps), () -> requireNonNull(subject).connect());
+
+    assertThat(results.get("b")).singleElement(STRING).contains("(waits) -> 23505");
+    assertThat(results.get("c"))
+        .satisfiesExactly(
+            valid -> assertThat(valid).endsWith("-> f"),
+            count -> assertThat(count).endsWith("-> 2"));
   }
 
   /** PostgreSQL needs no rewrite for the key, and accepts the change. */

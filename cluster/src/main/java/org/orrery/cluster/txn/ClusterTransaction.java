@@ -26,6 +26,7 @@ import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.PlacedChunk;
 import org.orrery.storage.api.PreparedTransaction;
+import org.orrery.storage.api.RowChanges;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.Snapshot;
@@ -34,6 +35,7 @@ import org.orrery.storage.api.lock.SessionLocks;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
+import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.StagedRowIds;
 
 /**
@@ -453,6 +455,13 @@ public final class ClusterTransaction implements Transaction {
     } else {
       copy.accept(newest());
     }
+  }
+
+  @Override
+  public RowChanges changes(long storageId, long earlier, long later) {
+    List<Chunk> chunks = TableCopy.chunksOf(context, id(), storageId);
+    Invariant.check(chunks.size() <= 1, "a plain table has one chunk");
+    return chunks.isEmpty() ? RowChanges.NONE : chunks.getFirst().changes(earlier, later);
   }
 
   /** Appends rows without a look at their unique keys; they must be deleted before any other. */

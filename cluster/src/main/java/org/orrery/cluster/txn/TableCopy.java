@@ -149,13 +149,18 @@ final class TableCopy {
   }
 
   private List<Chunk> chunksOf(long storageId) {
+    return chunksOf(context, transaction.id(), storageId);
+  }
+
+  /** The chunks of a storage, as a transaction sees them. */
+  static List<Chunk> chunksOf(ClusterContext context, long transactionId, long storageId) {
     ChunkIndex index = context.meta().index(storageId);
     List<ChunkPlace> shared =
         index == null ? List.of() : index.overlapping(Long.MIN_VALUE, Long.MAX_VALUE);
     var always = Slice.ofTime(Long.MIN_VALUE, Long.MAX_VALUE);
     List<Chunk> found = new ArrayList<>();
     for (ChunkPlace place :
-        context.chunkViews().of(transaction.id()).seen(storageId, always, shared)) {
+        context.chunkViews().of(transactionId).seen(storageId, always, shared)) {
       Chunk chunk = context.shard(place.shard()).shard().chunk(place.info().chunkId());
       if (chunk != null) {
         found.add(chunk);

@@ -219,6 +219,13 @@ public record IndexEntry(
     return copy.build();
   }
 
+  /** A copy that finds the same rows, but lets them have equal keys. */
+  public IndexEntry withoutUniqueness() {
+    var copy = new Copy();
+    copy.isUnique = false;
+    return copy.build();
+  }
+
   /** A copy whose condition is kept under the number of a storage column. */
   public IndexEntry withConditionStoredAs(int number) {
     var copy = new Copy();

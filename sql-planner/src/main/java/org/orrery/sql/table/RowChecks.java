@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
@@ -142,6 +143,15 @@ public final class RowChecks {
 
   /** {@code 23505 could not create unique index "i"}. */
   public void unique(TableEntry table, IndexEntry index) {
+    unique(table, index, Map.of());
+  }
+
+  /**
+   * The same for the rows that have a listed value in each of some columns.
+   *
+   * @param listed for columns of built-in types, an array of values
+   */
+  public void unique(TableEntry table, IndexEntry index, Map<ColumnEntry, byte[]> listed) {
     var names = new ArrayList<String>();
     var keys = new ArrayList<String>();
     for (IndexEntry.Key key : index.keys()) {
@@ -155,6 +165,16 @@ public final class RowChecks {
     if (index.predicateSql() != null) {
       conditions.add(index.predicateSql());
     }
+    var types = new ArrayList<@Nullable SqlType>();
+    var arrays = new ArrayList<@Nullable Object>();
+    listed.forEach(
+        (column, array) -> {
+          types.add(column.type().array());
+          arrays.add(array);
+          conditions.add(
+              "%s OPERATOR(pg_catalog.=) ANY ($%d)"
+                  .formatted(Deparser.identifier(column.name()), arrays.size()));
+        });
     List<String> values =
         firstRow(
             "SELECT "
@@ -166,7 +186,9 @@ public final class RowChecks {
                 + (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions))
                 + " GROUP BY "
                 + keys.stream().map(RowChecks::grouped).collect(Collectors.joining(", "))
-                + " HAVING count(*) > 1 LIMIT 1");
+                + " HAVING count(*) > 1 LIMIT 1",
+            types,
+            arrays);
     if (values != null) {
       TableEntry holder = holder(table, values);
       ChunkRelation chunk =
@@ -259,11 +281,17 @@ public final class RowChecks {
   }
 
   private @Nullable List<String> firstRow(String sql) {
+    return firstRow(sql, List.of(), List.of());
+  }
+
+  private @Nullable List<String> firstRow(
+      String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
     if (!(PgParser.parse(sql).getFirst().statement() instanceof SelectStatement query)) {
       throw Invariant.broken("not a query: " + sql);
     }
-    var plan = session.authorizeCalls(session.plan(query, List.of(), RowReader.SERVER)).plan();
-    try (Operator operator = new OperatorFactory(session.executionOnNewest()).start(plan)) {
+    var plan = session.authorizeCalls(session.plan(query, types, RowReader.SERVER)).plan();
+    var context = session.execution(parameters, session.transaction().newest());
+    try (Operator operator = new OperatorFactory(context).start(plan)) {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
         if (batch.size() > 0) {
           var values = new ArrayList<String>();

@@ -22,10 +22,12 @@ import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.LockMode;
+import org.orrery.storage.api.schema.TableSchema;
+import org.orrery.storage.api.schema.UniqueKey;
 
 /**
  * Puts a table's rows into a new storage, where what the table computes of them is kept beside
- * them. The table is locked against everybody.
+ * them. No other transaction writes to the table meanwhile, except in {@link #copyConcurrently}.
  */
 public final class TableRewrite {
 
@@ -89,6 +91,43 @@ public final class TableRewrite {
     copy(table, change, "");
   }
 
+  /**
+   * Like {@link #copy}. If it {@link #isConcurrent}, writers go on until shortly before the end.
+   */
+  public void copyConcurrently(TableEntry table, CatalogChange change) {
+    if (!isConcurrent(table)) {
+      session.awaitHolders(table, LockMode.ACCESS_EXCLUSIVE);
+      copy(table, change);
+      return;
+    }
+    UniqueKey identity = Objects.requireNonNull(session.catalog().storageSchema(table).identity());
+    var writes = new ConcurrentWrites(session, table);
+    PhysicalPlan rows = rows(table, table, "");
+    TableEntry moved = move(table, table, change);
+    new ConcurrentCopy(
+            session,
+            table,
+            writes,
+            TableRows.target(session, moved, _ -> false),
+            identity,
+            given -> withDefaults(table, moved, given, (_, value) -> value))
+        .run(rows);
+    session.transaction().bequeath(table.storageId(), moved.storageId(), true);
+  }
+
+  /**
+   * Whether a copy can follow others' writes. It finds the copies of changed rows by a key, and
+   * cannot show its transaction an older snapshot.
+   */
+  public boolean isConcurrent(TableEntry table) {
+    TableSchema schema = session.catalog().storageSchema(table);
+    UniqueKey identity = schema.identity();
+    return table.hypertable() == null
+        && identity != null
+        && schema.isOfColumns(identity)
+        && !session.transaction().snapshot().isKept();
+  }
+
   private void copy(TableEntry table, CatalogChange change, String orderBy) {
     TableEntry moved = run(table, table, change, orderBy, (_, value) -> value);
     session.transaction().bequeath(table.storageId(), moved.storageId(), true);
@@ -101,18 +140,8 @@ public final class TableRewrite {
       String orderBy,
       BiFunction<ColumnEntry, Expr, Expr> changed) {
     ChunkLayout chunks = ChunkLayout.of(session, before);
-    String values =
-        after.columns().stream()
-            .map(column -> value(before, column))
-            .collect(Collectors.joining(", "));
-    String sql = "SELECT " + values + " FROM " + new RowChecks(session).own(before) + orderBy;
-    if (!(PgParser.parse(sql).getFirst().statement() instanceof SelectStatement query)) {
-      throw Invariant.broken("not a query: " + sql);
-    }
-    PhysicalPlan rows = session.plan(query, List.of(), RowReader.SERVER).plan();
-    long storage = session.tables().catalog().allocateOids(1);
-    TableEntry moved = after.withStorage(storage).nextVersion();
-    session.apply(change.put(moved).createStorage(storage).dropStorage(before.storageId()));
+    PhysicalPlan rows = rows(before, after, orderBy);
+    TableEntry moved = move(before, after, change);
     chunks.restore(session, moved);
     // PostgreSQL too rewrites for a computed column, as create_hypertable moves rows.
     boolean keepsRows =
@@ -128,16 +157,32 @@ public final class TableRewrite {
         session,
         before,
         TableRows.target(session, moved, column -> !isThere(before, column)),
-        withDefaults(
-            before,
-            moved,
-            rows,
-            // Keys are computed from the values' bytes.
-            (column, value) -> TypeChange.completed(column.type(), changed.apply(column, value))),
+        withDefaults(before, moved, rows, changed),
         keepsRows);
     if (!frozen.isEmpty()) {
       setFrozenChunks(moved, frozen);
     }
+    return moved;
+  }
+
+  /** Plans the reading of a table's rows, with NULL for the columns that it gains. */
+  private PhysicalPlan rows(TableEntry before, TableEntry after, String orderBy) {
+    String values =
+        after.columns().stream()
+            .map(column -> value(before, column))
+            .collect(Collectors.joining(", "));
+    String sql = "SELECT " + values + " FROM " + new RowChecks(session).own(before) + orderBy;
+    if (!(PgParser.parse(sql).getFirst().statement() instanceof SelectStatement query)) {
+      throw Invariant.broken("not a query: " + sql);
+    }
+    return session.plan(query, List.of(), RowReader.SERVER).plan();
+  }
+
+  /** Gives a table a new, empty storage. */
+  private TableEntry move(TableEntry before, TableEntry after, CatalogChange change) {
+    long storage = session.tables().catalog().allocateOids(1);
+    TableEntry moved = after.withStorage(storage).nextVersion();
+    session.apply(change.put(moved).createStorage(storage).dropStorage(before.storageId()));
     return moved;
   }
 
@@ -161,10 +206,13 @@ public final class TableRewrite {
         session.planner().tableExpressions(after, session.planning()).defaults();
     var values = new ArrayList<Expr>();
     for (int i = 0; i < after.columns().size(); i++) {
-      Expr value = isThere(before, after.columns().get(i)) ? null : defaults.get(i);
+      ColumnEntry column = after.columns().get(i);
+      Expr value = isThere(before, column) ? null : defaults.get(i);
+      var stored = new Expr.Input(i, rows.types().get(i));
+      // Keys are computed from the values' bytes.
       values.add(
           value == null
-              ? changed.apply(after.columns().get(i), new Expr.Input(i, rows.types().get(i)))
+              ? TypeChange.completed(column.type(), changed.apply(column, stored))
               : value);
     }
     session.authorizeCalls(values);

@@ -10,6 +10,7 @@ import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.PlacedChunk;
 import org.orrery.storage.api.PreparedTransaction;
+import org.orrery.storage.api.RowChanges;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.Snapshot;
@@ -49,6 +50,11 @@ public abstract class TransactionDouble implements Transaction {
 
   @Override
   public TransactionSnapshot numbers(Snapshot snapshot) {
+    throw unexpected();
+  }
+
+  @Override
+  public RowChanges changes(long storageId, long earlier, long later) {
     throw unexpected();
   }
 

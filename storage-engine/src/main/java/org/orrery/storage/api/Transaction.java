@@ -254,6 +254,12 @@ public interface Transaction extends AutoCloseable {
     copy.accept(newest());
   }
 
+  /**
+   * What others have committed to a plain table between the timestamps of two of this transaction's
+   * snapshots. The rows can be {@link #read}.
+   */
+  RowChanges changes(long storageId, long earlier, long later);
+
   /** Whether a storage was {@linkplain #bequeath put in another's place} after a snapshot. */
   default boolean isYoungerThan(long storageId, Snapshot snapshot) {
     return false;

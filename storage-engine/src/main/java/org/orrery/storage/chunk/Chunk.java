@@ -10,6 +10,7 @@ import org.orrery.data.Batch;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.OrderedScan;
+import org.orrery.storage.api.RowChanges;
 import org.orrery.storage.api.RowSieve;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -26,6 +27,7 @@ import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.container.SegmentOpener;
 import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.container.TimeIndex;
+import org.orrery.storage.chunk.scan.ChangedRows;
 import org.orrery.storage.chunk.scan.ChunkScan;
 import org.orrery.storage.chunk.scan.OrderedCursor;
 import org.orrery.storage.chunk.scan.RowFetch;
@@ -387,6 +389,11 @@ public final class Chunk implements AutoCloseable {
   /** Whether a snapshot sees that a row, which exists, was committed or is its own. */
   public boolean isVisible(long rowId, Snapshot snapshot) {
     return RowFetch.isVisible(version, rowId, snapshot);
+  }
+
+  /** See {@link org.orrery.storage.api.Transaction#changes}. */
+  public RowChanges changes(long earlier, long later) {
+    return ChangedRows.between(info.chunkId(), version, earlier, later);
   }
 
   /** The version to look at; one per operation. */

@@ -124,7 +124,7 @@ final class ColumnTypeChange {
         TableEntry table = alteration.current(tree.get(i));
         List<IndexEntry> invalid = builtAnew(table, changes.get(i));
         apply(table, changes.get(i));
-        invalid.forEach(index -> new IndexCommands(session).repair(table, index.oid()));
+        invalid.forEach(index -> new IndexCommands(session).repair(table, index.oid(), false));
       } catch (OrreryException e) {
         // The expressions that fail here come from the catalog.
         throw e.at(OrreryException.NO_POSITION);

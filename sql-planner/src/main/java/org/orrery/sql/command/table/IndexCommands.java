@@ -65,11 +65,11 @@ public final class IndexCommands {
     session.reserve(UniqueName.ofNextVersion(table));
   }
 
-  /**
-   * Writers may go on under an index that is built concurrently and only finds rows: storage reads
-   * the rows that lack it, and indexes them later.
-   */
+  /** An index that is built concurrently raises its lock at the end, if it has to. */
   private LockMode lockFor(CreateIndex create, Relation indexed) {
+    if (create.concurrently()) {
+      return LockMode.SHARE_UPDATE_EXCLUSIVE;
+    }
     var choice = new StoredKeyChoice(session);
     if (choice.mayRewrite(create, indexed)) {
       return LockMode.ACCESS_EXCLUSIVE;
@@ -78,9 +78,7 @@ public final class IndexCommands {
       // The rows will be copied. To raise the lock only then would invite deadlocks.
       return LockMode.EXCLUSIVE;
     }
-    return create.concurrently() && !create.unique()
-        ? LockMode.SHARE_UPDATE_EXCLUSIVE
-        : LockMode.SHARE;
+    return LockMode.SHARE;
   }
 
   private TableEntry locked(QualifiedName name, LockMode mode) {
@@ -246,7 +244,7 @@ public final class IndexCommands {
   private void buildOrLeaveInvalid(TableEntry table, IndexEntry index, LockMode mode) {
     CatalogValue before = session.catalog();
     try {
-      build(table, index, mode == LockMode.ACCESS_EXCLUSIVE);
+      build(table, index, Locking.CONCURRENT);
     } catch (OrreryException e) {
       boolean isOfRows =
           e.state() == SqlState.UNIQUE_VIOLATION || e.state().code().startsWith("22");
@@ -264,15 +262,15 @@ public final class IndexCommands {
   }
 
   /** Builds an invalid index, unless it has gone while its table was locked. */
-  void repair(TableEntry table, int indexOid) {
-    session.lock(table, LockMode.ACCESS_EXCLUSIVE);
+  void repair(TableEntry table, int indexOid, boolean isConcurrent) {
+    session.lock(table, isConcurrent ? LockMode.SHARE_UPDATE_EXCLUSIVE : LockMode.ACCESS_EXCLUSIVE);
     IndexEntry index = session.catalog().index(indexOid);
     if (index != null && index.isInvalid()) {
       TableEntry locked = TableTree.table(session.catalog(), table.oid());
       if (index.isUnique()) {
         HypertableKeys.check(locked, index.keys());
       }
-      build(locked, index.asInvalid(false), true);
+      build(locked, index.asInvalid(false), isConcurrent ? Locking.CONCURRENT : Locking.NO_READERS);
     }
   }
 
@@ -283,34 +281,81 @@ public final class IndexCommands {
    *     look-ups
    */
   void build(TableEntry table, IndexEntry written, boolean mayRewrite) {
-    session.maintain(table, () -> buildAsOwner(table, written, mayRewrite));
+    build(table, written, mayRewrite ? Locking.NO_READERS : Locking.NO_WRITERS);
+  }
+
+  /** Who is kept from a table while an index is built. */
+  private enum Locking {
+    CONCURRENT,
+    NO_WRITERS,
+    NO_READERS
+  }
+
+  private void build(TableEntry table, IndexEntry written, Locking locking) {
+    session.maintain(table, () -> buildAsOwner(table, written, locking));
     if (session.catalog().chunkOf(table.oid()) == null) {
       new TableCounts(session).record(table.oid());
     }
   }
 
-  private void buildAsOwner(TableEntry table, IndexEntry written, boolean mayRewrite) {
+  private void buildAsOwner(TableEntry table, IndexEntry written, Locking locking) {
     ChunkRelation chunk = session.catalog().chunkOf(table.oid());
     if (chunk != null) {
       new ChunkEdits(session).add(chunk, written);
       return;
     }
     InheritedKeys.check(session.catalog(), table, written);
-    IndexEntry index = new StoredKeyChoice(session).stored(table, written, mayRewrite);
+    IndexEntry index =
+        new StoredKeyChoice(session).stored(table, written, mayRewrite(written, locking));
     String trial = index.trialSql();
     if (trial != null) {
       boolean _ = new RowChecks(session).breaks(table, trial);
     }
-    var change = new CatalogChange(session.catalog()).put(index);
     if (index.hasStoredValues()) {
-      if (index.isUnique()) {
+      rewrite(table, index, locking);
+    } else if (index.isUnique() && locking == Locking.CONCURRENT) {
+      buildKeyConcurrently(table, index);
+    } else {
+      TableEntry changed = buildFiles(table, index);
+      if (index.isUnique() && TableRows.exist(session, changed)) {
         new RowChecks(session).unique(table, index);
       }
-      new TableRewrite(session).copy(table, change);
-      return;
     }
+  }
+
+  /** Whether a table may be rewritten so that an index can look its rows up. */
+  private static boolean mayRewrite(IndexEntry index, Locking locking) {
+    return switch (locking) {
+      case NO_READERS -> true;
+      case NO_WRITERS -> false;
+      case CONCURRENT -> index.columns().contains(0);
+    };
+  }
+
+  private void rewrite(TableEntry table, IndexEntry index, Locking locking) {
+    if (index.isUnique()) {
+      new RowChecks(session).unique(table, index);
+    }
+    var change = new CatalogChange(session.catalog()).put(index);
+    if (locking == Locking.CONCURRENT) {
+      new TableRewrite(session).copyConcurrently(table, change);
+    } else {
+      new TableRewrite(session).copy(table, change);
+    }
+  }
+
+  private void buildKeyConcurrently(TableEntry table, IndexEntry index) {
+    TableEntry changed = buildFiles(table, index.withoutUniqueness());
+    new ConcurrentKeyCheck(session, changed, index).run();
+    session.apply(new CatalogChange(session.catalog()).put(index).put(changed.nextVersion()));
+  }
+
+  /**
+   * Storage reads the rows that others write meanwhile without the index, and indexes them later.
+   */
+  private TableEntry buildFiles(TableEntry table, IndexEntry index) {
     TableEntry changed = table.nextVersion();
-    session.apply(change.put(changed));
+    session.apply(new CatalogChange(session.catalog()).put(index).put(changed));
     session
         .transaction()
         .onRollback(
@@ -320,9 +365,7 @@ public final class IndexCommands {
     session
         .tables()
         .buildIndexes(session.catalog().storageSchema(changed), session.locks()::checkCancelled);
-    if (index.isUnique() && TableRows.exist(session, changed)) {
-      new RowChecks(session).unique(table, index);
-    }
+    return changed;
   }
 
   private boolean isTaken(TableEntry table, String name) {

@@ -172,7 +172,7 @@ public final class ReindexCommand {
     if (isConcurrent) {
       session.awaitHolders(Names.relation(session, name), LockMode.SHARE);
     }
-    TableEntry table = Names.withRows(session, name, LockMode.SHARE);
+    TableEntry table = Names.withRows(session, name, firstLock());
     session.permissions().requireOwner(table);
     if (session.catalog().allIndexes(table.oid()).isEmpty()
         && !TableTree.isPartitioned(session.catalog(), table)) {
@@ -195,7 +195,7 @@ public final class ReindexCommand {
     }
     var round = new TableRound(session);
     for (TableEntry table : tables) {
-      round.approach(table, LockMode.SHARE);
+      round.approach(table, firstLock());
       lock(table);
       rebuild(table.oid(), 0);
     }
@@ -223,8 +223,7 @@ public final class ReindexCommand {
     if (stale.isEmpty() || TableTree.isPartitioned(session.catalog(), table)) {
       return false;
     }
-    session.lock(table, LockMode.ACCESS_EXCLUSIVE);
-    TableEntry locked = TableTree.table(session.catalog(), table.oid());
+    TableEntry locked = lockedToRewrite(table);
     PendingWork.requireNone(session, locked, "REINDEX INDEX");
     session.maintain(
         locked,
@@ -234,7 +233,7 @@ public final class ReindexCommand {
               new RowChecks(session).unique(locked, index);
             }
           }
-          new TableRewrite(session).copy(locked, new CatalogChange(session.catalog()));
+          rewrite(locked, new CatalogChange(session.catalog()));
         });
     return true;
   }
@@ -248,17 +247,29 @@ public final class ReindexCommand {
     if (lackingValues(table, indexOid) == null) {
       return false;
     }
-    session.lock(table, LockMode.ACCESS_EXCLUSIVE);
-    TableEntry locked = TableTree.table(session.catalog(), table.oid());
+    TableEntry locked = lockedToRewrite(table);
     IndexEntry index = lackingValues(locked, indexOid);
     if (index != null) {
       PendingWork.requireNone(session, locked, "REINDEX INDEX");
       var change =
           new CatalogChange(session.catalog())
               .put(new StoredKeyChoice(session).storedAnew(locked, index));
-      session.maintain(locked, () -> new TableRewrite(session).copy(locked, change));
+      session.maintain(locked, () -> rewrite(locked, change));
     }
     return true;
+  }
+
+  private TableEntry lockedToRewrite(TableEntry table) {
+    session.lock(table, isConcurrent ? firstLock() : LockMode.ACCESS_EXCLUSIVE);
+    return TableTree.table(session.catalog(), table.oid());
+  }
+
+  private void rewrite(TableEntry table, CatalogChange change) {
+    if (isConcurrent) {
+      new TableRewrite(session).copyConcurrently(table, change);
+    } else {
+      new TableRewrite(session).copy(table, change);
+    }
   }
 
   private @Nullable IndexEntry lackingValues(TableEntry table, int indexOid) {
@@ -303,7 +314,11 @@ public final class ReindexCommand {
     if (isConcurrent) {
       session.awaitHolders(table, LockMode.SHARE);
     }
-    session.lock(table, LockMode.SHARE);
+    session.lock(table, firstLock());
+  }
+
+  private LockMode firstLock() {
+    return isConcurrent ? LockMode.SHARE_UPDATE_EXCLUSIVE : LockMode.SHARE;
   }
 
   /** Builds the invalid indexes that {@link #rebuild} is asked for. */
@@ -320,8 +335,9 @@ public final class ReindexCommand {
                     .formatted(
                         SqlNames.schema(session.catalog(), index.schemaOid()), index.name())));
       } else {
+        TableEntry table = TableTree.table(session.catalog(), tableOid);
         new IndexCommands(session)
-            .repair(TableTree.table(session.catalog(), tableOid), index.oid());
+            .repair(table, index.oid(), isConcurrent && table.hypertable() == null);
       }
     }
   }
@@ -341,9 +357,10 @@ public final class ReindexCommand {
         }
       }
     }
-    // A rewrite locks readers out, so it is done only for an index that was named.
+    // A rewrite is costly, so it is done only for an index that was named.
+    boolean mayAddValues = !isConcurrent || new TableRewrite(session).isConcurrent(table);
     boolean isRewritten =
-        (indexOid != 0 && !isConcurrent && addValues(table, indexOid))
+        (indexOid != 0 && mayAddValues && addValues(table, indexOid))
             || recomputeKeys(table, rebuilt);
     if (!isRewritten) {
       writeFiles(table, rebuilt);

@@ -45,7 +45,7 @@ final class StoredKeyChoice {
         || create.elements().stream().anyMatch(each -> each.expression() != null)) {
       return true;
     }
-    if (create.unique() || create.concurrently() || !(indexed instanceof TableEntry table)) {
+    if (create.unique() || !(indexed instanceof TableEntry table)) {
       return false;
     }
     Expression condition = create.where();
