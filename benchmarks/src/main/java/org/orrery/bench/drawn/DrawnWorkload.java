@@ -7,8 +7,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.bench.report.Answer;
 import org.orrery.bench.target.Jdbc;
@@ -27,6 +29,7 @@ public final class DrawnWorkload implements AutoCloseable {
 
   private final List<Target> targets;
   private final List<Connection> sessions = new ArrayList<>();
+  private final Set<String> loadedScripts = new HashSet<>();
 
   /** Opens a session on each target; the reference has so many milliseconds for a query. */
   public DrawnWorkload(List<Target> targets, int referenceMillisMax) throws SQLException {
@@ -43,9 +46,15 @@ public final class DrawnWorkload implements AutoCloseable {
     }
   }
 
-  /** Makes a family's tables on all targets. At scale 1 the largest have 2 million rows. */
+  /**
+   * Makes a family's tables on all targets, unless another family has. At scale 1 the largest have
+   * 2 million rows.
+   */
   public void load(QueryFamily family, double scale, boolean withIndexes)
       throws SQLException, IOException {
+    if (!loadedScripts.add(family.scriptName())) {
+      return;
+    }
     for (Target target : targets) {
       family.load(target, scale, withIndexes);
     }

@@ -26,6 +26,10 @@ public enum QueryFamily {
     this.lastTable = lastTable;
   }
 
+  String scriptName() {
+    return scriptName;
+  }
+
   DrawnQuery draw(Draws draws) {
     return switch (this) {
       case JOINS -> JoinQueries.draw(draws);

@@ -95,13 +95,13 @@ enum AnalysisQuery implements FixedQuery {
 
   /**
    * DuckDB has its own syntax for joins by time and texts of times, and may choose another mode.
+   * PostgreSQL takes quadratic time for totals so far.
    */
   @Override
   public boolean suits(TargetDialect dialect) {
     return switch (this) {
-      case GAPS -> dialect == TargetDialect.TIMESCALE;
-      case AS_OF, MINUTE_BEFORE, TOTAL_SO_FAR, BEST_ROWS, MODE, DAYS_AS_TEXT ->
-          dialect != TargetDialect.DUCKDB;
+      case GAPS, TOTAL_SO_FAR -> dialect == TargetDialect.TIMESCALE;
+      case AS_OF, MINUTE_BEFORE, BEST_ROWS, MODE, DAYS_AS_TEXT -> dialect != TargetDialect.DUCKDB;
       default -> true;
     };
   }
