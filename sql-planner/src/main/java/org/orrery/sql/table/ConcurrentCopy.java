@@ -29,6 +29,9 @@ import org.orrery.storage.api.schema.UniqueKey;
 final class ConcurrentCopy {
   private static final int WORK_TABLE = 0;
 
+  /** The first writers after the commit index the rows in memory, at about a microsecond a key. */
+  private static final int UNSEALED_ROWS_MAX = 1 << 16;
+
   private final SessionAccess session;
   private final TableEntry table;
   private final TableTarget target;
@@ -64,9 +67,13 @@ final class ConcurrentCopy {
 
   /** Copies what a plan reads of the former storage. Only readers go on afterwards. */
   void run(PhysicalPlan rows) {
-    long _ =
+    long rowCount =
         TableRows.insert(
             session.execution(List.of(), writes.first()), target, completed.apply(rows));
+    if (rowCount > UNSEALED_ROWS_MAX) {
+      session.transaction().flush();
+      session.tables().checkpoint(session.locks()::checkCancelled);
+    }
     // A reader that keeps an older snapshot could not search the new storage's indexes.
     writes.catchUp(LockMode.ACCESS_EXCLUSIVE, LockMode.EXCLUSIVE, this::repeat);
   }
