@@ -10,7 +10,7 @@ public enum RowWait {
   SKIP_LOCKED,
   /**
    * It is left out. At READ COMMITTED, so is a row that another transaction has held and changed
-   * since the snapshot. This is for a statement that cannot run again.
+   * since the snapshot.
    */
   SKIP_CHANGED
 }

@@ -170,8 +170,14 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
   /** Locks rows in rounds; see {@link LockRowsOperator}. */
   static Operator locked(
       PhysicalPlan.LockRows lock, LongUnaryOperator round, OperatorFactory factory) {
+    boolean isPrompt =
+        lock.skipsLocked() && !factory.isOfCursor() && !Plans.hasEffects(lock.input());
     return new LockRowsOperator(
-        lock, rest -> new NeededRows(factory, rest).toLock(lock.input()), factory.context(), round);
+        lock,
+        rest -> new NeededRows(factory, rest).toLock(lock.input()),
+        factory.context(),
+        round,
+        isPrompt);
   }
 
   private Operator toLock(PhysicalPlan plan) {

@@ -32,6 +32,7 @@ public final class LockRowsOperator implements Operator {
   private final ExecutionContext context;
   private final QueryMemory.Share memory;
   private final LongUnaryOperator round;
+  private final boolean isPrompt;
   private long count;
 
   /** The count at which this round ends. */
@@ -47,16 +48,19 @@ public final class LockRowsOperator implements Operator {
    * Locks the rows of an input that may ask how many more are needed.
    *
    * @param round says how many rows the next round locks, given the rows of the rounds before
+   * @param isPrompt whether nothing makes the statement pause between its snapshot and its locks
    */
   public LockRowsOperator(
       PhysicalPlan.LockRows plan,
       Function<LongSupplier, Operator> input,
       ExecutionContext context,
-      LongUnaryOperator round) {
+      LongUnaryOperator round,
+      boolean isPrompt) {
     this.plan = plan;
     this.context = context;
     this.memory = context.memory().share("FOR UPDATE");
     this.round = round;
+    this.isPrompt = isPrompt;
     this.end = round.applyAsLong(0);
     this.rows = new RowStore(plan.types());
     this.input = input.apply(() -> end - count);
@@ -144,8 +148,12 @@ public final class LockRowsOperator implements Operator {
     return batch.at(positions, kept);
   }
 
+  /**
+   * A row that has changed since the snapshot was locked a moment ago. Skipping it too spares the
+   * workers of a queue from running again for each other's rows.
+   */
   private RowWait policy(PhysicalPlan.LockRows.Table table) {
-    return table.policy() == RowWait.SKIP_LOCKED && context.hasGivenRows()
+    return table.policy() == RowWait.SKIP_LOCKED && (isPrompt || context.hasGivenRows())
         ? RowWait.SKIP_CHANGED
         : table.policy();
   }
