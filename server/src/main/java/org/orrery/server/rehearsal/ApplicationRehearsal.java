@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The part of the {@link Rehearsal} that applications and their tools play: plain tables with keys
- * and indexes, partitions, migrations, and questions about the catalog.
+ * and indexes, queues, partitions, migrations, and questions about the catalog.
  */
 final class ApplicationRehearsal {
 
@@ -50,6 +50,12 @@ final class ApplicationRehearsal {
               + " days'))",
           "SELECT count(*) FROM rehearsal.bookings WHERE during && tstzrange('2020-01-01', now() -"
               + " interval '%1$d hours')",
+          "SELECT id FROM rehearsal.notes WHERE owner = 1000 + %1$d ORDER BY made LIMIT 1 FOR"
+              + " UPDATE SKIP LOCKED",
+          "SAVEPOINT step",
+          "UPDATE rehearsal.notes SET made = now() WHERE id = (SELECT id FROM rehearsal.notes WHERE"
+              + " id > %1$d ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING id",
+          "RELEASE step",
           "INSERT INTO rehearsal.parts VALUES (%1$d, 1.5)",
           "UPDATE rehearsal.parts SET value = value + 1 WHERE id = %1$d",
           "SELECT sum(value) FROM rehearsal.parts WHERE id = %1$d",
