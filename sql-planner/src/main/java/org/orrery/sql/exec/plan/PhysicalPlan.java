@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.storage.api.RowLock;
@@ -352,9 +353,11 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
         RowLock lock,
         RowWait policy) {}
 
-    /** Whether the locks of all tables have SKIP LOCKED. */
+    /** Whether it skips every row that another transaction is changing. FOR KEY SHARE does not. */
     public boolean skipsLocked() {
-      return tables.stream().allMatch(table -> table.policy() == RowWait.SKIP_LOCKED);
+      return Each.all(
+          tables,
+          table -> table.policy() == RowWait.SKIP_LOCKED && table.lock() != RowLock.KEY_SHARE);
     }
 
     @Override

@@ -452,7 +452,7 @@ public final class Plans {
     return null;
   }
 
-  /** Whether a plan locks rows, and all its locks have SKIP LOCKED. */
+  /** Whether a plan locks rows, and all its locks skip the rows that others are changing. */
   public static boolean skipsLockedRows(PhysicalPlan plan) {
     return has(plan, PhysicalPlan.LockRows.class::isInstance)
         && !has(plan, node -> node instanceof PhysicalPlan.LockRows lock && !lock.skipsLocked());

@@ -153,7 +153,7 @@ public final class LockRowsOperator implements Operator {
    * workers of a queue from running again for each other's rows.
    */
   private RowWait policy(PhysicalPlan.LockRows.Table table) {
-    return table.policy() == RowWait.SKIP_LOCKED && (isPrompt || context.hasGivenRows())
+    return (isPrompt || context.hasGivenRows()) && plan.skipsLocked()
         ? RowWait.SKIP_CHANGED
         : table.policy();
   }
