@@ -134,7 +134,7 @@ class TransactionModelTest {
         transaction.flush();
         return;
       } catch (OrreryException e) {
-        Snapshot next = e.getCause() instanceof ConcurrentChange ? transaction.restart(0) : null;
+        Snapshot next = e.getCause() instanceof ConcurrentChange ? transaction.restart() : null;
         if (next == null) {
           throw e;
         }

@@ -58,6 +58,7 @@ class TransactionsIT {
             "concurrent_indexes",
             "waits",
             "rows",
+            "busy_rows",
             "locks",
             "queues",
             "sessions",

@@ -4,17 +4,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.ConcurrentChange;
+import org.orrery.storage.api.RowClaim;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 import org.orrery.storage.chunk.BatchEntryCodec;
 import org.orrery.storage.chunk.Chunk;
-import org.orrery.storage.chunk.key.KeyMatches;
 
 /** The sole writer of one chunk. Runs on its shard's mailbox. */
 final class ChunkOwner implements AutoCloseable {
@@ -108,17 +109,9 @@ final class ChunkOwner implements AutoCloseable {
    * @throws org.orrery.base.error.OrreryException {@code 40001} caused by {@link HeldByOther}
    */
   long[] lockKeys(TableSchema schema, int indexOid, Batch keys, long transactionId, int sub) {
-    KeyGuard guard = guards(indexOid) ? this.keys : keysOf(schema);
-    if (guard == null) {
-      throw OwnerErrors.concurrentUpdate();
-    }
+    KeyGuard guard = guardOf(schema, indexOid);
     while (true) {
-      KeyMatches matches = guard.find(indexOid, keys, transactionId);
-      long[] rowIds = new long[keys.size()];
-      for (int i = 0; i < rowIds.length; i++) {
-        boolean isThere = matches.kind(i) != KeyMatches.Kind.NONE;
-        rowIds[i] = isThere ? matches.value(i) : KeyGuard.NO_CONFLICT;
-      }
+      long[] rowIds = guard.find(indexOid, keys, transactionId);
       try {
         rows.checkShared(rowIds, transactionId);
         for (int i = 0; i < rowIds.length; i++) {
@@ -135,6 +128,34 @@ final class ChunkOwner implements AutoCloseable {
         // A row found has just gone; another one may have its key now.
       }
     }
+  }
+
+  /**
+   * Locks rows, and the newest versions of those that others have changed.
+   *
+   * @param isFollowed for a table without an identity, see {@link NewestVersions#lockByCommits}
+   * @throws org.orrery.base.error.OrreryException as {@link RowGuard#lock}
+   */
+  RowClaim[] claim(TableSchema schema, RowLockRequest request, LongPredicate isFollowed) {
+    var versions = new NewestVersions(rows, request);
+    UniqueKey key = schema.identity();
+    if (key == null) {
+      return versions.lockByCommits(isFollowed);
+    }
+    long transactionId = request.transactionId();
+    return versions.lockByKeys(
+        ids -> {
+          Batch keys = chunk.read(schema.columnsOf(key), transactionId, ids, ids.length);
+          return guardOf(schema, key.indexOid()).find(key.indexOid(), keys, transactionId);
+        });
+  }
+
+  private KeyGuard guardOf(TableSchema schema, int indexOid) {
+    KeyGuard guard = guards(indexOid) ? keys : keysOf(schema);
+    if (guard == null) {
+      throw OwnerErrors.concurrentUpdate();
+    }
+    return guard;
   }
 
   /** Whether the present guard finds a key. It may be that of a writer with further keys. */

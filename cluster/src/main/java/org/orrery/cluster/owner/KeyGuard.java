@@ -224,14 +224,19 @@ final class KeyGuard implements AutoCloseable {
   }
 
   /**
-   * What holds keys for a reader of the newest rows; see {@link KeyProbe#find}.
+   * The rows that have keys, for a reader of the newest rows; see {@link KeyProbe#find}.
    *
    * @param indexOid the key's index
    * @param keys the key's columns, in its order
+   * @return for each selected row an id or {@link #NO_CONFLICT}
    */
-  KeyMatches find(int indexOid, Batch keys, long transactionId) {
+  long[] find(int indexOid, Batch keys, long transactionId) {
     int number = number(indexOid);
-    return probes.get(number).find(placed(number, keys), transactionId);
+    KeyMatches matches = probes.get(number).find(placed(number, keys), transactionId);
+    long[] rowIds = new long[keys.size()];
+    Arrays.setAll(
+        rowIds, i -> matches.kind(i) == KeyMatches.Kind.NONE ? NO_CONFLICT : matches.value(i));
+    return rowIds;
   }
 
   /** The hash of the {@code index}th selected key, as of {@link KeyEncoder#hash64}. */

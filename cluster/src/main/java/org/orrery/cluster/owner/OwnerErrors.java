@@ -10,14 +10,11 @@ import org.orrery.storage.api.schema.TableSchema;
 /** Errors of owners and transactions. */
 public final class OwnerErrors {
 
-  private static final String CONCURRENT_UPDATE =
-      "could not serialize access due to concurrent update";
-
   private OwnerErrors() {}
 
   /** Another transaction holds or has changed what this one wants to change. */
   public static OrreryException concurrentUpdate() {
-    return OrreryException.of(SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE);
+    return OrreryException.of(SqlState.SERIALIZATION_FAILURE, ConcurrentChange.MESSAGE);
   }
 
   /** Another transaction has committed a change of what this one wants to change. */
@@ -27,14 +24,15 @@ public final class OwnerErrors {
 
   /** The error for a row that was changed by a commit not later than a timestamp. */
   static OrreryException changed(long timestamp) {
-    return OrreryException.expected(
-        SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE, new ConcurrentChange(timestamp));
+    return new ConcurrentChange(timestamp).error();
   }
 
   /** Another open transaction holds a row or a key. */
   static OrreryException held(long transactionId, LockTag.@Nullable Row queue) {
     return OrreryException.expected(
-        SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE, new HeldByOther(transactionId, queue));
+        SqlState.SERIALIZATION_FAILURE,
+        ConcurrentChange.MESSAGE,
+        new HeldByOther(transactionId, queue));
   }
 
   /** {@code 55P03}: another transaction holds a row. */

@@ -134,6 +134,28 @@ final class RowGuard {
     return locked;
   }
 
+  /**
+   * For each row the commit that has deleted it; 0 for none.
+   *
+   * @throws OrreryException {@code 40001} when that is not known
+   */
+  long[] deletingCommits(long[] rowIds, Snapshot snapshot) {
+    long[] commits = new long[rowIds.length];
+    for (int i = 0; i < rowIds.length; i++) {
+      DeleteConflict conflict = chunk.version().checkDelete(rowIds[i], snapshot);
+      while (conflict instanceof DeleteConflict.Moved(long now)) {
+        conflict = chunk.version().checkDelete(now, snapshot);
+      }
+      if (conflict instanceof DeleteConflict.Deleted(long csn)) {
+        if (csn == Long.MIN_VALUE) {
+          throw OwnerErrors.changed(csn);
+        }
+        commits[i] = csn;
+      }
+    }
+    return commits;
+  }
+
   private void take(long[] ids, int count, Snapshot snapshot, int sub, RowLock lock) {
     for (int i = 0; i < count; i++) {
       locks.take(ids[i], snapshot.transactionId(), sub, lock);
@@ -222,8 +244,7 @@ final class RowGuard {
   /** Hashes of a key of some rows, 0 for one with NULL. */
   private long[] hashes(UniqueKey key, long[] ids, int from, int to, long transactionId) {
     TableSchema schema = chunk.schema();
-    List<ColumnSchema> columns =
-        key.columnIds().stream().map(id -> schema.columns().get(schema.indexOf(id))).toList();
+    List<ColumnSchema> columns = schema.columnsOf(key);
     int count = to - from;
     Batch rows = chunk.read(columns, transactionId, Arrays.copyOfRange(ids, from, to), count);
     var placed = new Vector[schema.columns().size()];

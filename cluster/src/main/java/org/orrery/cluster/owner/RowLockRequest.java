@@ -17,6 +17,11 @@ import org.orrery.storage.api.Snapshot;
 public record RowLockRequest(
     long transactionId, int sub, Snapshot snapshot, long[] rowIds, RowLock lock, RowWait policy) {
 
+  /** The same request for other rows. */
+  public RowLockRequest of(long[] others) {
+    return new RowLockRequest(transactionId, sub, snapshot, others, lock, policy);
+  }
+
   boolean skipsHeld() {
     return policy == RowWait.SKIP_LOCKED || policy == RowWait.SKIP_CHANGED;
   }

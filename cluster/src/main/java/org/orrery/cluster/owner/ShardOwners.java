@@ -27,6 +27,7 @@ import org.orrery.cluster.shard.EntryBuilder;
 import org.orrery.cluster.shard.HeldRows;
 import org.orrery.cluster.tso.TimestampOracle;
 import org.orrery.data.Batch;
+import org.orrery.storage.api.RowClaim;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.schema.TableSchema;
@@ -390,6 +391,17 @@ public final class ShardOwners implements AutoCloseable {
       TableSchema schema, ChunkPlace place, RowLockRequest request) {
     return ask(
         () -> CompletableFuture.completedFuture(locks.in(activate(place, schema)).lock(request)));
+  }
+
+  /** Locks the newest versions of rows of a chunk; see {@link ChunkOwner#claim}. */
+  public CompletableFuture<RowClaim[]> claim(
+      TableSchema schema, ChunkPlace place, RowLockRequest request, LongPredicate isFollowed) {
+    return ask(
+        () -> {
+          ChunkOwner owner = activate(place, schema);
+          var _ = locks.in(owner);
+          return CompletableFuture.completedFuture(owner.claim(schema, request, isFollowed));
+        });
   }
 
   /** Locks keys of a chunk FOR KEY SHARE; see {@link ChunkOwner#lockKeys}. */

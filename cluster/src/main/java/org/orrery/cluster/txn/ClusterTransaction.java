@@ -27,6 +27,7 @@ import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.PlacedChunk;
 import org.orrery.storage.api.PreparedTransaction;
 import org.orrery.storage.api.RowChanges;
+import org.orrery.storage.api.RowClaim;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.Snapshot;
@@ -377,6 +378,13 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
+  public RowClaim[] claim(
+      TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, RowLock lock) {
+    requireOpen();
+    return requests.claim(settled.apply(schema), snapshot, chunkId, rowIds, lock);
+  }
+
+  @Override
   public boolean[] lockKeys(TableSchema given, UniqueKey key, Batch keys) {
     requireOpen();
     TableSchema schema = settled.apply(given);
@@ -546,25 +554,6 @@ public final class ClusterTransaction implements Transaction {
 
   @Override
   public void rollbackTo(int savepoint) {
-    undo(savepoint);
-    lockedShards.unlock(transactionId, savepoint);
-    locks.undone();
-  }
-
-  @Override
-  public @Nullable Snapshot restart(int savepoint) {
-    if (savepoint > 0) {
-      undo(savepoint);
-    }
-    return !isolation.isRepeatable() ? snapshot() : null;
-  }
-
-  @Override
-  public <T extends @Nullable Object> T keepingTurn(Supplier<T> runs) {
-    return waits.keepingTurn(runs);
-  }
-
-  private void undo(int savepoint) {
     requireOpen();
     savepoints.returnTo(savepoint);
     buffers.clear();
@@ -575,6 +564,23 @@ public final class ClusterTransaction implements Transaction {
     }
     writeSet.hideSubs(transactionId, savepoint);
     savepoints.runUndos(savepoint);
+    lockedShards.unlock(transactionId, savepoint);
+    locks.undone();
+  }
+
+  @Override
+  public @Nullable Snapshot restart() {
+    return !isolation.isRepeatable() ? snapshot() : null;
+  }
+
+  @Override
+  public <T extends @Nullable Object> T keepingTurn(Supplier<T> runs) {
+    int around = savepoints.beginStatement();
+    try {
+      return waits.keepingTurn(runs);
+    } finally {
+      savepoints.endStatement(around);
+    }
   }
 
   // ---------------------------------------------------------------- ending

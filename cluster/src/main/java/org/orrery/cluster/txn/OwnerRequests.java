@@ -15,6 +15,7 @@ import org.orrery.cluster.owner.ShardOwners;
 import org.orrery.cluster.owner.StagedInsert;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.data.Batch;
+import org.orrery.storage.api.RowClaim;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.Snapshot;
@@ -51,6 +52,9 @@ final class OwnerRequests {
   private final HolderWaits waits;
   private final UnseenCommits unseen;
   private final LockedShards lockedShards;
+
+  /** Null until a statement runs again. */
+  private @Nullable RowClaims claims;
 
   OwnerRequests(
       ClusterContext context,
@@ -256,6 +260,36 @@ final class OwnerRequests {
       unseen.await();
       throw e;
     }
+  }
+
+  /** As {@link org.orrery.storage.api.Transaction#claim}. */
+  RowClaim[] claim(
+      TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, RowLock lock) {
+    ChunkPlace place = lockedPlace(schema, chunkId);
+    var request =
+        new RowLockRequest(
+            transactionId.getAsLong(),
+            savepoints.ofStatement(),
+            snapshot,
+            rowIds,
+            lock,
+            RowWait.BLOCK);
+    if (claims == null) {
+      claims = new RowClaims();
+    }
+    RowClaim[] outcome =
+        claims.claim(
+            chunk(chunkId),
+            schema.identity() != null,
+            request,
+            (some, isFollowed) -> {
+              ShardOwners owners = lockedShards.add(place.shard(), some.rowIds().length);
+              return waits.await(() -> owners.claim(schema, place, some, isFollowed));
+            });
+    if (Arrays.asList(outcome).contains(RowClaim.CHANGED)) {
+      unseen.await();
+    }
+    return outcome;
   }
 
   /** Locks the rows of one chunk that have the wanted keys, and notes which keys are there. */

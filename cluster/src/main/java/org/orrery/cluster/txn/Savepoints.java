@@ -30,12 +30,31 @@ final class Savepoints {
   private int sub;
   private boolean isLate;
 
+  /** The sub-transaction in which the innermost statement that may run again has begun. */
+  private int statementSub = Integer.MAX_VALUE;
+
   /** How many were released since storage last joined what came after them. */
   private int releasedCount;
 
   /** The sub-transaction that writes now. */
   int sub() {
     return isLate ? StagedRows.LATE : sub;
+  }
+
+  /** A sub-transaction that the running statement's own rollbacks leave alone. */
+  int ofStatement() {
+    return Math.min(statementSub, sub);
+  }
+
+  /** Begins a statement that may run again; returns what {@link #endStatement} needs. */
+  int beginStatement() {
+    int around = statementSub;
+    statementSub = sub;
+    return around;
+  }
+
+  void endStatement(int around) {
+    statementSub = around;
   }
 
   /** Has rows staged in {@link StagedRows#LATE} from now on, or no longer. */

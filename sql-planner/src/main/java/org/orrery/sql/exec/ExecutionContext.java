@@ -48,6 +48,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final @Nullable Transaction transaction;
   private Snapshot snapshot;
   private @Nullable List<KeyChanges> heldChanges;
+  private @Nullable PhysicalPlan leadingWrite;
   private boolean mayHeldBeGone;
   private boolean hasGivenRows;
   private final @Nullable Object[] parameters;
@@ -77,6 +78,8 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private @Nullable IdentityHashMap<PhysicalPlan, Reruns> reruns;
   private @Nullable IdentityHashMap<PhysicalPlan, RowStore> runOnce;
   private @Nullable PlanMeasures measures;
+  private @Nullable Restarts restarts;
+  private boolean needsAllRows;
   private boolean isUndone;
   private boolean isOfOneThread;
 
@@ -117,11 +120,32 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     var again =
         new ExecutionContext(
             session, access, transaction, newSnapshot, parameters, scheduler, memory);
+    again.restarts = restarts == null ? new Restarts() : restarts;
+    again.needsAllRows = needsAllRows;
     if (measures != null) {
       measures.clear();
       again.measures = measures;
     }
     return again;
+  }
+
+  /** What the statement's former runs have left; null in its first run. */
+  public @Nullable Restarts restarts() {
+    return restarts;
+  }
+
+  /** Says that the statement must write or lock every row that its last run sees. */
+  public void needAllRows() {
+    needsAllRows = true;
+  }
+
+  /**
+   * Whether a node may do without rows that have come to match since the statement began. It may
+   * not where another part of the statement could act on them.
+   */
+  @SuppressWarnings("ReferenceEquality") // equal parts are different parts
+  public boolean mayMissNewRows(PhysicalPlan node) {
+    return !needsAllRows && (!hasSeveralWrites() || node == leadingWrite);
   }
 
   /** Says that its reader has rows, so that the statement cannot run again. */
@@ -200,8 +224,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
    * Begins a statement that writes by several parts, which do not see each other's writes. Its
    * snapshot hides the transaction's writes from a savepoint on. Changed keys are checked once all
    * parts have written, by {@link #endWrites}.
+   *
+   * @param leading the part whose rows all others read; null if there is none
    */
-  public void beginWrites(int savepoint) {
+  public void beginWrites(int savepoint, @Nullable PhysicalPlan leading) {
+    leadingWrite = leading;
     hideWrites(savepoint);
     heldChanges = new ArrayList<>();
   }

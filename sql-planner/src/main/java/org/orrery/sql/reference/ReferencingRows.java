@@ -276,6 +276,7 @@ final class ReferencingRows {
       Consumer<Batch> output) {
     PlannedStatement plan = session.planOwn(sql, types);
     ExecutionContext context = session.execution(new ArrayList<>(values), snapshot.get());
+    context.needAllRows();
     // An action queues its triggers with those of its statement, which does not run again with it.
     Runnable forgetTriggers =
         plan.isWriting() ? context.session(StatementTriggers.Source.class).mark() : () -> {};

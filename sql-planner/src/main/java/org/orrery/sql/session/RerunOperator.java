@@ -85,9 +85,6 @@ public final class RerunOperator implements Operator {
   }
 
   private @Nullable Batch first() {
-    if (!planned.isWriting() && planned.locksRows() && planned.callsWriter()) {
-      savepoint = context.transaction().savepoint();
-    }
     try {
       Batch first =
           SessionAccess.of(context).rerunPoint().<@Nullable Batch>repeat(context, this::run);
@@ -104,6 +101,9 @@ public final class RerunOperator implements Operator {
 
   private @Nullable Batch run(ExecutionContext execution) {
     context = execution;
+    if (savepoint == 0 && !planned.isWriting() && planned.locksRows() && planned.callsWriter()) {
+      savepoint = context.transaction().savepoint();
+    }
     try {
       prepareForWrites();
       if (fence > 0) {

@@ -45,7 +45,7 @@ public interface RerunPoint {
   /** The execution that follows a failed run; throws the error unless the statement may go on. */
   private ExecutionContext after(ExecutionContext failed, OrreryException error) {
     Snapshot snapshot =
-        error.getCause() instanceof ConcurrentChange ? failed.transaction().restart(0) : null;
+        error.getCause() instanceof ConcurrentChange ? failed.transaction().restart() : null;
     if (snapshot == null) {
       throw error;
     }

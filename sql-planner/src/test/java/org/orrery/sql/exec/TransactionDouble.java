@@ -11,6 +11,7 @@ import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.PlacedChunk;
 import org.orrery.storage.api.PreparedTransaction;
 import org.orrery.storage.api.RowChanges;
+import org.orrery.storage.api.RowClaim;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.Snapshot;
@@ -95,6 +96,12 @@ public abstract class TransactionDouble implements Transaction {
   }
 
   @Override
+  public RowClaim[] claim(
+      TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, RowLock lock) {
+    throw new AssertionError("no statement runs again");
+  }
+
+  @Override
   public boolean[] lock(
       TableSchema schema,
       Snapshot snapshot,
@@ -145,8 +152,7 @@ public abstract class TransactionDouble implements Transaction {
   public void removeFence(int fence) {}
 
   @Override
-  public @Nullable Snapshot restart(int savepoint) {
-    rollbackTo(savepoint);
+  public @Nullable Snapshot restart() {
     return null;
   }
 }

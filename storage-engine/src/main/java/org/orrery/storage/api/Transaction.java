@@ -185,6 +185,20 @@ public interface Transaction extends AutoCloseable {
       RowWait wait);
 
   /**
+   * Like {@link #lock}, for a statement that can {@link #restart}; holders are waited for. In the
+   * place of a row that another transaction has replaced, it locks the newest version, which the
+   * next snapshot sees. It finds none that has another {@linkplain TableSchema#identity identity}
+   * or lies in another chunk. The locks outlast rollbacks to savepoints that were set within {@link
+   * #keepingTurn}.
+   *
+   * @param rowIds at most a batch of them
+   * @throws org.orrery.base.error.OrreryException {@code 40001} as by {@link #delete}, when nothing
+   *     is known of a row any more
+   */
+  RowClaim[] claim(
+      TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, RowLock lock);
+
+  /**
    * Looks up keys among the newest rows, committed or this transaction's own. Locks the rows found
    * FOR KEY SHARE until the transaction ends or is rolled back to before. Waits for a transaction
    * that holds a row or is about to delete it. Other transactions' uncommitted rows are not found.
@@ -345,13 +359,10 @@ public interface Transaction extends AutoCloseable {
   void removeFence(int fence);
 
   /**
-   * Undoes what a statement wrote since {@code savepoint}, so that it can run again after a {@link
-   * ConcurrentChange}; row locks are kept, so that it gets further each time.
-   *
-   * @param savepoint 0 when it has written nothing yet
-   * @return the snapshot for it; null when the transaction's snapshot stays as it is
+   * The snapshot on which a statement runs again after a {@link ConcurrentChange}; null when the
+   * transaction's snapshot stays as it is. What the statement wrote must have been undone.
    */
-  @Nullable Snapshot restart(int savepoint);
+  @Nullable Snapshot restart();
 
   /**
    * Does all runs of a statement that may {@link #restart}. From one run to the next, the statement

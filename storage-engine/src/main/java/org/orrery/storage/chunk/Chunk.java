@@ -396,6 +396,11 @@ public final class Chunk implements AutoCloseable {
     return ChangedRows.between(info.chunkId(), version, earlier, later);
   }
 
+  /** The ids of the rows that a commit has added. An older snapshot must be open. */
+  public long[] addedBy(long csn) {
+    return ChangedRows.addedBy(version, csn);
+  }
+
   /** The version to look at; one per operation. */
   public ChunkVersion version() {
     return version;

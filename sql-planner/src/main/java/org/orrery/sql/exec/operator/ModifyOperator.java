@@ -15,6 +15,7 @@ import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.write.BatchViews;
 import org.orrery.sql.exec.write.KeptRows;
+import org.orrery.sql.exec.write.UntouchedRows;
 import org.orrery.sql.exec.write.Write;
 
 /**
@@ -27,6 +28,7 @@ final class ModifyOperator implements Operator {
   private final OperatorFactory factory;
   private final ExecutionContext context;
   private final Write write;
+  private final UntouchedRows untouched;
   private RowStore.@Nullable Reader result;
 
   ModifyOperator(Modify plan, OperatorFactory factory) {
@@ -34,6 +36,7 @@ final class ModifyOperator implements Operator {
     this.factory = factory;
     this.context = factory.context();
     this.write = new Write(plan, context, factory.expressions());
+    this.untouched = new UntouchedRows(write);
   }
 
   @Override
@@ -54,9 +57,10 @@ final class ModifyOperator implements Operator {
           rows -> {
             for (int i = 0; i < rows.size(); i++) {
               Batch row = rows.rowCount() == 1 ? rows : BatchViews.single(rows, rows.position(i));
-              write.write(write.untouched(row));
+              write.write(untouched.of(row));
             }
           });
+      untouched.finish();
     } else if (plan.kind() == Modify.Kind.INSERT && !plan.traits().readsTarget()) {
       drain(
           isStepwise()
@@ -67,6 +71,7 @@ final class ModifyOperator implements Operator {
       try (QueryMemory.Share memory = context.memory().share("A write");
           var rows = new KeptRows(context.memory(), memory, plan.input().types())) {
         keep(rows);
+        untouched.finish();
         rows.finish();
         write.write(rows);
       }
@@ -84,12 +89,13 @@ final class ModifyOperator implements Operator {
   /** Reads the input; a scan by several threads, unless RETURNING shows the order of its rows. */
   private void keep(KeptRows rows) {
     if (plan.traits().readsByKey()) {
-      drain(once(factory.create(plan.input())), batch -> rows.append(write.untouched(batch)));
+      drain(once(factory.create(plan.input())), batch -> rows.append(untouched.of(batch)));
       return;
     }
     boolean isDivisible =
         plan.kind() != Modify.Kind.INSERT
             && plan.returning() == null
+            && !untouched.areClaimed()
             && !context.hasSeveralWrites()
             && plan.traits().givesRowsOnce();
     var lock = new ReentrantLock();
@@ -104,7 +110,7 @@ final class ModifyOperator implements Operator {
               batch -> {
                 lock.lock();
                 try {
-                  rows.append(write.untouched(batch));
+                  rows.append(untouched.of(batch));
                 } finally {
                   lock.unlock();
                 }

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.spool;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -44,7 +46,7 @@ public final class WithWritesOperator implements Operator {
   private @Nullable Batch first() {
     ExecutionContext context = factory.context();
     savepoint = context.transaction().savepoint();
-    context.beginWrites(savepoint);
+    context.beginWrites(savepoint, context.restarts() == null ? null : leading());
     try (StatementTriggers triggers =
         context.session(StatementTriggers.Source.class).open(context)) {
       runRead(plan.input());
@@ -57,6 +59,19 @@ public final class WithWritesOperator implements Operator {
     } catch (OrreryException e) {
       throw undone(e);
     }
+  }
+
+  /** The only write that takes no rows from another; null if there are several. */
+  private @Nullable PhysicalPlan leading() {
+    var writes = new ArrayList<PhysicalPlan>();
+    Plans.visit(
+        plan,
+        node -> {
+          if (node instanceof Modify write && Plans.isClosed(write)) {
+            writes.add(write);
+          }
+        });
+    return writes.size() == 1 ? writes.getFirst() : null;
   }
 
   private @Nullable Batch firstInTurn() {

@@ -43,6 +43,7 @@ public final class LockRowsOperator implements Operator {
   private boolean isInputOver;
   private RowStore rows;
   private RowStore.@Nullable Reader locked;
+  private @Nullable Claims claims;
 
   /**
    * Locks the rows of an input that may ask how many more are needed.
@@ -77,7 +78,11 @@ public final class LockRowsOperator implements Operator {
       rows.close();
       rows = new RowStore(plan.types());
     }
+    claims = Claims.of(plan, context, end == Long.MAX_VALUE);
     lockRound();
+    if (claims != null) {
+      claims.finish();
+    }
     locked = rows.reader();
     return locked.next();
   }
@@ -94,12 +99,18 @@ public final class LockRowsOperator implements Operator {
       }
       context.checkCancelled();
       int to = passed + (int) Math.min(batch.size() - passed, end - count);
+      long changedBefore = changedCount();
       Batch part = lock(batch, passed, to);
       passed = to;
       rows.append(part);
-      count += part.size();
+      // A changed row's newest version is locked, and may count in the next run.
+      count += part.size() + changedCount() - changedBefore;
       memory.hold(rows);
     }
+  }
+
+  private long changedCount() {
+    return claims == null ? 0 : claims.changedCount();
   }
 
   /** The rows {@code [from, to)} of a batch that are locked now. */
@@ -122,17 +133,8 @@ public final class LockRowsOperator implements Operator {
             for (int i = 0; i < ids.length; i++) {
               ids[i] = rowIds[batch.position(from + ofChunk.get(i))];
             }
-            boolean[] done =
-                context
-                    .transaction()
-                    .lock(
-                        schemaOf(table, batch, batch.position(from + ofChunk.getFirst())),
-                        context.snapshot(),
-                        chunk,
-                        ids,
-                        ids.length,
-                        table.lock(),
-                        policy(table));
+            TableSchema schema = schemaOf(table, batch, batch.position(from + ofChunk.getFirst()));
+            boolean[] done = lock(table, schema, chunk, ids);
             for (int i = 0; i < done.length; i++) {
               isLocked[ofChunk.get(i)] = done[i];
             }
@@ -146,6 +148,15 @@ public final class LockRowsOperator implements Operator {
       }
     }
     return batch.at(positions, kept);
+  }
+
+  private boolean[] lock(
+      PhysicalPlan.LockRows.Table table, TableSchema schema, long chunk, long[] ids) {
+    return claims != null && table.policy() == RowWait.BLOCK
+        ? claims.locked(schema, chunk, ids, table.lock())
+        : context
+            .transaction()
+            .lock(schema, context.snapshot(), chunk, ids, ids.length, table.lock(), policy(table));
   }
 
   /**

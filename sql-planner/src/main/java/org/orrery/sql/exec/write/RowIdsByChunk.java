@@ -54,32 +54,44 @@ final class RowIdsByChunk {
     return count;
   }
 
+  /** Says for each of some rows of a chunk whether it stays. */
+  interface Test {
+    boolean[] of(long chunkId, long[] rowIds);
+  }
+
   /** Locks the rows that a batch names; returns the rows that the transaction has not deleted. */
   static Batch lock(
       ExecutionContext context, TableSchema schema, Batch rows, int rowIdColumn, RowLock lock) {
+    return where(rows, rowIdColumn, locking(context, schema, lock));
+  }
+
+  private static Test locking(ExecutionContext context, TableSchema schema, RowLock lock) {
+    return (chunk, ids) ->
+        context
+            .transaction()
+            .lock(schema, context.snapshot(), chunk, ids, ids.length, lock, RowWait.BLOCK);
+  }
+
+  /** The rows of a batch that pass a test of the stored rows which they name. */
+  static Batch where(Batch rows, int rowIdColumn, Test test) {
     var names = new RowIdsByChunk();
     names.add(rows, rowIdColumn);
-    Map<Long, boolean[]> locked = names.lock(context, schema, lock);
+    Map<Long, boolean[]> passed = names.test(test);
     Map<Long, Integer> seen = new HashMap<>();
     var chunks = (LongVector) rows.column(rowIdColumn);
     return BatchViews.where(
         rows,
         position -> {
           long chunk = chunks.getLong(position);
-          return Objects.requireNonNull(locked.get(chunk))[seen.merge(chunk, 1, Integer::sum) - 1];
+          return Objects.requireNonNull(passed.get(chunk))[seen.merge(chunk, 1, Integer::sum) - 1];
         });
   }
 
-  private Map<Long, boolean[]> lock(ExecutionContext context, TableSchema schema, RowLock lock) {
-    Map<Long, boolean[]> locked = new HashMap<>();
-    Transaction transaction = context.transaction();
+  private Map<Long, boolean[]> test(Test test) {
+    Map<Long, boolean[]> passed = new HashMap<>();
     byChunk.forEach(
-        (chunk, rows) ->
-            locked.put(
-                chunk,
-                transaction.lock(
-                    schema, context.snapshot(), chunk, rows.ids, rows.count, lock, RowWait.BLOCK)));
-    return locked;
+        (chunk, rows) -> passed.put(chunk, test.of(chunk, Arrays.copyOf(rows.ids, rows.count))));
+    return passed;
   }
 
   /**
@@ -99,7 +111,7 @@ final class RowIdsByChunk {
     }
     if (!areLocked && byChunk.size() > 1 && count <= MANY) {
       // Nothing may be written before it is known that all of it can be.
-      var _ = lock(context, schema, isReplaced ? RowLock.NO_KEY_UPDATE : RowLock.UPDATE);
+      var _ = test(locking(context, schema, isReplaced ? RowLock.NO_KEY_UPDATE : RowLock.UPDATE));
     }
     Transaction transaction = context.transaction();
     int missing = count;

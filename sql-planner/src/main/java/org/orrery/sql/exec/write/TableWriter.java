@@ -545,6 +545,12 @@ final class TableWriter implements AutoCloseable {
     return RowIdsByChunk.lock(context, schema, rows, rowIdColumn, lock);
   }
 
+  /** Claims rows, and returns those that no other transaction has changed. */
+  Batch claimed(Batch rows, Claims claims, RowLock lock) {
+    return RowIdsByChunk.where(
+        rows, width, (chunk, ids) -> claims.unchanged(schema, chunk, ids, lock));
+  }
+
   private void retire(Batch rows, Kind kind, boolean isReplaced) {
     if (!write.hasRetired()) {
       name(rows, width, isReplaced);

@@ -252,25 +252,6 @@ public final class Write implements AutoCloseable {
     return refusedPosition;
   }
 
-  /** The rows to update or delete that no other write in the statement's WITH has changed. */
-  public Batch untouched(Batch rows) {
-    boolean isChange = plan.kind() == Kind.UPDATE || plan.kind() == Kind.DELETE;
-    if (!isChange || !context.hasSeveralWrites() || target.isWrittenByTriggers()) {
-      return rows;
-    }
-    boolean[] isKept = new boolean[rows.rowCount()];
-    byTable(
-        rows,
-        false,
-        (writer, some) -> {
-          Batch kept = writer.unchanged(some, width);
-          for (int i = 0; i < kept.size(); i++) {
-            isKept[kept.position(i)] = true;
-          }
-        });
-    return BatchViews.where(rows, position -> isKept[position]);
-  }
-
   /**
    * Writes the whole input. Where no trigger has a say, all former rows are deleted before the
    * first new one is appended: storage takes many deletions at once, and rows can swap their keys.
@@ -297,15 +278,20 @@ public final class Write implements AutoCloseable {
 
   private void retire(Batch rows) {
     context.checkCancelled();
-    Vector chunks = rows.column(width + Modify.CHUNK_AT);
     byTable(
-        plan.kind() == Kind.MERGE ? BatchViews.where(rows, at -> !chunks.isNull(at)) : rows,
+        stored(rows),
         false,
         (writer, some) -> {
           if (writer.nameAhead(some, width, plan.kind() == Kind.UPDATE) > RowIdsByChunk.MANY) {
             deleteAhead(writer);
           }
         });
+  }
+
+  /** The rows of the input that name stored rows; those that MERGE inserts do not. */
+  Batch stored(Batch rows) {
+    Vector chunks = rows.column(width + Modify.CHUNK_AT);
+    return isMerge() ? BatchViews.where(rows, at -> !chunks.isNull(at)) : rows;
   }
 
   private void deleteAhead(TableWriter writer) {
@@ -428,7 +414,7 @@ public final class Write implements AutoCloseable {
   }
 
   /** Passes stored rows on with the writer of the table that they are in. */
-  private void byTable(Batch rows, boolean keepsOrder, BiConsumer<TableWriter, Batch> action) {
+  void byTable(Batch rows, boolean keepsOrder, BiConsumer<TableWriter, Batch> action) {
     if (tree == null) {
       action.accept(writer(0), rows);
       return;

@@ -292,6 +292,11 @@ public record TableSchema(
     return firstKey(_ -> true, true);
   }
 
+  /** The columns of one of its keys, in the key's order. */
+  public List<ColumnSchema> columnsOf(UniqueKey key) {
+    return key.columnIds().stream().map(id -> columns().get(indexOf(id))).toList();
+  }
+
   /** Whether the column at a position is a hypertable's time. */
   public boolean isTime(int position) {
     return partitioning != null && indexOf(partitioning.timeColumnId) == position;

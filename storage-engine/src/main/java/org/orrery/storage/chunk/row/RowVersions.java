@@ -1,6 +1,7 @@
 package org.orrery.storage.chunk.row;
 
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 import org.orrery.data.Batch;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -40,6 +41,17 @@ public record RowVersions(long[] csns, int[] indexes, long[] newest) {
     for (int row = from; row < to; row++) {
       if (csnOf(row) <= readTimestamp) {
         mask[(row - from) >> 6] |= 1L << (row - from);
+      }
+    }
+  }
+
+  /** Shows the rows of one commit. */
+  public void forEachOf(long csn, int rowCount, IntConsumer action) {
+    for (int row = 0; row < rowCount; row++) {
+      if (newest[row / Batch.ROWS_MAX] < csn) {
+        row |= Batch.ROWS_MAX - 1;
+      } else if (csnOf(row) == csn) {
+        action.accept(row);
       }
     }
   }

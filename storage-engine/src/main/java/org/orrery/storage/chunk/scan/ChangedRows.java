@@ -34,6 +34,29 @@ public final class ChangedRows {
     return new RowChanges(chunkId, changes.added.build().toArray(), changes.gone.build().toArray());
   }
 
+  /** The rows of one commit, also those that are deleted. An older snapshot must be open. */
+  public static long[] addedBy(ChunkVersion version, long csn) {
+    LongStream.Builder ids = LongStream.builder();
+    for (SegmentView segment : version.segments()) {
+      RowVersions versions = segment.versions();
+      if (versions != null && segment.file().maxCsn() >= csn) {
+        long first = RowIds.sealed(segment.file().container(), 0);
+        versions.forEachOf(csn, segment.file().rowCount(), row -> ids.add(first + row));
+      }
+    }
+    for (HotView table : version.hot()) {
+      VersionRuns runs = table.runs();
+      long first = RowIds.hot(table.firstArrival());
+      for (int run = 0; run < runs.count(); run++) {
+        if (runs.csn(run) == csn) {
+          LongStream.range(first + (run == 0 ? 0 : runs.end(run - 1)), first + runs.end(run))
+              .forEach(ids);
+        }
+      }
+    }
+    return ids.build().toArray();
+  }
+
   private void add(long firstRowId, RoaringBitmap unseenEarlier, RoaringBitmap unseenLater) {
     RoaringBitmap.andNot(unseenEarlier, unseenLater)
         .forEach((int row) -> added.add(firstRowId + row));

@@ -1,0 +1,78 @@
+package org.orrery.cluster.owner;
+
+import java.util.Arrays;
+import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.orrery.storage.api.RowClaim;
+import org.orrery.storage.api.RowLock;
+
+/**
+ * Locks rows in their order, and in the place of a changed row its newest version. One request, on
+ * the owner's mailbox.
+ */
+final class NewestVersions {
+  private final RowGuard rows;
+  private final RowLockRequest request;
+
+  /** For each row the commit that has deleted it; 0 for none. */
+  private final long[] commits;
+
+  NewestVersions(RowGuard rows, RowLockRequest request) {
+    this.rows = rows;
+    this.request = request;
+    this.commits = rows.deletingCommits(request.rowIds(), request.ownSnapshot());
+  }
+
+  /**
+   * Locks rows of a table that has an identity.
+   *
+   * @param withKeysOf gives the present rows with the keys of deleted ones, or {@link
+   *     KeyGuard#NO_CONFLICT}
+   */
+  RowClaim[] lockByKeys(UnaryOperator<long[]> withKeysOf) {
+    long[] ids = request.rowIds().clone();
+    int[] changed = IntStream.range(0, ids.length).filter(i -> commits[i] != 0).toArray();
+    if (changed.length > 0) {
+      long[] newest = withKeysOf.apply(Arrays.stream(changed).mapToLong(i -> ids[i]).toArray());
+      for (int i = 0; i < changed.length; i++) {
+        ids[changed[i]] = newest[i];
+      }
+    }
+    return lock(ids);
+  }
+
+  /**
+   * Locks rows of any other table.
+   *
+   * @param isFollowed whether the rows that a commit has added are locked
+   * @throws org.orrery.base.error.OrreryException {@code 40001} that names any other commit which
+   *     has changed a row; the rows before that one are locked
+   */
+  RowClaim[] lockByCommits(LongPredicate isFollowed) {
+    long[] ids = request.rowIds().clone();
+    for (int i = 0; i < ids.length; i++) {
+      if (commits[i] != 0 && isFollowed.test(commits[i])) {
+        ids[i] = KeyGuard.NO_CONFLICT;
+      }
+    }
+    return lock(ids);
+  }
+
+  private RowClaim[] lock(long[] ids) {
+    long[] present = Arrays.stream(ids).filter(id -> id != KeyGuard.NO_CONFLICT).toArray();
+    boolean[] locked = rows.lock(request.of(present));
+    var claims = new RowClaim[ids.length];
+    for (int i = 0, next = 0; i < ids.length; i++) {
+      boolean isLocked = ids[i] != KeyGuard.NO_CONFLICT && locked[next++];
+      if (commits[i] == 0) {
+        claims[i] = isLocked ? RowClaim.LOCKED : RowClaim.DELETED_BY_SELF;
+      } else {
+        // FOR KEY SHARE keeps no row from being replaced, so any version with the key will do.
+        boolean isShared = isLocked && request.lock() == RowLock.KEY_SHARE;
+        claims[i] = isShared ? RowClaim.LOCKED : RowClaim.CHANGED;
+      }
+    }
+    return claims;
+  }
+}
