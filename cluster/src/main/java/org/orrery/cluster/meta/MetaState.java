@@ -99,9 +99,10 @@ final class MetaState {
 
   void add(ChunkPlace place) {
     long storageId = place.info().storageId();
-    indexes.computeIfAbsent(storageId, _ -> new ChunkIndex()).add(place);
     places.put(place.info().chunkId(), place);
     names.put(Name.of(place), place);
+    // Last: who finds a chunk in the index, but not by its id, takes it for dropped.
+    indexes.computeIfAbsent(storageId, _ -> new ChunkIndex()).add(place);
     loads.add(place.shard());
   }
 
