@@ -157,6 +157,7 @@ class BusyRowsIT {
             setup: CREATE TABLE t (id int PRIMARY KEY, v int); INSERT INTO t VALUES (1, 0)
             b: BEGIN; UPDATE t SET v = 1 WHERE id = 1
             a: %s
+            c: SELECT pg_sleep(0.1)
             c: INSERT INTO t VALUES (2, 0)
             c: BEGIN; UPDATE t SET v = 1 WHERE id = 2
             b: COMMIT
@@ -170,6 +171,45 @@ class BusyRowsIT {
     assertThat(valuesAfter(steps)).endsWith("-> 1,1,11");
   }
 
+  /** A writer that began now would come to that version after the row which it waits for. */
+  @Test
+  void aNewVersionIsClaimedAfterOlderRows() throws SQLException {
+    List<Scenario.Step> steps =
+        steps(
+            """
+            setup: CREATE TABLE t (id int PRIMARY KEY, v int)
+            setup: INSERT INTO t VALUES (1, 0), (2, 0), (3, 0)
+            b: BEGIN; UPDATE t SET v = 1 WHERE id = 1
+            a: UPDATE t SET v = v + 10
+            c: SELECT pg_sleep(0.1)
+            c: BEGIN; UPDATE t SET v = 1 WHERE id = 2
+            d: BEGIN; UPDATE t SET v = 1 WHERE id = 3
+            b: COMMIT
+            c: COMMIT
+            d: UPDATE t SET v = 2 WHERE id = 2
+            d: COMMIT
+            """);
+
+    assertThat(valuesAfter(steps)).endsWith("-> 11,12,11");
+  }
+
+  @Test
+  void anUpsertTakesItsChunksInTheOrderOfTime() throws SQLException {
+    List<Scenario.Step> steps =
+        steps(
+            """
+            setup: CREATE TABLE t (id int PRIMARY KEY, v int)
+            setup: SELECT public.create_hypertable('t', 'id', chunk_time_interval => 10)
+            setup: INSERT INTO t VALUES (1, 0), (11, 0)
+            b: BEGIN; UPDATE t SET v = 1 WHERE id = 1
+            a: INSERT INTO t VALUES (11, 0), (1, 0) ON CONFLICT (id) DO UPDATE SET v = t.v + 10
+            b: UPDATE t SET v = 1 WHERE id = 11
+            b: COMMIT
+            """);
+
+    assertThat(valuesAfter(steps)).endsWith("-> 11,11");
+  }
+
   /** Each run of the statement meets another changed row. The last is younger than the others. */
   private static String afterThreeRuns(String sql) throws SQLException {
     return valuesAfter(
@@ -179,6 +219,7 @@ class BusyRowsIT {
             setup: CREATE TABLE asked AS SELECT generate_series(1, 3) id
             b: BEGIN; UPDATE t SET v = 1 WHERE id = 1
             a: %s
+            c: SELECT pg_sleep(0.1)
             c: BEGIN; UPDATE t SET v = 1 WHERE id = 2
             b: COMMIT
             b: INSERT INTO t VALUES (3, 0)

@@ -2,9 +2,9 @@ package org.orrery.cluster.owner;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -131,23 +131,24 @@ final class ChunkOwner implements AutoCloseable {
   }
 
   /**
-   * Locks rows, and the newest versions of those that others have changed.
+   * Locks rows, or the newest versions of those that others have changed.
    *
-   * @param isFollowed for a table without an identity, see {@link NewestVersions#lockByCommits}
    * @throws org.orrery.base.error.OrreryException as {@link RowGuard#lock}
    */
-  RowClaim[] claim(TableSchema schema, RowLockRequest request, LongPredicate isFollowed) {
+  RowClaim[] claim(TableSchema schema, RowLockRequest request, Successors successors) {
     var versions = new NewestVersions(rows, request);
-    UniqueKey key = schema.identity();
-    if (key == null) {
-      return versions.lockByCommits(isFollowed);
-    }
-    long transactionId = request.transactionId();
-    return versions.lockByKeys(
-        ids -> {
-          Batch keys = chunk.read(schema.columnsOf(key), transactionId, ids, ids.length);
-          return guardOf(schema, key.indexOid()).find(key.indexOid(), keys, transactionId);
-        });
+    return switch (successors) {
+      case Successors.Skipped(var commits) -> versions.lockSkipping(commits);
+      case Successors.ByKey(boolean areInPlace) ->
+          versions.lockByKeys(ids -> withKeysOf(schema, ids, request.transactionId()), areInPlace);
+    };
+  }
+
+  /** The present rows that have the identities of deleted ones. */
+  private long[] withKeysOf(TableSchema schema, long[] rowIds, long transactionId) {
+    UniqueKey key = Objects.requireNonNull(schema.identity());
+    Batch values = chunk.read(schema.columnsOf(key), transactionId, rowIds, rowIds.length);
+    return guardOf(schema, key.indexOid()).find(key.indexOid(), values, transactionId);
   }
 
   private KeyGuard guardOf(TableSchema schema, int indexOid) {

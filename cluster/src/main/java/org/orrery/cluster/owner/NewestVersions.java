@@ -7,10 +7,7 @@ import java.util.stream.IntStream;
 import org.orrery.storage.api.RowClaim;
 import org.orrery.storage.api.RowLock;
 
-/**
- * Locks rows in their order, and in the place of a changed row its newest version. One request, on
- * the owner's mailbox.
- */
+/** Locks rows, and for a changed row its newest version. One request, on the owner's mailbox. */
 final class NewestVersions {
   private final RowGuard rows;
   private final RowLockRequest request;
@@ -30,7 +27,7 @@ final class NewestVersions {
    * @param withKeysOf gives the present rows with the keys of deleted ones, or {@link
    *     KeyGuard#NO_CONFLICT}
    */
-  RowClaim[] lockByKeys(UnaryOperator<long[]> withKeysOf) {
+  RowClaim[] lockByKeys(UnaryOperator<long[]> withKeysOf, boolean areInPlace) {
     long[] ids = request.rowIds().clone();
     int[] changed = IntStream.range(0, ids.length).filter(i -> commits[i] != 0).toArray();
     if (changed.length > 0) {
@@ -39,29 +36,36 @@ final class NewestVersions {
         ids[changed[i]] = newest[i];
       }
     }
+    if (!areInPlace) {
+      long[] byAge = present(ids);
+      Arrays.sort(byAge);
+      var _ = rows.lock(request.of(byAge));
+    }
     return lock(ids);
   }
 
   /**
-   * Locks rows of any other table.
+   * Locks the rows that some commits have not changed.
    *
-   * @param isFollowed whether the rows that a commit has added are locked
    * @throws org.orrery.base.error.OrreryException {@code 40001} that names any other commit which
    *     has changed a row; the rows before that one are locked
    */
-  RowClaim[] lockByCommits(LongPredicate isFollowed) {
+  RowClaim[] lockSkipping(LongPredicate isSkipped) {
     long[] ids = request.rowIds().clone();
     for (int i = 0; i < ids.length; i++) {
-      if (commits[i] != 0 && isFollowed.test(commits[i])) {
+      if (commits[i] != 0 && isSkipped.test(commits[i])) {
         ids[i] = KeyGuard.NO_CONFLICT;
       }
     }
     return lock(ids);
   }
 
+  private static long[] present(long[] ids) {
+    return Arrays.stream(ids).filter(id -> id != KeyGuard.NO_CONFLICT).toArray();
+  }
+
   private RowClaim[] lock(long[] ids) {
-    long[] present = Arrays.stream(ids).filter(id -> id != KeyGuard.NO_CONFLICT).toArray();
-    boolean[] locked = rows.lock(request.of(present));
+    boolean[] locked = rows.lock(request.of(present(ids)));
     var claims = new RowClaim[ids.length];
     for (int i = 0, next = 0; i < ids.length; i++) {
       boolean isLocked = ids[i] != KeyGuard.NO_CONFLICT && locked[next++];

@@ -18,7 +18,7 @@ public record RowLockRequest(
     long transactionId, int sub, Snapshot snapshot, long[] rowIds, RowLock lock, RowWait policy) {
 
   /** The same request for other rows. */
-  public RowLockRequest of(long[] others) {
+  RowLockRequest of(long[] others) {
     return new RowLockRequest(transactionId, sub, snapshot, others, lock, policy);
   }
 

@@ -395,12 +395,12 @@ public final class ShardOwners implements AutoCloseable {
 
   /** Locks the newest versions of rows of a chunk; see {@link ChunkOwner#claim}. */
   public CompletableFuture<RowClaim[]> claim(
-      TableSchema schema, ChunkPlace place, RowLockRequest request, LongPredicate isFollowed) {
+      TableSchema schema, ChunkPlace place, RowLockRequest request, Successors successors) {
     return ask(
         () -> {
           ChunkOwner owner = activate(place, schema);
           var _ = locks.in(owner);
-          return CompletableFuture.completedFuture(owner.claim(schema, request, isFollowed));
+          return CompletableFuture.completedFuture(owner.claim(schema, request, successors));
         });
   }
 

@@ -3,6 +3,7 @@ package org.orrery.cluster.txn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,10 @@ final class BatchRouter {
    * tried before a row's chunk is looked up and locked.
    */
   private static final int RECENT_SHARES = 16;
+
+  private static final Comparator<Share> BY_TIME =
+      Comparator.<Share>comparingLong(share -> share.place.info().rangeStart())
+          .thenComparingLong(share -> share.place.info().chunkId());
 
   /** Takes the rows of one chunk. */
   interface Target {
@@ -163,6 +168,18 @@ final class BatchRouter {
 
   /** Passes the selected rows on, in order within a chunk. */
   void route(TableSchema schema, Batch rows, Target target) {
+    route(schema, rows, false, target);
+  }
+
+  /**
+   * The same with the chunks in the order of time. Writers that lock rows then do not deadlock if
+   * they all sort their rows alike, as by device.
+   */
+  void routeByTime(TableSchema schema, Batch rows, Target target) {
+    route(schema, rows, true, target);
+  }
+
+  private void route(TableSchema schema, Batch rows, boolean isByTime, Target target) {
     TableSchema.Partitioning partitioning = schema.partitioning();
     if (partitioning == null) {
       target.accept(onlyPlace(schema), rows);
@@ -175,7 +192,11 @@ final class BatchRouter {
       target.accept(first, rows);
       return;
     }
-    for (Share each : shares(coordinates, rows, first)) {
+    List<Share> shares = new ArrayList<>(shares(coordinates, rows, first));
+    if (isByTime) {
+      shares.sort(BY_TIME);
+    }
+    for (Share each : shares) {
       target.accept(each.place, rows.at(each.positions, each.count));
     }
   }

@@ -27,7 +27,7 @@ import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.PlacedChunk;
 import org.orrery.storage.api.PreparedTransaction;
 import org.orrery.storage.api.RowChanges;
-import org.orrery.storage.api.RowClaim;
+import org.orrery.storage.api.RowClaims;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.Snapshot;
@@ -267,7 +267,7 @@ public final class ClusterTransaction implements Transaction {
     buffers.stage();
     List<Integer> oids = new ArrayList<>(arbiters.size());
     arbiters.forEach(each -> oids.add(each.indexOid()));
-    router.route(
+    router.routeByTime(
         schema,
         rows,
         (place, part) -> {
@@ -378,10 +378,9 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
-  public RowClaim[] claim(
-      TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, RowLock lock) {
+  public RowClaims claims(Snapshot snapshot, boolean keepsOrder) {
     requireOpen();
-    return requests.claim(settled.apply(schema), snapshot, chunkId, rowIds, lock);
+    return new OwnerClaims(requests, unseen, settled, snapshot, keepsOrder);
   }
 
   @Override

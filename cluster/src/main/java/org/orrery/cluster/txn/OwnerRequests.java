@@ -13,6 +13,7 @@ import org.orrery.cluster.owner.OwnerWrite;
 import org.orrery.cluster.owner.RowLockRequest;
 import org.orrery.cluster.owner.ShardOwners;
 import org.orrery.cluster.owner.StagedInsert;
+import org.orrery.cluster.owner.Successors;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.RowClaim;
@@ -52,9 +53,6 @@ final class OwnerRequests {
   private final HolderWaits waits;
   private final UnseenCommits unseen;
   private final LockedShards lockedShards;
-
-  /** Null until a statement runs again. */
-  private @Nullable RowClaims claims;
 
   OwnerRequests(
       ClusterContext context,
@@ -262,34 +260,20 @@ final class OwnerRequests {
     }
   }
 
-  /** As {@link org.orrery.storage.api.Transaction#claim}. */
+  /** Claims rows by their ids. */
   RowClaim[] claim(
-      TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, RowLock lock) {
-    ChunkPlace place = lockedPlace(schema, chunkId);
+      OwnerClaims.Target target, Snapshot snapshot, long[] rowIds, Successors successors) {
+    ChunkPlace place = lockedPlace(target.schema(), target.chunkId());
     var request =
         new RowLockRequest(
             transactionId.getAsLong(),
             savepoints.ofStatement(),
             snapshot,
             rowIds,
-            lock,
+            target.lock(),
             RowWait.BLOCK);
-    if (claims == null) {
-      claims = new RowClaims();
-    }
-    RowClaim[] outcome =
-        claims.claim(
-            chunk(chunkId),
-            schema.identity() != null,
-            request,
-            (some, isFollowed) -> {
-              ShardOwners owners = lockedShards.add(place.shard(), some.rowIds().length);
-              return waits.await(() -> owners.claim(schema, place, some, isFollowed));
-            });
-    if (Arrays.asList(outcome).contains(RowClaim.CHANGED)) {
-      unseen.await();
-    }
-    return outcome;
+    ShardOwners owners = lockedShards.add(place.shard(), rowIds.length);
+    return waits.await(() -> owners.claim(target.schema(), place, request, successors));
   }
 
   /** Locks the rows of one chunk that have the wanted keys, and notes which keys are there. */

@@ -120,7 +120,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     var again =
         new ExecutionContext(
             session, access, transaction, newSnapshot, parameters, scheduler, memory);
-    again.restarts = restarts == null ? new Restarts() : restarts;
+    again.restarts = restarts;
     again.needsAllRows = needsAllRows;
     if (measures != null) {
       measures.clear();
@@ -129,7 +129,14 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return again;
   }
 
-  /** What the statement's former runs have left; null in its first run. */
+  /** Says how long the former runs of the statement have taken. */
+  public void noteRunning(long nanos) {
+    if (restarts == null && Restarts.areTooLong(nanos)) {
+      restarts = new Restarts();
+    }
+  }
+
+  /** What the statement's former runs have left; null until they have taken too long. */
   public @Nullable Restarts restarts() {
     return restarts;
   }

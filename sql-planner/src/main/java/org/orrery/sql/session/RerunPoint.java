@@ -32,12 +32,14 @@ public interface RerunPoint {
 
   private <T extends @Nullable Object> T runs(
       ExecutionContext first, Function<ExecutionContext, T> statement) {
+    long startNanos = first.clock().nanos();
     ExecutionContext context = first;
     while (true) {
       try {
         return statement.apply(context);
       } catch (OrreryException e) {
         context = after(context, e);
+        context.noteRunning(first.clock().nanos() - startNanos);
       }
     }
   }

@@ -11,7 +11,7 @@ import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.PlacedChunk;
 import org.orrery.storage.api.PreparedTransaction;
 import org.orrery.storage.api.RowChanges;
-import org.orrery.storage.api.RowClaim;
+import org.orrery.storage.api.RowClaims;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.Snapshot;
@@ -96,8 +96,7 @@ public abstract class TransactionDouble implements Transaction {
   }
 
   @Override
-  public RowClaim[] claim(
-      TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, RowLock lock) {
+  public RowClaims claims(Snapshot snapshot, boolean keepsOrder) {
     throw new AssertionError("no statement runs again");
   }
 

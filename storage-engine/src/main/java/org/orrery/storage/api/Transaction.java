@@ -185,18 +185,11 @@ public interface Transaction extends AutoCloseable {
       RowWait wait);
 
   /**
-   * Like {@link #lock}, for a statement that can {@link #restart}; holders are waited for. In the
-   * place of a row that another transaction has replaced, it locks the newest version, which the
-   * next snapshot sees. It finds none that has another {@linkplain TableSchema#identity identity}
-   * or lies in another chunk. The locks outlast rollbacks to savepoints that were set within {@link
-   * #keepingTurn}.
+   * Begins to claim rows that a snapshot sees.
    *
-   * @param rowIds at most a batch of them
-   * @throws org.orrery.base.error.OrreryException {@code 40001} as by {@link #delete}, when nothing
-   *     is known of a row any more
+   * @param keepsOrder whether they come in an order that others lock them in too
    */
-  RowClaim[] claim(
-      TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, RowLock lock);
+  RowClaims claims(Snapshot snapshot, boolean keepsOrder);
 
   /**
    * Looks up keys among the newest rows, committed or this transaction's own. Locks the rows found

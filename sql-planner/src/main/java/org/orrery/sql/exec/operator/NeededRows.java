@@ -177,6 +177,7 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
         rest -> new NeededRows(factory, rest).toLock(lock.input()),
         factory.context(),
         round,
+        Pipelines.isOverSort(lock.input()),
         isPrompt);
   }
 

@@ -9,18 +9,18 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.storage.api.ConcurrentChange;
 import org.orrery.storage.api.RowClaim;
+import org.orrery.storage.api.RowClaims;
 import org.orrery.storage.api.RowLock;
-import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
- * Brings a statement to its end while others keep changing its rows. From the second run on, a
- * write or FOR UPDATE {@linkplain Transaction#claim claims} all its rows, and fails only after the
+ * Brings a statement to its end while others keep changing its rows. Once its runs have taken too
+ * long, a write or FOR UPDATE {@linkplain RowClaims claims} all its rows, and fails only after the
  * last one. In the next run none of these can change. A row that still does has come to match since
  * the statement began, so it may be left out. One run of one node, one thread.
  */
 final class Claims {
-  private final ExecutionContext context;
+  private final RowClaims rows;
   private final Restarts restarts;
   private final PhysicalPlan node;
   private final boolean mayLeaveOut;
@@ -33,35 +33,48 @@ final class Claims {
    * @param areOptional whether it does no harm to miss rows that the last run did not have
    */
   private Claims(
-      ExecutionContext context, Restarts restarts, PhysicalPlan node, boolean areOptional) {
-    this.context = context;
+      ExecutionContext context,
+      Restarts restarts,
+      PhysicalPlan node,
+      boolean keepsOrder,
+      boolean areOptional) {
+    this.rows = context.transaction().claims(context.snapshot(), keepsOrder);
     this.restarts = restarts;
     this.node = node;
     this.mayLeaveOut = areOptional && context.mayMissNewRows(node) && restarts.hasClaimed(node);
   }
 
-  /** The claims of a write; null unless it runs again. MERGE must not lose a row of its source. */
+  /** The claims of a write; null while it needs none. MERGE must not lose a row of its source. */
   static @Nullable Claims of(Modify write, ExecutionContext context) {
     Restarts restarts = context.restarts();
     return restarts == null
             || write.kind() == Modify.Kind.INSERT
             || write.target().isWrittenByTriggers()
         ? null
-        : new Claims(context, restarts, write, write.kind() != Modify.Kind.MERGE);
+        : new Claims(
+            context,
+            restarts,
+            write,
+            write.traits().readsByKey(),
+            write.kind() != Modify.Kind.MERGE);
   }
 
   /**
-   * The claims of a round of FOR UPDATE; null unless it runs again, and can do so once more.
+   * The claims of a round of FOR UPDATE; null while it needs none, and once it cannot run again.
    *
    * @param isWhole whether the round has all rows
    */
   static @Nullable Claims of(
-      PhysicalPlan.LockRows lock, ExecutionContext context, boolean isWhole) {
+      PhysicalPlan.LockRows lock, ExecutionContext context, boolean isSorted, boolean isWhole) {
     Restarts restarts = context.restarts();
     return restarts == null || context.hasGivenRows()
         ? null
         : new Claims(
-            context, restarts, lock, isWhole && lock.tables().size() == 1 && Plans.isClosed(lock));
+            context,
+            restarts,
+            lock,
+            isSorted,
+            isWhole && lock.tables().size() == 1 && Plans.isClosed(lock));
   }
 
   /** Claims at most a batch of rows of a chunk; says which of them others have left alone. */
@@ -76,8 +89,7 @@ final class Claims {
 
   private boolean[] take(
       TableSchema schema, long chunkId, long[] rowIds, RowLock lock, Predicate<RowClaim> test) {
-    RowClaim[] claims =
-        context.transaction().claim(schema, context.snapshot(), chunkId, rowIds, lock);
+    RowClaim[] claims = rows.take(schema, chunkId, rowIds, lock);
     boolean[] passes = new boolean[claims.length];
     for (int i = 0; i < claims.length; i++) {
       changedCount += claims[i] == RowClaim.CHANGED ? 1 : 0;
@@ -104,6 +116,7 @@ final class Claims {
    * @throws org.orrery.base.error.OrreryException {@code 40001} if the statement must run again
    */
   void finish() {
+    rows.finish();
     restarts.noteClaimed(node);
     if (isLost() || (changedCount > 0 && !hasLocked)) {
       throw new ConcurrentChange().error();

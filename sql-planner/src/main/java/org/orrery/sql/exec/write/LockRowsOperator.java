@@ -2,7 +2,7 @@ package org.orrery.sql.exec.write;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +32,7 @@ public final class LockRowsOperator implements Operator {
   private final ExecutionContext context;
   private final QueryMemory.Share memory;
   private final LongUnaryOperator round;
+  private final boolean isSorted;
   private final boolean isPrompt;
   private long count;
 
@@ -49,6 +50,7 @@ public final class LockRowsOperator implements Operator {
    * Locks the rows of an input that may ask how many more are needed.
    *
    * @param round says how many rows the next round locks, given the rows of the rounds before
+   * @param isSorted whether the rows come in the order of an ORDER BY
    * @param isPrompt whether nothing makes the statement pause between its snapshot and its locks
    */
   public LockRowsOperator(
@@ -56,7 +58,9 @@ public final class LockRowsOperator implements Operator {
       Function<LongSupplier, Operator> input,
       ExecutionContext context,
       LongUnaryOperator round,
+      boolean isSorted,
       boolean isPrompt) {
+    this.isSorted = isSorted;
     this.plan = plan;
     this.context = context;
     this.memory = context.memory().share("FOR UPDATE");
@@ -78,7 +82,7 @@ public final class LockRowsOperator implements Operator {
       rows.close();
       rows = new RowStore(plan.types());
     }
-    claims = Claims.of(plan, context, end == Long.MAX_VALUE);
+    claims = Claims.of(plan, context, isSorted, end == Long.MAX_VALUE);
     lockRound();
     if (claims != null) {
       claims.finish();
@@ -120,25 +124,15 @@ public final class LockRowsOperator implements Operator {
     for (PhysicalPlan.LockRows.Table table : plan.tables()) {
       var chunks = (LongVector) batch.column(table.chunkColumn());
       long[] rowIds = ((LongVector) batch.column(table.rowColumn())).values();
-      Map<Long, List<Integer>> byChunk = new LinkedHashMap<>();
-      for (int i = 0; i < isLocked.length; i++) {
-        if (isLocked[i] && !chunks.isNull(batch.position(from + i))) {
-          long chunk = chunks.getLong(batch.position(from + i));
-          byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(i);
+      for (List<Integer> group : byChunk(chunks, batch, from, isLocked)) {
+        var ids = new long[group.size()];
+        Arrays.setAll(ids, i -> rowIds[batch.position(from + group.get(i))]);
+        int first = batch.position(from + group.getFirst());
+        boolean[] done = lock(table, schemaOf(table, batch, first), chunks.getLong(first), ids);
+        for (int i = 0; i < done.length; i++) {
+          isLocked[group.get(i)] = done[i];
         }
       }
-      byChunk.forEach(
-          (chunk, ofChunk) -> {
-            var ids = new long[ofChunk.size()];
-            for (int i = 0; i < ids.length; i++) {
-              ids[i] = rowIds[batch.position(from + ofChunk.get(i))];
-            }
-            TableSchema schema = schemaOf(table, batch, batch.position(from + ofChunk.getFirst()));
-            boolean[] done = lock(table, schema, chunk, ids);
-            for (int i = 0; i < done.length; i++) {
-              isLocked[ofChunk.get(i)] = done[i];
-            }
-          });
     }
     int[] positions = new int[isLocked.length];
     int kept = 0;
@@ -148,6 +142,32 @@ public final class LockRowsOperator implements Operator {
       }
     }
     return batch.at(positions, kept);
+  }
+
+  /**
+   * The wanted rows in groups of one chunk, by their indexes behind {@code from}. Sorted rows do
+   * not overtake each other, since applications avoid deadlocks by their order.
+   */
+  private List<List<Integer>> byChunk(
+      LongVector chunks, Batch batch, int from, boolean[] areWanted) {
+    List<List<Integer>> groups = new ArrayList<>();
+    Map<Long, List<Integer>> open = new HashMap<>();
+    for (int i = 0; i < areWanted.length; i++) {
+      int position = batch.position(from + i);
+      if (areWanted[i] && !chunks.isNull(position)) {
+        List<Integer> group = open.get(chunks.getLong(position));
+        if (group == null) {
+          if (isSorted) {
+            open.clear();
+          }
+          group = new ArrayList<>();
+          groups.add(group);
+          open.put(chunks.getLong(position), group);
+        }
+        group.add(i);
+      }
+    }
+    return groups;
   }
 
   private boolean[] lock(

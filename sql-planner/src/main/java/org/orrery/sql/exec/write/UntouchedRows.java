@@ -9,8 +9,8 @@ import org.orrery.sql.exec.plan.Modify.Kind;
 import org.orrery.storage.api.RowLock;
 
 /**
- * Takes out of a write's input the rows that another write in the statement's WITH has changed.
- * When the statement runs again, it also takes the {@link Claims}.
+ * Takes out of a write's input the rows that another write in the statement's WITH has changed. It
+ * also takes the statement's {@link Claims}.
  */
 public final class UntouchedRows {
   private final Write write;
