@@ -210,6 +210,25 @@ class BusyRowsIT {
     assertThat(valuesAfter(steps)).endsWith("-> 11,11");
   }
 
+  @Test
+  void anUpdateWithATriggerRunsAgainWhenAChunkIsDropped() throws SQLException {
+    List<Scenario.Step> steps =
+        steps(
+            """
+            setup: CREATE TABLE t (id int, v int)
+            setup: SELECT public.create_hypertable('t', 'id', chunk_time_interval => 10)
+            setup: INSERT INTO t VALUES (1, 0), (11, 0)
+            setup: CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END'
+            setup: CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION f()
+            b: SELECT pg_advisory_lock(1)
+            a: UPDATE t SET v = 10 WHERE (SELECT count(*) FROM pg_advisory_xact_lock(1)) = 1
+            b: SELECT public.drop_chunks('t', older_than => 10)
+            b: SELECT pg_advisory_unlock(1)
+            """);
+
+    assertThat(valuesAfter(steps)).endsWith("-> 10");
+  }
+
   /** Each run of the statement meets another changed row. The last is younger than the others. */
   private static String afterThreeRuns(String sql) throws SQLException {
     return valuesAfter(

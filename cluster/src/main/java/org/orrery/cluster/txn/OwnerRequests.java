@@ -310,12 +310,12 @@ final class OwnerRequests {
     return place;
   }
 
-  /** A chunk that the transaction has found rows in; {@code 40001} when it is gone. */
+  /** A chunk that the transaction has found rows in; if it is gone, its rows count as deleted. */
   Chunk chunk(long chunkId) {
     ChunkPlace place = context.meta().place(chunkId);
     Chunk chunk = place == null ? null : context.shard(place.shard()).shard().chunk(chunkId);
     if (chunk == null) {
-      throw OwnerErrors.concurrentUpdate();
+      throw OwnerErrors.changed();
     }
     return chunk;
   }
