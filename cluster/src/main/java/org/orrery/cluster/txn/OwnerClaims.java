@@ -31,6 +31,9 @@ import org.orrery.storage.api.schema.TableSchema;
  * its own. Thread: the session's.
  */
 final class OwnerClaims implements RowClaims {
+  /** More changed rows do not wait for the end of their chunk. */
+  private static final int DEFERRED_ROWS_MAX = 1 << 20;
+
   private static final Successors NONE = new Successors.Skipped(_ -> true);
 
   /** Rows of a chunk are to be locked in some way. */
@@ -50,6 +53,7 @@ final class OwnerClaims implements RowClaims {
   private @Nullable Target deferring;
 
   private LongStream.Builder deferred = LongStream.builder();
+  private int deferredCount;
 
   OwnerClaims(
       OwnerRequests requests,
@@ -77,7 +81,11 @@ final class OwnerClaims implements RowClaims {
       if (claims[i] == RowClaim.CHANGED && !isInPlace) {
         deferring = target;
         deferred.add(rowIds[i]);
+        deferredCount++;
       }
+    }
+    if (deferredCount >= DEFERRED_ROWS_MAX) {
+      followDeferred();
     }
     return claims;
   }
@@ -96,6 +104,7 @@ final class OwnerClaims implements RowClaims {
       long[] rowIds = deferred.build().toArray();
       deferring = null;
       deferred = LongStream.builder();
+      deferredCount = 0;
       for (int from = 0; from < rowIds.length; from += Batch.ROWS_MAX) {
         var _ = follow(target, batch(rowIds, from), false);
       }
