@@ -13,6 +13,9 @@ import org.orrery.base.seam.Clock;
  */
 public final class HotMemory {
 
+  /** Small transactions may add this part of {@link #bytesMax} while others wait. */
+  private static final int PASSING_SHARE = 8;
+
   private static final long POLL_NANOS = 5_000_000;
   private static final long WAIT_NANOS_MAX = 30_000_000_000L;
 
@@ -21,6 +24,9 @@ public final class HotMemory {
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicInteger crowded = new AtomicInteger();
 
+  /** What has {@linkplain #letsPass passed} since there last was room. */
+  private final AtomicLong passedBytes = new AtomicLong();
+
   public HotMemory(long bytesMax, Clock clock) {
     this.bytesMax = bytesMax;
     this.clock = clock;
@@ -28,7 +34,9 @@ public final class HotMemory {
 
   /** Counts rows that came or went. */
   void add(long more) {
-    bytes.addAndGet(more);
+    if (bytes.addAndGet(more) <= bytesMax && more < 0) {
+      passedBytes.set(0);
+    }
   }
 
   /** Counts chunks, by {@code more}, that must not get more rows before theirs are sealed. */
@@ -36,8 +44,17 @@ public final class HotMemory {
     crowded.addAndGet(more);
   }
 
-  private boolean hasRoom() {
+  /** Whether all writers may go on. */
+  public boolean hasRoom() {
     return bytes.get() <= bytesMax && crowded.get() == 0;
+  }
+
+  /**
+   * Whether a small transaction may write although there is no room. Else a large load would stop
+   * all other writers each time that it waits for sealing.
+   */
+  public boolean letsPass(long more) {
+    return crowded.get() == 0 && passedBytes.addAndGet(more) <= bytesMax / PASSING_SHARE;
   }
 
   /** Bytes that are hot. */

@@ -3,7 +3,6 @@ package org.orrery.cluster.txn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
-import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
 import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.cluster.meta.MetaShard;
@@ -12,7 +11,6 @@ import org.orrery.cluster.serial.SerialConflicts;
 import org.orrery.cluster.shard.HotMemory;
 import org.orrery.cluster.tso.TimestampOracle;
 import org.orrery.cluster.tso.TransactionNumbers;
-import org.orrery.storage.api.lock.SessionLocks;
 import org.orrery.storage.resource.DiskWatch;
 
 /**
@@ -47,9 +45,6 @@ public record ClusterContext(
     BulkContext bulk,
     @Nullable DiskWatch disk) {
 
-  /** Shorter waits are not worth one. */
-  private static final long PAUSE_NANOS_MIN = 1_000_000;
-
   public ClusterContext {
     shards = List.copyOf(shards);
   }
@@ -58,30 +53,5 @@ public record ClusterContext(
   public ShardOwners shard(int number) {
     Invariant.check(number >= 1 && number <= shards.size(), "number of a shard");
     return shards.get(number - 1);
-  }
-
-  /**
-   * To be called before rows are written: waits until there is memory for them, and for a while
-   * when there is little disk left.
-   *
-   * @throws OrreryException {@code 53100} or {@code 53200} when there is none, {@code 57014} when
-   *     cancelled
-   */
-  void awaitRoom(int rows, SessionLocks session) {
-    DiskWatch watch = disk;
-    long pauseNanos = watch == null ? 0 : watch.requireRoom(rows);
-    if (pauseNanos >= PAUSE_NANOS_MIN) {
-      clock.pause(pauseNanos, "canceled while waiting for disk space");
-    }
-    awaitMemory(session);
-  }
-
-  /**
-   * Waits until there is memory for rows that are about to be applied.
-   *
-   * @throws OrreryException {@code 53200} when there is none, {@code 57014} when cancelled
-   */
-  void awaitMemory(SessionLocks session) {
-    hotMemory.awaitRoom(session::checkCancelled);
   }
 }

@@ -59,6 +59,7 @@ public final class ClusterTransaction implements Transaction {
   private final HolderWaits waits;
   private final UnseenCommits unseen;
   private final StagingWindow window;
+  private final WriteRoom room;
   private final Savepoints savepoints = new Savepoints();
   private final OwnChunks ownChunks;
   private final List<LongConsumer> commitActions = new ArrayList<>();
@@ -83,6 +84,7 @@ public final class ClusterTransaction implements Transaction {
     SerialTransaction notes = context.conflicts().begin(isolation);
     this.serial = notes;
     this.lockedShards = new LockedShards(context);
+    this.room = new WriteRoom(context, locks);
     this.unseen = new UnseenCommits(context);
     this.waits =
         new HolderWaits(context, locks, unseen, notes == null ? error -> error : notes::explain);
@@ -221,7 +223,7 @@ public final class ClusterTransaction implements Transaction {
 
   /** What precedes the writing of any new rows. */
   private void admit(TableSchema schema, Batch rows) {
-    context.awaitRoom(rows.size(), locks);
+    room.await(rows);
     BatchRouter.requireNotNull(schema, rows);
     if (serial != null) {
       serial.wrote(schema, rows);
@@ -244,8 +246,8 @@ public final class ClusterTransaction implements Transaction {
 
   private void stage(int shard, List<OwnerWrite> writes) {
     // Buffered rows are small; once applied they may take twenty times as much.
-    context.awaitMemory(locks);
     long bytes = WriteBuffers.weight(writes);
+    room.awaitMemory(bytes);
     window.reserve(bytes);
     writes.forEach(unseen::staging);
     writeSet.addShard(shard);
@@ -332,7 +334,7 @@ public final class ClusterTransaction implements Transaction {
     ChunkPlace place = placeOfDeleted(schema, chunkId, new long[] {rowId});
     admit(schema, successor);
     buffers.stage();
-    context.awaitMemory(locks);
+    room.awaitMemory(0);
     return requests.replace(place, schema, snapshot, rowId, successor);
   }
 
