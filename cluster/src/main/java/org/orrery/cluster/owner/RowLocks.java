@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongConsumer;
-import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -13,6 +13,7 @@ import org.orrery.base.limit.HeapGuard;
 import org.orrery.cluster.shard.HeldRows;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.chunk.Chunk;
+import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.row.RowIds;
 
 /**
@@ -95,26 +96,30 @@ final class RowLocks {
       return;
     }
     naming = now;
-    relist(chunk.version()::translate);
+    ChunkVersion version = chunk.version();
+    List<Long> moved =
+        byGroup.keySet().stream()
+            .filter(group -> version.mayHaveMoved(group, group + Long.SIZE - 1))
+            .toList();
+    moved.forEach(group -> relist(group, version));
+    compactTaken();
   }
 
-  /** Lists all locks anew, under the ids that their rows are given. */
-  private void relist(LongUnaryOperator ids) {
-    Map<Long, List<Grant>> former = byGroup;
-    clear();
-    for (var groups = former.entrySet().iterator(); groups.hasNext(); groups.remove()) {
-      Map.Entry<Long, List<Grant>> group = groups.next();
-      for (Grant each : group.getValue()) {
-        each.forEachRow(
-            group.getKey(),
-            row -> {
-              long id = ids.applyAsLong(row);
-              // Else it is deleted, and nobody can see it any more.
-              if (id >= 0 && !join(id, each.transactionId, each.sub, each.lock)) {
-                add(id, each.transactionId, each.sub, each.lock);
-              }
-            });
-      }
+  /** Lists the locks of a group anew, under the ids that their rows have now. */
+  private void relist(Long group, ChunkVersion version) {
+    List<Grant> grants = Objects.requireNonNull(byGroup.remove(group));
+    count -= grants.size();
+    droppedCount += grants.size();
+    for (Grant each : grants) {
+      each.forEachRow(
+          group,
+          row -> {
+            long id = version.translate(row);
+            // Else it is deleted, and nobody can see it any more.
+            if (id >= 0 && !join(id, each.transactionId, each.sub, each.lock)) {
+              add(id, each.transactionId, each.sub, each.lock);
+            }
+          });
     }
   }
 
@@ -216,6 +221,10 @@ final class RowLocks {
       remove(group(rowId), each -> each.rows == 0);
     }
     droppedCount += before - count;
+    compactTaken();
+  }
+
+  private void compactTaken() {
     if (droppedCount > count) {
       taken.clear();
       droppedCount = 0;
@@ -247,7 +256,6 @@ final class RowLocks {
       clear();
       return;
     }
-    follow();
     Predicate<Grant> isReleased =
         each -> each.transactionId == transactionId && each.sub >= firstSub;
     taken.remove(transactionId, firstSub, group -> remove(group, isReleased));

@@ -154,6 +154,16 @@ public record ChunkVersion(
     return id;
   }
 
+  /** Whether {@link #translate} may change the id of one of the rows {@code [first, last]}. */
+  public boolean mayHaveMoved(long first, long last) {
+    for (Translation each : translations) {
+      if (each.meets(first, last)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Committed csn that deleted a row that is not staged; null when there is no such row. */
   private @Nullable Long deletedAt(long rowId) {
     if (RowIds.isHot(rowId)) {
