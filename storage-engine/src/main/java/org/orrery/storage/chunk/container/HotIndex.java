@@ -52,6 +52,9 @@ public final class HotIndex {
   /** So many integers outside of the runs are looked through in the time of another value. */
   private static final int INTEGERS_PER_VALUE = 64;
 
+  /** So many rows are scanned much sooner than another reader has sorted them. */
+  private static final int UNAWAITED_ROWS_MIN = 65_536;
+
   private final HotRows rows;
   private final List<Integer> columnIds;
   private final AtomicInteger lookedThrough = new AtomicInteger();
@@ -174,9 +177,12 @@ public final class HotIndex {
    *
    * @param rowCount rows published
    * @param limit give up when there are more in the runs
-   * @return null when there are
+   * @return null when there are, and while another reader sorts the rows of a large write
    */
   public @Nullable WantedRows find(KeyRanges wanted, int rowCount, int limit) {
+    if (rowCount - runs.end >= UNAWAITED_ROWS_MIN && lock.isLocked()) {
+      return null;
+    }
     var search = new Search(wanted);
     Runs current = follow(rowCount, search.isOfIntegers() ? INTEGERS_PER_VALUE : 1);
     List<ColumnRange> ranges = wanted.ranges();
