@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -86,15 +88,16 @@ class ChangingRowsTest {
     assertThat(Tables.scan(shard.chunk, new Snapshot(csn, 0), key(3))).hasSize(1);
   }
 
-  @Test
-  void aBusyRowAmongManyHotRowsLeavesFewCandidates() {
+  @ParameterizedTest
+  @ValueSource(longs = {7, 9})
+  void aBusyRowAmongManyHotRowsLeavesFewCandidates(long lastWanted) {
     List<Row> rows = new ArrayList<>();
     for (int time = 0; time < 20_000; time++) {
       rows.add(new Row(time, "tag0", 0.0));
     }
     append(rows);
     long first = csn;
-    var busy = new ColumnRange(0, 7L, 7L);
+    var busy = new ColumnRange(0, 7L, lastWanted);
 
     for (int step = 1; step <= 3000; step++) {
       Named old = atTime(7, new Snapshot(csn, 0), busy);

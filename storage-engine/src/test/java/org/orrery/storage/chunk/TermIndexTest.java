@@ -24,6 +24,8 @@ import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.check.ChunkVerifier;
 import org.orrery.storage.chunk.container.SegmentFiles;
+import org.orrery.storage.chunk.index.WantedRows;
+import org.orrery.storage.chunk.scan.RowLookup;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.manifest.Manifest;
 
@@ -74,22 +76,55 @@ class TermIndexTest {
     }
   }
 
-  private List<Row> found(String pattern) {
+  private static ScanRequest request(String pattern, Snapshot snapshot) {
     TermQuery query =
         Objects.requireNonNull(
             TermQueries.of(KIND, "~~", BuiltinTypes.TEXT, Tables.utf8("%" + pattern + "%"), 0));
-    var request =
-        new ScanRequest(
-            indexed(),
-            new int[] {0, 1, 2},
-            NOW,
-            List.of(),
-            null,
-            List.of(new TermCondition(1, KIND, query)),
-            List.of());
-    try (ScanCursor cursor = shard.chunk.cursor(request)) {
-      return Tables.drain(cursor).stream().map(Tables.Named::row).toList();
+    return new ScanRequest(
+        indexed(),
+        new int[] {0, 1, 2},
+        snapshot,
+        List.of(),
+        null,
+        List.of(new TermCondition(1, KIND, query)),
+        List.of());
+  }
+
+  private List<Tables.Named> found(String pattern, Snapshot snapshot) {
+    try (ScanCursor cursor = shard.chunk.cursor(request(pattern, snapshot))) {
+      return Tables.drain(cursor);
     }
+  }
+
+  private List<Row> found(String pattern) {
+    return found(pattern, NOW).stream().map(Tables.Named::row).toList();
+  }
+
+  @Test
+  void aBusyRowLeavesFewCandidatesAndEachSnapshotItsVersion() {
+    fill(5 * ROWS);
+    long first = 11;
+    long last = first + 2000;
+    shard.apply(
+        (chunk, index) -> chunk.applyAppend(index, first, Tables.batch(new Row(0, "busy", 0.0))));
+
+    for (long csn = first + 1; csn <= last; csn++) {
+      long at = csn;
+      long[] old = {found("busy", new Snapshot(at - 1, 0)).getFirst().rowId()};
+      var next = Tables.batch(new Row(0, "busy", (double) (at - first)));
+      shard.apply((chunk, index) -> chunk.applyStageDelete(index, at, 0, old));
+      shard.apply((chunk, index) -> chunk.applyStage(index, at, 0, next));
+      shard.apply((chunk, index) -> chunk.applyResolve(index, at, at));
+
+      long seen = random.nextLong(random.nextBoolean() ? first : Math.max(first, at - 50), at + 1);
+      assertThat(found("busy", new Snapshot(seen, 0)))
+          .extracting(named -> named.row().value())
+          .containsExactly((double) (seen - first));
+    }
+
+    RowLookup lookup = Objects.requireNonNull(RowLookup.of(request("busy", new Snapshot(last, 0))));
+    WantedRows candidates = lookup.in(shard.chunk.version().active(), last);
+    assertThat(Objects.requireNonNull(candidates).toArray()).hasSizeLessThan(300);
   }
 
   /** All wanted rows are found, and few others. */

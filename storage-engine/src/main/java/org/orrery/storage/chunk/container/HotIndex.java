@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +19,12 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.chunk.index.ColumnOrder;
 import org.orrery.storage.chunk.index.DeletedStretches;
 import org.orrery.storage.chunk.index.KeyRanges;
+import org.orrery.storage.chunk.index.Pruning;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.hot.LongColumn;
+import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.mvcc.DeletedRows;
 
 /**
@@ -40,15 +41,6 @@ public final class HotIndex {
   /** Fewer rows outside of the runs are read one by one, not with their block. */
   private static final int SINGLY_MAX = 64;
 
-  /** Deletions below which no {@link Pruned} index is made. */
-  private static final int PRUNED_MIN = 32;
-
-  /** Candidates beyond the first two of a look-up that earn the next pruning of short runs. */
-  private static final int SURPLUS_STEP = 512;
-
-  /** Rows that are pruned for each such candidate. */
-  private static final int PRUNED_PER_SURPLUS = 2;
-
   /** So many integers outside of the runs are looked through in the time of another value. */
   private static final int INTEGERS_PER_VALUE = 64;
 
@@ -59,8 +51,8 @@ public final class HotIndex {
   private final List<Integer> columnIds;
   private final AtomicInteger lookedThrough = new AtomicInteger();
 
-  /** Such candidates so far, of this index and those pruned from it: mostly former versions. */
-  private final AtomicLong surplus;
+  /** Shared with the pruned copies. */
+  private final Pruning<HotIndex> pruning;
 
   /** By the run itself, while this index or one that is pruned from it has the run. */
   private final Map<int[], DeletedStretches> stretches;
@@ -75,33 +67,21 @@ public final class HotIndex {
    */
   public record Runs(int end, int[][] sorted) {}
 
-  /**
-   * The index without the rows that were deleted by some time, for snapshots from then on. A row
-   * that is changed all the time would otherwise cost each reader all its former versions.
-   *
-   * @param deleted how many deletions the table had when this was made
-   * @param deletedAtWhole the same when all runs were last pruned
-   * @param steps how many times {@link #SURPLUS_STEP} look-ups had met when this was made
-   */
-  private record Pruned(
-      long timestamp, long deleted, long deletedAtWhole, long steps, HotIndex index) {}
-
-  private volatile @Nullable Pruned newest;
-
-  /** Serves the snapshots that were taken just before {@link #newest} was made. */
-  private volatile @Nullable Pruned former;
-
   HotIndex(HotRows rows, List<Integer> columnIds) {
-    this(rows, columnIds, new AtomicLong(), Collections.synchronizedMap(new WeakHashMap<>(0)));
+    this(
+        rows,
+        columnIds,
+        new Pruning<>(HotIndex::without),
+        Collections.synchronizedMap(new WeakHashMap<>(0)));
   }
 
   private HotIndex(
       HotRows rows,
       List<Integer> columnIds,
-      AtomicLong surplus,
+      Pruning<HotIndex> pruning,
       Map<int[], DeletedStretches> stretches) {
     this.stretches = stretches;
-    this.surplus = surplus;
+    this.pruning = pruning;
     this.rows = rows;
     this.columnIds = columnIds;
   }
@@ -112,40 +92,8 @@ public final class HotIndex {
   }
 
   /** This index, or one that lacks rows which are deleted for a snapshot. */
-  public HotIndex seenBy(HotView table, long readTimestamp) {
-    Pruned known = newest;
-    if (known != null && known.timestamp > readTimestamp) {
-      Pruned older = former;
-      return older != null && older.timestamp <= readTimestamp ? older.index : this;
-    }
-    HotIndex index = known == null ? this : known.index;
-    long deleted = table.deletes().cardinality();
-    long since = deleted - (known == null ? 0 : known.deleted);
-    long deletedAtWhole = known == null ? 0 : known.deletedAtWhole;
-    // Pruning all runs looks at all rows that are left, so it waits for half as many deletions.
-    boolean isWhole =
-        deleted - deletedAtWhole >= Math.max(PRUNED_MIN, (table.rowCount() - deleted) / 2);
-    long steps = surplus.get() / SURPLUS_STEP;
-    long stepsBefore = known == null ? 0 : known.steps;
-    if (since < PRUNED_MIN || (!isWhole && steps == stepsBefore) || !lock.tryLock()) {
-      return index;
-    }
-    // The versions of one busy row lie in the short runs. Like the digits of a binary counter, a
-    // run that is twice as long is pruned half as often.
-    long runRowsMax =
-        isWhole
-            ? Long.MAX_VALUE
-            : Long.highestOneBit(steps ^ stepsBefore) * SURPLUS_STEP * PRUNED_PER_SURPLUS;
-    try {
-      HotIndex pruned =
-          index.without(table.deletes().visible(readTimestamp), table.rowCount(), runRowsMax);
-      former = known;
-      newest =
-          new Pruned(readTimestamp, deleted, isWhole ? deleted : deletedAtWhole, steps, pruned);
-      return pruned;
-    } finally {
-      lock.unlock();
-    }
+  public HotIndex seenBy(int rowCount, DeleteSet deletes, long readTimestamp) {
+    return pruning.seenBy(this, rowCount, deletes, readTimestamp);
   }
 
   private HotIndex without(@Nullable DeletedRows deleted, int rowCount, long runRowsMax) {
@@ -167,7 +115,7 @@ public final class HotIndex {
         kept.add(Arrays.copyOf(left, count));
       }
     }
-    var index = new HotIndex(rows, columnIds, surplus, stretches);
+    var index = new HotIndex(rows, columnIds, pruning, stretches);
     index.runs = new Runs(all.end, kept.toArray(int[][]::new));
     return index;
   }
@@ -176,10 +124,11 @@ public final class HotIndex {
    * The published rows that may be wanted.
    *
    * @param rowCount rows published
+   * @param deletes of these rows
    * @param limit give up when there are more in the runs
    * @return null when there are, and while another reader sorts the rows of a large write
    */
-  public @Nullable WantedRows find(KeyRanges wanted, int rowCount, int limit) {
+  public @Nullable WantedRows find(KeyRanges wanted, int rowCount, DeleteSet deletes, int limit) {
     if (rowCount - runs.end >= UNAWAITED_ROWS_MIN && lock.isLocked()) {
       return null;
     }
@@ -200,8 +149,10 @@ public final class HotIndex {
       }
     }
     WantedRows found = search.count > limit ? null : search.found(current.end, rowCount);
-    if (search.count > 2 && wanted.isOneKey()) {
-      long _ = surplus.addAndGet(search.count - 2L);
+    if (wanted.isOneKey()) {
+      pruning.noteSurplus(search.count - 2L);
+    } else if (found != null) {
+      pruning.noteFound(search.found, search.count, deletes);
     }
     return found;
   }
@@ -219,15 +170,15 @@ public final class HotIndex {
 
   /** Bytes of heap held. */
   long bytes() {
+    return ownBytes() + pruning.bytes(HotIndex::ownBytes);
+  }
+
+  private long ownBytes() {
     long entries = 0;
     for (int[] run : runs.sorted) {
       entries += run.length;
     }
-    return Integer.BYTES * entries + bytes(newest) + bytes(former);
-  }
-
-  private static long bytes(@Nullable Pruned pruned) {
-    return pruned == null ? 0 : pruned.index.bytes();
+    return Integer.BYTES * entries;
   }
 
   /** The runs for a reader that looks through the other rows, {@code speed} of them at a time. */

@@ -14,6 +14,8 @@ import org.orrery.data.term.TermList;
 import org.orrery.data.term.TermQuery;
 import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
+import org.orrery.storage.mvcc.DeleteSet;
+import org.orrery.storage.mvcc.DeletedRows;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -31,6 +33,10 @@ public final class HotTerms {
 
   private final HotColumn column;
   private final TermKind kind;
+
+  /** Shared with the pruned copies. */
+  private final Pruning<HotTerms> pruning;
+
   private final ReentrantLock lock = new ReentrantLock();
   private volatile Runs runs = new Runs(0, List.of());
 
@@ -42,8 +48,41 @@ public final class HotTerms {
   public record Runs(int end, List<TermRun> sorted) {}
 
   public HotTerms(HotRows rows, List<Integer> index) {
-    column = Objects.requireNonNull(rows.column(index.getFirst()));
-    kind = Objects.requireNonNull(TermKind.of(index));
+    this(
+        Objects.requireNonNull(rows.column(index.getFirst())),
+        Objects.requireNonNull(TermKind.of(index)),
+        new Pruning<>(HotTerms::without));
+  }
+
+  private HotTerms(HotColumn column, TermKind kind, Pruning<HotTerms> pruning) {
+    this.column = column;
+    this.kind = kind;
+    this.pruning = pruning;
+  }
+
+  /** This index, or one that lacks rows which are deleted for a snapshot. */
+  public HotTerms seenBy(int rowCount, DeleteSet deletes, long readTimestamp) {
+    return pruning.seenBy(this, rowCount, deletes, readTimestamp);
+  }
+
+  /** Takes note of the rows that a search has found, so that former versions are pruned in time. */
+  public void noteFound(int[] rows, DeleteSet deletes) {
+    pruning.noteFound(rows, rows.length, deletes);
+  }
+
+  private HotTerms without(@Nullable DeletedRows deleted, int rowCount, long runSizeMax) {
+    Runs all = follow(rowCount);
+    var kept = new ArrayList<TermRun>();
+    for (TermRun run : all.sorted) {
+      TermRun left =
+          deleted == null || run.count() > runSizeMax ? run : run.without(deleted.rows());
+      if (left.count() > 0) {
+        kept.add(left);
+      }
+    }
+    var terms = new HotTerms(column, kind, pruning);
+    terms.runs = new Runs(all.end, List.copyOf(kept));
+    return terms;
   }
 
   /**
@@ -64,6 +103,10 @@ public final class HotTerms {
 
   /** Bytes of heap held. */
   public long bytes() {
+    return ownBytes() + pruning.bytes(HotTerms::ownBytes);
+  }
+
+  private long ownBytes() {
     long bytes = 0;
     for (TermRun run : runs.sorted) {
       bytes += run.bytes();

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.index;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
@@ -92,6 +93,22 @@ public record TermRun(long[] firsts, long[] lasts, int[] rows, long[] farthest) 
       }
     }
     return new TermRun(allFirsts, allLasts, allRows, farthest(allLasts));
+  }
+
+  /** This run without the entries of some rows. */
+  TermRun without(RoaringBitmap deleted) {
+    int[] kept = IntStream.range(0, count()).filter(i -> !deleted.contains(rows[i])).toArray();
+    if (kept.length == count()) {
+      return this;
+    }
+    HeapGuard.require(bytes());
+    long[] keptLasts = lasts.length == 0 ? lasts : at(lasts, kept);
+    int[] keptRows = Arrays.stream(kept).map(i -> rows[i]).toArray();
+    return new TermRun(at(firsts, kept), keptLasts, keptRows, farthest(keptLasts));
+  }
+
+  private static long[] at(long[] values, int[] positions) {
+    return Arrays.stream(positions).mapToLong(i -> values[i]).toArray();
   }
 
   /** How many entries begin between bounds. */

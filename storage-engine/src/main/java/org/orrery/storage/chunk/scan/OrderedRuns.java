@@ -140,7 +140,10 @@ final class OrderedRuns implements AutoCloseable {
         return false;
       }
     }
-    add(table.rows(), seen, table.indexes().by(columnIds).seenBy(table, readTimestamp));
+    add(
+        table.rows(),
+        seen,
+        table.indexes().by(columnIds).seenBy(table.rowCount(), table.deletes(), readTimestamp));
     return true;
   }
 

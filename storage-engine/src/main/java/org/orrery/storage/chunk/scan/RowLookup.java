@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -19,7 +18,6 @@ import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
-import org.orrery.storage.chunk.container.HotIndex;
 import org.orrery.storage.chunk.container.HotIndexes;
 import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.KeyBits;
@@ -31,6 +29,7 @@ import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.hot.HotRows;
+import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.mvcc.StagedRows;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -441,7 +440,7 @@ public final class RowLookup {
   public @Nullable WantedRows in(HotView table, long readTimestamp) {
     return rowIds != null
         ? named(rowIds, RowIds.hot(table.firstArrival()), table.rowCount())
-        : in(table.rows(), table.rowCount(), index -> index.seenBy(table, readTimestamp));
+        : in(new Hot(table.rows(), table.rowCount(), table.deletes(), readTimestamp));
   }
 
   /** Candidates among a transaction's own rows; null for all rows. */
@@ -460,32 +459,40 @@ public final class RowLookup {
         return new WantedRows(rows.toArray(), rows.getCardinality());
       }
     }
-    return in(part.rows(), part.count(), index -> index);
+    return in(new Hot(part.rows(), part.count(), DeleteSet.EMPTY, Long.MIN_VALUE));
   }
 
-  private @Nullable WantedRows in(HotRows rows, int rowCount, UnaryOperator<HotIndex> seen) {
+  /** Rows in memory, of which a snapshot does not see those deleted by its timestamp. */
+  private record Hot(HotRows rows, int rowCount, DeleteSet deletes, long readTimestamp) {}
+
+  private @Nullable WantedRows in(Hot hot) {
+    HotRows rows = hot.rows;
+    int rowCount = hot.rowCount;
     WantedRows found = null;
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
-      found = WantedRows.both(found, in(rows, rowCount, keys.get(i), seen));
+      found = WantedRows.both(found, in(hot, keys.get(i)));
     }
     if (areBranchesWorth(found)) {
-      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, rowCount, each, seen)));
+      found = WantedRows.both(found, inOneOf(oneOf, each -> in(hot, each)));
     }
     if (isPlain && (found == null || !found.areFew())) {
-      found = byValues(found, rowCount, each -> in(rows, rowCount, each, seen));
+      found = byValues(found, rowCount, each -> in(hot, each));
     }
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
         break;
       }
       boolean hasColumn = rows.column(each.index().getFirst()) != null;
-      found = WantedRows.both(found, hasColumn ? each.in(rows, rowCount) : null);
+      found =
+          WantedRows.both(
+              found, hasColumn ? each.in(rows, rowCount, hot.deletes, hot.readTimestamp) : null);
     }
     return found;
   }
 
-  private static @Nullable WantedRows in(
-      HotRows rows, int rowCount, KeyRanges wanted, UnaryOperator<HotIndex> seen) {
+  private static @Nullable WantedRows in(Hot hot, KeyRanges wanted) {
+    HotRows rows = hot.rows;
+    int rowCount = hot.rowCount;
     if (wanted.isOneKey() ? rowCount <= WantedRows.FEW : blocks(rowCount) < BLOCKS_MIN) {
       return null;
     }
@@ -498,8 +505,10 @@ public final class RowLookup {
         return null;
       }
     }
-    return seen.apply(HotIndexes.of(rows).by(wanted.index()))
-        .find(wanted, rowCount, PER_HOT_BLOCK * blocks(rowCount));
+    return HotIndexes.of(rows)
+        .by(wanted.index())
+        .seenBy(rowCount, hot.deletes, hot.readTimestamp)
+        .find(wanted, rowCount, hot.deletes, PER_HOT_BLOCK * blocks(rowCount));
   }
 
   private static int blocks(int rowCount) {

@@ -16,6 +16,7 @@ import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.hot.HotRows;
+import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.segment.BlockPruner;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -70,9 +71,13 @@ final class TermLookup {
   }
 
   /** Candidates; null for all rows. */
-  @Nullable WantedRows in(HotRows rows, int rowCount) {
-    HotTerms terms = HotIndexes.of(rows).byTerms(index);
-    return find((wanted, limit, _) -> terms.find(wanted, rowCount, limit), rowCount);
+  @Nullable WantedRows in(HotRows rows, int rowCount, DeleteSet deletes, long readTimestamp) {
+    HotTerms terms = HotIndexes.of(rows).byTerms(index).seenBy(rowCount, deletes, readTimestamp);
+    WantedRows found = find((wanted, limit, _) -> terms.find(wanted, rowCount, limit), rowCount);
+    if (found != null && deletes.cardinality() > 0) {
+      terms.noteFound(found.toArray(), deletes);
+    }
+    return found;
   }
 
   private @Nullable WantedRows find(Entries entries, int rowCount) {
