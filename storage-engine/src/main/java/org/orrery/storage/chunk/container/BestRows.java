@@ -107,6 +107,14 @@ final class BestRows {
         && (least == null || least.beats(key, isNull, time));
   }
 
+  /** Whether a key has a row whose time is at least as good as this one, at each end. */
+  boolean matches(int key, boolean isNull, long time) {
+    return key < heads.length
+        && heads[key] != NOBODY
+        && compare(isNull, time, areNull[key], times[key]) >= 0
+        && (least == null || least.matches(key, isNull, time));
+  }
+
   /** Negative when the first time is better. */
   private int compare(boolean isNull, long time, boolean isOtherNull, long other) {
     if (isNull || isOtherNull) {

@@ -170,7 +170,12 @@ public final class HotFirstRows {
     }
     if (!view.deletes().isEmpty()
         && !areSeen(known, SeenRows.of(view, timestamp, StagedDeletes.EMPTY))) {
-      known = NOTHING;
+      known = withSuccessors(known, view, timestamp);
+      if (known.end > 0 && latest.timestamp <= timestamp) {
+        former = latest;
+        newest = known;
+        latest = known;
+      }
     }
     if (latest.timestamp <= timestamp
         && view.rowCount() - known.end >= Math.max(LATER_ROWS_MIN, known.rows.length)) {
@@ -178,7 +183,7 @@ public final class HotFirstRows {
       int[] rows =
           end == known.end
               ? known.rows
-              : best(withLater(known, end), view.deletes().visible(timestamp));
+              : best(withLater(known, end), 0, view.deletes().visible(timestamp));
       if (rows == null || rows.length > view.rowCount() / SHARE_MIN) {
         hopelessBelow = 2L * view.rowCount();
         return null;
@@ -190,6 +195,18 @@ public final class HotFirstRows {
       }
     }
     return known.end < view.rowCount() / 2 ? null : known;
+  }
+
+  /**
+   * The first rows after some were deleted, if later rows are as good, as after an UPDATE of each
+   * device's newest row. Else {@link #NOTHING}: any row may be among the first now.
+   */
+  private Known withSuccessors(Known known, HotView view, long timestamp) {
+    int end = view.runs().visibleEnd(timestamp, known.end, view.rowCount());
+    int[] rows = best(withLater(known, end), known.rows.length, view.deletes().visible(timestamp));
+    return rows == null || rows.length > view.rowCount() / SHARE_MIN
+        ? NOTHING
+        : new Known(timestamp, end, rows);
   }
 
   private static boolean areSeen(Known known, SeenRows seen) {
@@ -209,8 +226,15 @@ public final class HotFirstRows {
     return rows;
   }
 
-  /** The first of some rows; null when they are too many. */
-  private int @Nullable [] best(int[] rows, @Nullable DeletedRows deleted) {
+  /**
+   * The first of some rows; null when they are too many.
+   *
+   * @param knownCount so many rows at the start stand for others too. If one of these is deleted
+   *     and no row is as good, the result is null as well.
+   */
+  private int @Nullable [] best(int[] rows, int knownCount, @Nullable DeletedRows deleted) {
+    record Gone(int key, boolean isNull, long time) {}
+    List<Gone> gone = new ArrayList<>();
     var best = new BestRows(wanted.end(), ROWS_MAX);
     var numbers = new KeyNumbers(wanted);
     List<Vector> keys = new ArrayList<>();
@@ -230,13 +254,17 @@ public final class HotFirstRows {
       for (int i = 0; i < count; i++) {
         if (deleted == null || !deleted.rows().contains(rows[from + i])) {
           best.add(ofRows[i], rows[from + i], times.isNull(i), times.getLong(i));
+        } else if (from + i < knownCount) {
+          gone.add(new Gone(ofRows[i], times.isNull(i), times.getLong(i)));
         }
       }
       if (best.isFull()) {
         return null;
       }
     }
-    return best.rows();
+    return gone.stream().allMatch(each -> best.matches(each.key, each.isNull, each.time))
+        ? best.rows()
+        : null;
   }
 
   /** The least and the greatest time of the rows. */
