@@ -139,6 +139,12 @@ class ChangingRowsTest {
       if (random.nextInt(10) == 0) {
         replace(newest(firstOf(new Snapshot(csn, 0))).get(random.nextInt(TAGS)));
       }
+      if (random.nextBoolean()) {
+        Named old = newest(firstOf(new Snapshot(csn, 0))).get(random.nextInt(TAGS));
+        // Its successor has its time, or lies before rows that it has beaten.
+        long time = old.row().time() - (random.nextInt(4) == 0 ? 5 : 0);
+        replace(old, new Row(time, old.row().tag(), (double) step));
+      }
       Snapshot snapshot = anySnapshot(first);
 
       List<Named> found = firstOf(snapshot);
