@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -33,6 +34,12 @@ import org.orrery.it.harness.Subject;
 class TransactionsIT {
 
   private static final int WRITERS = 8;
+  private static final Pattern FAILURE = Pattern.compile("-> [0-9][0-9A-Z]{4} ");
+
+  /** A syntax error, or an undefined column, function or table but for {@code nowhere}. */
+  private static final Pattern NONSENSE = Pattern.compile("-> 42(601|703|883|P01) (?!.*nowhere)");
+
+  private static final Pattern REMOVAL = Pattern.compile("DROP |RENAME |SET SCHEMA ");
 
   private @Nullable Subject subject;
   private String oracleUrl = "";
@@ -231,5 +238,14 @@ class TransactionsIT {
         ScenarioRunner.play(scenario, () -> requireNonNull(subject).connect());
 
     assertThat(actual).isEqualTo(expected.join());
+    requireSense(scenario, actual);
+  }
+
+  /** Both servers agree on a scenario that lacks its tables or has a typing error. */
+  private static void requireSense(Scenario scenario, Map<String, List<String>> results) {
+    assertThat(results.getOrDefault("setup", List.of())).noneMatch(FAILURE.asPredicate());
+    if (scenario.steps().stream().map(Scenario.Step::sql).noneMatch(REMOVAL.asPredicate())) {
+      assertThat(results.values().stream().flatMap(List::stream)).noneMatch(NONSENSE.asPredicate());
+    }
   }
 }

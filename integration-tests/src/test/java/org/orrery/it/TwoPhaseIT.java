@@ -98,6 +98,25 @@ class TwoPhaseIT {
   }
 
   @Test
+  void aPreparedBookingIsInTheWayAfterAKill() throws SQLException {
+    run(
+        "CREATE EXTENSION btree_gist",
+        "CREATE TABLE b (room int, during int4range, EXCLUDE USING gist (room WITH =, during WITH"
+            + " &&))",
+        "BEGIN",
+        "INSERT INTO b VALUES (1, '[1,3)')",
+        "PREPARE TRANSACTION 'booking'");
+    server.kill();
+    server.start();
+    run("INSERT INTO b VALUES (2, '[1,3)')");
+    String overlapping = "INSERT INTO b VALUES (1, '[2,4)')";
+    assertThatThrownBy(() -> run("SET lock_timeout = '20ms'", overlapping))
+        .hasMessageContaining(TIMEOUT);
+    run("COMMIT PREPARED 'booking'");
+    assertThatThrownBy(() -> run(overlapping)).hasMessageContaining("exclusion constraint");
+  }
+
+  @Test
   void whatIsPreparedSurvivesKills() throws SQLException {
     run(
         "CREATE TABLE parent (id int PRIMARY KEY, v text)",

@@ -37,6 +37,7 @@ import org.orrery.sql.node.SqlSession;
 import org.orrery.sql.node.job.JobScheduler;
 import org.orrery.sql.pgcatalog.function.CatalogFunctions;
 import org.orrery.sql.planner.SqlPlanner;
+import org.orrery.sql.reference.AnnouncedRows;
 import org.orrery.sql.routine.RoutineRegistry;
 import org.orrery.sql.session.StatementPlanner;
 import org.orrery.sql.statistics.ServerStatistics;
@@ -97,6 +98,7 @@ public final class TestEngine implements AutoCloseable {
             scheduler,
             MemoryPool.ofHeap(SpillFiles.open(files, Path.of("tmp"))),
             new OpenSessions(),
+            new AnnouncedRows(),
             new ServerStatistics(clock.wallMicros()),
             new JobScheduler(),
             new SystemMachineFiles(),

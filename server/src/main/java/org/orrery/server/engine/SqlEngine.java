@@ -53,6 +53,7 @@ import org.orrery.sql.node.job.JobScheduler;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.function.CatalogFunctions;
 import org.orrery.sql.planner.SqlPlanner;
+import org.orrery.sql.reference.AnnouncedRows;
 import org.orrery.sql.routine.RoutineRegistry;
 import org.orrery.sql.routine.TablesAsXml;
 import org.orrery.sql.statistics.ServerStatistics;
@@ -241,6 +242,7 @@ public final class SqlEngine implements Engine {
         scheduler,
         memory,
         new OpenSessions(),
+        new AnnouncedRows(),
         new ServerStatistics(clock.wallMicros()),
         jobs,
         new SystemMachineFiles(),

@@ -35,6 +35,7 @@ final class PreparedCommands {
         },
         own -> {
           int countMax = checked(name);
+          session.access().integrity().beforePrepare();
           own.prepare(
               new PreparedTransaction(
                   name,

@@ -103,7 +103,8 @@ final class RunningSession implements SessionAccess {
             session.settings(), transaction.catalog(), session.client().processId());
     this.searchPaths = new SearchPaths(identity);
     this.planLocks = new PlanLocks(this, transaction);
-    this.integrity = new ReferentialIntegrity(this, transaction.deferred());
+    this.integrity =
+        new ReferentialIntegrity(this, transaction.deferred(), session.node().announcedRows());
     this.invalidations = new InvalidationLog(this, transaction.changedRanges());
     this.runner = new RoutineStatements(session, transaction);
     this.routines = new Routines(this, PlpgsqlBody::of);

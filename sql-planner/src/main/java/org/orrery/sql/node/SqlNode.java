@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SharedCatalog;
 import org.orrery.sql.exec.rows.MemoryPool;
 import org.orrery.sql.privilege.Privilege;
+import org.orrery.sql.reference.AnnouncedRows;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.JobControl;
@@ -39,6 +40,7 @@ import org.orrery.storage.api.cluster.ClusterAccess;
  * @param scheduler threads
  * @param memory what queries may hold
  * @param sessions the sessions that clients have open
+ * @param announcedRows what their transactions have written under exclusion constraints
  * @param statistics what has happened since the start
  * @param jobs runs background jobs
  * @param cluster the nodes
@@ -53,6 +55,7 @@ public record SqlNode(
     Scheduler scheduler,
     MemoryPool memory,
     OpenSessions sessions,
+    AnnouncedRows announcedRows,
     ServerStatistics statistics,
     JobControl jobs,
     MachineFiles machineFiles,

@@ -1,5 +1,6 @@
 package org.orrery.sql.reference;
 
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +9,9 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnCollations;
@@ -17,6 +21,7 @@ import org.orrery.sql.catalog.IndexLookups;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEquality;
+import org.orrery.sql.exec.rows.KeyHash;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
@@ -50,6 +55,12 @@ final class ComparedRows {
   /** For each key what {@link #equal} says, or -1 if its equality is not that of a hash join. */
   final int[] hashedColumns;
 
+  /**
+   * Whether writers compare their rows with each other's. Where hashes tell, they need not, and
+   * where the values cannot be given in arrays, they cannot.
+   */
+  final boolean isAnnounced;
+
   /** Finds the ctids of the stored rows that meet a row whose values are parameters. */
   final String obstaclesSql;
 
@@ -69,11 +80,15 @@ final class ComparedRows {
             .map(this::equal)
             .map(at -> at >= 0 && isHashed(table.column(columns.get(at)).type().base()) ? at : -1)
             .toArray();
+    this.isAnnounced =
+        isByValues
+            && Arrays.stream(hashedColumns).anyMatch(column -> column < 0)
+            && columns.stream().noneMatch(number -> table.column(number).type().base().isArray());
     this.meetingSql = index.columns().contains(0) ? null : meetingSql();
     this.obstaclesSql =
         meetingSql != null && index.isPlain() && !index.nullsNotDistinct()
             ? meetingSql
-            : "SELECT b.id FROM " + givenRow() + " AS a, " + looked();
+            : "SELECT b.id FROM " + givenRow(0, "0") + " AS a, " + looked();
   }
 
   /** Numbers of the columns that decide whether a row is in the way of others. */
@@ -128,20 +143,19 @@ final class ComparedRows {
         + ")";
   }
 
-  /** The same relation for one row whose values are parameters. */
-  private String givenRow() {
-    return rows("0", given(i -> "$" + (i + 1), ""));
+  /** The same relation for one row, whose values are the parameters behind some others. */
+  String givenRow(int before, String id) {
+    return rows(id, given(i -> "$" + (before + i + 1), ""));
   }
 
   /**
-   * The same for rows whose values are in arrays, the first parameters. Two more are the first and
-   * the last of their ids.
+   * The same for rows whose values are in arrays. Two more parameters are their first and last id.
    */
-  String givenRows() {
-    int count = columns.size();
+  String givenRows(int before) {
+    int count = before + columns.size();
     // No table has a column of that name. In FROM, unnest would take composite values apart.
-    String id = ", pg_catalog.generate_series($%d, $%d) AS ctid".formatted(count + 1, count + 2);
-    return rows("ctid", given(i -> "pg_catalog.unnest($" + (i + 1) + ")", id));
+    String id = ", pg_catalog.generate_series($" + (count + 1) + ", $" + (count + 2) + ") AS ctid";
+    return rows("ctid", given(i -> "pg_catalog.unnest($" + (before + i + 1) + ")", id));
   }
 
   private String given(IntFunction<String> values, String further) {
@@ -233,13 +247,44 @@ final class ComparedRows {
     return true;
   }
 
+  /** A hash of the values in which another row would have to be equal to be in the way. */
+  int hash(RowStore rows, int row) {
+    int hash = 1;
+    for (int key = 0; key < hashedColumns.length; key++) {
+      int column = hashedColumns[key];
+      hash = 31 * hash + (column < 0 ? 0 : hash(collation(key), rows, row, column));
+    }
+    return hash;
+  }
+
+  private static int hash(Collation collation, RowStore rows, int row, int column) {
+    Vector[] values = {rows.columnOf(row, column)};
+    int position = RowStore.positionOf(row);
+    SqlType type = rows.types().get(column).base();
+    if (values[0].isNull(position)) {
+      return 0;
+    }
+    if (values[0] instanceof LongVector longs) {
+      // Serial numbers never share a lock.
+      return Long.hashCode(longs.getLong(position));
+    }
+    if (collation.isDeterministic()
+        || !SortKeys.isCollatable(type)
+        || element(type) == BuiltinTypes.CITEXT) {
+      return Long.hashCode(new KeyHash(List.of(type), 0).of(values, position));
+    }
+    byte[] key =
+        SortKeys.of(collation, type, (byte[]) Objects.requireNonNull(values[0].get(position)));
+    return Arrays.hashCode(key);
+  }
+
   /** Whether equal values of a type are known to have equal hashes. */
   static boolean isHashed(SqlType type) {
     return TypeEquality.exists(type) && !element(type).isRow();
   }
 
   /** The type of an array's elements; any other type itself. */
-  static SqlType element(SqlType type) {
+  private static SqlType element(SqlType type) {
     return Objects.requireNonNullElse(type.isArray() ? type.element() : null, type).base();
   }
 }

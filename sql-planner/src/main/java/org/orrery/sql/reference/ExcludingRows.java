@@ -4,19 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.orrery.sql.reference.ComparedRows.list;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.LongVector;
-import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
@@ -28,26 +23,17 @@ import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEquality;
 import org.orrery.sql.exec.ReadableColumns;
-import org.orrery.sql.exec.rows.KeyHash;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.function.collation.Collation;
-import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.storage.api.lock.LockMode;
-import org.orrery.storage.api.lock.LockTag;
-import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /**
- * Finds rows that are in each other's way by a {@link RowExclusion}. A writer of rows locks the
- * values in which others would have to be equal, until the transaction ends, and then compares the
- * newest rows: of two transactions the later one sees what the other has committed.
+ * Finds rows that are in each other's way by a {@link RowExclusion}. A writer first waits for
+ * {@linkplain ExclusionLocks other writers}, and then compares the newest rows: of two transactions
+ * the later one sees what the other has committed.
  */
 final class ExcludingRows {
-
-  /** Keys that are locked one by one; beyond that, other transactions may write no key at all. */
-  private static final int LOCKED_MAX = 256;
 
   /** Keys with a NULL that are looked for one by one; for more all rows are compared. */
   private static final int SINGLE_MAX = 64;
@@ -55,18 +41,15 @@ final class ExcludingRows {
   /** Pairs of which an error names the first. Many equal rows make their square of pairs. */
   private static final int PAIRS_MAX = 1 << 20;
 
-  /** Tell these locks from applications' advisory locks. */
-  private static final int KEY_LOCK_FORM = 5;
-
-  private static final int ALL_LOCK_FORM = 6;
-
   private final SessionAccess session;
   private final ReferencingRows statements;
+  private final ExclusionLocks locks;
 
   /** The constraint that was checked last: most often the next statement needs it again. */
   private @Nullable ComparedRows checked;
 
-  ExcludingRows(SessionAccess session, ReferencingRows statements) {
+  ExcludingRows(SessionAccess session, ReferencingRows statements, ExclusionLocks locks) {
+    this.locks = locks;
     this.session = session;
     this.statements = statements;
   }
@@ -144,8 +127,14 @@ final class ExcludingRows {
     return !conflicts(constraint(index), written).isEmpty();
   }
 
-  private List<Pair> conflicts(ComparedRows constraint, RowStore all) {
-    lock(constraint, all);
+  private List<Pair> conflicts(ComparedRows constraint, RowStore written) {
+    var pairs = new ArrayList<Pair>();
+    boolean _ =
+        locks.isRefused(constraint, written, () -> pairs.addAll(search(constraint, written)));
+    return pairs;
+  }
+
+  private List<Pair> search(ComparedRows constraint, RowStore all) {
     RowStore written = new SuspectRows(constraint, session, statements).among(all);
     KeySet complete = KeySet.complete(written);
     List<Integer> others = new ArrayList<>();
@@ -207,8 +196,10 @@ final class ExcludingRows {
     ComparedRows constraint = constraint(index);
     // A partition's own constraint is refused only when a row comes to it.
     RowExclusion.requireImmediate(session.catalog(), constraint.table, index);
-    lock(constraint, row);
-    return ids(constraint.obstaclesSql, row).stream().anyMatch(id -> isThere(constraint, id));
+    return locks.isRefused(
+        constraint,
+        row,
+        () -> ids(constraint.obstaclesSql, row).stream().anyMatch(id -> isThere(constraint, id)));
   }
 
   /** The ctids that a query finds for the values of a row. */
@@ -385,60 +376,5 @@ final class ExcludingRows {
                                 shown(constraint, pair.later), shown(constraint, pair.earlier))
                         : "Key conflicts with existing key.");
     return error.about(subject);
-  }
-
-  // ---- locks
-
-  /** Locks the values in which other rows would have to be equal to be in the way. */
-  private void lock(ComparedRows constraint, RowStore written) {
-    Set<Integer> hashes = new TreeSet<>();
-    int[] hashed = constraint.hashedColumns;
-    for (int row = 0; row < written.rowCount() && hashes.size() <= LOCKED_MAX; row++) {
-      if (constraint.mayConflict(written, row)) {
-        int hash = 1;
-        for (int key = 0; key < hashed.length; key++) {
-          int column = hashed[key];
-          hash =
-              31 * hash + (column < 0 ? 0 : hash(constraint.collation(key), written, row, column));
-        }
-        hashes.add(hash);
-      }
-    }
-    if (hashes.isEmpty()) {
-      return;
-    }
-    boolean areMany = hashes.size() > LOCKED_MAX;
-    acquire(constraint, 0, ALL_LOCK_FORM, areMany ? LockMode.EXCLUSIVE : LockMode.ROW_EXCLUSIVE);
-    for (int hash : areMany ? Collections.<Integer>emptySet() : hashes) {
-      acquire(constraint, hash, KEY_LOCK_FORM, LockMode.EXCLUSIVE);
-    }
-  }
-
-  private void acquire(ComparedRows constraint, int hash, int form, LockMode mode) {
-    int database = constraint.catalog.database().oid();
-    var tag = new LockTag.Advisory(database, constraint.index.oid(), hash, form);
-    session.locks().acquire(tag, mode, Scope.TRANSACTION, true);
-  }
-
-  /** A hash that equal values share. */
-  private static int hash(Collation collation, RowStore rows, int row, int column) {
-    Vector[] values = {rows.columnOf(row, column)};
-    int position = RowStore.positionOf(row);
-    SqlType type = rows.types().get(column).base();
-    if (values[0].isNull(position)) {
-      return 0;
-    }
-    if (values[0] instanceof LongVector longs) {
-      // Serial numbers never share a lock.
-      return Long.hashCode(longs.getLong(position));
-    }
-    if (collation.isDeterministic()
-        || !SortKeys.isCollatable(type)
-        || ComparedRows.element(type) == BuiltinTypes.CITEXT) {
-      return Long.hashCode(new KeyHash(List.of(type), 0).of(values, position));
-    }
-    byte[] key =
-        SortKeys.of(collation, type, (byte[]) Objects.requireNonNull(values[0].get(position)));
-    return Arrays.hashCode(key);
   }
 }

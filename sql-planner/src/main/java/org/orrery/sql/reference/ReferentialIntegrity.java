@@ -54,6 +54,7 @@ public final class ReferentialIntegrity implements KeyListener {
   private final DeferredChecks deferred;
   private final ReferencedKeys referenced;
   private final ReferencingRows referencing;
+  private final ExclusionLocks exclusionLocks;
   private final ExcludingRows excluding;
 
   /** What the actions of the innermost statement have changed. */
@@ -62,12 +63,14 @@ public final class ReferentialIntegrity implements KeyListener {
   /** The files of the queue; those of an action end with its statement. */
   private OutlastingRows queued = new OutlastingRows();
 
-  public ReferentialIntegrity(SessionAccess session, DeferredChecks deferred) {
+  public ReferentialIntegrity(
+      SessionAccess session, DeferredChecks deferred, AnnouncedRows announced) {
     this.session = session;
     this.deferred = deferred;
     this.referencing = new ReferencingRows(session);
     this.referenced = new ReferencedKeys(session, referencing);
-    this.excluding = new ExcludingRows(session, referencing);
+    this.exclusionLocks = new ExclusionLocks(session, referencing, announced);
+    this.excluding = new ExcludingRows(session, referencing, exclusionLocks);
   }
 
   /** The foreign keys of a session's writes. */
@@ -150,6 +153,11 @@ public final class ReferentialIntegrity implements KeyListener {
     while (!deferred.isEmpty()) {
       checkDeferred(_ -> true);
     }
+  }
+
+  /** To be called after the last check of a transaction that is about to be prepared. */
+  public void beforePrepare() {
+    exclusionLocks.lockAnnounced();
   }
 
   /** Checks the keys of some constraints, as if one statement had changed them; then fires. */

@@ -2,13 +2,11 @@ package org.orrery.sql.reference;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.exec.rows.KeyTable;
@@ -119,26 +117,23 @@ final class SuspectRows {
 
   /** Marks the suspects among consecutive rows. */
   private void join(KeySet part, BitSet suspects) {
-    String sql =
-        "SELECT a.id FROM %s AS a, %s WHERE %s LIMIT $%d"
-            .formatted(
-                constraint.givenRows(),
-                areLookedUp(part) ? constraint.looked() : constraint.rows() + " AS b",
-                constraint.comparisons(),
-                constraint.columns.size() + 3);
     int first = part.row(0);
     int end = first + part.size();
     long metMax = (long) MET_FACTOR * part.size();
-    var types = new ArrayList<>(part.types().stream().map(KeySet::arrayOf).toList());
-    types.addAll(Collections.nCopies(3, BuiltinTypes.INT8));
-    List<Object> values = part.arrays(part.store());
-    values.addAll(List.of((long) first, end - 1L, metMax));
+    var given = new GivenRows(constraint);
+    String sql =
+        "SELECT a.id FROM %s AS a, %s WHERE %s LIMIT %s"
+            .formatted(
+                given.add(part),
+                areLookedUp(part) ? constraint.looked() : constraint.rows() + " AS b",
+                constraint.comparisons(),
+                given.add(metMax));
     var seen = new BitSet();
     long[] met = {0};
     run(
         sql,
-        types,
-        values,
+        given.types,
+        given.values,
         batch -> {
           met[0] += batch.size();
           var ids = (LongVector) batch.column(0);

@@ -28,6 +28,7 @@ import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.catalog.SharedCatalog;
 import org.orrery.sql.exec.Lab;
 import org.orrery.sql.node.job.JobScheduler;
+import org.orrery.sql.reference.AnnouncedRows;
 import org.orrery.sql.routine.RoutineRegistry;
 import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.sql.timeseries.TimeseriesFunctions;
@@ -72,6 +73,7 @@ public final class TestClient implements ResultSink, ClientChannel {
         new SystemScheduler(),
         Lab.pool(Long.MAX_VALUE),
         new OpenSessions(),
+        new AnnouncedRows(),
         new ServerStatistics(new SystemClock().wallMicros()),
         new JobScheduler(),
         new SystemMachineFiles(),
