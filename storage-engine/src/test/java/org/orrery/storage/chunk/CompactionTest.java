@@ -161,6 +161,20 @@ class CompactionTest {
     }
   }
 
+  @Test
+  void aFewLongRowsThatAreDeletedGiveTheirRoomBack() {
+    addSegment(shard, longRows(new SplittableRandom(4), 0, 60), csn++);
+    long whole = shard.chunk.version().segments()[0].file().bytes();
+    delete(30, 20);
+    shard.horizon.advance(20);
+    List<Row> expected = Tables.rows(shard.chunk, NOW);
+
+    assertThat(shard.compact(LIMITS, 20)).isTrue();
+
+    assertThat(Tables.rows(shard.chunk, NOW)).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(shard.chunk.version().segments()[0].file().bytes()).isLessThan(whole * 6 / 10);
+  }
+
   /** Rows with 50,000 random bytes each, which nothing makes smaller. */
   private static List<Row> longRows(SplittableRandom random, int from, int count) {
     var rows = new ArrayList<Row>();

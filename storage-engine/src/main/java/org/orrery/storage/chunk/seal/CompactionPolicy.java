@@ -31,6 +31,9 @@ public final class CompactionPolicy {
    */
   private static final int QUIET_GONE_SHARE = 20;
 
+  /** Fewer rows than a block's are worth getting rid of if they take about so many bytes. */
+  private static final long GONE_BYTES_MIN = 1L << 20;
+
   /** What blocks may take in the file: of one row all its block's values are decoded. */
   private static final long BLOCK_BYTES = 16L << 20;
 
@@ -58,11 +61,13 @@ public final class CompactionPolicy {
       return blockBytes(rows, bytes()) > BLOCK_BYTES / 2;
     }
 
-    /** Whether more than one of {@code goneShare} rows is gone. */
+    /** Whether more than one of {@code goneShare} rows is gone, and that is worth a new file. */
     boolean isWorn(int goneShare) {
       long all = segment.rows().rowCount();
       long gone = all - rows;
-      return rows == 0 || (gone >= Batch.ROWS_MAX && gone * goneShare > all);
+      return rows == 0
+          || (gone * goneShare > all
+              && (gone >= Batch.ROWS_MAX || bytes() / all * gone >= GONE_BYTES_MIN));
     }
 
     boolean isUnsorted(ChunkVersion version) {
