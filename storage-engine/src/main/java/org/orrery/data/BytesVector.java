@@ -155,6 +155,11 @@ public final class BytesVector extends Vector {
     return packed != null && packedBytes > 0;
   }
 
+  /** The length of all packed values, at most. */
+  long packedBytes() {
+    return packedBytes;
+  }
+
   /** A row's value if it is still packed; else null. */
   public @Nullable PackedBytes packed(int row) {
     return packed == null ? null : packed[row];
@@ -245,6 +250,13 @@ public final class BytesVector extends Vector {
   public byte[] getBytes(int row) {
     unpack();
     return ByteArrays.copy(data, offsets[row], lengths[row]);
+  }
+
+  /** Some bytes of a row that is not NULL, copied. The row stays packed if it can. */
+  public byte[] getBytes(int row, int from, int count) {
+    PackedBytes value = packed(row);
+    byte[] part = value == null ? null : value.part(from, count);
+    return part != null ? part : ByteArrays.copy(data(), offsets()[row] + from, count);
   }
 
   /**

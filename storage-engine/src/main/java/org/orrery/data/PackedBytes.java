@@ -1,5 +1,7 @@
 package org.orrery.data;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A long byte string in the form in which storage keeps it. A {@link BytesVector} passes it on as
  * it is, and unpacks it only when the bytes are read. Immutable.
@@ -15,4 +17,27 @@ public interface PackedBytes {
    * @throws org.orrery.base.error.OrreryException {@code XX001} when it is damaged
    */
   void unpack(byte[] target, int at);
+
+  /**
+   * The bytes {@code [from, from + count)} of the string; null if it has to be unpacked for them.
+   *
+   * @throws org.orrery.base.error.OrreryException {@code XX001} when they are damaged
+   */
+  default byte @Nullable [] part(int from, int count) {
+    return null;
+  }
+
+  /** Whether the string is still in a file, and takes no heap. */
+  default boolean isUnread() {
+    return false;
+  }
+
+  /**
+   * The same string, which needs no file any more.
+   *
+   * @throws org.orrery.base.error.OrreryException {@code XX001} when it is damaged
+   */
+  default PackedBytes detached() {
+    return this;
+  }
 }

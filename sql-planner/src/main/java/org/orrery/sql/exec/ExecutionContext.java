@@ -36,6 +36,7 @@ import org.orrery.storage.api.ConcurrentChange;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
+import org.orrery.storage.api.UnreadValues;
 
 /**
  * One execution of a plan: its parameters, snapshot and transaction, and what operators share. Used
@@ -79,6 +80,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private @Nullable IdentityHashMap<PhysicalPlan, RowStore> runOnce;
   private @Nullable PlanMeasures measures;
   private @Nullable Restarts restarts;
+  private @Nullable UnreadValues unread;
   private boolean needsAllRows;
   private boolean isUndone;
   private boolean isOfOneThread;
@@ -170,6 +172,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     var own =
         new ExecutionContext(session, access, transaction, snapshot, parameters, scheduler, memory);
     own.measures = measures;
+    own.unread = unread;
     return own;
   }
 
@@ -182,6 +185,16 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** Whether {@link #undo} was called. */
   public boolean isUndone() {
     return isUndone;
+  }
+
+  /** Lets the scans that start from now on leave long strings unread. */
+  public void leaveUnread(UnreadValues values) {
+    unread = values;
+  }
+
+  /** What holds the files of unread strings; null when all strings are read at once. Any thread. */
+  public @Nullable UnreadValues unread() {
+    return unread;
   }
 
   /** Measures the operators that start from now on. */

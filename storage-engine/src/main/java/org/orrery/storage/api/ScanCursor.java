@@ -48,6 +48,9 @@ public interface ScanCursor extends RowFacts, AutoCloseable {
     return column(index, wanted);
   }
 
+  /** Lets columns have long strings that are read from their files only when they are unpacked. */
+  default void leaveUnread(UnreadValues values) {}
+
   /** What was computed from a column of the block; null unless the block is sealed. */
   default @Nullable DerivedValues derived(int index) {
     return null;

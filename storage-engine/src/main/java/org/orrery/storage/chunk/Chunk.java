@@ -378,10 +378,10 @@ public final class Chunk implements AutoCloseable {
    */
   public Batch read(List<ColumnSchema> columns, long transactionId, long[] rowIds, int count) {
     ChunkVersion seen = version;
-    Batch rows = RowFetch.read(seen, columns, transactionId, rowIds, count);
+    Batch rows = RowFetch.read(seen, columns, transactionId, rowIds, count, null);
     while (rows == null) {
       seen = version.newerThan(seen);
-      rows = RowFetch.read(seen, columns, transactionId, rowIds, count);
+      rows = RowFetch.read(seen, columns, transactionId, rowIds, count, null);
     }
     return rows;
   }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
+import org.orrery.data.PackedBytes;
 import org.orrery.data.RowSelection;
 
 /**
@@ -51,7 +52,7 @@ final class BytesDecoder {
 
   private final boolean isGuarded;
 
-  /** Whether values that nobody wanted were left out of the block read last. */
+  /** Whether values of the block read last were left out, as nobody wanted them, or left unread. */
   boolean isPartial;
 
   /** The length of all values, wanted or not, of the last block that had frames. */
@@ -232,10 +233,7 @@ final class BytesDecoder {
       if (size < 0) {
         cursor.skip(-size);
       } else if (packedLengths[frame] > 0) {
-        Corruption.check(size <= cursor.remaining(), "compressed length");
-        byte[] packed = allocate(size);
-        cursor.getBytes(packed, 0, size);
-        target.setPacked(row - 1, new StringFrame(packed, packedLengths[frame]));
+        target.setPacked(row - 1, packed(cursor, size, packedLengths[frame]));
       } else if (pickedBytes[frame] > 0) {
         readPicked(cursor, frame, data, at);
       } else {
@@ -243,6 +241,18 @@ final class BytesDecoder {
       }
       at += bytes;
     }
+  }
+
+  private PackedBytes packed(DecodeCursor cursor, int size, int length) {
+    Corruption.check(size <= cursor.remaining(), "compressed length");
+    UnreadFrame unread = size < UnreadFrame.BYTES_MIN ? null : cursor.leaveUnread(size, length);
+    if (unread != null) {
+      isPartial = true;
+      return unread;
+    }
+    byte[] frame = allocate(size);
+    cursor.getBytes(frame, 0, size);
+    return new StringFrame(frame, length);
   }
 
   private long totalLength(int rows) {

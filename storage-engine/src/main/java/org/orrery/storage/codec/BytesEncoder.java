@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
+import org.orrery.data.PackedBytes;
 
 /**
  * Writes blocks of byte strings as a dictionary, one zstd frame, plain bytes, or when they are long
@@ -138,14 +139,19 @@ final class BytesEncoder {
   /** Whether rows have packed values, of which too few repeat for a dictionary to pay. */
   private boolean hasDistinctFrames(BytesVector vector, int from, int rows) {
     var checksums = new HashSet<Long>();
+    var unread = new HashSet<UnreadFrame>();
     int count = 0;
     for (int i = 0; i < rows; i++) {
-      if (lengths[i] > 0 && vector.packed(from + i) instanceof StringFrame frame) {
+      PackedBytes value = lengths[i] > 0 ? vector.packed(from + i) : null;
+      if (value instanceof StringFrame frame) {
         checksums.add(frame.checksum(crc));
+        count++;
+      } else if (value instanceof UnreadFrame frame) {
+        unread.add(frame);
         count++;
       }
     }
-    return 2 * checksums.size() > count;
+    return 2 * (checksums.size() + unread.size()) > count;
   }
 
   private boolean hasLongValue(int rows) {
@@ -254,7 +260,8 @@ final class BytesEncoder {
   private int writeFrame(
       BytesVector vector, int from, int first, int end, long @Nullable [] nulls, int total) {
     boolean isOneValue = end - first == 1 && total > 0;
-    if (isOneValue && vector.packed(from + first) instanceof StringFrame frame) {
+    PackedBytes packed = isOneValue ? vector.packed(from + first) : null;
+    if (packed != null && packed.detached() instanceof StringFrame frame) {
       return frame.writeTo(frames);
     }
     byte[] source;

@@ -110,6 +110,12 @@ public final class DecodeCursor {
     take(count);
   }
 
+  /** Skips a frame and returns what reads it later; null when it has to be read now. */
+  @Nullable UnreadFrame leaveUnread(int size, int length) {
+    RemoteBytes lasting = remote == null ? null : remote.lasting();
+    return lasting == null ? null : new UnreadFrame(lasting, take(size), size, length);
+  }
+
   public int getByte() {
     long at = take(1);
     if (at >= aheadEnd) {
@@ -195,8 +201,11 @@ public final class DecodeCursor {
 
   public void getBytes(byte[] target, int at, int count) {
     long from = take(count);
-    copy(from, target, at, count);
-    goOn();
+    // A NULL between two long strings has no bytes, and is no reason to read ahead.
+    if (count > 0) {
+      copy(from, target, at, count);
+      goOn();
+    }
   }
 
   void getInts(int[] target, int count) {

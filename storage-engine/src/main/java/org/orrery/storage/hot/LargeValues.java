@@ -57,7 +57,7 @@ final class LargeValues {
       source.copyValue(position, copy, 0);
       value = plain(copy, all.count == 0 ? null : arrays[all.count - 1]);
     }
-    arrays[all.count] = value;
+    arrays[all.count] = value.detached();
     bytes += value.length();
     values = new Values(rows, arrays, all.count + 1);
   }

@@ -1,6 +1,7 @@
 package org.orrery.storage.segment;
 
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import org.orrery.storage.codec.RemoteBytes;
 
 /**
@@ -52,9 +53,27 @@ final class LongBlock {
     return OWN_BYTES + (long) Integer.BYTES * pieceCrcs.length;
   }
 
-  /** The block's bytes by their offsets in the file, for one thread. */
-  RemoteBytes open() {
-    return new Reading();
+  /**
+   * The block's bytes by their offsets in the file, for one thread.
+   *
+   * @param later null if no string may stay unread
+   */
+  RemoteBytes open(@Nullable LaterReads later) {
+    return new Reading(later);
+  }
+
+  /** Reads for any thread; a few pieces by one call to the operating system. */
+  private void read(long offset, byte[] target, int at, int count) {
+    if (count > RUN_PIECES * PIECE_BYTES) {
+      new Reading(null).read(offset, target, at, count);
+      return;
+    }
+    int within = (int) ((offset - start) % PIECE_BYTES);
+    long from = offset - within;
+    int bytes = Math.ceilDiv(within + count, PIECE_BYTES) * PIECE_BYTES;
+    var pieces = new byte[(int) Math.min(bytes, end - from)];
+    readPieces(from, pieces, 0, pieces.length);
+    System.arraycopy(pieces, within, target, at, count);
   }
 
   private int pieceOf(long offset) {
@@ -78,6 +97,24 @@ final class LongBlock {
     private final byte[] kept = new byte[PIECE_BYTES];
 
     private long keptStart = -1;
+
+    /** Null once it has been asked. */
+    private @Nullable LaterReads later;
+
+    private @Nullable RemoteBytes lasting;
+
+    Reading(@Nullable LaterReads later) {
+      this.later = later;
+    }
+
+    @Override
+    public @Nullable RemoteBytes lasting() {
+      if (later != null) {
+        lasting = later.of(LongBlock.this::read);
+        later = null;
+      }
+      return lasting;
+    }
 
     @Override
     public void read(long offset, byte[] target, int at, int count) {

@@ -221,12 +221,21 @@ public final class SegmentReader implements AutoCloseable {
    * @throws OrreryException {@code XX001} when the block is damaged
    */
   public void decode(int column, int block, Vector target, BlockDecoder decoder) {
-    decode(column, block, null, target, decoder);
+    decode(column, block, null, null, target, decoder);
   }
 
-  /** Decodes a block, of which only the {@code wanted} rows must have values; null for all. */
+  /**
+   * Decodes a block, of which only the {@code wanted} rows must have values; null for all.
+   *
+   * @param later null if no long string may stay unread
+   */
   public void decode(
-      int column, int block, @Nullable RowSelection wanted, Vector target, BlockDecoder decoder) {
+      int column,
+      int block,
+      @Nullable RowSelection wanted,
+      @Nullable LaterReads later,
+      Vector target,
+      BlockDecoder decoder) {
     ColumnStatistics statistics = pageOf(column, block);
     int entry = entryOf(block);
     long offset = statistics.offset(entry);
@@ -245,7 +254,7 @@ public final class SegmentReader implements AutoCloseable {
           verify(column, block, known.crc(), statistics.crc(entry));
           longBlocks.put(numberOf(column, block), known);
         }
-        columns.decode(known.open(), offset, length, wanted, target);
+        columns.decode(known.open(later), offset, length, wanted, target);
       } else {
         MemorySegment bytes = source.held();
         long at = offset;
@@ -279,7 +288,7 @@ public final class SegmentReader implements AutoCloseable {
     Vector values = decoded.get(numberOf(column, block));
     return values != null
         ? values
-        : decodeAnew(column, block, null, decoders, decoders.decoded().takesNext());
+        : decodeAnew(column, block, null, null, decoders, decoders.decoded().takesNext());
   }
 
   /** Whether rows are few strings of a long block, which {@link #copy} may have at hand. */
@@ -293,12 +302,14 @@ public final class SegmentReader implements AutoCloseable {
    * Copies few rows of a block to the rows {@code places[from]}, {@code places[from + 1]}, and so
    * on of a vector.
    *
+   * @param later null if no long string may stay unread
    * @throws OrreryException {@code XX001} when the block is damaged
    */
   public void copy(
       int column,
       int block,
       RowSelection rows,
+      @Nullable LaterReads later,
       Vector target,
       int[] places,
       int from,
@@ -310,7 +321,7 @@ public final class SegmentReader implements AutoCloseable {
       return;
     }
     if (!(target instanceof BytesVector)) {
-      copyAnew(column, block, rows, target, places, from, decoders);
+      copyAnew(column, block, rows, null, target, places, from, decoders);
       return;
     }
     var missing = new int[rows.count()];
@@ -326,7 +337,15 @@ public final class SegmentReader implements AutoCloseable {
       }
     }
     if (count > 0) {
-      copyAnew(column, block, new RowSelection(missing, count), target, missingPlaces, 0, decoders);
+      copyAnew(
+          column,
+          block,
+          new RowSelection(missing, count),
+          later,
+          target,
+          missingPlaces,
+          0,
+          decoders);
     }
   }
 
@@ -334,12 +353,13 @@ public final class SegmentReader implements AutoCloseable {
       int column,
       int block,
       RowSelection rows,
+      @Nullable LaterReads later,
       Vector target,
       int[] places,
       int from,
       DecoderPool decoders) {
     if (decoders.decoded().takesNext()) {
-      Vector values = decodeAnew(column, block, rows, decoders, true);
+      Vector values = decodeAnew(column, block, rows, later, decoders, true);
       long number = numberOf(column, block);
       if (values instanceof BytesVector strings && decoded.get(number) == null) {
         decoded.offer(decoders.decoded(), number, strings, rows);
@@ -349,7 +369,7 @@ public final class SegmentReader implements AutoCloseable {
     }
     BlockDecoder decoder = decoders.take();
     Vector scratch = decoder.scratch(columns().get(column).kind());
-    decode(column, block, scratch instanceof DoubleVector ? null : rows, scratch, decoder);
+    decode(column, block, scratch instanceof DoubleVector ? null : rows, later, scratch, decoder);
     copy(scratch, rows, target, places, from);
     scratch.clear();
     decoders.giveBack(decoder);
@@ -363,11 +383,16 @@ public final class SegmentReader implements AutoCloseable {
   }
 
   private Vector decodeAnew(
-      int column, int block, @Nullable RowSelection wanted, DecoderPool decoders, boolean isKept) {
+      int column,
+      int block,
+      @Nullable RowSelection wanted,
+      @Nullable LaterReads later,
+      DecoderPool decoders,
+      boolean isKept) {
     Vector values = Vector.allocate(columns().get(column).kind(), blockRows(block));
     BlockDecoder decoder = decoders.take();
     // Numbers are cheap enough to be decoded whole, which serves the next look-up too.
-    decode(column, block, values instanceof DoubleVector ? null : wanted, values, decoder);
+    decode(column, block, values instanceof DoubleVector ? null : wanted, later, values, decoder);
     long wholeBytes = decoder.columns().bytesOfPartial();
     if (isKept && wholeBytes > 0 && decoders.decoded().takesWhole(wholeBytes)) {
       decode(column, block, values, decoder);
@@ -490,7 +515,7 @@ public final class SegmentReader implements AutoCloseable {
   }
 
   /** The error of a codec, with the segment it is about. */
-  private OrreryException named(OrreryException e) {
+  public OrreryException named(OrreryException e) {
     if (e.state() != SqlState.DATA_CORRUPTED || e.message().startsWith("segment ")) {
       return e;
     }

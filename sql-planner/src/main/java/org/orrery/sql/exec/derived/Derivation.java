@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
+import org.orrery.data.PackedViews;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -91,11 +92,11 @@ public final class Derivation {
 
   private Evaluator evaluator(Expr node, ExpressionCompiler compiler, Supplier<Evaluator> own) {
     if (node instanceof Expr.Input(int column, var _)) {
-      return (input, _, _) -> {
+      return (input, selection, count) -> {
         if (input.column(column) == null) {
           Objects.requireNonNull(source).load(column);
         }
-        return input.column(column);
+        return PackedViews.narrowed(input.column(column), selection, count);
       };
     }
     Formula formula = isInFormula ? null : Formula.of(node, compiler);

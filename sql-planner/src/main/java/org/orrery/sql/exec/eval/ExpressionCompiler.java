@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.PackedViews;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
@@ -192,6 +194,8 @@ public final class ExpressionCompiler {
 
   private Evaluator own(Expr expression) {
     return switch (expression) {
+      case Expr.Input(int index, SqlType type) when type.kind() == PhysicalKind.BYTES ->
+          (input, selection, count) -> PackedViews.narrowed(input.column(index), selection, count);
       case Expr.Input(int index, SqlType _) -> (input, _, _) -> input.column(index);
       case Expr.Constant(var value, SqlType type) -> new ConstantEvaluator(type, value);
       case Expr.Parameter(int index, SqlType _) when variables != null -> variables.value(index);

@@ -10,12 +10,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
-import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.ReadableColumns;
+import org.orrery.sql.exec.WholePlan;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.gapfill.GapFillOperator;
@@ -174,22 +173,25 @@ public final class OperatorFactory implements Portioning.Factory {
   /** Starts a whole plan; closing its operator ends the execution. */
   public Operator start(PhysicalPlan plan) {
     whole = plan;
-    return whole(create(plan));
+    return WholePlan.start(plan, context, () -> create(plan));
   }
 
   /** Starts the whole plan of a cursor, whose first {@code needed} rows should come soon. */
   public Operator startCursor(PhysicalPlan plan, LongSupplier needed) {
     whole = plan;
     isOfCursor = true;
+    return WholePlan.start(plan, context, () -> ofCursor(plan, needed));
+  }
+
+  private Operator ofCursor(PhysicalPlan plan, LongSupplier needed) {
     Portioning.beforeCursor(plan, context);
     if (isCounted(plan)
         && (Plans.hasExpression(plan, Exprs::changesState) || Plans.skipsLockedRows(plan))) {
-      return whole(new NeededRows(this, needed).of(plan));
+      return new NeededRows(this, needed).of(plan);
     }
-    return whole(
-        isOverSort(plan) && !NeededRows.matter(plan)
-            ? sortedForCursor(plan)
-            : JoinInRounds.ofCursor(plan, this));
+    return isOverSort(plan) && !NeededRows.matter(plan)
+        ? sortedForCursor(plan)
+        : JoinInRounds.ofCursor(plan, this);
   }
 
   /** The rows of a sort below projections, the first of which should come soon. */
@@ -200,28 +202,6 @@ public final class OperatorFactory implements Portioning.Factory {
   private Operator ofCursor(PhysicalPlan.Sort sort) {
     Operator ordered = OrderedScanOperator.ofCursor(sort, this);
     return ordered == null ? EarlyRows.ofCursor(sort, this) : ordered;
-  }
-
-  private Operator whole(Operator root) {
-    return new Operator() {
-      @Override
-      public @Nullable Batch next() {
-        try {
-          return root.next();
-        } catch (OrreryException e) {
-          throw ReadableColumns.withKey(e, context);
-        }
-      }
-
-      @Override
-      public void close() {
-        try {
-          root.close();
-        } finally {
-          context.close();
-        }
-      }
-    };
   }
 
   @Override

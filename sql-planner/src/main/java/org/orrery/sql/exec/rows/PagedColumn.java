@@ -53,6 +53,12 @@ public final class PagedColumn {
   /** The NULLs of all pages in one bitmap; null for none. */
   private final long @Nullable [] nulls;
 
+  /**
+   * Packed strings stay so until more rows are asked for than there are, which a sort never does.
+   * Null without such strings.
+   */
+  private final @Nullable AtomicLong readsWhilePacked;
+
   private final AtomicLong readsBeforeCodes;
   private final AtomicBoolean hasLookedForRuns = new AtomicBoolean();
   private volatile @Nullable Coded coded;
@@ -65,13 +71,17 @@ public final class PagedColumn {
     this.nulls = pages.length == 1 ? pages[0].nulls() : nulls(pages);
     this.longs = new long[pages.length][];
     this.doubles = new double[pages.length][];
+    boolean isAnyPacked = false;
     for (int i = 0; i < pages.length; i++) {
-      if (pages[i] instanceof LongVector page) {
+      if (pages[i] instanceof BytesVector page) {
+        isAnyPacked |= page.hasPacked();
+      } else if (pages[i] instanceof LongVector page) {
         longs[i] = page.values();
       } else if (pages[i] instanceof DoubleVector page) {
         doubles[i] = page.values();
       }
     }
+    this.readsWhilePacked = isAnyPacked ? new AtomicLong(rowCount) : null;
     this.readsBeforeCodes = new AtomicLong((long) READS_BEFORE_CODES * rowCount + Batch.ROWS_MAX);
   }
 
@@ -179,6 +189,13 @@ public final class PagedColumn {
         codes[positions == null ? i : positions[i]] = known.codes()[rows[i]];
       }
       target.setCodes(known.dictionary(), codes, extent);
+      return;
+    }
+    if (readsWhilePacked != null && readsWhilePacked.addAndGet(-count) >= 0) {
+      for (int i = 0; i < count; i++) {
+        target.copyFrom(
+            page(rows[i]), rows[i] & POSITION_MASK, positions == null ? i : positions[i]);
+      }
       return;
     }
     if (pages.length == 1 && positions == null) {

@@ -7,6 +7,7 @@ import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.UnreadValues;
 
 /** Hides the rows of other portions. Statistics decide most blocks. */
 final class PortionCursor implements ScanCursor {
@@ -124,6 +125,11 @@ final class PortionCursor implements ScanCursor {
   @Override
   public Vector lateColumn(int index, @Nullable RowSelection wanted) {
     return all.lateColumn(index, wanted);
+  }
+
+  @Override
+  public void leaveUnread(UnreadValues values) {
+    all.leaveUnread(values);
   }
 
   @Override

@@ -18,6 +18,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.LongRowSlices;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.UnreadColumns;
@@ -35,6 +36,7 @@ import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.Split;
+import org.orrery.storage.api.UnreadValues;
 
 /**
  * Reads a table. Decodes the filter's columns first, the others only for blocks in which rows
@@ -67,6 +69,7 @@ public final class TableScanOperator implements Operator {
   private ScanSplits.@Nullable Reading reading;
   private @Nullable Predicate<RowFacts> summary;
   private final VisibleRows visibleRows = new VisibleRows();
+  private final LongRowSlices slices = new LongRowSlices();
   private @Nullable Contenders contenders;
   private @Nullable UnreadColumns unread;
   private boolean hasBegun;
@@ -317,11 +320,14 @@ public final class TableScanOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    Batch batch = nextOfBlock();
-    while (batch == null && !isAtEnd) {
-      batch = nextOfBlock();
+    Batch batch = slices.next();
+    if (batch != null) {
+      return batch;
     }
-    return batch;
+    do {
+      batch = nextOfBlock();
+    } while (batch == null && !isAtEnd);
+    return hasText ? slices.first(batch) : batch;
   }
 
   /** The rows that pass in the next block; null when there are none, or it {@link #isAtEnd}. */
@@ -355,6 +361,10 @@ public final class TableScanOperator implements Operator {
       reading = splits.next(context);
       if (reading == null) {
         return null;
+      }
+      UnreadValues later = hasText ? context.unread() : null;
+      if (later != null) {
+        reading.cursor().leaveUnread(later);
       }
       if (scan.withRowIds()) {
         chunkIds = new LongVector(0);

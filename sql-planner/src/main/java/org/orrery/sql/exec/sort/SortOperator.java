@@ -6,7 +6,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.PackedViews;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.LongRowSlices;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -38,6 +40,7 @@ public final class SortOperator implements Operator {
   private final QueryMemory.Share memory;
   private final RowOrder order;
   private final List<SpillFile> runs = new ArrayList<>();
+  private final LongRowSlices slices = new LongRowSlices();
   private @Nullable SortedRows sorted;
   private @Nullable CopiedAhead copies;
   private @Nullable MergedRuns merged;
@@ -55,7 +58,12 @@ public final class SortOperator implements Operator {
     if (input != null) {
       readAll();
     }
-    return merged != null ? merged.next(Batch.ROWS_MAX) : copies == null ? null : copies.next();
+    Batch slice = slices.next();
+    if (slice != null) {
+      return slice;
+    }
+    return slices.first(
+        merged != null ? merged.next(Batch.ROWS_MAX) : copies == null ? null : copies.next());
   }
 
   /** Sorts all rows, before the first is asked for; null when they did not fit into memory. */
@@ -66,14 +74,17 @@ public final class SortOperator implements Operator {
 
   private void readAll() {
     var rows = new RowStore(sort.types());
+    long unread = 0;
     Operator all = Objects.requireNonNull(input);
     for (Batch batch = all.next(); batch != null; batch = all.next()) {
       context.checkCancelled();
       rows.append(batch);
-      memory.set(rows.retainedBytes() + (long) SortedRows.SCRATCH_BYTES * rows.rowCount());
+      unread += unreadBytes(batch);
+      memory.set(rows.retainedBytes() - unread + (long) SortedRows.SCRATCH_BYTES * rows.rowCount());
       if (memory.isTight()) {
         spill(rows);
         rows = new RowStore(sort.types());
+        unread = 0;
       }
     }
     all.close();
@@ -81,11 +92,25 @@ public final class SortOperator implements Operator {
     if (runs.isEmpty()) {
       sorted = SortedRows.sort(rows, order, context);
       copies = new CopiedAhead(sorted, context);
-      memory.set(rows.retainedBytes() + (long) Integer.BYTES * rows.rowCount());
+      memory.set(rows.retainedBytes() - unread + (long) Integer.BYTES * rows.rowCount());
       return;
     }
     spill(rows);
     merged = new MergedRuns(runs, order);
+  }
+
+  /** The bytes of a batch's strings that stay in their files while the rows are sorted. */
+  private long unreadBytes(Batch batch) {
+    long bytes = 0;
+    for (int column = 0; column < batch.columns().length; column++) {
+      long own = PackedViews.unreadBytes(batch, column);
+      bytes += own > 0 && !isKey(column) ? own : 0;
+    }
+    return bytes;
+  }
+
+  private boolean isKey(int column) {
+    return sort.keys().stream().anyMatch(key -> key.column() == column);
   }
 
   /** Writes rows as a run; afterwards holds what the merge of all runs will. */

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.PackedViews;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.derived.DerivingInput;
@@ -66,7 +67,8 @@ public final class ProjectOperator implements Operator {
       columns.compileAgain(deriving.compiler(compiler));
       deferInput();
     }
-    Batch output = computed(batch);
+    // Narrowed once, a long string is unpacked once for all expressions.
+    Batch output = computed(isDeriving ? batch : PackedViews.narrowed(batch));
     if (!isDeferring) {
       complete(output, null);
     }

@@ -47,6 +47,14 @@ public final class DatumSizes {
     return Kernels.toLong((_, a, row) -> size(type, a[0], row));
   }
 
+  /** Whether the length of a type's stored bytes tells a value's size. */
+  public static boolean isByLength(SqlType type) {
+    return type == BuiltinTypes.TEXT
+        || type == BuiltinTypes.VARCHAR
+        || type == BuiltinTypes.BYTEA
+        || type == BuiltinTypes.JSON;
+  }
+
   private static long inRow(SqlType type, long size) {
     long shortened = size - LENGTH_BYTES + 1;
     return type.base().length() < 0 && shortened <= SHORT_BYTES_MAX ? shortened : size;
@@ -63,6 +71,8 @@ public final class DatumSizes {
       return row(RecordValue.read((BytesVector) value, row).named(type));
     } else if (type.variety() == SqlType.Variety.RANGE) {
       return range(type.boundType(), RangeValue.read(type.boundType(), value, row));
+    } else if (isByLength(type)) {
+      return (long) LENGTH_BYTES + ((BytesVector) value).lengths()[row];
     }
     var binary = new ByteSink(64);
     type.codec().formatBinary(value, row, binary);

@@ -86,19 +86,19 @@ public final class ByteFunctions {
 
   /** From a place counted from 1, cut at both ends of the value. */
   private static byte[] part(BytesVector values, int row, int from, int length) {
-    return part(values.data(), values.offsets()[row], values.lengths()[row], from, length);
+    int count = count(values.lengths()[row], from, length);
+    return count == 0 ? new byte[0] : values.getBytes(row, Math.max(1, from) - 1, count);
   }
 
   private static byte[] part(byte[] bytes, int from, int length) {
-    return part(bytes, 0, bytes.length, from, length);
+    int count = count(bytes.length, from, length);
+    int first = Math.max(1, from) - 1;
+    return count == 0 ? new byte[0] : Arrays.copyOfRange(bytes, first, first + count);
   }
 
-  private static byte[] part(byte[] bytes, int start, int size, int from, int length) {
-    long end = Math.min((long) from + length, size + 1L);
-    int first = Math.max(1, from);
-    return first >= end
-        ? new byte[0]
-        : Arrays.copyOfRange(bytes, start + first - 1, start + (int) end - 1);
+  /** How many of the places from {@code from} on, counted from 1, are in a string. */
+  private static int count(int size, int from, int length) {
+    return (int) Math.max(0, Math.min((long) from + length, size + 1L) - Math.max(1, from));
   }
 
   private static long position(byte[] bytes, byte[] wanted) {

@@ -7,6 +7,7 @@ import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.SegmentMeta;
@@ -86,6 +87,9 @@ public interface SealedRows {
      * Copies few rows of such a block to the rows of a vector that are listed from {@code from} on.
      */
     void copy(int columnId, int block, RowSelection rows, Vector target, int[] places, int from);
+
+    /** Lets {@link #read} and {@link #copy} leave long strings in the file. */
+    void leaveUnread(UnreadValues values);
 
     /** A column of doubles, to be read later, until the reader is closed; null when it cannot. */
     default DoubleVector.@Nullable Late late(int columnId) {

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.DoubleVector;
@@ -16,7 +17,9 @@ import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.TimeSpan;
+import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.chunk.row.RowVersions;
+import org.orrery.storage.codec.RemoteBytes;
 import org.orrery.storage.manifest.AtomicFiles;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockDecoder;
@@ -24,6 +27,7 @@ import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.BlockStats;
 import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.DerivedBlocks;
+import org.orrery.storage.segment.LaterReads;
 import org.orrery.storage.segment.SegmentFormat;
 import org.orrery.storage.segment.SegmentHandle;
 import org.orrery.storage.segment.SegmentMeta;
@@ -34,7 +38,7 @@ import org.orrery.storage.segment.SegmentVersions;
  * {@link SealedRows} of a segment file. A file with damage that no other replica can repair is
  * quarantined: nothing of it is read any more, it is not merged, and not removed before its chunk.
  */
-final class SegmentRows implements SealedRows {
+final class SegmentRows implements SealedRows, UnreadValues.File {
 
   /** A file that goes away during its repair is then read from a keeper, whose copy may be bad. */
   private static final int REPAIR_ATTEMPTS = 3;
@@ -225,6 +229,37 @@ final class SegmentRows implements SealedRows {
   }
 
   @Override
+  public void hold() {
+    Invariant.check(handle.tryAcquire(), "a segment that is being read is open");
+  }
+
+  @Override
+  public void letGo() {
+    handle.release();
+  }
+
+  /** The bytes of a block whose long strings stay unread. */
+  private RemoteBytes lasting(RemoteBytes block) {
+    return (offset, target, at, count) -> {
+      requireSound();
+      Invariant.check(handle.tryAcquire(), "the segment of an unread value is open");
+      try {
+        block.read(offset, target, at, count);
+      } catch (OrreryException e) {
+        boolean _ =
+            afterRepair(
+                segment.named(e),
+                () -> {
+                  block.read(offset, target, at, count);
+                  return true;
+                });
+      } finally {
+        handle.release();
+      }
+    };
+  }
+
+  @Override
   public void release() {
     if (isReleased.compareAndSet(false, true)) {
       indexes.release();
@@ -245,7 +280,13 @@ final class SegmentRows implements SealedRows {
 
   private final class BlockReader implements Reader {
     private @Nullable BlockDecoder decoder;
+    private @Nullable LaterReads later;
     private boolean isClosed;
+
+    @Override
+    public void leaveUnread(UnreadValues values) {
+      later = block -> values.admit(SegmentRows.this) ? lasting(block) : null;
+    }
 
     @Override
     public void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
@@ -258,7 +299,7 @@ final class SegmentRows implements SealedRows {
 
       requireSound();
       try {
-        segment.decode(segment.columnIndex(columnId), block, wanted, target, decoder());
+        segment.decode(segment.columnIndex(columnId), block, wanted, later, target, decoder());
       } catch (OrreryException e) {
         decoder = null;
         decoder =
@@ -266,7 +307,8 @@ final class SegmentRows implements SealedRows {
                 e,
                 () -> {
                   BlockDecoder fresh = files.decoders().take();
-                  segment.decode(segment.columnIndex(columnId), block, wanted, target, fresh);
+                  segment.decode(
+                      segment.columnIndex(columnId), block, wanted, later, target, fresh);
                   return fresh;
                 });
       }
@@ -289,13 +331,13 @@ final class SegmentRows implements SealedRows {
       requireSound();
       int column = segment.columnIndex(columnId);
       try {
-        segment.copy(column, block, rows, target, places, from, files.decoders());
+        segment.copy(column, block, rows, later, target, places, from, files.decoders());
       } catch (OrreryException e) {
         boolean _ =
             afterRepair(
                 e,
                 () -> {
-                  segment.copy(column, block, rows, target, places, from, files.decoders());
+                  segment.copy(column, block, rows, later, target, places, from, files.decoders());
                   return true;
                 });
       }

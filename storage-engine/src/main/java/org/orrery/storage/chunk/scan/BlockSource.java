@@ -7,6 +7,7 @@ import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.mvcc.DeletedRows;
 
@@ -114,6 +115,9 @@ abstract class BlockSource implements AutoCloseable {
    * @param wanted rows whose values have to be there; null for all
    */
   abstract void read(int columnId, int block, @Nullable RowSelection wanted, Vector target);
+
+  /** Lets {@link #read} leave long strings in their file. */
+  void leaveUnread(UnreadValues values) {}
 
   /** A column of doubles whose blocks are read later, until this is closed; null for none. */
   DoubleVector.@Nullable Late late(int columnId) {

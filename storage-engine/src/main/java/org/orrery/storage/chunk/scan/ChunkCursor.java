@@ -12,6 +12,7 @@ import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.RowFacts;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 
 /** Scans one {@code ChunkVersion}: each container in turn, block by block, alone or with others. */
@@ -220,6 +221,13 @@ final class ChunkCursor implements ScanCursor {
       }
     }
     return column(index, wanted);
+  }
+
+  @Override
+  public void leaveUnread(UnreadValues values) {
+    for (BlockSource each : sources) {
+      each.leaveUnread(values);
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.index.WantedRows;
@@ -95,6 +96,11 @@ final class FoundRowsSource extends BlockSource {
       }
       reader.copy(columnId, number, new RowSelection(positions, end - from), target, places, from);
     }
+  }
+
+  @Override
+  void leaveUnread(UnreadValues values) {
+    reader.leaveUnread(values);
   }
 
   @Override

@@ -15,6 +15,7 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.index.IndexPlace;
@@ -59,6 +60,7 @@ public final class OrderedCursor implements OrderedScan {
   private Vector @Nullable [] skipped;
 
   private long passedCount;
+  private @Nullable UnreadValues unread;
 
   private record Source(long chunkId, ChunkVersion version, OrderedRuns runs) {}
 
@@ -217,7 +219,8 @@ public final class OrderedCursor implements OrderedScan {
             List.of(column),
             request.snapshot().transactionId(),
             read,
-            count);
+            count,
+            unread);
     if (rows == null) {
       throw Invariant.broken("a segment was let go while it is read");
     }
@@ -229,6 +232,11 @@ public final class OrderedCursor implements OrderedScan {
       values.copyFrom(rows.column(0), i, wanted.positions()[i]);
     }
     return values;
+  }
+
+  @Override
+  public void leaveUnread(UnreadValues values) {
+    unread = values;
   }
 
   @Override

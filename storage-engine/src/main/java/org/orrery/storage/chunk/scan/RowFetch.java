@@ -10,6 +10,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotView;
@@ -34,6 +35,7 @@ public final class RowFetch implements AutoCloseable {
 
   private final ChunkVersion version;
   private final List<ColumnSchema> columns;
+  private final @Nullable UnreadValues unread;
   private final Vector[] target;
   private final @Nullable Vector[] block;
 
@@ -45,7 +47,9 @@ public final class RowFetch implements AutoCloseable {
   /** The block of it that is decoded whole; -1 for none. */
   private int decoded = -1;
 
-  private RowFetch(ChunkVersion version, List<ColumnSchema> columns, int count) {
+  private RowFetch(
+      ChunkVersion version, List<ColumnSchema> columns, int count, @Nullable UnreadValues unread) {
+    this.unread = unread;
     this.version = version;
     this.columns = columns;
     this.target = new Vector[columns.size()];
@@ -59,17 +63,19 @@ public final class RowFetch implements AutoCloseable {
    * Rows in the order of their ids, all of which exist; null when a segment was let go.
    *
    * @param transactionId whose staged rows may be among them
+   * @param unread null if no long string may stay unread
    */
   public static @Nullable Batch read(
       ChunkVersion version,
       List<ColumnSchema> columns,
       long transactionId,
       long[] rowIds,
-      int count) {
+      int count,
+      @Nullable UnreadValues unread) {
     long[] ids = presentIds(version, rowIds, count);
     StagedRows own = version.stagedOf(transactionId);
     int[] order = order(ids);
-    try (var fetch = new RowFetch(version, columns, count)) {
+    try (var fetch = new RowFetch(version, columns, count, unread)) {
       for (int at = 0; at < count; ) {
         int end = endOfBlock(ids, order, at);
         if (!fetch.copy(ids, order, at, end, own)) {
@@ -228,6 +234,9 @@ public final class RowFetch implements AutoCloseable {
     if (reader == null || container != file.container()) {
       close();
       reader = rows.open();
+      if (reader != null && unread != null) {
+        reader.leaveUnread(unread);
+      }
       container = file.container();
       decoded = -1;
     }

@@ -15,6 +15,7 @@ import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.SealedRows;
@@ -258,6 +259,11 @@ class SegmentSource extends BlockSource {
   @Override
   DerivedValues derived(int columnId, int block) {
     return reader.derived(columnId, block);
+  }
+
+  @Override
+  void leaveUnread(UnreadValues values) {
+    reader.leaveUnread(values);
   }
 
   @Override
