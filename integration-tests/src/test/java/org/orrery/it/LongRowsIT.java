@@ -122,4 +122,30 @@ class LongRowsIT {
 
     assertThat(answer("SELECT string_agg(body, ',') FROM documents")).isEqualTo("kept");
   }
+
+  @Test
+  @Lengthy
+  void theSmallestHeapSealsAndSortsLongRowsOfTwiceItsSize() throws SQLException {
+    try (var small = OrreryServer.start("256m")) {
+      connection.close();
+      connection = DriverManager.getConnection(small.url());
+      execute("CREATE TABLE files (id int PRIMARY KEY, data bytea)");
+      execute(
+          """
+          DO $$
+          DECLARE noise bytea = (SELECT string_agg(sha512(i::text::bytea), '') FROM generate_series(1, 8000) i);
+          BEGIN
+            FOR id IN 1..1000 LOOP
+              INSERT INTO files VALUES (id, int4send(1000 - id) || noise);
+              COMMIT;
+            END LOOP;
+          END $$\
+          """);
+
+      assertThat(
+              answer(
+                  "SELECT (array_agg(id))[1] FROM (SELECT id FROM files ORDER BY data OFFSET 0) s"))
+          .isEqualTo("1000");
+    }
+  }
 }

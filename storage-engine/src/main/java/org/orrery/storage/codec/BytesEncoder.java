@@ -62,7 +62,7 @@ final class BytesEncoder {
   private final BlockDictionary dictionary = new BlockDictionary();
   private final long[] lengths = new long[BlockLimits.BLOCK_ROWS_MAX];
   private byte[] gathered = new byte[0];
-  private final EncodeBuffer frames = new EncodeBuffer(0);
+  private final EncodeBuffer frameTable = new EncodeBuffer(0);
   private final int[] frameRows = new int[BlockLimits.BLOCK_ROWS_MAX];
   private final int[] frameBytes = new int[BlockLimits.BLOCK_ROWS_MAX];
 
@@ -233,7 +233,9 @@ final class BytesEncoder {
       BytesVector vector, int from, int rows, long @Nullable [] nulls, EncodeBuffer target) {
     target.putByte(FRAMES);
     integers.encode(lengths, rows, target);
-    frames.reset();
+    // A buffer that doubles would hold a block of long values several times.
+    target.reserve(packedFrameBytes(vector, from, rows));
+    int start = target.size();
     int count = 0;
     int first = 0;
     long bytes = 0;
@@ -243,22 +245,40 @@ final class BytesEncoder {
           || row == rows - 1
           || Math.max(lengths[row], lengths[row + 1]) >= StringFrame.BYTES_MIN) {
         frameRows[count] = row + 1 - first;
-        frameBytes[count++] = writeFrame(vector, from, first, row + 1, nulls, (int) bytes);
+        frameBytes[count++] = writeFrame(vector, from, first, row + 1, nulls, (int) bytes, target);
         first = row + 1;
         bytes = 0;
       }
     }
-    target.putVarint(count);
+    frameTable.reset();
+    frameTable.putVarint(count);
     for (int i = 0; i < count; i++) {
-      target.putVarint(frameRows[i]);
-      target.putVarint(frameBytes[i]);
+      frameTable.putVarint(frameRows[i]);
+      frameTable.putVarint(frameBytes[i]);
     }
-    target.putBytes(frames.array(), 0, frames.size());
+    target.insert(start, frameTable);
   }
 
-  /** Appends the values of rows [first, end) to {@link #frames} and returns their length there. */
+  /** Room for the frames that rows bring along, and for what lies around them; 0 without any. */
+  private int packedFrameBytes(BytesVector vector, int from, int rows) {
+    long bytes = 0;
+    for (int i = 0; i < rows && vector.hasPacked(); i++) {
+      if (lengths[i] > 0 && vector.packed(from + i) instanceof StringFrame frame) {
+        bytes += frame.size();
+      }
+    }
+    return bytes == 0 ? 0 : Math.toIntExact(bytes + SMALL_FRAMES_BYTES_MIN);
+  }
+
+  /** Appends the values of rows [first, end) as a frame, and returns its length. */
   private int writeFrame(
-      BytesVector vector, int from, int first, int end, long @Nullable [] nulls, int total) {
+      BytesVector vector,
+      int from,
+      int first,
+      int end,
+      long @Nullable [] nulls,
+      int total,
+      EncodeBuffer frames) {
     boolean isOneValue = end - first == 1 && total > 0;
     PackedBytes packed = isOneValue ? vector.packed(from + first) : null;
     if (packed != null && packed.detached() instanceof StringFrame frame) {

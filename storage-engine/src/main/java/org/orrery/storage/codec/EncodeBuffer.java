@@ -75,6 +75,14 @@ public final class EncodeBuffer {
     }
   }
 
+  /** Puts the content of another buffer before the byte at {@code at}. */
+  void insert(int at, EncodeBuffer other) {
+    reserve(other.size);
+    System.arraycopy(bytes, at, bytes, at + other.size, size - at);
+    System.arraycopy(other.bytes, 0, bytes, at, other.size);
+    size += other.size;
+  }
+
   /** Moves the end forward over {@code count} bytes that the caller wrote into {@link #array}. */
   void advance(int count) {
     size += count;

@@ -46,6 +46,11 @@ final class StringFrame implements PackedBytes {
     }
   }
 
+  /** Length of the frame in bytes. */
+  int size() {
+    return frame.length;
+  }
+
   /** A number that equal frames share, computed with {@code crc}. */
   long checksum(CRC32C crc) {
     crc.reset();

@@ -29,6 +29,9 @@ public final class SortOperator implements Operator {
 
   private static final int RUN_BATCH_ROWS_MIN = 16;
 
+  /** Bytes of a batch of merged rows, at most about. */
+  private static final int MERGED_BATCH_BYTES = 8 << 20;
+
   /** What a merge holds of a run for each byte of a batch: the batch as it is read, and decoded. */
   private static final int RUN_BATCH_COPIES = 3;
 
@@ -44,6 +47,9 @@ public final class SortOperator implements Operator {
   private @Nullable SortedRows sorted;
   private @Nullable CopiedAhead copies;
   private @Nullable MergedRuns merged;
+
+  /** Rows of a batch that the merge gives. */
+  private int mergedRows = Batch.ROWS_MAX;
 
   public SortOperator(Operator input, PhysicalPlan.Sort sort, ExecutionContext context) {
     this.input = input;
@@ -63,7 +69,7 @@ public final class SortOperator implements Operator {
       return slice;
     }
     return slices.first(
-        merged != null ? merged.next(Batch.ROWS_MAX) : copies == null ? null : copies.next());
+        merged != null ? merged.next(mergedRows) : copies == null ? null : copies.next());
   }
 
   /** Sorts all rows, before the first is asked for; null when they did not fit into memory. */
@@ -118,6 +124,7 @@ public final class SortOperator implements Operator {
     int count = rows.rowCount();
     long rowBytes = count == 0 ? 1 : Math.max(1, rows.retainedBytes() / count);
     int batchRows = Math.clamp(RUN_BATCH_BYTES / rowBytes, RUN_BATCH_ROWS_MIN, Batch.ROWS_MAX);
+    mergedRows = Math.clamp(MERGED_BATCH_BYTES / rowBytes, 1, mergedRows);
     SortedRows run = SortedRows.sort(rows, order, context);
     write(() -> run.next(batchRows));
     if (runs.size() >= RUNS_MAX || (runs.size() > 1 && memory.isLarge(mergeBytes()))) {
