@@ -143,4 +143,15 @@ class UnreadStringsIT {
     assertThat(ask("SELECT count(*) FROM " + SHUFFLED + " WHERE data = " + DATA))
         .isEqualTo(Integer.toString(ROWS));
   }
+
+  @Test
+  void analyzeSortsNoLongStrings() throws SQLException {
+    execute(connection, "SET work_mem = '1MB'", "SET temp_file_limit = 0", "ANALYZE files");
+
+    assertThat(
+            ask(
+                "SELECT avg_width || ' ' || n_distinct FROM pg_stats WHERE tablename = 'files' AND"
+                    + " attname = 'data'"))
+        .isEqualTo("19204 -1");
+  }
 }

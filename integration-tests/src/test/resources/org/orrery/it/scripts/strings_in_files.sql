@@ -113,3 +113,11 @@ TABLE digests;
 SELECT count(*), max(md5(data)), max(md5(body)) FROM copies;
 --> (count int8, max text, max text)
 --> 158 | ff417262f6d8de53723d5185ec9574d2 | fc8171de43dc0f1ceeccad1ce068625e
+-- ANALYZE takes long strings for different ones.
+CREATE TABLE notes AS
+SELECT CASE g % 4 WHEN 0 THEN repeat('long', 500) WHEN 1 THEN 'short' WHEN 2 THEN 'note ' || g END AS note FROM generate_series(1, 12) g;
+--> 12 rows
+ANALYZE notes;
+SELECT null_frac, n_distinct, most_common_vals::text, histogram_bounds::text FROM pg_stats WHERE tablename = 'notes';
+--> (null_frac float4, n_distinct float4, most_common_vals text, histogram_bounds text)
+--> 0.25 | -0.5833333 | {short} | {"note 10","note 2","note 6"}

@@ -21,6 +21,7 @@ import org.orrery.sql.catalog.TableAnalysis;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEquality;
 import org.orrery.sql.exec.operator.Executor;
+import org.orrery.sql.function.scalar.DatumSizes;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.SqlNames;
@@ -293,14 +294,23 @@ final class AnalyzeCommand {
         ((Long) found.get(4)).intValue());
   }
 
-  /** Gives a column's values to {@code spread} in their order, and counts them on the way. */
+  /**
+   * Gives a column's values to {@code spread} in their order, and counts them on the way. Of long
+   * strings only the size is read.
+   */
   private SampleCounts readSorted(ColumnEntry column, String from, ValueSpread spread) {
+    String name = Deparser.identifier(column.name());
+    String kept =
+        DatumSizes.isByLength(column.type())
+            ? "CASE WHEN octet_length(%1$s) <= %2$d THEN %1$s END"
+                .formatted(name, ValueSpread.VALUE_BYTES_MAX)
+            : name;
     PlannedStatement plan =
         new InternalStatements(session)
             .plan(
-                ("SELECT %1$s, count(%1$s) OVER (ROWS UNBOUNDED PRECEDING), pg_column_size(%1$s)"
-                        + "%2$s ORDER BY 1, 2")
-                    .formatted(Deparser.identifier(column.name()), from));
+                ("SELECT v, count(v) OVER (ROWS UNBOUNDED PRECEDING), size FROM (SELECT %s AS v,"
+                        + " pg_column_size(%s) AS size%s OFFSET 0) AS s ORDER BY 1, 2")
+                    .formatted(kept, name, from));
     var counts = new SampleCounts.OfSorted(column.type());
     Executor.run(
         plan.plan(),

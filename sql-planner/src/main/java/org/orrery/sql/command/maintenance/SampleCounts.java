@@ -14,7 +14,7 @@ import org.orrery.data.type.TypeOrder;
  * @param width average bytes of the different values
  */
 record SampleCounts(long seen, long nulls, long different, long once, int width) {
-  /** Counts values that come in their type's order. */
+  /** Counts values that come in their type's order, with NULLs last. */
   static final class OfSorted {
     private final SqlType type;
     private final Vector last;
@@ -30,10 +30,17 @@ record SampleCounts(long seen, long nulls, long different, long once, int width)
       this.last = Vector.allocate(type.kind(), 1);
     }
 
+    /**
+     * A size without a value is of a long string; as in PostgreSQL, these all count as different.
+     */
     void add(Vector values, LongVector sizes, int row) {
       seen++;
-      if (values.isNull(row)) {
+      if (sizes.isNull(row)) {
         nulls++;
+      } else if (values.isNull(row)) {
+        different++;
+        once++;
+        bytes += sizes.getLong(row);
       } else if (different == 0 || TypeOrder.compare(type, last, 0, values, row) != 0) {
         last.clear();
         last.copyFrom(values, row, 0);
