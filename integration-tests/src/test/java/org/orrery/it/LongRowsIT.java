@@ -141,6 +141,7 @@ class LongRowsIT {
             END LOOP;
           END $$\
           """);
+      execute("CHECKPOINT");
 
       assertThat(
               answer(

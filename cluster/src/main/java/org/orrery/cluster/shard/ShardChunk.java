@@ -50,8 +50,7 @@ final class ShardChunk {
   /** Whether a segment was found to be damaged. */
   boolean isDamaged;
 
-  /** How many segments may be merged at once; below the limits when memory was short. */
-  int mergedMax = Integer.MAX_VALUE;
+  final MergeWidth mergeWidth = new MergeWidth();
 
   /** When the oldest row of the active hot table came; of {@code Clock.nanos()}. */
   long hotSinceNanos;

@@ -116,12 +116,13 @@ public final class ShardCompactor {
     }
   }
 
-  private static boolean canMerge(ShardChunk entry) {
-    return !entry.isDamaged && entry.mergedMax > 0;
+  private boolean canMerge(ShardChunk entry) {
+    return !entry.isDamaged && entry.mergeWidth.segmentsMax(clock.nanos()) > 0;
   }
 
   private CompactionLimits limitsOf(ShardChunk entry, int segmentsMax) {
-    return limits.withSegmentsMax(Math.min(segmentsMax, entry.mergedMax));
+    return limits.withSegmentsMax(
+        Math.min(segmentsMax, entry.mergeWidth.segmentsMax(clock.nanos())));
   }
 
   /**
@@ -196,7 +197,7 @@ public final class ShardCompactor {
         return null;
       }
       if (e.state() == SqlState.OUT_OF_MEMORY || e.state() == SqlState.PROGRAM_LIMIT_EXCEEDED) {
-        merge.entry.mergedMax = merge.input.sources().size() / 2;
+        merge.entry.mergeWidth.narrow(merge.input.sources().size(), clock.nanos());
         LOG.warn(
             "chunk.large chunk={} segments={}",
             merge.input.chunkId(),

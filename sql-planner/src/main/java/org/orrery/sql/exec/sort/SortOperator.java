@@ -48,8 +48,8 @@ public final class SortOperator implements Operator {
   private @Nullable CopiedAhead copies;
   private @Nullable MergedRuns merged;
 
-  /** Rows of a batch that the merge gives. */
-  private int mergedRows = Batch.ROWS_MAX;
+  /** The average bytes of a row, in the run that has the longest. */
+  private long rowBytes = 1;
 
   public SortOperator(Operator input, PhysicalPlan.Sort sort, ExecutionContext context) {
     this.input = input;
@@ -69,7 +69,7 @@ public final class SortOperator implements Operator {
       return slice;
     }
     return slices.first(
-        merged != null ? merged.next(mergedRows) : copies == null ? null : copies.next());
+        merged != null ? merged.next(mergedRows()) : copies == null ? null : copies.next());
   }
 
   /** Sorts all rows, before the first is asked for; null when they did not fit into memory. */
@@ -121,10 +121,8 @@ public final class SortOperator implements Operator {
 
   /** Writes rows as a run; afterwards holds what the merge of all runs will. */
   private void spill(RowStore rows) {
-    int count = rows.rowCount();
-    long rowBytes = count == 0 ? 1 : Math.max(1, rows.retainedBytes() / count);
+    rowBytes = Math.max(rowBytes, rows.retainedBytes() / Math.max(1, rows.rowCount()));
     int batchRows = Math.clamp(RUN_BATCH_BYTES / rowBytes, RUN_BATCH_ROWS_MIN, Batch.ROWS_MAX);
-    mergedRows = Math.clamp(MERGED_BATCH_BYTES / rowBytes, 1, mergedRows);
     SortedRows run = SortedRows.sort(rows, order, context);
     write(() -> run.next(batchRows));
     if (runs.size() >= RUNS_MAX || (runs.size() > 1 && memory.isLarge(mergeBytes()))) {
@@ -135,6 +133,10 @@ public final class SortOperator implements Operator {
       all.forEach(SpillFile::close);
     }
     memory.set(mergeBytes());
+  }
+
+  private int mergedRows() {
+    return Math.clamp(MERGED_BATCH_BYTES / rowBytes, 1, Batch.ROWS_MAX);
   }
 
   private long mergeBytes() {
