@@ -73,7 +73,7 @@ class DenseSegmentTest {
     try (SegmentReader reader = SegmentReader.open(files, path)) {
       for (int row = 0; row < ROWS; row++) {
         if (row % Batch.ROWS_MAX == 0) {
-          reader.decode(VALUE, row / Batch.ROWS_MAX, null, block, decoder);
+          reader.decode(VALUE, row / Batch.ROWS_MAX, block, decoder);
         }
         assertThat(SampleSeries.exactly(block, row % Batch.ROWS_MAX))
             .isEqualTo(SampleSeries.exactly(rows[VALUE], row));

@@ -56,7 +56,7 @@ class LookedUpStringsTest {
   private static boolean isUnpackedWhole(SegmentReader reader, int column) {
     var decoder = new BlockDecoder();
     var wanted = new RowSelection(new int[] {500}, 1);
-    reader.decode(column, 3, wanted, new BytesVector(BLOCK_ROWS), decoder);
+    reader.decode(column, 3, wanted, null, new BytesVector(BLOCK_ROWS), decoder);
     return decoder.columns().isWhole();
   }
 
@@ -90,6 +90,7 @@ class LookedUpStringsTest {
             OTHER,
             block,
             new RowSelection(rows, rows.length),
+            null,
             found,
             new int[] {0, 1, 2},
             0,
@@ -111,7 +112,7 @@ class LookedUpStringsTest {
     var decoders = new DecoderPool(new DecodedBlocks(1 << 20));
     try (SegmentReader reader = segment(/* isLookedUp= */ true)) {
       var wanted = new RowSelection(new int[] {500}, 1);
-      reader.copy(OTHER, 3, wanted, new BytesVector(1), new int[1], 0, decoders);
+      reader.copy(OTHER, 3, wanted, null, new BytesVector(1), new int[1], 0, decoders);
       var withoutRoom = new DecoderPool(new DecodedBlocks(0));
 
       assertThat(reader.lookUp(OTHER, 3, withoutRoom))

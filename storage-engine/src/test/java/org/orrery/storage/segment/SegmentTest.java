@@ -156,7 +156,7 @@ class SegmentTest {
         int column = random.nextInt(COLUMNS.size());
         Vector target = Vector.allocate(COLUMNS.get(column).kind(), 2);
         var wanted = new RowSelection(new int[] {row % 1024}, 1);
-        reader.copy(column, row / 1024, wanted, target, new int[] {0, 1}, 1, decoders);
+        reader.copy(column, row / 1024, wanted, null, target, new int[] {0, 1}, 1, decoders);
         assertThat(target.get(1)).isEqualTo(vectors[column].get(row));
       }
     }
@@ -549,7 +549,7 @@ class SegmentTest {
       reader.distrust();
       long before = files.readBytes();
 
-      reader.decode(0, 0, new RowSelection(new int[] {100}, 1), target, decoder);
+      reader.decode(0, 0, new RowSelection(new int[] {100}, 1), null, target, decoder);
 
       assertThat(target.get(100)).isEqualTo(vectors[0].get(100));
       assertThat(files.readBytes() - before).isLessThan(30_000);
@@ -584,7 +584,7 @@ class SegmentTest {
           rows -> {
             var found = new BytesVector(4);
             var wanted = new RowSelection(rows, rows.length);
-            reader.copy(0, 0, wanted, found, new int[] {0, 1, 2, 3}, 1, decoders);
+            reader.copy(0, 0, wanted, null, found, new int[] {0, 1, 2, 3}, 1, decoders);
             for (int i = 0; i < rows.length; i++) {
               assertThat(found.get(i + 1)).isEqualTo(texts.get(rows[i]));
             }
