@@ -129,11 +129,14 @@ final class Compaction implements AutoCloseable {
       clock.pause(TURN_POLL_NANOS, "canceled while waiting for a merge");
     }
     try {
-      if (!hasRoom()) {
+      boolean onlyShrinks = scope == MergeScope.WITH_DELETED;
+      if (!onlyShrinks && !hasRoom()) {
         throw OrreryException.of(SqlState.DISK_FULL, "too little disk space to merge segments");
       }
       boolean isAny = maintenance.seal(shard, chunkId, checkCancel);
-      while (mergeNext(compactor, chunkId, scope, checkCancel)) {
+      // Others may go on deleting rows for ever.
+      int left = onlyShrinks ? compactor.segmentCount(chunkId) : Integer.MAX_VALUE;
+      for (; left > 0 && mergeNext(compactor, chunkId, scope, checkCancel); left--) {
         isAny = true;
       }
       compactor.requireSound(chunkId);

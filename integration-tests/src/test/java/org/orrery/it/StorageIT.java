@@ -169,6 +169,28 @@ class StorageIT {
   }
 
   @Test
+  void vacuumFullGivesTheRoomOfAFewDeletedRowsBack() throws SQLException, IOException {
+    execute(
+        """
+        CREATE TABLE files AS
+        SELECT id, CASE WHEN id % 1000 = 0 THEN
+          (SELECT string_agg(sha512((id || '-' || i)::bytea), '') FROM generate_series(1, 4000) i)
+          END AS data
+        FROM generate_series(1, 20000) id\
+        """);
+    execute("CHECKPOINT");
+    assertThat(bytes(segmentFiles())).isGreaterThan(5_000_000);
+    execute("DELETE FROM files WHERE data IS NOT NULL");
+
+    execute("VACUUM FULL files");
+
+    assertThat(bytes(segmentFiles())).isLessThan(500_000);
+    server.kill();
+    server.start();
+    execute("DO $$ BEGIN ASSERT (SELECT count(*) FROM files) = 19980; END $$");
+  }
+
+  @Test
   void aCheckpointLeavesNothingBesideTheSegments() throws SQLException, IOException {
     copy(0, TICKS);
     List<List<String>> expected = answers();

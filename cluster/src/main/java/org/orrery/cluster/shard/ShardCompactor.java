@@ -116,6 +116,17 @@ public final class ShardCompactor {
     }
   }
 
+  /** How many segments a chunk has. */
+  public int segmentCount(long chunkId) {
+    shard.lock.lock();
+    try {
+      ShardChunk entry = shard.entry(chunkId);
+      return entry == null ? 0 : entry.chunk.version().segments().length;
+    } finally {
+      shard.lock.unlock();
+    }
+  }
+
   private boolean canMerge(ShardChunk entry) {
     return !entry.isDamaged && entry.mergeWidth.segmentsMax(clock.nanos()) > 0;
   }

@@ -6,5 +6,10 @@ public enum MergeScope {
   ALL,
 
   /** Segments of like size, so that a few late rows cause no rewrite of the whole chunk. */
-  LIKE_SIZE
+  LIKE_SIZE,
+
+  /**
+   * Each segment that has deleted rows, by itself. That is tried also when the disk is nearly full.
+   */
+  WITH_DELETED
 }

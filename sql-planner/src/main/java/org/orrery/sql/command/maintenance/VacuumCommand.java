@@ -3,6 +3,7 @@ package org.orrery.sql.command.maintenance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -19,12 +20,16 @@ import org.orrery.sql.command.table.ReindexCommand;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRound;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
+import org.orrery.storage.api.ChunkInfo;
+import org.orrery.storage.api.MergeScope;
 import org.orrery.storage.api.lock.LockMode;
+import org.orrery.storage.api.schema.TableSchema;
 
 /** VACUUM and ANALYZE: which tables they look at. */
 public final class VacuumCommand {
@@ -40,7 +45,7 @@ public final class VacuumCommand {
 
   /**
    * Leaves what the statement sees of each table that the role may look at, and gives the command
-   * tag. Storage takes care of itself.
+   * tag. Storage takes care of itself, unless FULL is given.
    */
   public String run(UtilityStatement.Vacuum vacuum, boolean isBlock) {
     VacuumOptions options = VacuumOptions.of(vacuum);
@@ -136,6 +141,9 @@ public final class VacuumCommand {
       boolean _ = reindex.recomputeKeys(table, session.catalog().indexes(table.oid()));
       reindex.repairInvalid(table.oid());
     }
+    if (options.isFull()) {
+      removeDeleted(session.catalog().relation(target.relation().oid()));
+    }
     switch (session.catalog().relation(target.relation().oid())) {
       case TableEntry table ->
           new AnalyzeCommand(session)
@@ -149,6 +157,34 @@ public final class VacuumCommand {
       }
 
       case null, default -> {}
+    }
+  }
+
+  /** Gives the room of a relation's deleted rows back, which the background does only for many. */
+  private void removeDeleted(@Nullable Relation relation) {
+    if (relation instanceof ChunkRelation chunk) {
+      removeDeleted(chunk.table(), List.of(chunk.info()));
+    } else if (relation instanceof TableEntry table) {
+      removeDeleted(table, session.tables().chunks(table.storageId(), session.snapshot()));
+    }
+  }
+
+  private void removeDeleted(TableEntry table, List<ChunkInfo> chunks) {
+    if (!CommittedSchemas.isAsCommitted(session, table)) {
+      return;
+    }
+    TableSchema schema = session.catalog().storageSchema(table);
+    for (ChunkInfo chunk : chunks) {
+      if (session.tables().size(chunk.chunkId()).deletedCount() > 0) {
+        boolean _ =
+            session
+                .tables()
+                .compact(
+                    schema,
+                    chunk.chunkId(),
+                    MergeScope.WITH_DELETED,
+                    session.planning().evaluation()::checkCancelled);
+      }
     }
   }
 

@@ -142,11 +142,24 @@ public final class CompactionPolicy {
    */
   public List<SegmentView> chooseNow(ChunkVersion version, long horizon, MergeScope scope) {
     List<Candidate> candidates = candidates(version, horizon);
+    if (scope == MergeScope.WITH_DELETED) {
+      return oldestWithDeleted(candidates);
+    }
     List<Candidate> together =
         scope == MergeScope.ALL ? together(candidates) : firstOfLikeSize(version, candidates);
     return together.size() > 1
         ? inOrder(version, together)
         : alone(candidates, each -> each.isWorn(goneShare) || each.isOutOfOrder(version));
+  }
+
+  /** A segment that was written anew comes last, should more of its rows be deleted. */
+  private static List<SegmentView> oldestWithDeleted(List<Candidate> candidates) {
+    return candidates.stream()
+        .filter(each -> each.rows() < each.segment().rows().rowCount())
+        .map(Candidate::segment)
+        .min(Comparator.comparingInt(each -> each.file().container()))
+        .stream()
+        .toList();
   }
 
   /**
