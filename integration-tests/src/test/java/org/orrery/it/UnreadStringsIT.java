@@ -137,6 +137,22 @@ class UnreadStringsIT {
   }
 
   @Test
+  void aFailedStatementAndALostSessionKeepNoFile() throws SQLException, IOException {
+    List<Path> read = segments();
+    assertThatThrownBy(() -> ask("SELECT max(length(data) / (id - 7)) FROM " + SHUFFLED))
+        .hasMessageContaining("division by zero");
+    try (Connection lost = DriverManager.getConnection(server.url())) {
+      execute(lost, "BEGIN", "DECLARE c CURSOR FOR SELECT * FROM " + SHUFFLED, "FETCH 1 FROM c");
+      lost.abort(Runnable::run);
+    }
+
+    execute(connection, "DROP TABLE files", "CHECKPOINT");
+
+    assertThat(read).isNotEmpty();
+    await().atMost(Duration.ofSeconds(30)).until(() -> read.stream().noneMatch(Files::exists));
+  }
+
+  @Test
   void aSortPassesLongStringsOnWithoutATemporaryFile() throws SQLException {
     execute(connection, "SET work_mem = '1MB'", "SET temp_file_limit = 0");
 

@@ -36,6 +36,9 @@ final class BytesEncoder {
   /** A block of fewer bytes is quick to unpack whole. */
   private static final int SMALL_FRAMES_BYTES_MIN = 4 * SMALL_FRAME_BYTES;
 
+  /** Room for the table of a block's frames and for its padding. */
+  private static final int AROUND_FRAMES_BYTES = 32 << 10;
+
   /** Level 1 came within 2 % of level 3 with 1,024 strings a frame. */
   private static final int ZSTD_LEVEL = 1;
 
@@ -267,7 +270,7 @@ final class BytesEncoder {
         bytes += frame.size();
       }
     }
-    return bytes == 0 ? 0 : Math.toIntExact(bytes + SMALL_FRAMES_BYTES_MIN);
+    return bytes == 0 ? 0 : Math.toIntExact(bytes + AROUND_FRAMES_BYTES);
   }
 
   /** Appends the values of rows [first, end) as a frame, and returns its length. */
