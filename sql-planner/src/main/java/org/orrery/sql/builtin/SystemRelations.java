@@ -52,7 +52,7 @@ public final class SystemRelations {
               shape.name(),
               columns.subList(0, listed),
               shape.isView(),
-              source(shape, fillers, key),
+              fillers.amended(key, source(shape, fillers, key), shape),
               columns.subList(listed, columns.size())));
     }
     Invariant.check(unused.isEmpty(), "rows for unknown relations " + unused);

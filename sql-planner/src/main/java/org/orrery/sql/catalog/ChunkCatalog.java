@@ -21,8 +21,6 @@ import org.orrery.storage.api.schema.TableSchema;
  */
 public final class ChunkCatalog implements Catalog {
 
-  private static final int PAGE_BYTES = 8192;
-
   private final Catalog catalog;
   private final @Nullable TableAccess tables;
   private final Map<Integer, Relation> chunks = new LinkedHashMap<>();
@@ -274,7 +272,7 @@ public final class ChunkCatalog implements Catalog {
             > Math.max(alone.vacuumedMicros(), alone.analyzedMicros())) {
       TableAccess.ChunkSize size = tables.size(chunk.info().chunkId());
       rows = size.rowCount();
-      pages = (int) Math.ceilDiv(size.hotBytes() + size.segmentBytes(), PAGE_BYTES);
+      pages = TableAnalysis.pagesOf(size.hotBytes() + size.segmentBytes());
     }
     return new TableAnalysis(
         rows,

@@ -32,10 +32,17 @@ public record TableAnalysis(
   public static final TableAnalysis NONE =
       new TableAnalysis(-1, 0, 0, 0, 0, 0, List.of(), List.of(), List.of());
 
+  private static final int PAGE_BYTES = 8192;
+
   public TableAnalysis {
     columns = List.copyOf(columns);
     treeColumns = List.copyOf(treeColumns);
     joints = List.copyOf(joints);
+  }
+
+  /** The pages that so many bytes fill or begin. */
+  public static int pagesOf(long bytes) {
+    return Math.clamp(Math.ceilDiv(bytes, PAGE_BYTES), 0, Integer.MAX_VALUE);
   }
 
   /** This analysis after the table has lost all rows. The statistics of its columns stay. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.exec.plan.RowSource;
 import org.orrery.sql.function.EvaluationContext;
 
 /** Collects the code that makes each system relation's rows, by {@code schema.name}. */
@@ -16,6 +17,7 @@ public final class Fillers {
   private final Map<String, DatabaseFiller> ofCatalog = new HashMap<>();
   private final Map<String, SessionFiller> ofSession = new HashMap<>();
   private final Map<String, OfChunks> chunks = new HashMap<>();
+  private final Map<String, Amendment> amendments = new HashMap<>();
 
   /**
    * What describes chunks.
@@ -30,6 +32,14 @@ public final class Fillers {
 
     /** Writes the rows for a catalog of nothing but chunks. */
     void fill(EvaluationContext context, Catalog chunks, RowWriter rows);
+  }
+
+  /** Changes values that depend on data in rows that otherwise depend on the catalog alone. */
+  @FunctionalInterface
+  public interface Amendment {
+
+    /** The changed rows. */
+    RowSource of(RowSource rows, RelationShape shape);
   }
 
   public Fillers() {}
@@ -73,6 +83,17 @@ public final class Fillers {
   /** Rows that depend on the session or on data. */
   public void session(String qualifiedName, SessionFiller filler) {
     Invariant.check(ofSession.put(qualifiedName, filler) == null, "twice: " + qualifiedName);
+  }
+
+  /** Lets all rows of a relation of {@code pg_catalog} pass through an amendment. */
+  public void amend(String name, Amendment amendment) {
+    amendments.put("pg_catalog." + name, amendment);
+  }
+
+  /** A relation's rows after its amendment, if it has one. */
+  public RowSource amended(String qualifiedName, RowSource rows, RelationShape shape) {
+    Amendment amendment = amendments.get(qualifiedName);
+    return amendment == null ? rows : amendment.of(rows, shape);
   }
 
   public Set<String> names() {

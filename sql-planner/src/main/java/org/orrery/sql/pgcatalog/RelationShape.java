@@ -49,7 +49,7 @@ public record RelationShape(
     return columns.stream().map(ColumnEntry::type).toList();
   }
 
-  int position(String column) {
+  public int position(String column) {
     Integer position = positions.get(column);
     if (position == null) {
       throw Invariant.broken("no column " + column + " in " + schema + "." + name);

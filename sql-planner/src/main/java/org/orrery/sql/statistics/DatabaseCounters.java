@@ -22,6 +22,9 @@ public final class DatabaseCounters {
 
   private final Map<Integer, CallCounters> routines = new ConcurrentHashMap<>();
 
+  /** When the relations were created that the server did not find at its start, by OID. */
+  private final Map<Integer, Long> creations = new ConcurrentHashMap<>();
+
   private volatile long beginMicros;
 
   /** Counts from now on, as wall µs since 1970. */
@@ -67,6 +70,17 @@ public final class DatabaseCounters {
   public void forget(int oid) {
     tables.remove(oid);
     reads.remove(oid);
+    creations.remove(oid);
+  }
+
+  /** Notes when a relation was created, as wall µs since 1970. */
+  public void created(int oid, long micros) {
+    creations.put(oid, micros);
+  }
+
+  /** When a relation was created; 0 if that was before the server's start. */
+  public long createdMicros(int oid) {
+    return creations.getOrDefault(oid, 0L);
   }
 
   /** Since when it counts, as wall µs since 1970. */

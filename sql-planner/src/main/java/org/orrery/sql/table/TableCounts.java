@@ -3,6 +3,7 @@ package org.orrery.sql.table;
 import java.util.Objects;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.StorageSettingsEntry;
+import org.orrery.sql.catalog.TableAnalysis;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.session.InternalStatements;
@@ -10,8 +11,6 @@ import org.orrery.sql.session.SessionAccess;
 
 /** Counts the rows and pages that {@code pg_class} shows for a table. */
 public final class TableCounts {
-
-  private static final int PAGE_BYTES = 8192;
 
   private final SessionAccess session;
 
@@ -31,7 +30,7 @@ public final class TableCounts {
     }
     String oid = Integer.toUnsignedString(table.oid());
     long bytes = number("SELECT pg_relation_size(" + oid + "::regclass)");
-    return Math.toIntExact(Math.max(1, bytes / PAGE_BYTES));
+    return Math.max(1, TableAnalysis.pagesOf(bytes));
   }
 
   /**

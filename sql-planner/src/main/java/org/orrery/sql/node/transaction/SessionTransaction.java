@@ -291,6 +291,7 @@ public final class SessionTransaction {
     catalog.add(change, before, after);
     List<Integer> created = change.newRelations(before);
     if (!created.isEmpty()) {
+      created.forEach(oid -> counters.created(oid, startMicros));
       storage().onRollback(() -> created.forEach(counters::forget));
     }
   }

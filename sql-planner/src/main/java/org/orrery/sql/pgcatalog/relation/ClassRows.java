@@ -48,6 +48,7 @@ final class ClassRows {
   static void addTo(Fillers to) {
     to.pg("pg_namespace", ClassRows::namespaces);
     to.described("pg_class", ClassRows::classes, "oid", "relname");
+    to.amend("pg_class", PresentSizes::new);
   }
 
   /** Whether policies say who sees which rows. */

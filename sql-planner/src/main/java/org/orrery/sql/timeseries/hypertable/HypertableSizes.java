@@ -96,7 +96,7 @@ public final class HypertableSizes {
     Catalog catalog = SessionAccess.of(context).catalog();
     return catalog.relation(((Long) oid).intValue()) instanceof TableEntry table
         ? TableTree.all(catalog, table).stream()
-            .mapToLong(each -> RelationSize.rowCount(context, each))
+            .mapToLong(each -> RelationSize.withoutIndexes(context, each).rowCount())
             .sum()
         : RelationSize.of(context, oid).rowCount();
   }

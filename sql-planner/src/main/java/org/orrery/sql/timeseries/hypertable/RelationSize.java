@@ -53,9 +53,14 @@ public record RelationSize(long rowCount, long tableBytes, long indexBytes) {
     return of(context, lookups(catalog, table), chunks(context, table));
   }
 
-  /** The rows of a table, without a look at the files of its indexes. */
-  static long rowCount(EvaluationContext context, TableEntry table) {
-    return of(context, List.of(), chunks(context, table)).rowCount;
+  /** The size of a table, without a look at the files of its indexes. */
+  public static RelationSize withoutIndexes(EvaluationContext context, TableEntry table) {
+    return of(context, List.of(), chunks(context, table));
+  }
+
+  /** The size of a chunk, without a look at the files of its indexes. */
+  public static RelationSize withoutIndexes(EvaluationContext context, ChunkInfo chunk) {
+    return of(context, List.of(), List.of(chunk));
   }
 
   /** The size of some chunks of a table. */
