@@ -521,6 +521,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     session.notice(notice);
   }
 
+  @Override
+  public void leaveTrace() {
+    session.leaveTrace();
+  }
+
   /** Any thread. */
   @Override
   public void checkCancelled() {

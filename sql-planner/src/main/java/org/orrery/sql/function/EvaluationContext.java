@@ -33,6 +33,12 @@ public interface EvaluationContext {
   /** Sends a notice to the client. */
   void notice(Notice notice);
 
+  /**
+   * Notes work that a caller would miss if the function around it were not called again: a volatile
+   * call, a notice, a command. Any thread.
+   */
+  default void leaveTrace() {}
+
   /** Throws {@code 57014} when the statement was cancelled or timed out. Called once per batch. */
   void checkCancelled();
 

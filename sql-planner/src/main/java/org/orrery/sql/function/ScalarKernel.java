@@ -86,6 +86,19 @@ public interface ScalarKernel {
     }
   }
 
+  /**
+   * Of a kernel that runs statements: does what {@link #evaluate} does, by one statement that has
+   * no effects. False if it cannot, and then {@code result} is unchanged.
+   */
+  default boolean evaluateTogether(
+      EvaluationContext context,
+      Vector[] arguments,
+      int @Nullable [] selection,
+      int count,
+      Vector result) {
+    return false;
+  }
+
   /** Whether it runs statements of its session, so that only the session's thread may call it. */
   default boolean runsStatements() {
     return false;

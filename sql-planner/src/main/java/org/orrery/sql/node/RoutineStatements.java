@@ -102,6 +102,7 @@ final class RoutineStatements implements StatementRunner {
   }
 
   private Result execute(Statement statement, String sql, Given parameters) {
+    session.access().routines().leaveTrace();
     boolean hasQuery =
         statement instanceof PreparableStatement
             || statement instanceof UtilityStatement.DeclareCursor
@@ -258,6 +259,11 @@ final class RoutineStatements implements StatementRunner {
   @Override
   public void refresh() {
     session.access().refresh();
+  }
+
+  @Override
+  public boolean endsWithin(long nanos, Runnable work) {
+    return session.cancellation().endsWithin(nanos, work);
   }
 
   @Override

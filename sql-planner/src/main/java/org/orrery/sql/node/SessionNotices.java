@@ -30,6 +30,7 @@ final class SessionNotices {
 
   /** Sends a notice, with the running routines as its context. */
   void send(Notice notice) {
+    routines.leaveTrace();
     if (isQuiet) {
       hasDropped = true;
       return;

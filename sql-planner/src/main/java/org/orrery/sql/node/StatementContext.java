@@ -23,6 +23,7 @@ import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.exec.scan.ColumnSamples;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.exec.write.TypeVersions;
+import org.orrery.sql.function.CallGrounds;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RandomNumbers;
 import org.orrery.sql.function.search.SearchObjects;
@@ -134,6 +135,7 @@ final class StatementContext implements EvaluationContext {
 
   @Override
   public Rng rng() {
+    leaveTrace();
     return session.node().rng();
   }
 
@@ -143,15 +145,29 @@ final class StatementContext implements EvaluationContext {
   }
 
   @Override
+  public void leaveTrace() {
+    session.access().routines().leaveTrace();
+  }
+
+  @Override
   public void checkCancelled() {
     session.cancellation().check();
   }
 
   @Override
   public <T> T session(Class<T> type) {
-    SessionAccess access = session.access();
+    RunningSession access = session.access();
     if (type == Catalog.class) {
       return type.cast(access.catalog());
+    }
+    if (type == CallGrounds.class) {
+      return type.cast(
+          new CallGrounds(
+              access.routines().traceCount(),
+              session.settings().version(),
+              access.catalog(),
+              access.identity().currentOid(),
+              session.statementMicros()));
     }
     if (type == SearchObjects.class) {
       return type.cast(new CatalogSearch(access.catalog(), access.searchPath()));

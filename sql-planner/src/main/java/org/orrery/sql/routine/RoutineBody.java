@@ -12,6 +12,20 @@ public interface RoutineBody {
    */
   @Nullable Object value(RoutineCall call);
 
+  /** Whether {@link #values} is worth a try. */
+  default boolean takesTogether() {
+    return false;
+  }
+
+  /**
+   * Computes the values of many calls, which are like {@code call} but for their arguments.
+   *
+   * @return false if single calls have to; nothing has been done then that anybody could notice
+   */
+  default boolean values(RoutineCall call, RoutineCalls calls) {
+    return false;
+  }
+
   /** Appends the rows of a call to a store with the columns of its result. */
   void addRows(RoutineCall call, RowStore rows);
 

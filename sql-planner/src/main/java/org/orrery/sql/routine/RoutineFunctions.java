@@ -209,12 +209,40 @@ public final class RoutineFunctions {
     }
 
     @Override
+    public boolean evaluateTogether(
+        EvaluationContext context,
+        Vector[] arguments,
+        int @Nullable [] selection,
+        int count,
+        Vector result) {
+      if (count < BatchAllowance.CALLS_MIN || !routine.language().equals(RoutineEntry.SQL)) {
+        return false;
+      }
+      SessionAccess session = SessionAccess.of(context);
+      var call =
+          new RoutineCall(
+              session,
+              routine,
+              argumentTypes,
+              collationOid,
+              result(routine, argumentTypes, columns),
+              new @Nullable Object[0],
+              snapshot(routine, context),
+              true);
+      return Routines.of(session)
+          .values(call, new RoutineCalls(arguments, selection, count, result));
+    }
+
+    @Override
     public void evaluate(
         EvaluationContext context,
         Vector[] arguments,
         int @Nullable [] selection,
         int count,
         Vector result) {
+      if (evaluateTogether(context, arguments, selection, count, result)) {
+        return;
+      }
       SessionAccess session = SessionAccess.of(context);
       RoutineCall.Result declared = result(routine, argumentTypes, columns);
       Snapshot snapshot = snapshot(routine, context);

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,8 @@ public final class Routines {
 
   /** Where the running routines are, the innermost first. */
   private final Deque<Supplier<String>> places = new ArrayDeque<>();
+
+  private final AtomicLong traces = new AtomicLong();
 
   private int depth;
   private int triggerDepth;
@@ -129,6 +132,16 @@ public final class Routines {
   @Nullable Object value(RoutineCall call) {
     HelpingThreads.refuse();
     return run(checked(call), () -> body(call).value(call));
+  }
+
+  /** See {@link RoutineBody#values}. */
+  boolean values(RoutineCall call, RoutineCalls calls) {
+    HelpingThreads.refuse();
+    if (meter.counts(call.routine())) {
+      return false;
+    }
+    RoutineBody body = body(call);
+    return body.takesTogether() && run(call, () -> body.values(call, calls));
   }
 
   /** The rows of a call, in the columns of its result; the caller closes them. */
@@ -239,7 +252,11 @@ public final class Routines {
   /** Runs a call in the name of the routine's owner, if it says so, and with its settings. */
   private <T> T run(RoutineCall call, Supplier<T> body) {
     RoutineEntry routine = call.routine();
-    Supplier<T> action = meter.counts(routine) ? () -> meter.measured(routine, body) : body;
+    boolean isCounted = meter.counts(routine);
+    if (isCounted || routine.volatility() == Volatility.VOLATILE) {
+      leaveTrace();
+    }
+    Supplier<T> action = isCounted ? () -> meter.measured(routine, body) : body;
     if (routine.isSecurityDefiner()) {
       // After a commit the role could not be set back.
       return session.actingAs(
@@ -291,6 +308,16 @@ public final class Routines {
   /** Where the running routines are, a line for each, the innermost first. */
   public String stack() {
     return places.stream().map(Supplier::get).collect(Collectors.joining("\n"));
+  }
+
+  /** See {@link org.orrery.sql.function.EvaluationContext#leaveTrace}. Any thread. */
+  public void leaveTrace() {
+    traces.incrementAndGet();
+  }
+
+  /** How many traces the session has left. */
+  public long traceCount() {
+    return traces.get();
   }
 
   /** Whether a function, a procedure or DO is running. */

@@ -2,18 +2,24 @@ package org.orrery.sql.routine;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
+import org.orrery.base.seam.Clock;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordShapes;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -45,6 +51,9 @@ final class SqlBody implements RoutineBody {
   private @Nullable Checked checked;
 
   private @Nullable BodyExpression expression;
+
+  private @Nullable BatchedCalls batched;
+  private final BatchAllowance allowance = new BatchAllowance();
 
   /** {@code isWhole} says whether the statement's one column is the whole result. */
   private record Checked(PlannedStatement plan, RoutineCall.Result result, boolean isWhole) {}
@@ -83,6 +92,8 @@ final class SqlBody implements RoutineBody {
     RoutineCall.Result result = call.result();
     var first = new @Nullable Object[1];
     boolean[] isFound = {false};
+    Clock clock = session.runner().evaluation().clock();
+    long start = clock.nanos();
     runAll(
         call,
         (columns, isWhole, batch) -> {
@@ -91,7 +102,90 @@ final class SqlBody implements RoutineBody {
             first[0] = value(result, isWhole, columns, row(columns, batch, 0));
           }
         });
+    allowance.called(clock.nanos() - start);
     return first[0];
+  }
+
+  @Override
+  public boolean takesTogether() {
+    return allowance.isOpen();
+  }
+
+  @Override
+  public boolean values(RoutineCall call, RoutineCalls calls) {
+    boolean isDone = false;
+    try {
+      isDone = runTogether(call, calls);
+    } catch (OrreryException e) {
+      // A single call says whose error it is, if it is anybody's, and needs less memory.
+      if (!ValueErrors.mayWaitForRow(e) && e.state() != SqlState.OUT_OF_MEMORY) {
+        throw Contexts.add(e.at(OrreryException.NO_POSITION), place(1, true));
+      }
+    }
+    if (!isDone) {
+      allowance.failed();
+    }
+    return isDone;
+  }
+
+  private boolean runTogether(RoutineCall call, RoutineCalls calls) {
+    RoutineCall.Result result = call.result();
+    BatchedCalls together = batched(call);
+    if (together == null) {
+      return false;
+    }
+    PlannedStatement plan = together.plan();
+    List<ResultColumn> all = Objects.requireNonNull(plan.columns());
+    List<ResultColumn> columns = all.subList(1, all.size());
+    boolean isWhole = SqlResult.check(session, routine, result, columns);
+    boolean isAsItIs = isWhole && columns.getFirst().declared() == result.type();
+    var values = new @Nullable Object[calls.position(calls.count() - 1) + 1];
+    var isFound = new BitSet();
+    boolean hasEnded =
+        together.run(
+            plan,
+            allowance,
+            calls,
+            call.snapshot(),
+            batch -> {
+              Vector[] vectors = batch.columns();
+              Batch own = batch.withColumns(Arrays.copyOfRange(vectors, 1, vectors.length));
+              for (int i = 0; i < batch.size(); i++) {
+                int row = (int) ((LongVector) vectors[0]).getLong(batch.position(i));
+                if (!isFound.get(row)) {
+                  isFound.set(row);
+                  values[row] =
+                      isAsItIs
+                          ? vectors[1].get(batch.position(i))
+                          : value(result, isWhole, columns, row(columns, own, i));
+                }
+              }
+            });
+    for (int i = 0; hasEnded && i < calls.count(); i++) {
+      calls.result().set(calls.position(i), values[calls.position(i)]);
+    }
+    return hasEnded;
+  }
+
+  /** Null where the arguments cannot be columns, or where single calls may have better plans. */
+  private @Nullable BatchedCalls batched(RoutineCall call) {
+    if (parts.size() != 1
+        || !(parts.getFirst().statement() instanceof SelectStatement query)
+        || query.isSelectInto()
+        || call.collationOid() != 0
+        || routine.returnType() == BuiltinTypes.VOID
+        || call.result().type().isConstrained()
+        || !Each.all(routine.arguments(), each -> each.type() == each.type().base())) {
+      return null;
+    }
+    PlannedStatement single = parts.getFirst().plan().of(query.first(1));
+    if (BatchedCalls.goesByParameters(single) || !BatchedCalls.leavesNoTrace(single)) {
+      return null;
+    }
+    if (batched == null) {
+      batched = new BatchedCalls(session, routine, call.argumentTypes(), query.first(1));
+    }
+    return batched;
   }
 
   private static Row row(List<ResultColumn> columns, Batch batch, int index) {

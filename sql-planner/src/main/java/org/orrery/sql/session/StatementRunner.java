@@ -129,6 +129,9 @@ public interface StatementRunner {
   /** COMMIT or ROLLBACK of a procedure; {@code isChained} keeps the transaction's modes. */
   void endTransaction(boolean isCommitted, boolean isChained);
 
+  /** Runs work without effects, and stops it after some time; whether it has ended before. */
+  boolean endsWithin(long nanos, Runnable work);
+
   /** Settings have changed within the statement. */
   void refresh();
 

@@ -38,6 +38,9 @@ public interface Variables {
   /** A variable. */
   sealed interface Variable {
 
+    /** The type of its value. */
+    SqlType type();
+
     /**
      * One value.
      *
@@ -45,6 +48,9 @@ public interface Variables {
      * @param collationOid 0 for the default one, and for types without one
      */
     record Value(int parameter, SqlType type, int typmod, int collationOid) implements Variable {}
+
+    /** A value that differs between the rows of a query around: that query's column of a name. */
+    record Column(String name, SqlType type) implements Variable {}
 
     /** A row whose fields are known; its type is composite or {@code record}. */
     record Row(List<String> names, List<Value> fields, SqlType type) implements Variable {

@@ -149,7 +149,7 @@ public final class ExpressionBinder {
     return switch (expression) {
       case Expression.ColumnRef reference -> column(reference);
       case Expression.Parameter(int number, int position) ->
-          VariableBinder.parameter(analysis, number, position);
+          VariableBinder.parameter(scope, number, position);
       case Expression.IntegerLiteral(int value, int position) ->
           new Bound.Value(analysis.int4(value), BuiltinTypes.INT4, -1, position);
       case Expression.NumericLiteral(String text, int position) -> number(text, position);

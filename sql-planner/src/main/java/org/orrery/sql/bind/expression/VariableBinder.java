@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
@@ -33,7 +34,7 @@ public final class VariableBinder {
     // Finding a variable makes it a parameter, so one that yields is sought only where it is meant.
     Variable variable = variables.yieldToColumns() ? null : variables.find(reference.names());
     if (variable != null && variables.hideColumns()) {
-      return value(scope.analysis, variable, reference.position());
+      return value(scope, variable, reference.position());
     }
     Bound column;
     try {
@@ -48,14 +49,14 @@ public final class VariableBinder {
     } catch (OrreryException e) {
       boolean isMissing =
           e.state() == SqlState.UNDEFINED_COLUMN || e.state() == SqlState.UNDEFINED_TABLE;
-      Bound other = isMissing ? noColumn(scope.analysis, variables, reference) : null;
+      Bound other = isMissing ? noColumn(scope, variables, reference) : null;
       if (other == null) {
         throw e;
       }
       return other;
     }
     if (column == null) {
-      Bound other = noColumn(scope.analysis, variables, reference);
+      Bound other = noColumn(scope, variables, reference);
       return other == null ? scope.column(reference) : other;
     }
     if (variable != null) {
@@ -71,28 +72,30 @@ public final class VariableBinder {
 
   /** The variable, or field of one, that is meant by a name of no column; null for none. */
   private static @Nullable Bound noColumn(
-      Analysis analysis, Variables variables, Expression.ColumnRef reference) {
+      Scope scope, Variables variables, Expression.ColumnRef reference) {
     Variable variable = variables.find(reference.names());
     if (variable == null) {
       variables.refuse(reference.names());
-      return field(analysis, variables, reference);
+      return field(scope, variables, reference);
     }
-    note(analysis, reference, variable, 1);
-    return value(analysis, variable, reference.position());
+    note(scope.analysis, reference, variable, 1);
+    return value(scope, variable, reference.position());
   }
 
   /** {@code name.field} of a variable of a composite type; null for others. */
   private static @Nullable Bound field(
-      Analysis analysis, Variables variables, Expression.ColumnRef reference) {
+      Scope scope, Variables variables, Expression.ColumnRef reference) {
     List<String> names = reference.names();
     Variable whole = names.size() < 2 ? null : variables.find(names.subList(0, names.size() - 1));
-    if (!(whole instanceof Variable.Value value) || value.type().base().attributes().isEmpty()) {
+    if (whole == null
+        || whole instanceof Variable.Row
+        || whole.type().base().attributes().isEmpty()) {
       return null;
     }
-    note(analysis, reference, value, 2);
+    note(scope.analysis, reference, whole, 2);
     return Composites.field(
-        analysis,
-        value(analysis, value, reference.position()),
+        scope.analysis,
+        value(scope, whole, reference.position()),
         names.getLast(),
         reference.position());
   }
@@ -107,12 +110,12 @@ public final class VariableBinder {
   }
 
   /** {@code $1}, which is a variable's other name in a routine. */
-  static Bound parameter(Analysis analysis, int number, int position) {
-    Variables variables = analysis.variables();
+  static Bound parameter(Scope scope, int number, int position) {
+    Variables variables = scope.analysis.variables();
     Variable variable = variables == null ? null : variables.find(List.of("$" + number));
     return variable == null
-        ? analysis.parameters.reference(number, position)
-        : value(analysis, variable, position);
+        ? scope.analysis.parameters.reference(number, position)
+        : value(scope, variable, position);
   }
 
   /**
@@ -128,7 +131,7 @@ public final class VariableBinder {
     return switch (variable) {
       case null -> null;
       case Variable.Row row -> fields(scope.analysis, row, position);
-      case Variable.Value value -> value(scope.analysis, value, position);
+      case Variable.Value _, Variable.Column _ -> value(scope, variable, position);
     };
   }
 
@@ -221,8 +224,11 @@ public final class VariableBinder {
     return fields.stream().map(Target::name).toList();
   }
 
-  private static Bound value(Analysis analysis, Variable variable, int position) {
+  private static Bound value(Scope scope, Variable variable, int position) {
+    Analysis analysis = scope.analysis;
     return switch (variable) {
+      case Variable.Column(String name, SqlType _) ->
+          scope.column(new Expression.ColumnRef(List.of(name), false, position));
       case Variable.Value value -> {
         Analysis.Arguments arguments = analysis.arguments();
         yield arguments == null

@@ -17,8 +17,8 @@ import org.orrery.storage.kernel.NullKernels;
  * A function call; removes rows with NULL arguments for strict functions. A built-in function that
  * is not volatile is computed once for a batch if no argument depends on the row, and once for each
  * different value if only one does and that comes as codes of a dictionary. A user's IMMUTABLE
- * function is computed once in the first case. Over many rows, {@link RunCalls} and {@link
- * KnownResults} may save calls.
+ * function is computed once in the first case. Over many rows, {@link RunCalls}, {@link
+ * KnownResults} and {@link RoutineResults} may save calls.
  */
 final class CallEvaluator implements Evaluator {
 
@@ -50,6 +50,13 @@ final class CallEvaluator implements Evaluator {
   /** Rows until {@link #known} is decided; 0 or less from then on. */
   private int rowsBeforeKnown;
 
+  private @Nullable RoutineResults ofRoutine;
+
+  /** Rows until {@link #ofRoutine} is decided; 0 or less from then on. */
+  private int rowsBeforeRoutine;
+
+  private boolean leavesTrace;
+
   CallEvaluator(
       ExpressionCompiler compiler,
       ScalarKernel kernel,
@@ -57,6 +64,10 @@ final class CallEvaluator implements Evaluator {
       List<Evaluator> arguments,
       SqlType type) {
     this(compiler, kernel, function.isStrict(), volatility(function, arguments), arguments, type);
+    this.leavesTrace = function.isVolatile();
+    if (function.runsStatements() && !function.isVolatile() && !compiler.readsVariables()) {
+      this.rowsBeforeRoutine = RoutineResults.ROWS_BEFORE;
+    }
   }
 
   /** A call that counts for each row if it is volatile. */
@@ -149,6 +160,12 @@ final class CallEvaluator implements Evaluator {
   }
 
   private void call(int @Nullable [] selection, int count, Vector result) {
+    if (leavesTrace) {
+      context.leaveTrace();
+    }
+    if (callRoutine(selection, count, result)) {
+      return;
+    }
     BytesVector coded =
         varying >= 0
                 && values[varying] instanceof BytesVector strings
@@ -163,6 +180,16 @@ final class CallEvaluator implements Evaluator {
       rowsBeforeKnown -= count;
       known = rowsBeforeKnown > 0 ? null : knownResults(result);
     }
+  }
+
+  private boolean callRoutine(int @Nullable [] selection, int count, Vector result) {
+    if (rowsBeforeRoutine > 0) {
+      rowsBeforeRoutine -= count;
+      if (rowsBeforeRoutine <= 0 && KnownResults.areKeys(values, ofRows())) {
+        ofRoutine = new RoutineResults(kernel, ofRows(), compiler.context());
+      }
+    }
+    return ofRoutine != null && ofRoutine.evaluate(values, selection, count, result);
   }
 
   private boolean callByRuns(

@@ -117,6 +117,11 @@ public final class ExpressionCompiler {
     return variables == null && operators.keepsSettings();
   }
 
+  /** Whether its evaluators read a routine's variables, and so outlive an execution. */
+  boolean readsVariables() {
+    return variables != null;
+  }
+
   boolean isSharing() {
     return repeated != null;
   }

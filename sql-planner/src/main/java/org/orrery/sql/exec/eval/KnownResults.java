@@ -61,9 +61,32 @@ final class KnownResults {
     boolean makesString = result instanceof BytesVector;
     return !varying.isEmpty()
         && (makesString || (result instanceof IntervalVector && varying.cardinality() == 1))
-        && varying.stream()
-            .allMatch(
-                i -> arguments[i] instanceof LongVector || arguments[i] instanceof BytesVector);
+        && areKeys(arguments, varying);
+  }
+
+  /** Whether a {@link #keyTable} can tell the varying arguments apart. */
+  static boolean areKeys(Vector[] arguments, BitSet varying) {
+    return varying.stream()
+        .allMatch(i -> arguments[i] instanceof LongVector || arguments[i] instanceof BytesVector);
+  }
+
+  /** A table for the varying arguments, in which only the very same values are equal. */
+  static KeyTable keyTable(Vector[] arguments, BitSet varying) {
+    return new KeyTable(
+        varying.stream()
+            .mapToObj(
+                i -> arguments[i] instanceof LongVector ? BuiltinTypes.INT8 : BuiltinTypes.BYTEA)
+            .toList());
+  }
+
+  /** The values of the arguments that all rows of a batch share, for a deep comparison. */
+  static @Nullable Object[] shared(Vector[] arguments, BitSet varying, int row) {
+    var found = new @Nullable Object[arguments.length];
+    for (int i = varying.nextClearBit(0); i < found.length; i = varying.nextClearBit(i + 1)) {
+      Object value = arguments[i].get(row);
+      found[i] = value instanceof Numeric number ? number.toString() : value;
+    }
+    return found;
   }
 
   /** Does what the kernel would; false when the caller should run that instead. */
@@ -100,7 +123,8 @@ final class KnownResults {
     rowsToWait = pauseRows;
   }
 
-  private static boolean areShort(Vector[] arguments, int @Nullable [] selection, int count) {
+  /** Whether strings among some arguments are quickly hashed. */
+  static boolean areShort(Vector[] arguments, int @Nullable [] selection, int count) {
     for (Vector argument : arguments) {
       if (argument instanceof BytesVector strings
           && (strings.hasPacked()
@@ -137,32 +161,14 @@ final class KnownResults {
     private long rowCount;
 
     Known(Vector[] arguments, int row, PhysicalKind kind) {
-      this.shared = shared(arguments, row);
-      // With these types, only the very same values are equal.
-      this.keys =
-          new KeyTable(
-              varying.stream()
-                  .mapToObj(
-                      i ->
-                          arguments[i] instanceof LongVector
-                              ? BuiltinTypes.INT8
-                              : BuiltinTypes.BYTEA)
-                  .toList());
+      this.shared = shared(arguments, varying, row);
+      this.keys = keyTable(arguments, varying);
       this.values =
           Vector.allocate(kind == PhysicalKind.BYTES ? PhysicalKind.LONG : kind, RESULTS_MAX);
     }
 
-    private @Nullable Object[] shared(Vector[] arguments, int row) {
-      var found = new @Nullable Object[arguments.length];
-      for (int i = varying.nextClearBit(0); i < found.length; i = varying.nextClearBit(i + 1)) {
-        Object value = arguments[i].get(row);
-        found[i] = value instanceof Numeric number ? number.toString() : value;
-      }
-      return found;
-    }
-
     boolean isFor(Vector[] arguments, int row) {
-      return Arrays.deepEquals(shared, shared(arguments, row));
+      return Arrays.deepEquals(shared, shared(arguments, varying, row));
     }
 
     boolean isFull(int more) {

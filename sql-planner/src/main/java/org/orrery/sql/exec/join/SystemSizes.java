@@ -3,6 +3,7 @@ package org.orrery.sql.exec.join;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.PhysicalPlan.SystemScan;
@@ -64,6 +65,9 @@ public final class SystemSizes {
   private SystemSizes() {}
 
   public static double rows(SystemScan scan) {
+    if (scan.source().isOfCalls()) {
+      return Batch.ROWS_MAX;
+    }
     if (RARE.contains(scan.name())) {
       return RARE_OBJECTS;
     }

@@ -293,6 +293,7 @@ final class NestedLoopOperator implements Operator {
       boolean isBetter =
           known.looksUp()
               || known.isCheap()
+              || (join.left() instanceof PhysicalPlan.SystemScan scan && scan.source().isOfCalls())
               || (runCount >= RUNS_BEFORE_REMEMBERING && remembered == null);
       listed = isBetter ? known.of(batch, leftIndex) : null;
       listIndex = 0;

@@ -21,6 +21,11 @@ public interface RowSource {
     produce(context, output);
   }
 
+  /** Whether its rows are the arguments of a function's calls: one batch, with few equal rows. */
+  default boolean isOfCalls() {
+    return false;
+  }
+
   /**
    * What a scan needs of a relation, by the relation's columns. Used by one thread.
    *

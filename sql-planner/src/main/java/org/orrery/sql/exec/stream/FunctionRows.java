@@ -81,6 +81,9 @@ final class FunctionRows {
     this.call = call;
     this.context = factory.context();
     this.function = call.function();
+    if (function.isVolatile()) {
+      context.leaveTrace();
+    }
     this.types = types;
     this.width = types.size();
     this.argumentTypes = call.arguments().stream().map(Expr::type).toArray(SqlType[]::new);

@@ -19,6 +19,8 @@ public final class Cancellation {
   private volatile long deadlineNanos;
   private volatile boolean hasDeadline;
   private volatile boolean isImpatient;
+  private volatile long trialEndNanos;
+  private volatile boolean isOnTrial;
 
   public Cancellation(Clock clock) {
     this.clock = clock;
@@ -86,11 +88,36 @@ public final class Cancellation {
     }
   }
 
+  /** Runs work without effects, and stops it after some time; whether it has ended before. */
+  public boolean endsWithin(long nanos, Runnable work) {
+    trialEndNanos = clock.nanos() + nanos;
+    isOnTrial = true;
+    try {
+      work.run();
+      return true;
+    } catch (OrreryException e) {
+      if (e.state() != SqlState.QUERY_CANCELED || !isTrialOver()) {
+        throw e;
+      }
+    } finally {
+      isOnTrial = false;
+    }
+    check();
+    return false;
+  }
+
+  private boolean isTrialOver() {
+    return isOnTrial && clock.nanos() - trialEndNanos > 0;
+  }
+
   public void check() {
     checkRequest();
     if (hasDeadline && clock.nanos() - deadlineNanos > 0) {
       throw OrreryException.of(
           SqlState.QUERY_CANCELED, "canceling statement due to statement timeout");
+    }
+    if (isTrialOver()) {
+      throw OrreryException.of(SqlState.QUERY_CANCELED, "a trial has taken too long");
     }
   }
 }

@@ -32,6 +32,7 @@ final class Cursors {
   }
 
   void open(PlpgsqlStatement.Open open) {
+    leaveTrace();
     frame.put(open.cursor(), Frame.text(open(open.cursor(), open.query(), open.scroll(), false)));
   }
 
@@ -77,6 +78,11 @@ final class Cursors {
   /** The next rows of a cursor, at most {@code count}. */
   StatementRunner.Result next(String cursor, int count) {
     return frame.session().runner().next(cursor, count);
+  }
+
+  /** A cursor that a variable names may outlive the call. */
+  private void leaveTrace() {
+    frame.session().runner().evaluation().leaveTrace();
   }
 
   /** How a cursor is to be opened. */
@@ -174,6 +180,7 @@ final class Cursors {
   }
 
   void fetch(PlpgsqlStatement.Fetch fetch) {
+    leaveTrace();
     long count = fetch.count();
     SqlFragment computed = fetch.computedCount();
     if (computed != null) {
@@ -218,6 +225,7 @@ final class Cursors {
   }
 
   void close(PlpgsqlStatement.Close close) {
+    leaveTrace();
     String cursor = name(close.cursor());
     var _ =
         frame
