@@ -22,6 +22,7 @@ import org.orrery.cluster.log.LogNeed;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.cluster.meta.MetaShard;
+import org.orrery.cluster.meta.ReservedNumbers;
 import org.orrery.cluster.owner.ShardOwners;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.serial.SerialConflicts;
@@ -242,7 +243,7 @@ public final class LocalNode implements AutoCloseable {
               meta,
               owners,
               oracle,
-              new TransactionNumbers(oracle),
+              new TransactionNumbers(oracle, new ReservedNumbers(meta, workshops::areUpgraded)),
               clock,
               new WriterPool(),
               new LockTable(clock, scheduler),

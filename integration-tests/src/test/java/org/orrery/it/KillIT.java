@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.bench.target.Jdbc;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
@@ -92,6 +93,21 @@ class KillIT {
     Duration taken = server.processorTime();
     assertThat(taken).as("restart").isLessThan(RESTART_MAX);
     return taken;
+  }
+
+  /** Tools copy the rows whose {@code xmin} is at least that of their last snapshot. */
+  @Test
+  void numbersOfTransactionsGoOnWhereTheyWere() throws SQLException {
+    long before;
+    try (Connection connection = connect()) {
+      before = Long.parseLong(Jdbc.text(connection, "SELECT txid_current()"));
+    }
+    server.kill();
+    server.start();
+    try (Connection connection = connect()) {
+      assertThat(Long.parseLong(Jdbc.text(connection, "SELECT txid_current()")) - before)
+          .isBetween(1L, 65_537L);
+    }
   }
 
   @Test

@@ -11,14 +11,18 @@ import org.orrery.data.system.TransactionSnapshot;
 
 /**
  * What users know transactions by: numbers that grow from one to the next, whose lower halves
- * repeat only after 2^32 transactions, as PostgreSQL's do. They begin by the microseconds of the
- * oracle's time, so that a start goes on above all that were given before: no server runs a million
- * transactions a second for long. Thread-safe.
+ * repeat only after 2^32 transactions, as PostgreSQL's do. Tools that copy changed rows compare
+ * these halves, so a start goes on where the last {@link Reservation} ends. Without one, numbers
+ * begin by the microseconds of the oracle's time, which is above all that were given before: no
+ * server runs a million transactions a second for long. Thread-safe.
  */
 public final class TransactionNumbers {
 
   /** Commits of which it is known when they were; what older snapshots see is guessed low. */
   static final int COMMITS_KNOWN = 16_384;
+
+  /** Numbers that one write of the log reserves; a start skips what is left of them. */
+  static final int RESERVED = 65_536;
 
   /** Lower halves below are not a transaction's: no one, the first one, one of old. */
   private static final long FIRST_NORMAL = 3;
@@ -27,8 +31,25 @@ public final class TransactionNumbers {
 
   private static final long LOWER_HALF = 0xffff_ffffL;
 
+  /** The greatest number that may have been given, as it outlasts the server. */
+  public interface Reservation {
+
+    /** That number; 0 if none was stored. */
+    long end();
+
+    /** Returns when a greater one is durable, or may not be stored yet. */
+    void extendTo(long number);
+  }
+
   private final TimestampOracle oracle;
+  private final Reservation reservation;
   private final ReentrantLock lock = new ReentrantLock();
+
+  /** Held while the log is waited for, which commits that end must not wait behind. */
+  private final ReentrantLock reserving = new ReentrantLock();
+
+  /** No number beyond it is given. */
+  private volatile long reservedEnd;
 
   @GuardedBy("lock")
   private final TreeSet<Long> open = new TreeSet<>();
@@ -47,27 +68,49 @@ public final class TransactionNumbers {
   @GuardedBy("lock")
   private long rollbackCount;
 
-  /** The number before the first of this run; 0 when none was given. */
+  /** The number before the first of this run; 0 until it is known. */
   @GuardedBy("lock")
   private long start;
 
   @GuardedBy("lock")
   private long last;
 
-  /** Numbers by an oracle's time. */
-  public TransactionNumbers(TimestampOracle oracle) {
+  /** Numbers after a reservation, or by an oracle's time. */
+  public TransactionNumbers(TimestampOracle oracle, Reservation reservation) {
     this.oracle = oracle;
+    this.reservation = reservation;
+    this.start = reservation.end();
+    this.last = start;
   }
 
   /** A number for a transaction that is open until {@link #end}. */
   public long next() {
-    Locks.lockSoon(lock);
+    while (true) {
+      long number;
+      Locks.lockSoon(lock);
+      try {
+        number = following();
+        if (number <= reservedEnd) {
+          last = number;
+          open.add(number);
+          return number;
+        }
+      } finally {
+        lock.unlock();
+      }
+      reserve(number);
+    }
+  }
+
+  private void reserve(long number) {
+    reserving.lock();
     try {
-      last = following();
-      open.add(last);
-      return last;
+      if (number > reservedEnd) {
+        reservation.extendTo(number + RESERVED);
+        reservedEnd = number + RESERVED;
+      }
     } finally {
-      lock.unlock();
+      reserving.unlock();
     }
   }
 
@@ -92,9 +135,9 @@ public final class TransactionNumbers {
   }
 
   /**
-   * Where the numbers of a run begin. The lower half starts below 2^30, so that it fits an {@code
-   * integer} for a billion transactions: applications write {@code xmax::text::int}. The result
-   * grows at least as fast as the time does.
+   * Where numbers begin without a reservation. The lower half starts below 2^30, so that it fits an
+   * {@code integer} for a billion transactions: applications write {@code xmax::text::int}. The
+   * result grows at least as fast as the time does.
    */
   static long first(long micros) {
     return ((micros >>> START_BITS) << Integer.SIZE) | (micros & ((1L << START_BITS) - 1));

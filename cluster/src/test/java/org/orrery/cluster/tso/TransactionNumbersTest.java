@@ -1,15 +1,40 @@
 package org.orrery.cluster.tso;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.sim.SimClock;
 
 class TransactionNumbersTest {
 
   private final SimClock clock = new SimClock();
   private final TimestampOracle oracle = new TimestampOracle(clock, () -> {});
-  private final TransactionNumbers numbers = new TransactionNumbers(oracle);
+  private final Stored stored = new Stored();
+  private final TransactionNumbers numbers = new TransactionNumbers(oracle, stored);
+
+  private static final class Stored implements TransactionNumbers.Reservation {
+    long end;
+    int writeCount;
+    boolean isFull;
+
+    @Override
+    public long end() {
+      return end;
+    }
+
+    @Override
+    public void extendTo(long number) {
+      if (isFull) {
+        throw OrreryException.of(SqlState.DISK_FULL, "full");
+      }
+      end = number;
+      writeCount++;
+    }
+  }
 
   private long commit(long number) {
     TimestampOracle.Commit commit = oracle.beginCommit();
@@ -51,7 +76,7 @@ class TransactionNumbersTest {
   }
 
   @Test
-  void anotherStartGoesOnAboveWhatWasGiven() {
+  void aStartWithoutAReservationGoesOnAboveWhatWasGiven() {
     long last = 0;
     for (int i = 0; i < 100; i++) {
       last = numbers.next();
@@ -60,6 +85,32 @@ class TransactionNumbersTest {
     var later = new TimestampOracle(new SimClock(), () -> {});
     later.raise(oracle.next());
 
-    assertThat(new TransactionNumbers(later).next()).isGreaterThan(last);
+    assertThat(new TransactionNumbers(later, new Stored()).next()).isGreaterThan(last);
+  }
+
+  @Test
+  void aStartMuchLaterGoesOnSoonAfterWhatWasGiven() {
+    long last = 0;
+    for (int i = 0; i < 2 * TransactionNumbers.RESERVED; i++) {
+      last = numbers.next();
+      numbers.end(last, 0);
+    }
+    assertThat(stored.writeCount).isEqualTo(2);
+    clock.advance(Duration.ofDays(3).toNanos());
+
+    var later = new TransactionNumbers(oracle, stored);
+
+    assertThat(later.at(oracle.visibleTimestamp()).sees(last)).isTrue();
+    assertThat(later.next()).isBetween(last + 1, last + TransactionNumbers.RESERVED + 1);
+  }
+
+  @Test
+  void noNumberIsGivenThatCouldNotBeReserved() {
+    stored.isFull = true;
+    assertThatThrownBy(numbers::next).hasMessage("full");
+    assertThat(numbers.at(oracle.visibleTimestamp()).open()).isEmpty();
+
+    stored.isFull = false;
+    assertThat(numbers.next()).isLessThan(stored.end);
   }
 }

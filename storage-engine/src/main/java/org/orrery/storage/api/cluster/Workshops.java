@@ -29,7 +29,7 @@ public interface Workshops {
    */
   long bytesMin();
 
-  /** Whether all nodes are known to read the newest format of segments. May ask them. */
+  /** Whether all nodes are known to read all that this one stores. May ask them. */
   default boolean areUpgraded() {
     return true;
   }
