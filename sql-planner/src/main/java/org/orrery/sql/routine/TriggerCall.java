@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TriggerEntry;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.rows.RowStore;
@@ -150,10 +151,9 @@ public record TriggerCall(
   private Batch stored(TableEntry entry, Batch visible) {
     List<TableTarget.Computed> computed =
         session.planner().tableExpressions(entry, session.planning()).computed();
+    ExpressionCompiler compiler = new OperatorFactory(session.execution()).expressions();
     return new ComputedColumns(
-            entry.columns().size(),
-            computed,
-            new OperatorFactory(session.execution()).expressions())
+            entry.columns().size(), computed, each -> compiler.compile(each.value()))
         .stored(visible);
   }
 

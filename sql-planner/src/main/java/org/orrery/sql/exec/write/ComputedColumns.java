@@ -3,10 +3,10 @@ package org.orrery.sql.exec.write;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.eval.Evaluator;
-import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.TableTarget;
 
 /**
@@ -28,13 +28,15 @@ public final class ComputedColumns {
    *
    * @param tableWidth how many columns the table has, stored keys not counted
    * @param computed in the schema's order
-   * @param compiler compiles their expressions
+   * @param compiler gives their values
    */
   public ComputedColumns(
-      int tableWidth, List<TableTarget.Computed> computed, ExpressionCompiler compiler) {
+      int tableWidth,
+      List<TableTarget.Computed> computed,
+      Function<TableTarget.Computed, Evaluator> compiler) {
     this.tableWidth = tableWidth;
     for (TableTarget.Computed each : computed) {
-      Evaluator value = compiler.compile(each.value());
+      Evaluator value = compiler.apply(each);
       TableTarget.OtherRole role = each.role();
       var column =
           new Column(

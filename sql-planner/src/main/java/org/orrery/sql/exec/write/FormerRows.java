@@ -49,13 +49,19 @@ public final class FormerRows {
    */
   static Batch of(
       TableTarget table, Transaction transaction, Batch rows, int rowIdColumn, int[] columns) {
+    FormerRows former = named(table, transaction, rows, rowIdColumn);
+    return new Batch(former.read(table.columnTypes(), columns), rows.size());
+  }
+
+  /** The same rows, not read yet. */
+  static FormerRows named(TableTarget table, Transaction transaction, Batch rows, int rowIdColumn) {
     var former = new FormerRows(table.schema(), transaction, rows.size());
     var chunks = (LongVector) rows.column(rowIdColumn);
     var ids = (LongVector) rows.column(rowIdColumn + 1);
     for (int i = 0; i < rows.size(); i++) {
       former.add(chunks.getLong(rows.position(i)), ids.getLong(rows.position(i)));
     }
-    return new Batch(former.read(table.columnTypes(), columns), rows.size());
+    return former;
   }
 
   /** Adds the next row's id. */
@@ -68,7 +74,7 @@ public final class FormerRows {
   /**
    * Reads the rows whose ids were added.
    *
-   * @param types the types of the table's columns
+   * @param types the types of the schema's columns, up to the last that is read
    * @param columns those to be read, by position; the values of others are unspecified
    * @return all columns
    */

@@ -13,6 +13,7 @@ import org.orrery.sql.exec.CursorPositions;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.KeyChanges;
 import org.orrery.sql.exec.RowMoves;
+import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.Modify.Kind;
 import org.orrery.sql.exec.plan.TableTarget;
@@ -116,7 +117,16 @@ final class TableWriter implements AutoCloseable {
         columns = new ArrayList<>(columns);
         columns.removeIf(TableTarget.Computed::isKept);
       }
-      known = new ComputedColumns(width, columns, write.compiler());
+      known =
+          new ComputedColumns(
+              width,
+              columns,
+              each -> {
+                Evaluator anew = write.compiler().compile(each.value());
+                return kind == Kind.INSERT
+                    ? anew
+                    : FormerDocuments.orAnew(target, context.transaction(), each, anew);
+              });
       if (kind == Kind.INSERT) {
         ofInserted = known;
       } else {
