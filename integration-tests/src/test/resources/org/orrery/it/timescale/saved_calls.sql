@@ -37,3 +37,19 @@ SELECT scans FROM unnest(ARRAY['is_known(g % 4)::int', 'length(name_of(g))']) ca
 --> 5000
 --> 5000
 RESET track_functions;
+
+-- A view's function is called for the rows that a condition on a window leaves.
+CREATE FUNCTION first_only(id int) RETURNS int LANGUAGE plpgsql STABLE AS $$BEGIN ASSERT id <= 100; RETURN -id; END$$;
+SELECT sum(negated), sum(place) FROM (
+  SELECT *, row_number() OVER (PARTITION BY id % 100 ORDER BY id) AS place FROM (SELECT id, first_only(id) AS negated FROM device) d) s
+WHERE place = 1;
+--> (sum int8, sum numeric)
+--> -5050 | 100
+
+-- Its result still guards the condition behind it.
+CREATE FUNCTION is_safe(int) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN $1 % 10 > 0; END';
+SELECT count(*), min(shown) FROM (
+  SELECT is_safe(id), (SELECT id % 10 FROM device WHERE id = d.id) AS digit, name || '!' AS shown FROM device d) s
+WHERE is_safe AND 9 / digit > 2;
+--> (count int8, min text)
+--> 1500 | d1!

@@ -84,15 +84,21 @@ public final class Reevaluation {
             new RexShuttle() {
               @Override
               public RexNode visitCall(RexCall call) {
-                found[0] |=
-                    !call.getOperator().isDeterministic()
-                        || (call.getOperator() instanceof PgForm form
-                            && form.form() instanceof PgForm.Subquery subquery
-                            && isVolatile(subquery.plan()));
-                return super.visitCall(call);
+                found[0] = found[0] || hasVolatileCall(call);
+                return call;
               }
             });
     return found[0];
+  }
+
+  /** The same of one expression. */
+  public static boolean hasVolatileCall(RexNode expression) {
+    return expression instanceof RexCall call
+        && (!call.getOperator().isDeterministic()
+            || (call.getOperator() instanceof PgForm form
+                && form.form() instanceof PgForm.Subquery subquery
+                && isVolatile(subquery.plan()))
+            || Each.any(call.getOperands(), Reevaluation::hasVolatileCall));
   }
 
   private static boolean isVolatile(RelNode plan) {

@@ -7,8 +7,10 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.WindowFrame;
 import org.orrery.sql.function.FunctionDef;
@@ -64,6 +66,27 @@ public final class WindowRel extends SingleRel {
   /** The calls. */
   public List<Call> calls() {
     return calls;
+  }
+
+  /** The input columns that its keys and calls read. */
+  public ImmutableBitSet inputsRead() {
+    ImmutableBitSet.Builder read =
+        ImmutableBitSet.builder().addAll(partition).addAll(order.getKeys());
+    for (Call call : calls) {
+      read.addAll(call.arguments()).addAll(call.limits());
+      if (call.filter() >= 0) {
+        read.set(call.filter());
+      }
+    }
+    return read.build();
+  }
+
+  /** The same calls over rows that have what they read in the same places, and further columns. */
+  public WindowRel over(RelNode wider) {
+    RelDataTypeFactory.Builder type = getCluster().getTypeFactory().builder();
+    type.addAll(wider.getRowType().getFieldList());
+    calls.forEach(call -> type.add("$" + type.getFieldCount(), call.type()));
+    return new WindowRel(wider, partition, order, calls, type.build());
   }
 
   @Override

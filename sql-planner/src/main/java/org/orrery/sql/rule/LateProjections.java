@@ -27,9 +27,10 @@ import org.orrery.sql.algebra.Reevaluation;
 /**
  * Moves a projection above a join when one of its columns {@link Failures#needsGuard} or has a
  * subquery, and the join does not read that column. A view's cast is then computed only for the
- * rows that find a partner. A view's joins likewise come next to the inner join that reads the
- * view, so that all are ordered as one chain. Below a page of sorted rows, calls of users'
- * functions move too, so that {@link LateOutputs} finds them.
+ * rows that find a partner. If the join reads one of its subqueries, its other columns move. A
+ * view's joins likewise come next to the inner join that reads the view, so that all are ordered as
+ * one chain. Below a page of sorted rows, calls of users' functions move too, so that {@link
+ * LateOutputs} finds them.
  */
 final class LateProjections extends PlanShuttle {
 
@@ -132,11 +133,15 @@ final class LateProjections extends PlanShuttle {
     }
     if (!Reevaluation.isRepeatable(project)) {
       // A row with several partners runs its subqueries for each.
-      return LateSubqueries.isMovable(project)
-              && !Reevaluation.hasVolatileCall(project)
-              && !LateSubqueries.columns(project).shift(first).intersects(read)
-          ? project
-          : null;
+      if (!LateSubqueries.isMovable(project) || Reevaluation.hasVolatileCall(project)) {
+        return null;
+      }
+      ImmutableBitSet own = read.except(ImmutableBitSet.range(first)).shift(-first);
+      if (!LateSubqueries.columns(project).intersects(own)) {
+        return project;
+      }
+      SplitProjection split = SplitProjection.of(project, own);
+      return split == null ? null : split.whole();
     }
     List<RexNode> columns = project.getProjects();
     if (early != null && hasUnreadCalls(columns, early, first)) {

@@ -97,7 +97,8 @@ public final class LogicalOptimizer {
 
   /** A plan that sorts once, and computes its costly columns late. */
   private static RelNode lifted(RelNode plan, PlanContext context) {
-    RelNode lifted = LateSubqueries.lifted(LateProjections.lifted(NestedSorts.merged(plan)));
+    RelNode lifted =
+        LateSubqueries.lifted(LateProjections.lifted(EarlyConditions.of(NestedSorts.merged(plan))));
     return lifted.equals(plan) ? plan : pushed(lifted, context);
   }
 
