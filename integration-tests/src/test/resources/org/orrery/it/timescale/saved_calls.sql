@@ -53,3 +53,60 @@ SELECT count(*), min(shown) FROM (
 WHERE is_safe AND 9 / digit > 2;
 --> (count int8, min text)
 --> 1500 | d1!
+
+-- The newest rows of a hypertable call a condition's function for a short time only, not for all rows of the newest chunk.
+CREATE TABLE reading (at timestamptz NOT NULL, device int);
+SELECT created FROM create_hypertable('reading', by_range('at', interval '30 days'));
+--> (created bool)
+--> t
+INSERT INTO reading SELECT to_timestamp(minute * 60), device FROM generate_series(1, 1000) minute, generate_series(1, 100) device;
+--> 100000 rows
+CHECKPOINT;
+CREATE FUNCTION shows(device int, at timestamptz) RETURNS bool LANGUAGE plpgsql STABLE AS 'BEGIN RETURN device % 25 = 3; END';
+CREATE FUNCTION showed(device int, at timestamptz) RETURNS bool LANGUAGE plpgsql STABLE
+  AS 'BEGIN RETURN device = 3 AND at < to_timestamp(200); END';
+CREATE FUNCTION may_show(device int, at timestamptz) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN device % 25 = 3; END';
+CREATE FUNCTION calls_of(query text, OUT answer text, OUT few bool) LANGUAGE plpgsql SET track_functions = 'all' AS $$
+DECLARE before bigint := (SELECT coalesce(sum(calls), 0) FROM pg_stat_xact_user_functions WHERE funcname LIKE '%show%');
+BEGIN
+  EXECUTE format('SELECT string_agg(extract(epoch FROM at)::int / 60 || '':'' || device, '' '') FROM (SELECT %s) s (at, device)', query)
+    INTO answer;
+  SELECT sum(calls) - before < 5000 INTO few FROM pg_stat_xact_user_functions WHERE funcname LIKE '%show%';
+END $$;
+SELECT answer, few FROM unnest(ARRAY[
+  '* FROM reading WHERE shows(device, at) ORDER BY at DESC, device LIMIT 6',
+  '* FROM reading WHERE shows(device, at) AND at > to_timestamp(600) ORDER BY at, device DESC LIMIT 2 OFFSET 3',
+  'max(at), 0 FROM reading WHERE shows(device, at)',
+  'min(at), extract(epoch FROM max(at))::int FROM reading WHERE shows(device, at) AND at < to_timestamp(50000)',
+  '* FROM reading WHERE may_show(device, at) ORDER BY at DESC, device LIMIT 6',
+  '* FROM reading WHERE showed(device, at) ORDER BY at DESC LIMIT 6',
+  'max(at), 0 FROM reading WHERE showed(device, at)']) query, calls_of(query);
+--> (answer text, few bool)
+--> 1000:3 1000:28 1000:53 1000:78 999:3 999:28 | t
+--> 11:3 12:78 | t
+--> 1000:0 | t
+--> 1:49980 | t
+--> 1000:3 1000:28 1000:53 1000:78 999:3 999:28 | t
+--> 3:3 2:3 1:3 | f
+--> 3:0 | f
+
+-- Later rounds of such a query do not meet the rows that its function has written.
+CREATE FUNCTION copies(at timestamptz, device int) RETURNS bool LANGUAGE plpgsql AS $$
+BEGIN
+  IF device = 1 THEN INSERT INTO reading VALUES (at - interval '90 min', 1); END IF;
+  RETURN device = 1;
+END $$;
+BEGIN;
+DELETE FROM reading WHERE at = to_timestamp(60000) AND device = 1;
+--> 1 rows
+SELECT count(*), count(DISTINCT at) AS times FROM (SELECT at FROM reading WHERE copies(at, device) ORDER BY at DESC LIMIT 200) s;
+--> (count int8, times int8)
+--> 200 | 200
+SELECT count(*) FROM reading;
+--> (count int8)
+--> 100199
+COMMIT;
+SELECT count(*) FROM (SELECT at FROM reading WHERE copies(at, device) AND at < to_timestamp(30000) ORDER BY at DESC LIMIT 200) s GROUP BY at
+ORDER BY 1 DESC LIMIT 1;
+--> (count int8)
+--> 1

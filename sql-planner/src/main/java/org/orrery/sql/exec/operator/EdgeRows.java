@@ -12,12 +12,14 @@ import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.top.LastBlocks;
 import org.orrery.sql.exec.top.OrderedScanOperator;
+import org.orrery.sql.exec.top.TimeRounds;
 import org.orrery.sql.exec.top.TopOfParts;
 
 /**
@@ -56,6 +58,12 @@ final class EdgeRows implements Operator {
       Operator order = factory.firstBeyond(sort);
       if (order == null && isAnyTieEnough) {
         order = factory.firstByTime(sort, 1);
+      }
+      if (order == null
+          && isAnyTieEnough
+          && Plans.hasEffects(sort.input())
+          && TimeRounds.isByTime(sort, factory)) {
+        order = factory.topByTime(sort, 1);
       }
       if (order == null) {
         order = factory.firstInOrder(sort, 1, () -> factory.topOfAll(sort, 1));

@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -19,7 +20,9 @@ import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
+import org.orrery.sql.exec.top.TimeRounds;
 import org.orrery.sql.exec.write.LockRowsOperator;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * Runs a plan with row locks, or calls with effects, for no more rows than its reader needs. So
@@ -92,11 +95,16 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
     List<SortKey> keys = keysOfScan(sort);
     return !keys.isEmpty()
             && keys.getFirst().column() < scan.columns().size()
-            && scan.indexes()
-                .byFirstColumn()
-                .containsKey(scan.columns().get(keys.getFirst().column()))
+            && hasOrder(scan, scan.columns().get(keys.getFirst().column()))
         ? filterApart(scan)
         : null;
+  }
+
+  /** Whether a column of the schema leads an index, or is a hypertable's time. */
+  private static boolean hasOrder(PhysicalPlan.TableScan scan, int column) {
+    TableSchema.Partitioning chunks = scan.table().partitioning();
+    return scan.indexes().byFirstColumn().containsKey(column)
+        || (chunks != null && scan.table().indexOf(chunks.timeColumnId()) == column);
   }
 
   private static boolean triesLock(Expr node) {
@@ -205,11 +213,18 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
         Exprs.mayWrite(filter.condition())
             || Exprs.any(above, Exprs::mayWrite)
             || (columns != null && Exprs.any(columns, Exprs::mayWrite));
-    Operator rows = mayWrite ? factory.create(sorted) : factory.inOrder(sorted, needed.getAsLong());
+    Operator rows = mayWrite ? sortedAhead(sorted) : factory.inOrder(sorted, needed.getAsLong());
     var kept =
         new FilterOperator(
             new SliceOperator(rows, needed), filter.condition(), factory.expressions());
     return columns == null ? kept : new ProjectOperator(kept, columns, factory.expressions());
+  }
+
+  /** A sort whose rows are read before they are given, in whole or for a stretch of time. */
+  private Operator sortedAhead(PhysicalPlan.Sort sort) {
+    long rowCount = Math.max(needed.getAsLong(), Batch.ROWS_MAX);
+    Operator rounds = TimeRounds.of(sort, rowCount, factory, factory::topOfAll);
+    return rounds == null ? factory.create(sort) : rounds;
   }
 
   /** A scan below its conditions, from the first one with effects on. */

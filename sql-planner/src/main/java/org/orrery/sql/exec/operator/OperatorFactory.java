@@ -599,7 +599,7 @@ public final class OperatorFactory implements Portioning.Factory {
   }
 
   /** {@link TopByTime}, also for a key of the row around that has many rows. */
-  private @Nullable Operator topByTime(PhysicalPlan.Sort sort, int rows) {
+  @Nullable Operator topByTime(PhysicalPlan.Sort sort, int rows) {
     if (!(sort.input() instanceof PhysicalPlan.KeyedRows byKey) || byKey.isListable()) {
       return TopByTime.of(sort, rows, this, each -> topOfAll(each, rows));
     }

@@ -89,14 +89,21 @@ public final class TopByTime implements Operator {
     PhysicalPlan.HashAggregate groups = groups(sort.input());
     boolean hasBetterWay =
         groups == null
-            // An index has the order of the time, and perhaps that of an expression.
-            ? key.isTime() || !key.scan().indexes().kept().isEmpty() || looksUp(key.scan())
+            ? isFoundInOrder(key, sort.input()) || looksUp(key.scan())
             // Over joins, an index finds the first values of the time itself.
             : Pipelines.scan(groups.input()) == null
                 && !KeySources.of(sort.input(), column).isEmpty();
     return hasBetterWay || !Plans.isRepeatable(groups == null ? sort.input() : groups.input())
         ? null
         : new TopByTime(sort, key, rowsNeeded, factory, top);
+  }
+
+  /**
+   * Whether an index may have the order of a key. For the time, storage tests all rows of the
+   * blocks that reach far enough, which is too much where a user's function is called for each.
+   */
+  private static boolean isFoundInOrder(RisingKey key, PhysicalPlan rows) {
+    return key.isTime() ? !Plans.hasEffects(rows) : !key.scan().indexes().kept().isEmpty();
   }
 
   /** Whether a scan looks values up, which each try would do again at nearly the whole cost. */
@@ -131,9 +138,12 @@ public final class TopByTime implements Operator {
       start = Math.min(start, chunk.rangeStart());
       end = Math.max(end, chunk.rangeEnd() - 1);
     }
-    // Fewer rows than a batch are read no faster. Groups begin by their own width.
+    // Fewer rows than a batch are read no faster, unless each costs a call. Groups begin by their
+    // own width.
     double rowsTried =
-        groups(sort.input()) == null ? Batch.ROWS_MAX + 2.0 * rowsNeeded : rowsNeeded;
+        groups(sort.input()) == null && !Plans.hasEffects(sort.input())
+            ? Batch.ROWS_MAX + 2.0 * rowsNeeded
+            : rowsNeeded;
     long lengthMin = (long) (((double) end - start) / rowCount * rowsTried);
     for (ColumnRange range : splits.request().ranges()) {
       if (range.column() == scan.columns().get(timeColumn)) {
@@ -269,11 +279,10 @@ public final class TopByTime implements Operator {
     // The time cuts the group of the last key, and an expression might fail on a part of a group.
     Expr own = key.lowest().key();
     List<Expr> keys = List.of(own, new Expr.Constant(lastKey, own.type()));
+    // A sort for min or max has no operator.
+    SortKey by = key.isTime() ? key.byTime(timeColumn, isDescending) : sort.keys().getFirst();
     Expr isBefore =
-        new Expr.Call(
-            sort.keys().getFirst().lessThan(),
-            isDescending ? keys.reversed() : keys,
-            BuiltinTypes.BOOL);
+        new Expr.Call(by.lessThan(), isDescending ? keys.reversed() : keys, BuiltinTypes.BOOL);
     PhysicalPlan input = key.with(sort.input(), key.before(scan, edge, isDescending), isBefore);
     var rows = new RowStore(sort.types());
     // A short time may hold most rows. Groups are made in parallel anyway.
