@@ -76,6 +76,7 @@ END $$;
 SELECT answer, few FROM unnest(ARRAY[
   '* FROM reading WHERE shows(device, at) ORDER BY at DESC, device LIMIT 6',
   '* FROM reading WHERE shows(device, at) AND at > to_timestamp(600) ORDER BY at, device DESC LIMIT 2 OFFSET 3',
+  'at, 0 FROM reading WHERE shows(device, at) ORDER BY at DESC FETCH FIRST ROW WITH TIES',
   'max(at), 0 FROM reading WHERE shows(device, at)',
   'min(at), extract(epoch FROM max(at))::int FROM reading WHERE shows(device, at) AND at < to_timestamp(50000)',
   '* FROM reading WHERE may_show(device, at) ORDER BY at DESC, device LIMIT 6',
@@ -84,6 +85,7 @@ SELECT answer, few FROM unnest(ARRAY[
 --> (answer text, few bool)
 --> 1000:3 1000:28 1000:53 1000:78 999:3 999:28 | t
 --> 11:3 12:78 | t
+--> 1000:0 1000:0 1000:0 1000:0 | t
 --> 1000:0 | t
 --> 1:49980 | t
 --> 1000:3 1000:28 1000:53 1000:78 999:3 999:28 | t

@@ -108,7 +108,8 @@ final class EarlyRows implements Operator {
 
   private static Operator withoutIndex(
       PhysicalPlan.Sort sort, long rowCount, OperatorFactory factory) {
-    Operator rounds = TimeRounds.of(sort, rowCount, factory, factory::topOfAll);
+    Operator rounds =
+        TimeRounds.of(sort, rowCount, factory, (each, rows) -> top(each, rows, factory));
     if (rounds != null) {
       return rounds;
     }
@@ -116,6 +117,12 @@ final class EarlyRows implements Operator {
             && (isWorthTop(sort.input(), factory) || isByChunks(sort, factory))
         ? new EarlyRows(sort, (int) rowCount, false, factory, null)
         : factory.sorted(sort);
+  }
+
+  /** The first rows of a sort by time, with few calls of users' functions. */
+  private static Operator top(PhysicalPlan.Sort sort, int rowCount, OperatorFactory factory) {
+    Operator timed = Plans.hasEffects(sort) ? factory.topByTime(sort, rowCount) : null;
+    return timed == null ? factory.topOfAll(sort, rowCount) : timed;
   }
 
   /** Finding the first rows of a large table costs far less than sorting it, even a few times. */
