@@ -20,7 +20,7 @@ import org.orrery.sql.function.ScalarKernel;
  */
 final class RoutineResults {
 
-  /** So many rows get their own calls in any case. */
+  /** Nothing is remembered before a call has had so many rows, its present batch included. */
   static final int ROWS_BEFORE = 32;
 
   private static final int RESULTS_MAX = 16 * Batch.ROWS_MAX;
