@@ -2,8 +2,6 @@ package org.orrery.sql.rule;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -72,8 +70,7 @@ final class LateOutputs {
       return limit;
     }
     if (early.size() > rows.getRowType().getFieldCount()) {
-      List<String> names = IntStream.range(0, early.size()).mapToObj(i -> "$" + i).toList();
-      rows = LogicalProject.create(rows, List.of(), early, names, Set.of());
+      rows = SplitProjection.over(rows, early);
     }
     if (sort != null) {
       rows = LogicalSort.create(rows, RelCollations.of(keys), null, null);
