@@ -17,9 +17,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.tier.Lengthy;
 import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.Outcome;
+import org.orrery.it.harness.PortionQueries;
 import org.orrery.it.harness.RowSet;
 import org.orrery.it.harness.SqlFile;
 import org.orrery.storage.mvcc.SerialGraph;
@@ -38,6 +41,12 @@ class SpreadScansIT {
   private static final String SUMS =
       "SELECT device, count(*), sum(value) FROM readings GROUP BY 1 ORDER BY 1";
 
+  private static final String STEPS =
+      "SELECT k, t, v - lag(v) OVER (PARTITION BY k ORDER BY t) AS v FROM numbered";
+
+  private static final long SEED = Long.getLong("orrery.seed", 1);
+  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 400) / 10;
+
   private static final OrreryCluster CLUSTER = new OrreryCluster("512m");
 
   @BeforeAll
@@ -45,6 +54,9 @@ class SpreadScansIT {
     CLUSTER.startAll(name -> CLUSTER.join(name, OrreryCluster.NAMES));
     for (SqlFile.Question statement : SqlFile.read("cluster/spread_tables.sql")) {
       var _ = CLUSTER.ask("a", statement.sql());
+    }
+    for (String statement : PortionQueries.statements()) {
+      var _ = CLUSTER.ask("a", statement);
     }
   }
 
@@ -56,6 +68,13 @@ class SpreadScansIT {
   private static Connection connect() throws SQLException {
     Connection session = CLUSTER.connect(CLUSTER.leader());
     execute(session, "SET TimeZone = 'America/St_Johns'");
+    return session;
+  }
+
+  private static Connection connectForPortions() throws SQLException {
+    CLUSTER.awaitWhole();
+    Connection session = connect();
+    execute(session, PortionQueries.SMALL_PORTIONS);
     return session;
   }
 
@@ -219,6 +238,134 @@ class SpreadScansIT {
   }
 
   @Test
+  void groupsTravelOnlyIfTheyAreFew() throws SQLException {
+    CLUSTER.awaitWhole();
+    String groups = "SELECT max(n) FROM (SELECT count(*) n FROM readings GROUP BY id / %d) g";
+    try (Connection session = connect()) {
+      assertThat(nodeLines(session, 200, groups.formatted(10_000))).isNotEmpty();
+      // Code that is not compiled yet makes rows so costly that any groups pay.
+      eventually("no node helps", () -> nodeLines(session, 200, groups.formatted(2)).isEmpty());
+    }
+  }
+
+  @Test
+  void tablesTravelOnlyIfThatIsSoonDone() throws SQLException {
+    CLUSTER.awaitWhole();
+    String join = "SELECT sum(n) FROM readings LEFT JOIN generate_series(1, %d) n ON n = id";
+    try (Connection session = connect()) {
+      eventually(
+          "nodes help",
+          () -> nodeLines(session, 100, join.formatted(100)).toString().contains("Bytes Sent"));
+      eventually(
+          "no node helps",
+          () -> !nodeLines(session, 100, join.formatted(200_000)).toString().contains("Node: "));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        STEPS,
+        "SELECT t / 900, sum(v) FROM (" + STEPS + ") s GROUP BY 1 ORDER BY 1",
+        "SELECT * FROM (" + STEPS + ") s ORDER BY v, k, t LIMIT 5",
+        "SELECT site, sum(v) FROM ("
+            + STEPS
+            + ") s JOIN numbered_keys USING (k) GROUP BY 1 ORDER BY 1",
+        "SELECT k, percentile_cont(0.9) WITHIN GROUP (ORDER BY v) FROM named GROUP BY 1 ORDER BY 1",
+        "SELECT k, delta(counter_agg(to_timestamp(t), v)) FROM plain GROUP BY 1 ORDER BY 1"
+      })
+  void othersComputeTheirPortions(String query) throws SQLException {
+    try (Connection session = connectForPortions()) {
+      awaitHelp(session, query);
+      assertSameAnswers(session, query);
+    }
+  }
+
+  @Test
+  void manyGroupsStartAgainInPortionsOfAllNodes() throws SQLException {
+    String query =
+        """
+        SELECT count(*), sum(v) FROM (
+          SELECT k, time_bucket_gapfill(800, t, 0, 9000), locf(max(v)) v FROM plain GROUP BY 1, 2) s
+        """;
+    try (Connection session = connectForPortions()) {
+      eventually(
+          "both followers answer",
+          () -> nodeLines(session, MIDWAY, query).toString().split("Bytes Sent", -1).length == 3);
+      assertSameAnswers(session, query);
+    }
+  }
+
+  @Test
+  void drawnPortionsAnswerAsOnTheLeader() throws SQLException {
+    var drawn = new PortionQueries(SEED);
+    int sharedCount = 0;
+    try (Connection session = connectForPortions()) {
+      for (int i = 0; i < QUERIES; i++) {
+        String query = PortionQueries.digest(drawn.next());
+        assertSameAnswers(session, query);
+        sharedCount += nodeLines(session, query).toString().contains("Bytes Sent") ? 1 : 0;
+      }
+    }
+    assertThat(sharedCount).isGreaterThan(QUERIES / 4);
+  }
+
+  @Test
+  void rowsOfPortionsTravelOnlyIfTheyAreFew() throws SQLException {
+    try (Connection session = connectForPortions()) {
+      assertThat(nodeLines(session, 1, "SELECT * FROM (" + STEPS + ") s WHERE v > 20"))
+          .isNotEmpty();
+      assertThat(nodeLines(session, 1, STEPS)).isEmpty();
+    }
+  }
+
+  @Test
+  void explainCountsTheRowsOfAllPortions() throws SQLException {
+    try (Connection session = connectForPortions()) {
+      String all = CLUSTER.ask("a", "SELECT count(*) FROM numbered").getFirst();
+      eventually(
+          "three nodes have read each row once",
+          () -> {
+            String plan = explain(session, AT_ONCE, STEPS).toString();
+            return plan.split("Bytes Sent", -1).length == 3 && plan.contains("rows=" + all + " ");
+          });
+    }
+  }
+
+  @Test
+  void errorInAnotherNodesPortionWaitsForItsRow() throws SQLException {
+    String query = "SELECT 1 / (k - 250) + v FROM (" + STEPS + ") steps";
+    try (Connection session = connectForPortions()) {
+      String before = CLUSTER.ask("a", "SELECT count(*) FROM numbered WHERE k < 250").getFirst();
+      assertSameAnswers(session, query + " LIMIT " + before);
+      assertSameAnswers(session, query);
+      assertThatThrownBy(() -> execute(session, query)).hasMessageContaining("division by zero");
+    }
+  }
+
+  @Test
+  void snapshotAndOwnChangesCountInPortions() throws SQLException {
+    try (Connection old = connectForPortions();
+        Connection writer = connectForPortions()) {
+      execute(old, "BEGIN ISOLATION LEVEL REPEATABLE READ");
+      Outcome before = answer(old, ALONE, STEPS);
+      execute(writer, "UPDATE numbered SET v = v + 1 WHERE t % 40 = 1 AND t < 9000");
+      awaitHelp(old, STEPS);
+      assertThat(answer(old, AT_ONCE, STEPS)).isEqualTo(before);
+      assertThat(answer(writer, AT_ONCE, STEPS)).isNotEqualTo(before);
+
+      execute(old, "DELETE FROM numbered WHERE t % 4 = 2 AND t BETWEEN 9000 AND 10000");
+      awaitHelp(old, STEPS);
+      assertSameAnswers(old, STEPS);
+      execute(old, "DELETE FROM numbered WHERE t % 4 = 2");
+      assertThat(nodeLines(old, STEPS))
+          .containsExactly("Read by Leader: too many rows are not sealed");
+      assertSameAnswers(old, STEPS);
+      execute(old, "ROLLBACK");
+    }
+  }
+
+  @Test
   void explainCountsTheUnionBelowFirstRows() throws SQLException {
     try (Connection session = connect()) {
       assertThat(explain(session, AT_ONCE, "SELECT id FROM all_readings ORDER BY value LIMIT 3"))
@@ -343,14 +490,15 @@ class SpreadScansIT {
 
   @Test
   void lostNodeCostsOnlyTime() throws SQLException {
-    CLUSTER.awaitWhole();
-    List<String> followers = CLUSTER.others(CLUSTER.leader());
-    try (Connection session = connect()) {
+    try (Connection session = connectForPortions()) {
+      List<String> followers = CLUSTER.others(CLUSTER.leader());
       Outcome right = answer(session, ALONE, SUMS);
       awaitHelp(session, SUMS);
       CLUSTER.node(followers.getFirst()).freeze();
       try {
         assertThat(answer(session, AT_ONCE, SUMS)).isEqualTo(right);
+        assertSameAnswers(session, STEPS);
+        assertSameAnswers(session, "SELECT sum(v * t) FROM (" + STEPS + ") s");
       } finally {
         CLUSTER.node(followers.getFirst()).thaw();
       }

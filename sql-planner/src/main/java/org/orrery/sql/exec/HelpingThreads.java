@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.orrery.base.error.Invariant;
@@ -78,6 +79,45 @@ public final class HelpingThreads<T> implements AutoCloseable {
             next.set(count);
           }
         });
+  }
+
+  /**
+   * Runs chains of operators over one source to their end, a chain for each thread.
+   *
+   * @param start makes a chain
+   * @param work what the chains read
+   */
+  public static <T> List<T> read(
+      Supplier<Operator> start,
+      ExecutionContext context,
+      SharedWork work,
+      Function<Operator, T> reader) {
+    try (var threads = new HelpingThreads<T>(context)) {
+      work.onMuch(() -> threads.ask(() -> part(start, work, reader)));
+      try {
+        var results = new ArrayList<T>();
+        results.add(reader.apply(start.get()));
+        results.addAll(threads.results());
+        return results;
+      } finally {
+        // After an error the others must end, and close what they read, before the snapshot may go.
+        work.close();
+      }
+    }
+  }
+
+  private static <T> T part(
+      Supplier<Operator> start, SharedWork work, Function<Operator, T> reader) {
+    boolean isDone = false;
+    try {
+      T part = reader.apply(start.get());
+      isDone = true;
+      return part;
+    } finally {
+      if (!isDone) {
+        work.close();
+      }
+    }
   }
 
   /** Asks all other threads to do some work once they are free. */

@@ -14,8 +14,12 @@ public interface HeldScan extends AutoCloseable {
   /** Opens one of the pieces, or a part of one, on this node. */
   ScanCursor open(SealedPiece piece);
 
-  /** Opens the rows that are in no piece; null when there are none. */
-  @Nullable ScanCursor openRest();
+  /**
+   * Opens the rows that are in no piece; null when there are none.
+   *
+   * @param wanted the scan's request, or one for fewer of its rows
+   */
+  @Nullable ScanCursor openRest(ScanRequest wanted);
 
   @Override
   void close();

@@ -84,7 +84,7 @@ class HeldScanTest {
 
   /** Cuts each piece at random, and reads each part here or elsewhere. */
   private List<Long> inPieces(HeldScan held, ScanRequest request, SplittableRandom random) {
-    List<Long> times = times(held.openRest());
+    List<Long> times = times(held.openRest(request));
     for (SealedPiece piece : held.pieces()) {
       for (int first = piece.firstStripe(); first < piece.endStripe(); ) {
         SealedPiece cut = piece.part(first, random.nextInt(first, piece.endStripe()) + 1);

@@ -368,9 +368,15 @@ public final class GroupedCall implements AutoCloseable {
         && portable.outlivesMerge();
   }
 
-  /** Whether another node can write its part. */
-  boolean isPortable() {
-    return distinct != null || accumulator instanceof PortableAccumulator;
+  /** Whether another node can send a call's states, which it cannot where they hold all values. */
+  public static boolean isPortable(
+      AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
+    if (!isMergeable(call, inputTypes)) {
+      return false;
+    }
+    try (var empty = new GroupedCall(call, inputTypes, true, context)) {
+      return empty.distinct != null || empty.accumulator instanceof PortableAccumulator;
+    }
   }
 
   /** Writes the results of the next groups. */

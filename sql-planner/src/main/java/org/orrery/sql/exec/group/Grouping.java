@@ -469,11 +469,6 @@ public final class Grouping {
     return table().keys();
   }
 
-  /** Whether {@link #write} can write the states of all calls. */
-  public boolean isPortable() {
-    return calls.stream().allMatch(GroupedCall::isPortable);
-  }
-
   /** Writes the keys and the states. */
   public void write(PortableWriter target) {
     if (overflow != null) {

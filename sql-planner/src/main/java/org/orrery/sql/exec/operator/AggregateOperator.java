@@ -12,11 +12,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
-import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.group.BlockSummaries;
 import org.orrery.sql.exec.group.FinishedGroups;
 import org.orrery.sql.exec.group.GroupPartitions;
@@ -38,6 +38,8 @@ import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.spread.PartReader;
+import org.orrery.sql.exec.spread.Sample;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 
 /**
@@ -69,10 +71,13 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
    */
   private boolean hasManyValues;
 
-  /** Whether other nodes answer with rows, because the states of some call hold all its values. */
-  private boolean takesRows;
-
   private final AtomicLong addedRows = new AtomicLong();
+
+  /** What the readers have added to their tables; counted only where other nodes may help. */
+  private final AtomicLong addedGroups = new AtomicLong();
+
+  private final AtomicLong addedValues = new AtomicLong();
+  private boolean isCounted;
 
   /** Filters on the keys of the groups, which the input gets too. */
   private final List<KeyFilter> filters;
@@ -246,6 +251,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       ScanSplits splits = input.splits();
       isBySteps = isBySteps && (splits == null || splits.rows() < EXACT_TABLE_ROWS_MIN);
       SharedWork work = input.work();
+      isCounted = work != null && SpreadScanOperator.hasNodes(factory.context());
       if (work != null && hasDistinct) {
         work.shareOnce(() -> !hasManyValues);
       }
@@ -298,16 +304,26 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
 
   @Override
   public PhysicalPlan over(PhysicalPlan input) {
-    return takesRows ? input : with(input);
+    return takesRows() ? input : with(input);
+  }
+
+  /** Whether other nodes answer with rows, because the states of some call hold all its values. */
+  private boolean takesRows() {
+    List<SqlType> types = plan.input().types();
+    return !Each.all(plan.calls(), call -> GroupedCall.isPortable(call, types, factory.context()));
   }
 
   @Override
-  public boolean isWorthSharing(long blocksRead) {
-    takesRows = !newGroupings().first().isPortable();
+  public boolean isWorthSharing(Sample sample) {
     // The batch under way counts, lest a scan that has given nothing yet seem sparse.
-    return !takesRows
-        || factory.context().session(ScanSpread.class).blocksMin() == 0
-        || SpreadScanOperator.areFew(addedRows.get() + Batch.ROWS_MAX, plan.input(), blocksRead);
+    long rows = addedRows.get() + Batch.ROWS_MAX;
+    if (takesRows()) {
+      return sample.paysForRows(rows * plan.input().types().size());
+    }
+    long groups = addedGroups.get();
+    return (owner == null || owner.partitions == null)
+        && (trial == null || !trial.mayEnd(groups, rows))
+        && sample.paysForGroups(groups * plan.types().size() + addedValues.get());
   }
 
   @Override
@@ -352,7 +368,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
 
   @Override
   public GroupingSets decode(PortableReader source) {
-    if (takesRows) {
+    if (takesRows()) {
       RowStore rows = BatchBytes.readAll(plan.input().types(), source.source());
       return aggregate(new StoredRowsOperator(rows));
     }
@@ -435,7 +451,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
-        target.add(batch);
+        add(batch, target);
         target.count(memory, 0);
         addedRows.addAndGet(batch.size());
         rows += batch.size();
@@ -448,6 +464,18 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       }
     }
     return target;
+  }
+
+  private void add(Batch batch, GroupingSets target) {
+    if (!isCounted) {
+      target.add(batch);
+      return;
+    }
+    long groups = target.groupCount();
+    long values = hasDistinct ? target.distinctCount() : 0;
+    target.add(batch);
+    addedGroups.addAndGet(Math.max(0, target.groupCount() - groups));
+    addedValues.addAndGet(hasDistinct ? Math.max(0, target.distinctCount() - values) : 0);
   }
 
   private BitSet readColumns() {

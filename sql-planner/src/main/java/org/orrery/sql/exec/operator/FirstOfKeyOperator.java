@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.spool.SpillScanOperator;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.spread.PartReader;
+import org.orrery.sql.exec.spread.Sample;
 import org.orrery.sql.exec.top.FirstRowByKey;
 
 /**
@@ -62,6 +65,9 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   private boolean hasManyKeys;
 
   private long rowsRead;
+
+  /** The keys that all readers have found. */
+  private final AtomicLong addedKeys = new AtomicLong();
 
   FirstOfKeyOperator(
       PhysicalPlan.DistinctOn distinct, PhysicalPlan.Sort sort, OperatorFactory factory) {
@@ -177,6 +183,13 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   }
 
   @Override
+  public boolean isWorthSharing(Sample sample) {
+    long keys = addedKeys.get();
+    return (trial == null || !trial.mayEnd(keys, rowsRead))
+        && sample.paysForGroups(keys * sort.types().size());
+  }
+
+  @Override
   public FirstRowByKey merge(List<FirstRowByKey> parts) {
     FirstRowByKey all = parts.getFirst();
     if (!isGivenUp()) {
@@ -209,7 +222,9 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
       }
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
+        long keysBefore = first.keyCount();
         first.addForSort(batch);
+        addedKeys.addAndGet(first.keyCount() - keysBefore);
         memory.set(first.retainedBytes());
         rowsRead += batch.size();
         ownRows += batch.size();

@@ -22,17 +22,22 @@ import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.fragment.Fragment;
 import org.orrery.sql.exec.fragment.FragmentRun;
 import org.orrery.sql.exec.fragment.FragmentSession;
+import org.orrery.sql.exec.fragment.FragmentWork;
 import org.orrery.sql.exec.fragment.KnownFragments;
 import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.portion.Portioning;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.MemoryPool;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBound;
 import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.spread.DealtPortions;
+import org.orrery.sql.exec.spread.PartReader;
+import org.orrery.sql.exec.spread.UnfinishedJoins;
 import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.statistics.ReadCounters;
@@ -60,15 +65,6 @@ public final class FragmentRunner {
   private final Scheduler scheduler;
   private final Clock clock;
 
-  /**
-   * The head of an answer; {@link UnfinishedJoins} and the result follow.
-   *
-   * @param rows the rows that the scan read
-   * @param counts for each operator down to the scan, then for those that they {@link
-   *     Pipelines#repeated repeat}; none unless the fragment is measured
-   */
-  record Work(long rows, long nanos, List<PlanMeasures.Counts> counts) {}
-
   /** A runner whose {@code memory} has no files to go to. */
   public FragmentRunner(
       FunctionRegistry builtins, MemoryPool memory, Scheduler scheduler, Clock clock) {
@@ -81,7 +77,7 @@ public final class FragmentRunner {
 
   /**
    * Answers a request: the bytes of a {@link Fragment}, a {@link FragmentRun}, the rows of its work
-   * tables, its pieces.
+   * tables, its pieces or {@link DealtPortions}.
    *
    * @throws OrreryException when the leader has to read the pieces, for whatever reason; {@code
    *     XX000} after a fault of ours, which is logged here because no client learns of it
@@ -126,13 +122,23 @@ public final class FragmentRunner {
       for (int table = 0; table < fragment.tables().size(); table++) {
         context.store(table, BatchBytes.readAll(fragment.tables().get(table), request), null);
       }
-      var factory = new OperatorFactory(context);
+      Object parts = new PortableReader(request, builtins).read(Object.class);
+      List<PhysicalPlan> links = Pipelines.links(fragment.plan());
+      int portioned = parts instanceof DealtPortions dealt ? links.size() - dealt.linkCount() : -1;
+      var factory =
+          new OperatorFactory(
+              context,
+              parts instanceof DealtPortions dealt
+                  ? Portioning.ofFragment(links.get(portioned), dealt.portions(), dealt.rows())
+                  : Portioning.ofWhole());
       var counters = new ReadCounters();
-      List<?> pieces = new PortableReader(request, builtins).read(List.class);
       var joins = new UnfinishedJoins();
       factory.readPieces(
-          bound -> splits(fragment.plan(), run, pieces, files, bound, counters), joins);
-      try (Operator top = top(fragment.plan(), factory)) {
+          bound -> splits(fragment.plan(), run, parts, files, bound, counters), joins);
+      try (Operator top =
+          portioned == 0
+              ? new SpreadScanOperator(fragment.plan(), factory)
+              : top(fragment.plan(), factory)) {
         return answer(
             (PartReader<?>) top, fragment.plan(), joins, run.bytesMax(), context, counters);
       }
@@ -160,22 +166,27 @@ public final class FragmentRunner {
   private static ScanSplits splits(
       PhysicalPlan plan,
       FragmentRun run,
-      List<?> pieces,
+      Object parts,
       PieceReader files,
       @Nullable ScanBound bound,
       ReadCounters counters) {
     var scan = (PhysicalPlan.TableScan) Pipelines.links(plan).getLast();
     int[] columns = scan.columns().stream().mapToInt(Integer::intValue).toArray();
     var request = new ScanRequest(scan.table(), columns, ALL, run.ranges(), null);
+    var splits = new ScanSplits(request, List.of(), bound, new ScanSplits.Reads(counters, false));
+    if (parts instanceof DealtPortions dealt) {
+      splits.addToPortions(dealt.openers(request, scan.types(), files));
+      return splits;
+    }
     ScanRequest.FirstOf first = scan.indexes().firstOf();
     Function<SealedPiece, ScanCursor> opener =
         files.opener(first == null ? request : request.with(first));
-    var splits = new ScanSplits(request, List.of(), bound, new ScanSplits.Reads(counters, false));
     splits.add(
-        pieces.stream()
-            .map(SealedPiece.class::cast)
-            .map(piece -> new ScanSplits.Opener(piece.chunkId(), () -> opener.apply(piece)))
-            .toList());
+        ((List<?>) parts)
+            .stream()
+                .map(SealedPiece.class::cast)
+                .map(piece -> new ScanSplits.Opener(piece.chunkId(), () -> opener.apply(piece)))
+                .toList());
     return splits;
   }
 
@@ -195,7 +206,7 @@ public final class FragmentRunner {
     var sink = new ByteSink(4096);
     var writer = new PortableWriter(sink, builtins, UnaryOperator.identity());
     writer.write(
-        new Work(counters.rows(), clock.nanos() - start, counts(plan, context.measures())));
+        new FragmentWork(counters.rows(), clock.nanos() - start, counts(plan, context.measures())));
     joins.write(writer);
     reader.write(result, writer);
     if (sink.length() > bytesMax) {
@@ -213,17 +224,7 @@ public final class FragmentRunner {
     if (measures == null) {
       return List.of();
     }
-    List<PhysicalPlan> links =
-        Pipelines.links(top).stream()
-            .dropWhile(
-                link ->
-                    !(link instanceof PhysicalPlan.TableScan
-                        || link instanceof PhysicalPlan.Filter
-                        || link instanceof PhysicalPlan.Project
-                        || link instanceof PhysicalPlan.ProjectSet
-                        || link instanceof PhysicalPlan.HashJoin
-                        || link instanceof PhysicalPlan.NestedLoop))
-            .toList();
+    List<PhysicalPlan> links = Pipelines.links(top);
     return Stream.concat(links.stream(), Pipelines.repeated(links).stream())
         .map(node -> measures.of(node).counts())
         .toList();

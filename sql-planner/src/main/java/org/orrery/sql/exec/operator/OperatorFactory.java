@@ -31,6 +31,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.portion.PortionSource;
 import org.orrery.sql.exec.portion.Portioning;
+import org.orrery.sql.exec.portion.SharedPortions;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBound;
@@ -44,6 +45,7 @@ import org.orrery.sql.exec.spool.RecursiveUnionOperator;
 import org.orrery.sql.exec.spool.WithRowsOperator;
 import org.orrery.sql.exec.spool.WithWritesOperator;
 import org.orrery.sql.exec.spool.WorkTableOperator;
+import org.orrery.sql.exec.spread.UnfinishedJoins;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.FunctionScanOperator;
 import org.orrery.sql.exec.stream.LimitOperator;
@@ -120,8 +122,7 @@ public final class OperatorFactory implements Portioning.Factory {
     this(context, Portioning.ofWhole());
   }
 
-  private OperatorFactory(ExecutionContext context, Portioning portioning) {
-
+  OperatorFactory(ExecutionContext context, Portioning portioning) {
     this.portioning = portioning;
     this.context = context;
     this.expressions = new ExpressionCompiler(context, this);
@@ -209,7 +210,7 @@ public final class OperatorFactory implements Portioning.Factory {
     if (RowTurns.matter(plan, context)) {
       return RowTurns.inBatches(plan, this);
     }
-    Operator divided = portioning.start(plan, this);
+    Operator divided = portioning.isOfPortion() ? portioning.givenRows(plan) : inPortions(plan);
     if (divided != null) {
       return divided;
     }
@@ -233,8 +234,15 @@ public final class OperatorFactory implements Portioning.Factory {
   @Override
   public Operator sorted(PhysicalPlan.Sort sort) {
     // Portions would measure the sort a second time.
-    Operator divided = context.measures() == null ? portioning.start(sort, this) : null;
+    Operator divided = context.measures() == null ? inPortions(sort) : null;
     return divided != null ? divided : ChunkRounds.orAtOnce(sort, this);
+  }
+
+  private @Nullable Operator inPortions(PhysicalPlan plan) {
+    SharedPortions portions = portioning.start(plan, List.of(), this);
+    return portions == null
+        ? null
+        : portions.owning(SpreadScanOperator.inOrder(plan, portions, this));
   }
 
   @Override
@@ -243,8 +251,8 @@ public final class OperatorFactory implements Portioning.Factory {
   }
 
   @Override
-  public PortionSource prepare(PhysicalPlan source) {
-    return new SharedInput(source, this, List.of(), null);
+  public PortionSource prepare(PhysicalPlan source, List<KeyFilter> filters) {
+    return new SharedInput(source, this, filters, null);
   }
 
   private Operator operator(PhysicalPlan plan) {

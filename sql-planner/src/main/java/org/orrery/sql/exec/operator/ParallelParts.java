@@ -1,18 +1,15 @@
 package org.orrery.sql.exec.operator;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.SharedWork;
-import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.ScanSplits;
-import org.orrery.storage.api.cluster.ScanNodes;
+import org.orrery.sql.exec.spread.PartReader;
+import org.orrery.sql.exec.spread.RemoteParts;
 
 /** Reads a scan or a window that proves large in parts, each by a thread of the compute pool. */
 final class ParallelParts {
@@ -48,7 +45,7 @@ final class ParallelParts {
       ScanSplits splits = input.splits();
       return splits == null || !isDivisible
           ? List.of(reader.apply(input.start()))
-          : read(input::start, factory.context(), splits, reader);
+          : HelpingThreads.read(input::start, factory.context(), splits, reader);
     }
   }
 
@@ -58,53 +55,13 @@ final class ParallelParts {
     if (work == null) {
       return reader.read(input.start());
     }
-    ExecutionContext context = input.factory().context();
-    ScanSpread spread = context.session(ScanSpread.class);
-    ScanNodes nodes = spread.nodes();
-    if (nodes == null || input.splits() == null) {
-      return reader.merge(read(input::start, context, work, reader::read));
+    RemoteParts<T> remote = RemoteParts.of(input, reader);
+    if (remote == null) {
+      return reader.merge(
+          HelpingThreads.read(input::start, input.factory().context(), work, reader::read));
     }
-    try (var remote = new RemoteParts<>(input, reader, spread, nodes)) {
+    try (remote) {
       return remote.readAll();
-    }
-  }
-
-  /**
-   * Runs chains of operators over one source to their end, a chain for each thread.
-   *
-   * @param start makes a chain
-   * @param work what the chains read
-   */
-  static <T> List<T> read(
-      Supplier<Operator> start,
-      ExecutionContext context,
-      SharedWork work,
-      Function<Operator, T> reader) {
-    try (var threads = new HelpingThreads<T>(context)) {
-      work.onMuch(() -> threads.ask(() -> part(start, work, reader)));
-      try {
-        var results = new ArrayList<T>();
-        results.add(reader.apply(start.get()));
-        results.addAll(threads.results());
-        return results;
-      } finally {
-        // After an error the others must end, and close what they read, before the snapshot may go.
-        work.close();
-      }
-    }
-  }
-
-  private static <T> T part(
-      Supplier<Operator> start, SharedWork work, Function<Operator, T> reader) {
-    boolean isDone = false;
-    try {
-      T part = reader.apply(start.get());
-      isDone = true;
-      return part;
-    } finally {
-      if (!isDone) {
-        work.close();
-      }
     }
   }
 }

@@ -26,6 +26,7 @@ import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.spread.PartReader;
 import org.orrery.sql.exec.top.EndTimes;
 import org.orrery.sql.exec.top.Guesses;
 import org.orrery.sql.exec.top.JoinedSizes;

@@ -28,6 +28,7 @@ import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.spread.UnfinishedJoins;
 import org.orrery.sql.exec.stream.FilterOperator;
 
 /**

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
@@ -23,6 +24,8 @@ import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.portion.PortionRows;
 import org.orrery.sql.exec.portion.PortionSource;
+import org.orrery.sql.exec.portion.SharedPortions;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.KeyTuples;
@@ -33,6 +36,8 @@ import org.orrery.sql.exec.scan.SystemScanOperator;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.sort.SortOperator;
+import org.orrery.sql.exec.spread.SpreadInput;
+import org.orrery.sql.exec.spread.UnfinishedJoins;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
@@ -44,12 +49,12 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
  * A plan that is ready to be read, where possible by several threads that share a scan, a union of
- * scans, or a window. Between that and the readers there may be filters, projections, joins, and
- * functions that give sets.
+ * scans, a window, or portions. Between that and the readers there may be filters, projections,
+ * joins, and functions that give sets.
  *
  * <p>Preparing goes from the top down, since {@link PreparedJoins} narrow the plan below them.
  */
-final class SharedInput implements PortionSource {
+final class SharedInput implements PortionSource, SpreadInput {
 
   /** A smaller table is read before further readers could help. */
   static final int LARGE_ROWS_MIN = 1 << 17;
@@ -64,6 +69,9 @@ final class SharedInput implements PortionSource {
 
   private final Chain top;
   private SettledSubqueries.@Nullable Awaited awaited;
+
+  /** The portions that the plan was prepared with. */
+  private final List<SharedPortions> portions = new ArrayList<>(0);
 
   /**
    * The operators from a node down.
@@ -112,6 +120,14 @@ final class SharedInput implements PortionSource {
         close();
       }
     }
+  }
+
+  /** A plan that is read in the order of its portions, which stay the caller's. */
+  SharedInput(PhysicalPlan plan, SharedPortions all, OperatorFactory factory) {
+    this.joins = new PreparedJoins(this, plan, null, factory);
+    this.plan = plan;
+    this.factory = factory;
+    this.top = new Chain(all::reader, all);
   }
 
   private boolean mayShare() {
@@ -215,16 +231,33 @@ final class SharedInput implements PortionSource {
 
   /** The {@link #work} if it is a scan that nobody has begun; else null. */
   @Nullable ScanSplits splits() {
-    return !joins.hasBegun() && top.work instanceof ScanSplits splits ? splits : null;
+    return unbegunWork() instanceof ScanSplits splits ? splits : null;
+  }
+
+  @Override
+  public @Nullable SharedWork unbegunWork() {
+    return joins.hasBegun() ? null : top.work;
+  }
+
+  @Override
+  public boolean isTurned() {
+    return joins.isTurned();
+  }
+
+  @Override
+  public List<RowStore> tables() {
+    List<RowStore> below = top.work instanceof SharedPortions all ? all.tables() : List.of();
+    return Stream.concat(joins.tables().stream(), below.stream()).toList();
+  }
+
+  @Override
+  public void holdBack(UnfinishedJoins unfinished) {
+    joins.holdBack(unfinished);
   }
 
   @Override
   public @Nullable ScanSplits plannedSplits() {
     return joins.isTurned() || awaited != null ? null : splits();
-  }
-
-  PreparedJoins joins() {
-    return joins;
   }
 
   /** Whether a top-N lets the scan skip rows. */
@@ -237,12 +270,13 @@ final class SharedInput implements PortionSource {
     bound = null;
   }
 
-  OperatorFactory factory() {
+  @Override
+  public OperatorFactory factory() {
     return factory;
   }
 
-  /** The nodes of a plan that has {@link #splits}, down to the scan. */
-  List<PhysicalPlan> links() {
+  @Override
+  public List<PhysicalPlan> links() {
     return Pipelines.links(plan);
   }
 
@@ -268,10 +302,16 @@ final class SharedInput implements PortionSource {
             () -> factory.create(new PhysicalPlan.Values(List.of(), plan.types())), null);
       }
     }
-    Operator divided =
-        filters.isEmpty() && bound == null ? factory.portioning.start(plan, factory) : null;
+    SharedPortions divided =
+        bound == null ? factory.portioning.start(plan, filters, factory) : null;
     if (divided != null) {
-      return new Chain(() -> divided, null);
+      portions.add(divided);
+      return new Chain(
+          () ->
+              divided.isUnordered()
+                  ? divided.reader()
+                  : SpreadScanOperator.inOrder(plan, divided, factory),
+          divided);
     }
     ExecutionContext context = factory.context();
     long begin = context.measures() == null ? 0 : context.clock().nanos();
@@ -460,6 +500,7 @@ final class SharedInput implements PortionSource {
   /** Frees what the joins hold, after all readers have ended. */
   @Override
   public void close() {
+    portions.forEach(SharedPortions::release);
     joins.close();
     if (awaited != null) {
       awaited.close();

@@ -1,7 +1,6 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
@@ -13,22 +12,24 @@ import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.portion.SharedPortions;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.spread.PartReader;
+import org.orrery.sql.exec.spread.RemoteParts;
+import org.orrery.sql.exec.spread.Sample;
 import org.orrery.sql.exec.top.LeadingRows;
 
 /**
  * A table scan on a cluster whose rows are passed on, maybe through joins. When few of many rows
  * have come out, other nodes search the rest. Their rows come after this node's. Below a window
- * that wants the first rows of its partitions, they send only their {@link LeadingRows}.
+ * that wants the first rows of its partitions, they send only their {@link LeadingRows}. The rows
+ * of portions are shared likewise, and keep their order.
  */
 final class SpreadScanOperator implements Operator, PartReader<RowStore> {
-  /** Sending a value costs about as much as reading this many. */
-  private static final int SENT_VALUE_COST = 16;
-
   private final PhysicalPlan plan;
   private final OperatorFactory factory;
   private final ExecutionContext context;
@@ -60,6 +61,16 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
 
   private SharedInput prepare() {
     return new SharedInput(plan, factory, List.of(), null);
+  }
+
+  /** The rows of a plan's portions in their order, which other nodes help to compute. */
+  static Operator inOrder(PhysicalPlan plan, SharedPortions portions, OperatorFactory factory) {
+    if (!hasNodes(factory.context())) {
+      return portions.reader();
+    }
+    var rows = new SpreadScanOperator(plan, factory);
+    rows.input = new SharedInput(plan, portions, factory);
+    return rows;
   }
 
   /** Whether other nodes might help with a plan. A scan that looks its rows up needs no help. */
@@ -110,23 +121,17 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
 
   private Operator start() {
     input = input == null ? prepare() : input;
-    if (input.splits() != null) {
-      ScanSpread spread = context.session(ScanSpread.class);
-      remote = new RemoteParts<>(input, this, spread, Objects.requireNonNull(spread.nodes()));
+    remote = RemoteParts.of(input, this);
+    if (remote != null) {
       remote.watch();
     }
     return input.start();
   }
 
   @Override
-  public boolean isWorthSharing(long blocksRead) {
+  public boolean isWorthSharing(Sample sample) {
     long passing = leading == null ? kept : Math.min(kept, leading.passingCount());
-    return areFew(passing, plan, context.session(ScanSpread.class).blocksMin());
-  }
-
-  /** Whether sending so many rows of a plan costs less than reading so many blocks of columns. */
-  static boolean areFew(long rows, PhysicalPlan plan, long blocks) {
-    return rows * plan.types().size() * SENT_VALUE_COST <= blocks * Batch.ROWS_MAX;
+    return sample.paysForRows(passing * plan.types().size());
   }
 
   @Override
@@ -155,7 +160,9 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   @Override
   public RowStore readAll() {
     input = input == null ? prepare() : input;
-    return ParallelParts.read(input, this);
+    return input.work() instanceof SharedPortions
+        ? read(input.start())
+        : ParallelParts.read(input, this);
   }
 
   @Override

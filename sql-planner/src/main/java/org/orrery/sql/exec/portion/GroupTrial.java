@@ -12,7 +12,7 @@ import org.orrery.sql.exec.scan.ScanSplits;
 
 /**
  * Runs a plan over a grouping as a whole, which is best for few groups. If they soon prove many,
- * the grouping gives up before its first row, and the plan runs again in portions.
+ * the grouping gives up before its first row, and {@link SharedPortions} run the plan again.
  */
 public final class GroupTrial implements Operator {
   /** A grouping that has read one of so many parts of its table goes on. */
@@ -33,7 +33,7 @@ public final class GroupTrial implements Operator {
   private @Nullable Operator rows;
   private @Nullable ScanSplits splits;
   private long scannedBefore;
-  private boolean isDecided;
+  private volatile boolean isDecided;
   private volatile @Nullable CutScan cut;
 
   GroupTrial(SeparablePlan plan, long portionRows, Portioning.Factory factory) {
@@ -59,7 +59,9 @@ public final class GroupTrial implements Operator {
       isDecided = true;
       ExecutionContext context = factory.context();
       CutScan found =
-          splits == null ? null : CutScan.of(plan, splits, portionRows, context.access());
+          splits == null || splits.hasPieces()
+              ? null
+              : CutScan.of(plan, splits, portionRows, context.access());
       if (found != null
           && found.portions().size() >= CutScan.PORTIONS_MIN
           && (context.scannedRows() - scannedBefore) * READ_DIVISOR < found.rows()) {
@@ -74,12 +76,24 @@ public final class GroupTrial implements Operator {
     splits = source.plannedSplits();
   }
 
-  /** Storage may give only the first rows of keys, which are few for each group. */
   private boolean areMany(long groupCount, long rowCount) {
     return groupCount >= PORTIONS_OF_GROUPS * portionRows
-        || (2 * groupCount >= portionRows
-            && rowCount <= ROWS_A_GROUP_MAX * groupCount
-            && plan.scan().indexes().firstOf() == null);
+        || (2 * groupCount >= portionRows && haveFewRows(groupCount, rowCount));
+  }
+
+  /** Storage may give only the first rows of keys, which are few for each group. */
+  private boolean haveFewRows(long groupCount, long rowCount) {
+    return rowCount <= ROWS_A_GROUP_MAX * groupCount && plan.scan().indexes().firstOf() == null;
+  }
+
+  /** Whether groups that go on like these will end the trial, so that no node should begin. */
+  public boolean mayEnd(long groupCount, long rowCount) {
+    return isGivenUp() || (!isDecided && haveFewRows(groupCount, rowCount));
+  }
+
+  /** The portions, if the grouping has given up. */
+  @Nullable CutScan cut() {
+    return cut;
   }
 
   /** Whether the grouping must give no rows. */
@@ -96,18 +110,15 @@ public final class GroupTrial implements Operator {
     scannedBefore = context.scannedRows();
     rows = factory.with(context, Portioning.of(this)).create(plan.plan());
     Batch first = rows.next();
-    CutScan portions = cut;
-    if (portions == null) {
+    if (!isGivenUp()) {
       return first;
     }
     Invariant.check(first == null, "a separable plan makes rows of no groups");
-    rows.close();
     PlanMeasures measures = context.measures();
     if (measures != null) {
       measures.forget(plan.plan());
     }
-    rows = new PortionOperator(plan, _ -> portions, factory);
-    return rows.next();
+    return null;
   }
 
   @Override

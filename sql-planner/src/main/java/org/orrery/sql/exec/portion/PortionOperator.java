@@ -1,27 +1,23 @@
 package org.orrery.sql.exec.portion;
 
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
-import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.Portion;
 
 /**
  * Gives the rows of a plan portion by portion. In each round, all free threads compute some
- * portions and keep their rows. No thread works between two calls.
+ * portions and keep their rows. No thread works between two calls. Once other readers take portions
+ * too, each computes its own and keeps no rows.
  */
 final class PortionOperator implements Operator {
   /** What a row may take in the operators of its portion. */
@@ -33,14 +29,12 @@ final class PortionOperator implements Operator {
   /** All threads sort a larger portion together, since its result could not be kept. */
   private static final int OWN_ROWS_MAX = 1 << 20;
 
-  private final SeparablePlan whole;
-  private final Function<ScanSplits, @Nullable CutScan> cutter;
-  private final Portioning.Factory factory;
+  private final SharedPortions portions;
+  private final boolean isHelper;
   private final ExecutionContext context;
-  private final PhysicalPlan plan;
-  private @Nullable PortionSource source;
-  private List<Supplier<Operator>> portions = List.of();
-  private double rowsAPortion;
+  private boolean hasBegun;
+  private boolean isOneOfSeveral;
+  private @Nullable Operator whole;
 
   /** In the order of the portions. During a round, this object's lock guards it and the counts. */
   private final Queue<Run> begun = new ArrayDeque<>();
@@ -49,41 +43,30 @@ final class PortionOperator implements Operator {
   private int roundEnd;
   private long roundBytesLeft;
 
-  /** {@code cutter} gives null if all rows are one portion. */
-  PortionOperator(
-      SeparablePlan whole,
-      Function<ScanSplits, @Nullable CutScan> cutter,
-      Portioning.Factory factory) {
-    this.whole = whole;
-    this.cutter = cutter;
-    this.factory = factory;
-    this.context = factory.context();
-    this.plan = whole.overGivenRows(context.measures());
-  }
-
-  private void prepare() {
-    PortionSource rows = factory.prepare(whole.source());
-    source = rows;
-    ScanSplits splits = rows.plannedSplits();
-    CutScan cut = splits == null || splits.request() == null ? null : cutter.apply(splits);
-    if (splits == null || cut == null) {
-      portions = List.of(rows::start);
-      return;
-    }
-    splits.begin();
-    portions = Each.mapped(cut.portions(), each -> () -> new PortionRows(rows, splits, each));
-    rowsAPortion = cut.rows() / portions.size();
+  PortionOperator(SharedPortions portions, boolean isHelper, ExecutionContext context) {
+    this.portions = portions;
+    this.isHelper = isHelper;
+    this.isOneOfSeveral = isHelper;
+    this.context = context;
   }
 
   @Override
   public @Nullable Batch next() {
-    if (source == null) {
-      prepare();
-    }
-    while (!begun.isEmpty() || begunCount < portions.size()) {
-      if (begun.isEmpty()) {
-        round();
+    if (!hasBegun) {
+      if (isHelper && !portions.admitsHelper()) {
+        return null;
       }
+      hasBegun = true;
+      whole = portions.nextWhole();
+    }
+    for (; whole != null; whole = portions.nextWhole()) {
+      Batch batch = whole.next();
+      if (batch != null) {
+        return batch;
+      }
+      whole.close();
+    }
+    while (!begun.isEmpty() || begin()) {
       Batch batch = begun.element().next();
       if (batch != null) {
         return batch;
@@ -93,19 +76,33 @@ final class PortionOperator implements Operator {
     return null;
   }
 
-  /** Rounds grow, and the first computes little ahead, since the reader may want few rows. */
-  private void round() {
-    double portionBytes = ROW_BYTES * rowsAPortion + KEPT_BYTES_MAX;
+  /** Begins further portions; false when none is left. */
+  private boolean begin() {
+    long rows = portions.rowsOf(1);
+    double portionBytes = (double) ROW_BYTES * rows + KEPT_BYTES_MAX;
     int threads =
-        Math.clamp((long) (context.memory().freeBytes() / portionBytes), 1, context.threadCount());
-    if (threads == 1
-        || portions.size() == 1
-        || (rowsAPortion > OWN_ROWS_MAX && Pipelines.isOverSort(plan))) {
-      begun.add(new Run(portions.get(begunCount++)));
-      return;
+        rows > OWN_ROWS_MAX && Pipelines.isOverSort(portions.plan())
+            ? 1
+            : Math.clamp(
+                (long) (context.memory().freeBytes() / portionBytes), 1, context.threadCount());
+    if (!isHelper && begunCount > 0) {
+      isOneOfSeveral = portions.share(threads);
     }
-    long keptBytes = begunCount == 0 ? 0 : KEPT_BYTES_MAX;
-    roundEnd = Math.min(portions.size(), begunCount + Math.max(threads, begunCount));
+    if (threads > 1 && !isOneOfSeveral && portions.rowsLeft() > 0) {
+      round(threads);
+    } else {
+      Run run = beginNext();
+      if (run != null && isOneOfSeveral) {
+        run.own.keepToOneThread();
+      }
+    }
+    return !begun.isEmpty();
+  }
+
+  /** Rounds grow, and the first computes little ahead, since the reader may want few rows. */
+  private void round(int threads) {
+    long keptBytes = begunCount == 0 && !portions.isUnordered() ? 0 : KEPT_BYTES_MAX;
+    roundEnd = begunCount + Math.max(threads, begunCount);
     roundBytesLeft = threads * KEPT_BYTES_MAX;
     HelpingThreads.deal(context, threads, () -> _ -> computeSome(keptBytes));
   }
@@ -123,11 +120,17 @@ final class PortionOperator implements Operator {
 
   private synchronized @Nullable Run take(long bytesOfLast) {
     roundBytesLeft -= bytesOfLast;
-    if (begunCount >= roundEnd || roundBytesLeft <= 0) {
+    return begunCount >= roundEnd || roundBytesLeft <= 0 ? null : beginNext();
+  }
+
+  private @Nullable Run beginNext() {
+    Portion portion = portions.take();
+    if (portion == null) {
       return null;
     }
-    var run = new Run(portions.get(begunCount++));
+    var run = new Run(portion);
     begun.add(run);
+    begunCount++;
     return run;
   }
 
@@ -137,20 +140,20 @@ final class PortionOperator implements Operator {
 
   @Override
   public void close() {
-    begunCount = portions.size();
     begun.forEach(Run::close);
     begun.clear();
-    if (source != null) {
-      source.close();
+    if (whole != null) {
+      whole.close();
+      whole = null;
     }
   }
 
   /** The plan over one portion. The session's thread goes on where another thread has stopped. */
   private final class Run implements Operator {
-    private final Supplier<Operator> portion;
+    private final Portion portion;
     private final ExecutionContext own = context.ofReader();
     private final QueryMemory.Share memory = context.memory().share("A result");
-    private final RowStore kept = new RowStore(plan.types());
+    private final RowStore kept = new RowStore(portions.plan().types());
     private RowStore.@Nullable Reader reader;
     private @Nullable Operator rest;
     private boolean isAtEnd;
@@ -158,7 +161,7 @@ final class PortionOperator implements Operator {
     /** Comes after the kept rows, so a reader that stops before never meets it. */
     private @Nullable OrreryException error;
 
-    Run(Supplier<Operator> portion) {
+    Run(Portion portion) {
       this.portion = portion;
     }
 
@@ -185,7 +188,7 @@ final class PortionOperator implements Operator {
     private @Nullable Batch computeNext() {
       context.checkCancelled();
       if (rest == null) {
-        rest = factory.with(own, Portioning.over(portion)).create(plan);
+        rest = portions.start(portion, own);
       }
       Batch batch = rest.next();
       if (batch == null) {

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.portion;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.ScanSplits;
 
 /** Filters, projections and joins over a scan, prepared once for all portions. */
@@ -11,6 +13,9 @@ public interface PortionSource extends AutoCloseable {
 
   /** What the scan at the bottom reads, if any number of readers may start; else null. */
   @Nullable ScanSplits plannedSplits();
+
+  /** The right inputs of the joins, from the top down. */
+  List<RowStore> tables();
 
   @Override
   void close();

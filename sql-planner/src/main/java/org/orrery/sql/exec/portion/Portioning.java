@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.portion;
 
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.ExecutionContext;
@@ -8,18 +9,25 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.Portion;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.cluster.ScanNodes;
 
 /**
  * Decides for one factory of operators which plans run in portions. Each portion and each {@link
  * GroupTrial} has a factory of its own.
  */
 public final class Portioning {
+  /** With more other nodes, none keeps all chunks. */
+  private static final int OTHER_KEEPERS = 2;
+
   private final @Nullable Supplier<Operator> given;
   private final @Nullable GroupTrial trial;
+  private final @Nullable Dealt dealt;
 
   /** The scan that could not be cut last. Each node above it would ask again. */
   private PhysicalPlan.@Nullable TableScan uncut;
@@ -29,26 +37,36 @@ public final class Portioning {
     /** The factory of a portion or a trial. */
     Operators with(ExecutionContext context, Portioning portioning);
 
-    /** Reads the right inputs of a plan's joins. */
-    PortionSource prepare(PhysicalPlan source);
+    /** Reads the right inputs of a plan's joins. Rows that fail the filters may be left out. */
+    PortionSource prepare(PhysicalPlan source, List<KeyFilter> filters);
   }
 
-  private Portioning(@Nullable Supplier<Operator> given, @Nullable GroupTrial trial) {
+  /** The node of a fragment that runs in portions, and those that the leader has dealt. */
+  private record Dealt(PhysicalPlan plan, CutScan cut) {}
+
+  private Portioning(
+      @Nullable Supplier<Operator> given, @Nullable GroupTrial trial, @Nullable Dealt dealt) {
     this.given = given;
     this.trial = trial;
+    this.dealt = dealt;
   }
 
   /** For the factory of a whole plan. */
   public static Portioning ofWhole() {
-    return new Portioning(null, null);
+    return new Portioning(null, null, null);
+  }
+
+  /** For the factory of a fragment, one node of which runs for portions of about so many rows. */
+  public static Portioning ofFragment(PhysicalPlan plan, List<Portion> portions, long rows) {
+    return new Portioning(null, null, new Dealt(plan, new CutScan(portions, (double) rows)));
   }
 
   static Portioning over(Supplier<Operator> given) {
-    return new Portioning(given, null);
+    return new Portioning(given, null, null);
   }
 
   static Portioning of(GroupTrial trial) {
-    return new Portioning(null, trial);
+    return new Portioning(null, trial, null);
   }
 
   /**
@@ -78,18 +96,29 @@ public final class Portioning {
     return trial != null && trial.plan().lowest() == node ? trial : null;
   }
 
+  /** The rows of the portion, if a node stands for them; else null. */
+  public @Nullable Operator givenRows(PhysicalPlan plan) {
+    return given != null && plan instanceof PhysicalPlan.WorkTable ? given.get() : null;
+  }
+
   /**
-   * The rows of a plan; null if it is to run as a whole. The operator holds nothing before it is
-   * read.
+   * The portions of a plan, which the caller releases; null if it is to run as a whole. Without
+   * filters they hold nothing before they are read.
+   *
+   * @param filters rows that fail them may be left out
    */
   @SuppressWarnings("ReferenceEquality") // The node itself.
-  public @Nullable Operator start(PhysicalPlan plan, Factory factory) {
-    if (given != null) {
-      return plan instanceof PhysicalPlan.WorkTable ? given.get() : null;
+  public @Nullable SharedPortions start(
+      PhysicalPlan plan, List<KeyFilter> filters, Factory factory) {
+    if (dealt != null && dealt.plan == plan) {
+      CutScan cut = dealt.cut;
+      return new SharedPortions(SeparablePlan.ofFragment(plan), filters, _ -> cut, factory);
     }
     ExecutionContext context = factory.context();
     PhysicalPlan.TableScan scan =
-        context.isParallelSafe() && context.hasTables() ? SeparablePlan.scanOf(plan) : null;
+        given == null && context.isParallelSafe() && context.hasTables()
+            ? SeparablePlan.scanOf(plan)
+            : null;
     if (scan == null
         || scan == uncut
         || (scan.withRowIds() && !context.mayRowsMove())
@@ -102,32 +131,51 @@ public final class Portioning {
       uncut = scan;
       return null;
     }
-    SeparablePlan separable = SeparablePlan.of(plan, scan);
-    if (separable == null || (spread.nodes() != null && separable.suitsNodes())) {
+    SeparablePlan separable = SeparablePlan.of(plan);
+    if (separable == null) {
       return null;
     }
-    Operator rows =
-        separable.folds()
-            ? new GroupTrial(separable, portionRows, factory)
-            : inPortions(separable, portionRows, factory);
-    uncut = rows == null ? scan : uncut;
-    return rows;
+    ScanNodes nodes = spread.nodes();
+    boolean foldsOnKeepers = nodes != null && separable.foldsOnKeepers(context);
+    if (separable.folds() && (nodes == null || foldsOnKeepers)) {
+      return filters.isEmpty()
+          ? new SharedPortions(new GroupTrial(separable, portionRows, factory), factory)
+          : null;
+    }
+    if (nodes != null
+        && (foldsOnKeepers || separable.maySift())
+        && nodes.others().size() > OTHER_KEEPERS) {
+      // Portions would have to fetch what the keepers can read beside the data.
+      return null;
+    }
+    SharedPortions portions = inPortions(separable, filters, portionRows, factory);
+    uncut = portions == null ? scan : uncut;
+    return portions;
   }
 
-  private static @Nullable Operator inPortions(
-      SeparablePlan plan, long portionRows, Factory factory) {
-    if (plan.scan().indexes().firstOf() != null || (plan.hasJoins() && !plan.hasSortedKey())) {
+  private static @Nullable SharedPortions inPortions(
+      SeparablePlan plan, List<KeyFilter> filters, long portionRows, Factory factory) {
+    if (plan.scan().indexes().firstOf() != null
+        || (plan.hasJoins() && !(plan.hasSortedKey() && filters.isEmpty()))) {
       return null;
     }
     TableAccess access = factory.context().access();
     ScanSplits splits = TableScanOperator.splits(plan.scan(), factory);
-    if (plan.hasJoins()) {
-      // The keys of the joins may leave few rows, so these are cut later.
-      return CutScan.manyRows(splits, portionRows, access) == 0
-          ? null
-          : new PortionOperator(plan, left -> CutScan.of(plan, left, portionRows, access), factory);
+    if (!plan.hasJoins() && filters.isEmpty()) {
+      CutScan cut = CutScan.of(plan, splits, portionRows, access);
+      return cut == null ? null : new SharedPortions(plan, filters, _ -> cut, factory);
     }
-    CutScan cut = CutScan.of(plan, splits, portionRows, access);
-    return cut == null ? null : new PortionOperator(plan, _ -> cut, factory);
+    if (CutScan.manyRows(splits, portionRows, access) == 0) {
+      return null;
+    }
+    // The keys of joins may leave few rows, so these are cut once the keys are known.
+    var portions =
+        new SharedPortions(
+            plan, filters, left -> CutScan.of(plan, left, portionRows, access), factory);
+    if (filters.isEmpty() || portions.cut()) {
+      return portions;
+    }
+    portions.release();
+    return null;
   }
 }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.plan.Expr;
@@ -97,10 +98,9 @@ record SeparablePlan(
   }
 
   /** Null unless a column separates the rows, and any thread may run the plan. */
-  static @Nullable SeparablePlan of(PhysicalPlan plan, PhysicalPlan.TableScan scan) {
+  static @Nullable SeparablePlan of(PhysicalPlan plan) {
     List<PhysicalPlan> links = Pipelines.links(plan);
-    List<PhysicalPlan> collecting =
-        Each.kept(links.subList(0, links.size() - 1), SeparablePlan::collects);
+    List<PhysicalPlan> collecting = collecting(links);
     var keys = new ArrayList<Key>();
     int width = collecting.getFirst().types().size();
     for (int column = 0; column < width; column++) {
@@ -109,19 +109,54 @@ record SeparablePlan(
         keys.add(key);
       }
     }
+    return keys.isEmpty()
+            || (collecting.getLast() instanceof PhysicalPlan.Window window
+                && window.first() != null)
+            || !Each.all(links, SeparablePlan::runsOnAnyThread)
+        ? null
+        : withKeys(links, keys);
+  }
+
+  /** A plan that the leader has found separable, and has cut. */
+  static SeparablePlan ofFragment(PhysicalPlan plan) {
+    return withKeys(Pipelines.links(plan), List.of());
+  }
+
+  private static SeparablePlan withKeys(List<PhysicalPlan> links, List<Key> keys) {
+    List<PhysicalPlan> collecting = collecting(links);
     PhysicalPlan lowest = collecting.getLast();
-    if (keys.isEmpty()
-        || (lowest instanceof PhysicalPlan.Window window && window.first() != null)
-        || !Each.all(links, SeparablePlan::runsOnAnyThread)) {
-      return null;
-    }
     PhysicalPlan above = collecting.get(Math.max(0, collecting.size() - 2));
     return new SeparablePlan(
-        plan,
+        links.getFirst(),
         above instanceof PhysicalPlan.DistinctOn ? above : lowest,
         Plans.inputs(lowest).getFirst(),
-        scan,
+        (PhysicalPlan.TableScan) links.getLast(),
         keys);
+  }
+
+  private static List<PhysicalPlan> collecting(List<PhysicalPlan> links) {
+    return Each.kept(links.subList(0, links.size() - 1), SeparablePlan::collects);
+  }
+
+  /** The column of the source whose rows alone make the rows with a value of a column; else -1. */
+  @SuppressWarnings("ReferenceEquality") // The node itself.
+  int sourceColumn(int column) {
+    int at = column;
+    for (PhysicalPlan node = plan;
+        node != source && at >= 0;
+        node = Plans.inputs(node).getFirst()) {
+      at =
+          switch (node) {
+            case PhysicalPlan.Filter _, PhysicalPlan.Sort _ -> at;
+            case PhysicalPlan.Project project -> Pipelines.input(project.expressions().get(at));
+            case PhysicalPlan.Window window -> KeySources.key(window, at);
+            case PhysicalPlan.HashAggregate groups -> KeySources.key(groups, at);
+            case PhysicalPlan.DistinctOn first -> KeySources.key(first, at);
+            case GapFill filling -> KeySources.key(filling, at);
+            default -> -1;
+          };
+    }
+    return at;
   }
 
   /**
@@ -266,14 +301,19 @@ record SeparablePlan(
     return copy;
   }
 
-  /** Whether other nodes of a cluster might group, join or filter the rows. */
-  boolean suitsNodes() {
-    Expr filter = scan.filter();
-    return folds()
-        || hasJoins()
+  /** Whether other nodes can compute the lowest node over any pieces of the scan. */
+  boolean foldsOnKeepers(ExecutionContext context) {
+    return lowest instanceof PhysicalPlan.DistinctOn
         || (lowest instanceof PhysicalPlan.HashAggregate groups
             && Each.all(
-                groups.calls(), call -> GroupedCall.isMergeable(call, groups.input().types())))
+                groups.calls(),
+                call -> GroupedCall.isPortable(call, groups.input().types(), context)));
+  }
+
+  /** Whether joins or a filter may leave few rows, which the keepers of the chunks would find. */
+  boolean maySift() {
+    Expr filter = scan.filter();
+    return hasJoins()
         || (filter != null
             && !Exprs.inputs(filter).stream()
                 .allMatch(column -> scan.table().isTime(scan.columns().get(column))));

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.scan;
 
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 
 /**
@@ -14,6 +16,14 @@ import org.orrery.storage.api.ScanRequest;
 public record Portion(int column, @Nullable Object low, @Nullable Object end) {
   boolean isOfNulls() {
     return low == null && end == null;
+  }
+
+  /** Opens its rows among those of a request; null when there are none. */
+  public @Nullable ScanCursor open(
+      ScanRequest all, Function<ScanRequest, @Nullable ScanCursor> storage) {
+    ScanRequest narrow = of(all);
+    ScanCursor more = narrow == null ? null : storage.apply(narrow);
+    return more == null ? null : new PortionCursor(more, this);
   }
 
   /** What storage is asked for, which may give more; null when no row is in the portion. */

@@ -72,6 +72,8 @@ public final class ScanSplits implements SharedWork {
   /** The only rows that are given; null for all. */
   private @Nullable Portion portion;
 
+  private @Nullable Function<Portion, List<Opener>> dealtPortions;
+
   /** The range of time around all splits that were given. */
   private long givenStart = Long.MAX_VALUE;
 
@@ -83,7 +85,7 @@ public final class ScanSplits implements SharedWork {
   /** What must hold before there is a second reader; null once it has held. */
   private @Nullable BooleanSupplier mayShare;
 
-  private @Nullable Runnable spread;
+  private @Nullable BooleanSupplier spread;
 
   /** Several threads count without a lock: it only has to be about right. */
   private long loadedForSpread;
@@ -348,14 +350,14 @@ public final class ScanSplits implements SharedWork {
   }
 
   /**
-   * Has {@code action} run, once, by the reader who finds that the scan reads so many blocks of
-   * columns.
+   * Has {@code action} run by the reader who finds that the scan reads so many blocks of columns.
+   * Until it says true, it runs again each time that twice as many were read.
    *
    * @param awayReads null unless the readers take all rows. Then the first splits predict the
    *     others, and the reads from other nodes that this counts weigh as blocks. So a scan that
    *     decodes next to nothing is shared too, before it has pulled much over the network.
    */
-  public void onVeryMuch(long blocks, @Nullable LongSupplier awayReads, Runnable action) {
+  public void onVeryMuch(long blocks, @Nullable LongSupplier awayReads, BooleanSupplier action) {
     spread = action;
     blocksOfVeryMuch = blocks;
     this.awayReads = bound == null ? awayReads : null;
@@ -372,13 +374,16 @@ public final class ScanSplits implements SharedWork {
     if (!mayShare()) {
       return;
     }
-    Runnable action;
+    BooleanSupplier action;
     synchronized (this) {
       action = spread;
       spread = null;
     }
-    if (action != null) {
-      action.run();
+    if (action != null && !action.getAsBoolean()) {
+      synchronized (this) {
+        loadedBeforeLook = 2 * loadedForSpread;
+        spread = action;
+      }
     }
   }
 
@@ -425,17 +430,30 @@ public final class ScanSplits implements SharedWork {
   /** Splits for one reader of some of the rows. All portions count as one scan. Any thread. */
   public ScanSplits only(Portion rows) {
     ScanRequest narrow = rows.of(Objects.requireNonNull(request));
-    ScanRequest.ColumnRange times = narrow == null ? null : narrow.timeRange();
-    List<Split> chunks = narrow == null ? List.of() : all;
-    if (times != null) {
-      var wanted = new ScanRequest.Branch(List.of(times), List.of());
-      chunks = Each.kept(all, split -> !wanted.excludes(times.column(), split.chunk()));
-    }
-    var part = new ScanSplits(narrow, chunks, null, reads);
+    var part = new ScanSplits(narrow, chunksOf(rows), null, reads);
     part.portion = rows;
     part.hasBegun = true;
-
+    part.rowsOfChunks = rowsOfChunks;
+    if (dealtPortions != null && narrow != null) {
+      part.add(dealtPortions.apply(rows));
+    }
     return part;
+  }
+
+  /** The splits that may have rows of a portion. */
+  public List<Split> chunksOf(Portion rows) {
+    ScanRequest narrow = rows.of(Objects.requireNonNull(request));
+    ScanRequest.ColumnRange times = narrow == null ? null : narrow.timeRange();
+    if (times == null) {
+      return narrow == null ? List.of() : all;
+    }
+    var wanted = new ScanRequest.Branch(List.of(times), List.of());
+    return Each.kept(all, split -> !wanted.excludes(times.column(), split.chunk()));
+  }
+
+  /** Says what a node that has no splits reads for {@link #only}. */
+  public void addToPortions(Function<Portion, List<Opener>> dealt) {
+    dealtPortions = dealt;
   }
 
   /** Adds something to read after the splits. */
@@ -447,7 +465,7 @@ public final class ScanSplits implements SharedWork {
   }
 
   /** Whether the scan was cut up for several nodes. Its row ids mean nothing from then on. */
-  synchronized boolean hasPieces() {
+  public synchronized boolean hasPieces() {
     return pieces != null;
   }
 
@@ -552,7 +570,7 @@ public final class ScanSplits implements SharedWork {
     return reading;
   }
 
-  /** From now on adds the rows that this node reads to a map by chunk, under this object's lock. */
+  /** From now on adds the rows that this node reads to a concurrent map by chunk. */
   public synchronized void countInto(Map<Long, Long> rows) {
     rowsOfChunks = rows;
   }

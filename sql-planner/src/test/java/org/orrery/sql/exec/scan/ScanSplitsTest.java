@@ -42,6 +42,20 @@ class ScanSplitsTest {
     assertThat(sharedAfter).containsExactly(4);
   }
 
+  @Test
+  void sharingIsWeighedAgainWheneverTwiceAsMuchWasRead() {
+    var splits =
+        new ScanSplits(null, List.of(), null, new ScanSplits.Reads(new ReadCounters(), false));
+    var looks = new ArrayList<Long>();
+    splits.onVeryMuch(10, null, () -> looks.add(splits.blocksRead()) && looks.size() == 3);
+
+    for (int block = 0; block < 200; block++) {
+      splits.hasLoaded();
+    }
+
+    assertThat(looks).containsExactly(10L, 20L, 40L);
+  }
+
   @ParameterizedTest
   @CsvSource({"1000000, 16", "100000, 23", "1000,"})
   void otherThreadsHelpOnceManyRowsHaveTakenLong(long blockNanos, @Nullable Integer blocksBefore) {

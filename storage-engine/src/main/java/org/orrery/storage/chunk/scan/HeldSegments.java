@@ -117,9 +117,9 @@ public final class HeldSegments implements HeldScan {
   }
 
   @Override
-  public @Nullable ScanCursor openRest() {
+  public @Nullable ScanCursor openRest(ScanRequest wanted) {
     return hasRest
-        ? ChunkScan.open(version.withSegments(new SegmentView[0]), request, RowLookup.of(request))
+        ? ChunkScan.open(version.withSegments(new SegmentView[0]), wanted, RowLookup.of(wanted))
         : null;
   }
 

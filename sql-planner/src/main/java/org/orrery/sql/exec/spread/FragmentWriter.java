@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.spread;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,21 +19,24 @@ import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.storage.api.ScanRequest;
-import org.orrery.storage.api.SealedPiece;
 
 /**
- * Writes what another node needs to read a part of an operator's input; {@link FragmentRunner}
+ * Writes what another node needs to read a part of an operator's input; {@code FragmentRunner}
  * reads it.
  */
 final class FragmentWriter {
-  /** The right inputs of joins travel if they hold no more than this together. */
-  private static final long TABLE_BYTES_MAX = 8L << 20;
+  /** Rows travel to a node up to a part of the heap, within these limits. */
+  private static final int ROW_HEAP_DIVISOR = 64;
+
+  private static final long ROW_BYTES_MIN = 8L << 20;
+  private static final long ROW_BYTES_MAX = 64L << 20;
 
   /** A plan travels if it is no longer than this with its constants and parameters. */
   private static final long PLAN_BYTES_MAX = 8L << 20;
@@ -49,7 +52,7 @@ final class FragmentWriter {
   /** By the results of subqueries: equal subqueries with volatile calls have each their own. */
   private final IdentityHashMap<Expr, Expr> parameterOfResult = new IdentityHashMap<>();
 
-  private final byte[] head;
+  private final ByteSink head = new ByteSink(4096);
   private final int planHash;
 
   /**
@@ -60,7 +63,7 @@ final class FragmentWriter {
    * @throws OrreryException {@code 53200} when the heap has no room for the requests
    */
   FragmentWriter(
-      SharedInput input,
+      SpreadInput input,
       PartReader<?> reader,
       ScanRequest request,
       FunctionRegistry builtins,
@@ -68,8 +71,8 @@ final class FragmentWriter {
     ExecutionContext context = input.factory().context();
     this.expressions = input.factory().expressions();
     this.builtins = builtins;
-    List<RowStore> tables = input.joins().tables();
-    if (tables.stream().mapToLong(RowStore::retainedBytes).sum() > TABLE_BYTES_MAX) {
+    List<RowStore> tables = input.tables();
+    if (bytesOf(tables) > rowBytesMax()) {
       throw new NotPortable("a joined table is too large");
     }
     var fragment = new ByteSink(4096);
@@ -79,8 +82,7 @@ final class FragmentWriter {
                 reader.over(withWorkTables(input.links().getFirst(), 0)),
                 tables.stream().map(RowStore::types).toList(),
                 context.format()));
-    var sink = new ByteSink(4096);
-    var writer = new PortableWriter(sink, builtins, UnaryOperator.identity(), PLAN_BYTES_MAX);
+    var writer = new PortableWriter(head, builtins, UnaryOperator.identity(), PLAN_BYTES_MAX);
     byte[] plan = fragment.toByteArray();
     this.planHash = Arrays.hashCode(plan);
     writer.write(plan);
@@ -90,24 +92,32 @@ final class FragmentWriter {
             request.ranges(),
             context.transactionMicros(),
             context.statementMicros(),
-            Math.min(ANSWER_BYTES_MAX, context.memory().hashBytes() / nodeCount),
+            answerBytesMax(context, nodeCount),
             context.measures() != null));
-
-    tables.forEach(rows -> BatchBytes.writeAll(rows, sink));
-    if (sink.length() >= HeapGuard.REQUEST_BYTES_MIN) {
-      // The head, and for each node a request and its copy.
-      HeapGuard.require((1 + 2L * nodeCount) * sink.length());
+    head.ensure((int) bytesOf(tables));
+    tables.forEach(rows -> BatchBytes.writeAll(rows, head));
+    if (head.length() >= HeapGuard.REQUEST_BYTES_MIN) {
+      // For each node a request and its copy.
+      HeapGuard.require(2L * nodeCount * head.length());
     }
-    this.head = sink.toByteArray();
+  }
+
+  /** What the joined tables may hold together, and again the unsealed rows of a node's portions. */
+  static long rowBytesMax() {
+    return Math.clamp(HeapGuard.divisibleBytes() / ROW_HEAP_DIVISOR, ROW_BYTES_MIN, ROW_BYTES_MAX);
+  }
+
+  /** The longest answer of each of so many nodes. */
+  static long answerBytesMax(ExecutionContext context, int nodeCount) {
+    return Math.min(ANSWER_BYTES_MAX, context.memory().hashBytes() / nodeCount);
+  }
+
+  static long bytesOf(List<RowStore> tables) {
+    return tables.stream().mapToLong(RowStore::retainedBytes).sum();
   }
 
   private static PhysicalPlan withWorkTables(PhysicalPlan plan, int nextTable) {
     return switch (plan) {
-      case PhysicalPlan.Filter filter ->
-          new PhysicalPlan.Filter(withWorkTables(filter.input(), nextTable), filter.condition());
-      case PhysicalPlan.Project project ->
-          new PhysicalPlan.Project(
-              withWorkTables(project.input(), nextTable), project.expressions());
       case PhysicalPlan.HashJoin join ->
           join.with(
               withWorkTables(join.left(), nextTable + 1),
@@ -129,7 +139,7 @@ final class FragmentWriter {
               join.correlation(),
               join.condition());
       case PhysicalPlan.TableScan _ -> plan;
-      default -> throw new NotPortable("an operator needs all rows in one place");
+      default -> Plans.withInput(plan, withWorkTables(Plans.inputs(plan).getFirst(), nextTable));
     };
   }
 
@@ -138,12 +148,12 @@ final class FragmentWriter {
     return planHash;
   }
 
-  /** The request for one node. */
-  byte[] with(List<SealedPiece> pieces) {
+  /** The request for one node; see {@link Division.Share#parts}. */
+  byte[] with(Object parts) {
     var sink = new ByteSink(4096);
-    new PortableWriter(sink, builtins, UnaryOperator.identity()).write(pieces);
-    byte[] request = Arrays.copyOf(head, head.length + sink.length());
-    System.arraycopy(sink.array(), 0, request, head.length, sink.length());
+    new PortableWriter(sink, builtins, UnaryOperator.identity()).write(parts);
+    byte[] request = Arrays.copyOf(head.array(), head.length() + sink.length());
+    System.arraycopy(sink.array(), 0, request, head.length(), sink.length());
     return request;
   }
 

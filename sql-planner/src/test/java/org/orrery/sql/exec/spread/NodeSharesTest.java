@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.spread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.api.cluster.NodePaces;
 
@@ -35,7 +36,7 @@ class NodeSharesTest {
     }
 
     @Override
-    public @Nullable ScanCursor openRest() {
+    public @Nullable ScanCursor openRest(ScanRequest wanted) {
       return null;
     }
 
@@ -57,7 +58,8 @@ class NodeSharesTest {
   void keepersGetLikeSharesOfAllRows() {
     var random = new SplittableRandom(1);
     for (int stripesMax : new int[] {1, 5, 100}) {
-      var shares = new NodeShares("a", Set.of("b", "c", "d", "e"), new NodePaces(), 0);
+      var shares =
+          new NodeShares(new NodeWeights("a", Set.of("b", "c", "d", "e"), new NodePaces(), 0));
       long all = 0;
       for (long chunkId = 0; chunkId < 200; chunkId++) {
         int rows = 1 + random.nextInt(stripesMax * STRIPE_ROWS);
@@ -76,7 +78,7 @@ class NodeSharesTest {
 
   @Test
   void leaderGetsWhatNoKeeperCanRead() {
-    var shares = new NodeShares("a", Set.of("e"), new NodePaces(), 0);
+    var shares = new NodeShares(new NodeWeights("a", Set.of("e"), new NodePaces(), 0));
     shares.add(Held.of(1, 10), keepers(1));
     shares.add(Held.of(2, 20), keepers(2));
     shares.finish();
@@ -86,7 +88,7 @@ class NodeSharesTest {
   }
 
   private static NodeShares ofTwelveSmallSegments(NodePaces paces) {
-    var shares = new NodeShares("a", Set.of("b", "c"), paces, paces.tailOf(PLAN));
+    var shares = new NodeShares(new NodeWeights("a", Set.of("b", "c"), paces, paces.tailOf(PLAN)));
     for (int chunkId = 0; chunkId < 12; chunkId++) {
       shares.add(Held.of(chunkId, 11 * STRIPE_ROWS), keepers(0));
     }
@@ -144,6 +146,19 @@ class NodeSharesTest {
         .map(node -> rows(shares, node) / STRIPE_ROWS)
         .containsExactly(22L, 55L, 55L);
     assertThat(paces.tailOf(PLAN + 256)).isZero();
+  }
+
+  @Test
+  void leaderReadsMoreWhileOthersBuildTheirJoins() {
+    var paces = new NodePaces();
+    paces.learnTail(PLAN, -0.25);
+
+    NodeShares shares = ofTwelveSmallSegments(paces);
+
+    // The others begin when the leader has read 33 of the 132 stripes.
+    assertThat(keepers(0))
+        .map(node -> rows(shares, node) / STRIPE_ROWS)
+        .containsExactly(66L, 33L, 33L);
   }
 
   @Test

@@ -1,43 +1,45 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.spread;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.PlanMeasures.NodeWork;
+import org.orrery.sql.exec.fragment.FragmentWork;
 import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.ScanSpread;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.portion.SharedPortions;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
-import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanRequest;
-import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.api.cluster.ScanNodes;
 
 /**
- * Reads a scan with the help of other nodes. The scan begins here; once it proves large, what is
- * left is dealt to the nodes that keep it. The share of a node that fails, refuses or is late is
- * read here at the same snapshot, so errors are always this node's own.
+ * Reads a scan, or the portions of a plan, with the help of other nodes. The work begins here; once
+ * it proves large and help pays, what is left is dealt. The share of a node that fails, refuses or
+ * is late is read here at the same snapshot, so errors are always this node's own.
  */
-final class RemoteParts<T> implements AutoCloseable {
+public final class RemoteParts<T> implements AutoCloseable {
   /** Between two looks at a cancel and at the node, while an answer is awaited. */
   private static final long LOOK_NANOS = 20_000_000;
 
@@ -47,20 +49,22 @@ final class RemoteParts<T> implements AutoCloseable {
   /** A share that is cut further is over too soon to show this node's speed. */
   private static final double TIMED_PART_MIN = 0.75;
 
-  private final SharedInput input;
+  /** Nor do nodes show theirs if they begin later by more than this part of the work. */
+  private static final double TIMED_DELAY_MAX = 0.1;
+
+  private final SpreadInput input;
   private final PartReader<T> reader;
   private final ExecutionContext context;
-  private final ScanSplits splits;
+  private final Division division;
   private final ScanSpread spread;
   private final ScanNodes nodes;
 
   /** Filled by one of the threads that read, and used when they have all ended. */
-  private final List<HeldScan> held = new ArrayList<>();
-
   private final List<Sent> sent = new ArrayList<>();
+
   private final UnfinishedJoins unfinished = new UnfinishedJoins();
   private long sentNanos;
-  private @Nullable Deal deal;
+  private @Nullable Dealt dealt;
 
   /** Rows a nanosecond, by each node's own clock: a busy leader notices answers late. */
   private final Map<String, Double> speeds = new HashMap<>();
@@ -68,56 +72,99 @@ final class RemoteParts<T> implements AutoCloseable {
   /** When this node began, and the rows of each chunk that it has read. */
   private final long startNanos;
 
-  private final Map<Long, Long> ownRowsOfChunks = new HashMap<>();
+  private final Map<Long, Long> ownRowsOfChunks = new ConcurrentHashMap<>();
 
   private final Patience patience = new Patience();
 
   /** How many nodes were waited for. */
   private int awaited;
 
-  /** How the scan was shared. */
-  private record Deal(int planHash, NodeShares shares, int columnCount) {}
+  /** How the work was shared. */
+  private record Dealt(int planHash, Division.Deal deal, double ownPart, double delay) {}
 
-  private record Sent(String node, NodeShares.Share share, CompletableFuture<byte[]> answer) {}
-
-  RemoteParts(SharedInput input, PartReader<T> reader, ScanSpread spread, ScanNodes nodes) {
-    this.input = input;
-    this.reader = reader;
-    this.context = input.factory().context();
-    this.splits = Objects.requireNonNull(input.splits());
-    this.spread = spread;
-    this.nodes = nodes;
-    this.startNanos = context.clock().nanos();
-    splits.countInto(ownRowsOfChunks);
-  }
-
-  /** Has the scan dealt once it proves large, if that is worth it then. */
-  void watch() {
-    watch(null);
-  }
-
-  private void watch(@Nullable LongSupplier awayReads) {
-    ScanRequest request = splits.request();
-    // Terms are looked up, which costs less than asking a node. Row ids must come from one cursor.
-    if (request != null
-        && request.lookups().terms().isEmpty()
-        && !input.joins().isTurned()
-        && !Pipelines.readsRowIds(input.links())) {
-      splits.onVeryMuch(
-          spread.blocksMin(),
-          awayReads,
-          () -> {
-            if (reader.isWorthSharing(splits.blocksRead())) {
-              send(request);
-            }
-          });
+  private record Sent(Division.Share share, CompletableFuture<byte[]> answer) {
+    String node() {
+      return share.node();
     }
   }
 
+  private RemoteParts(
+      SpreadInput input,
+      PartReader<T> reader,
+      Division division,
+      ScanSpread spread,
+      ScanNodes nodes) {
+    this.input = input;
+    this.reader = reader;
+    this.context = input.factory().context();
+    this.division = division;
+    this.spread = spread;
+    this.nodes = nodes;
+    this.startNanos = context.clock().nanos();
+    division.countInto(ownRowsOfChunks);
+  }
+
+  /** For an input of which nothing was read; null when no other node can help. */
+  public static <T> @Nullable RemoteParts<T> of(SpreadInput input, PartReader<T> reader) {
+    ExecutionContext context = input.factory().context();
+    ScanSpread spread = context.session(ScanSpread.class);
+    ScanNodes nodes = spread.nodes();
+    if (nodes == null) {
+      return null;
+    }
+    Division division =
+        switch (input.unbegunWork()) {
+          case ScanSplits splits -> new PieceDivision(splits, context, nodes);
+          case SharedPortions portions -> new PortionDivision(portions, context, nodes);
+          case null, default -> null;
+        };
+    return division == null ? null : new RemoteParts<>(input, reader, division, spread, nodes);
+  }
+
+  /** Has the work dealt once it proves large, for a reader that passes rows on. */
+  public void watch() {
+    watch(false);
+  }
+
+  private void watch(boolean readsAll) {
+    // Row ids must come from one cursor.
+    if (!input.isTurned() && !Pipelines.readsRowIds(input.links())) {
+      division.watch(spread.blocksMin(), readsAll, this::look);
+    }
+  }
+
+  /** Deals the work if that pays; false if it may pay later. */
+  private boolean look(Sample sample) {
+    boolean isForced = spread.blocksMin() == 0;
+    if (!isForced && !reader.isWorthSharing(sample)) {
+      return false;
+    }
+    Set<String> others = nodes.paces().rested(nodes.others(), context.clock().nanos());
+    if (others.isEmpty()) {
+      return true;
+    }
+    long delay =
+        isForced ? 0 : Sample.delayNanos(FragmentWriter.bytesOf(input.tables()), others.size());
+    if (!sample.tellsOf(delay)) {
+      return false;
+    }
+    try {
+      if (!sample.paysAfter(delay)) {
+        throw new NotPortable("sending the joined tables would take too long");
+      }
+      send(others, sample.partOfRest(delay));
+    } catch (NotPortable | OrreryException e) {
+      if (e instanceof OrreryException error && error.state() != SqlState.OUT_OF_MEMORY) {
+        throw error;
+      }
+      note(new NodeWork(null, 0, 0, 0, 0, e.getMessage()));
+    }
+    return true;
+  }
+
   /** Reads and merges all parts. */
-  T readAll() {
-    long readsBefore = nodes.awayReads();
-    watch(() -> nodes.awayReads() - readsBefore);
+  public T readAll() {
+    watch(true);
     var parts = new ArrayList<>(readHere());
     for (Sent each = awaitNext(true); each != null; each = awaitNext(true)) {
       parts.addAll(partsOf(each));
@@ -126,17 +173,27 @@ final class RemoteParts<T> implements AutoCloseable {
     if (rest != null) {
       parts.add(reader.read(rest));
     }
-    // Looking first rows up shows no speed.
-    if (speeds.size() > 1 && Objects.requireNonNull(splits.request()).firstOf() == null) {
-      nodes.paces().learn(speeds);
-    }
     T result = reader.merge(parts);
-    if (deal != null && !sent.isEmpty()) {
-      double scanned = (double) deal.shares().rows() * deal.columnCount();
-      double tail = RESULT_VALUE_COST * reader.valueCount(result) / scanned;
-      nodes.paces().learnTail(deal.planHash(), tail);
+    if (dealt != null && !sent.isEmpty()) {
+      learn(dealt, result);
     }
     return result;
+  }
+
+  private void learn(Dealt how, T result) {
+    ScanRequest request = request();
+    // Looking first rows up shows no speed.
+    if (speeds.size() > 1 && request.firstOf() == null && how.delay() <= TIMED_DELAY_MAX) {
+      nodes.paces().learn(speeds);
+    }
+    double scanned = (double) how.deal().rows() * Math.max(1, request.columns().length);
+    nodes
+        .paces()
+        .learnTail(how.planHash(), RESULT_VALUE_COST * reader.valueCount(result) / scanned);
+  }
+
+  private ScanRequest request() {
+    return Objects.requireNonNull(division.splits().request());
   }
 
   /** What joins give once all nodes' parts are read; null for nothing, and the second time. */
@@ -144,7 +201,7 @@ final class RemoteParts<T> implements AutoCloseable {
     if (!unfinished.release()) {
       return null;
     }
-    splits.reopen(List.of());
+    division.reopenEmpty();
     return input.start();
   }
 
@@ -158,13 +215,13 @@ final class RemoteParts<T> implements AutoCloseable {
    * For a reader that passes rows on, after it has read this node's share: the next node's rows, or
    * an operator that reads them here. Null when no node is left.
    */
-  @Nullable Operator next(Function<T, Operator> rowsOf) {
+  public @Nullable Operator next(Function<T, Operator> rowsOf) {
     Sent part = awaitNext(false);
     if (part == null) {
       return heldBack();
     }
     if (isGivenUp(part)) {
-      splits.reopen(part.share().openers());
+      part.share().reopen().run();
       return input.start();
     }
     return rowsOf.apply(decode(part));
@@ -176,17 +233,17 @@ final class RemoteParts<T> implements AutoCloseable {
     }
     if (awaited == 0) {
       long now = context.clock().nanos();
-      NodeShares shares = Objects.requireNonNull(deal).shares();
-      patience.noteOwnShare(now - sentNanos, shares.ownPart());
-      if (shares.ownPart() >= TIMED_PART_MIN) {
-        noteSpeed(nodes.self(), shares.of(nodes.self()).rows(), now - sentNanos);
+      Dealt how = Objects.requireNonNull(dealt);
+      patience.noteOwnShare(now - sentNanos, how.ownPart());
+      if (how.ownPart() >= TIMED_PART_MIN) {
+        noteSpeed(nodes.self(), how.deal().ownRows(), now - sentNanos);
       }
       long rows = ownRowsOfChunks.values().stream().mapToLong(Long::longValue).sum();
       patience.noteCost(rows, now - startNanos);
       note(new NodeWork(nodes.self(), ownRowsOfChunks.size(), rows, now - startNanos, 0, null));
     }
     Sent part = sent.get(awaited++);
-    NodeShares.Share share = part.share();
+    Division.Share share = part.share();
     long nanosMax = share.isKeptHere() ? patience.ofKept() : patience.ofAway(share.rows(), isRaced);
     await(part, sentNanos + nanosMax);
     if (!share.isKeptHere() && !part.answer().isDone()) {
@@ -196,53 +253,21 @@ final class RemoteParts<T> implements AutoCloseable {
   }
 
   private List<T> readHere() {
-    return ParallelParts.read(input::start, context, splits, reader::read);
+    return HelpingThreads.read(input::start, context, division.work(), reader::read);
   }
 
-  private void send(ScanRequest request) {
-    Set<String> others = nodes.paces().rested(nodes.others(), context.clock().nanos());
-    if (others.isEmpty()) {
-      return;
-    }
-    FragmentWriter fragment;
-    try {
-      fragment = new FragmentWriter(input, reader, request, spread.builtins(), others.size());
-    } catch (NotPortable | OrreryException e) {
-      if (e instanceof OrreryException error && error.state() != SqlState.OUT_OF_MEMORY) {
-        throw error;
-      }
-      note(new NodeWork(null, 0, 0, 0, 0, e.getMessage()));
-      return;
-    }
+  /** Deals the work; see {@link Sample#partOfRest} for the delay. */
+  private void send(Set<String> others, double delay) {
+    var fragment = new FragmentWriter(input, reader, request(), spread.builtins(), others.size());
     double tail = nodes.paces().tailOf(fragment.planHash());
-    var shares = new NodeShares(nodes.self(), others, nodes.paces(), tail);
-    var rests = new ArrayList<ScanSplits.Opener>();
-    ScanRequest.FirstOf first = request.firstOf();
-    splits.handOver(
-        context.access(),
-        // First rows stay with open segments, so finding them here costs less than asking a node.
-        chunkId -> first != null && nodes.keepers(chunkId).contains(nodes.self()),
-        (scan, chunkId) -> {
-          held.add(scan);
-          if (first == null) {
-            shares.add(scan, nodes.keepers(chunkId));
-          } else {
-            List<SealedPiece> bestFirst =
-                first.isDescending() ? scan.pieces().reversed() : scan.pieces();
-            shares.addWhole(scan, bestFirst, nodes.keepers(chunkId));
-          }
-          rests.add(new ScanSplits.Opener(chunkId, scan::openRest));
-        });
-    shares.finish();
-    deal = new Deal(fragment.planHash(), shares, Math.max(1, request.columns().length));
-    input.joins().holdBack(unfinished);
+    var weights = new NodeWeights(nodes.self(), others, nodes.paces(), tail - delay);
+    Division.Deal deal = division.deal(weights);
+    dealt = new Dealt(fragment.planHash(), deal, weights.ownPart(), delay);
+    input.holdBack(unfinished);
     sentNanos = context.clock().nanos();
-    for (String node : shares.others()) {
-      NodeShares.Share share = shares.of(node);
-      sent.add(new Sent(node, share, nodes.run(node, fragment.with(share.sealed()))));
+    for (Division.Share share : deal.shares()) {
+      sent.add(new Sent(share, nodes.run(share.node(), fragment.with(share.parts()))));
     }
-    splits.add(rests);
-    splits.add(shares.of(nodes.self()).openers());
   }
 
   /** Waits until a node has answered, is lost or is late. Its disk may hang while it seems well. */
@@ -276,9 +301,9 @@ final class RemoteParts<T> implements AutoCloseable {
   private List<T> partsOf(Sent part) {
     if (part.answer().state() != Future.State.SUCCESS) {
       // A late node races with this one. Its answer ends the reading here, and no later one.
-      splits.reopen(part.share().openers());
+      part.share().reopen().run();
       reader.keepPartsApart();
-      CompletableFuture<Void> ending = part.answer().thenRun(splits::close);
+      CompletableFuture<Void> ending = part.answer().thenRun(division.work()::close);
       List<T> own = readHere();
       if (isGivenUp(part)) {
         return own;
@@ -310,21 +335,42 @@ final class RemoteParts<T> implements AutoCloseable {
   private T decode(Sent part) {
     byte[] answer = part.answer().resultNow();
     var source = new PortableReader(ByteBuffer.wrap(answer), spread.builtins());
-    FragmentRunner.Work work = source.read(FragmentRunner.Work.class);
-    splits.reads().counters().addRows(work.rows());
+    FragmentWork work = source.read(FragmentWork.class);
+    division.splits().reads().counters().addRows(work.rows());
     noteSpeed(part.node(), part.share().rows(), work.nanos());
     patience.noteCost(part.share().rows(), work.nanos());
     PlanMeasures measures = context.measures();
     if (measures != null) {
-      Iterator<PlanMeasures.Counts> counts = work.counts().iterator();
-      input.links().forEach(link -> measures.of(link).add(counts.next()));
-      Pipelines.repeated(input.links()).forEach(each -> measures.of(each).addLoops(counts.next()));
+      count(work.counts(), measures);
       note(
           new NodeWork(
               part.node(), part.share().chunks(), work.rows(), work.nanos(), answer.length, null));
     }
     unfinished.read(source);
     return reader.decode(source);
+  }
+
+  /** Adds another node's counts, which begin with those of the reader's own operators. */
+  private void count(List<PlanMeasures.Counts> counts, PlanMeasures measures) {
+    List<PhysicalPlan> links = input.links();
+    List<PhysicalPlan> repeated = Pipelines.repeated(links);
+    List<PlanMeasures.Measure> looping =
+        Stream.concat(division.looping().stream(), repeated.stream()).map(measures::of).toList();
+    List<PlanMeasures.Measure> all =
+        Stream.concat(links.stream(), repeated.stream()).map(measures::of).toList();
+    for (int i = 0; i < all.size(); i++) {
+      PlanMeasures.Measure measure = all.get(i);
+      PlanMeasures.Counts more = counts.get(counts.size() - all.size() + i);
+      // The sort below DISTINCT ON shares its measure.
+      if (all.indexOf(measure) < i) {
+        continue;
+      }
+      if (looping.contains(measure)) {
+        measure.addLoops(more);
+      } else {
+        measure.add(more);
+      }
+    }
   }
 
   private void note(NodeWork work) {
@@ -338,6 +384,6 @@ final class RemoteParts<T> implements AutoCloseable {
   @Override
   public void close() {
     sent.forEach(part -> part.answer().cancel(false));
-    held.forEach(HeldScan::close);
+    division.close();
   }
 }

@@ -1,16 +1,13 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.spread;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.SealedPiece;
-import org.orrery.storage.api.cluster.NodePaces;
 
 /**
  * Deals the pieces of a scan to the nodes that keep them, in proportion to their paces. A large
@@ -22,13 +19,8 @@ final class NodeShares {
   /** A segment is large from this many stripes for each keeper on. */
   private static final int LARGE_STRIPES_MIN = 8;
 
-  /** The leader keeps this part of its share at least, for it would only wait meanwhile. */
-  private static final double OWN_PART_MIN = 0.25;
-
   private final String self;
-  private final double ownPart;
-  private final Set<String> nodes;
-  private final NodePaces paces;
+  private final NodeWeights weights;
   private final Map<List<String>, List<Piece>> smallByReaders = new LinkedHashMap<>();
   private final Map<String, Share> shares = new TreeMap<>();
 
@@ -75,36 +67,15 @@ final class NodeShares {
     }
   }
 
-  /**
-   * Nothing is dealt yet.
-   *
-   * @param others the nodes that can read now, one at least
-   * @param tail see {@link NodePaces#tailOf}; this node reads less, until all have like work
-   */
-  NodeShares(String self, Set<String> others, NodePaces paces, double tail) {
-    this.paces = paces;
-    this.self = self;
-    this.nodes = new HashSet<>(others);
-    nodes.add(self);
-    double own = paces.of(self);
-    double ofOthers = others.stream().mapToDouble(paces::of).sum();
-    // With this part of its pace, (own share + tail) / own pace = other shares / other paces.
-    this.ownPart = Math.max(OWN_PART_MIN, (1 - tail * ofOthers / own) / (1 + tail));
-  }
-
-  /** The time that this node's share should take, as a part of another node's time. */
-  double ownPart() {
-    return ownPart;
-  }
-
-  /** The rows of all shares. */
-  long rows() {
-    return shares.values().stream().mapToLong(Share::rows).sum();
+  /** Nothing is dealt yet. */
+  NodeShares(NodeWeights weights) {
+    this.weights = weights;
+    this.self = weights.self();
   }
 
   /** Takes a chunk's pieces. This node gets those that no keeper can read now. */
   void add(HeldScan held, List<String> keepers) {
-    List<String> able = keepers.stream().filter(nodes::contains).sorted().toList();
+    List<String> able = keepers.stream().filter(weights::has).sorted().toList();
     List<String> readers = able.isEmpty() ? List.of(self) : able;
     for (SealedPiece sealed : held.pieces()) {
       var piece = new Piece(sealed, held, keepers.contains(self));
@@ -121,7 +92,7 @@ final class NodeShares {
    * same from scan to scan, so it finds what it has learnt of the segments.
    */
   void addWhole(HeldScan held, List<SealedPiece> pieces, List<String> keepers) {
-    Share share = of(keepers.stream().filter(nodes::contains).findFirst().orElse(self));
+    Share share = of(keepers.stream().filter(weights::has).findFirst().orElse(self));
     for (SealedPiece sealed : pieces) {
       share.pieces.add(new Piece(sealed, held, keepers.contains(self)));
       share.rows += sealed.rows();
@@ -164,8 +135,7 @@ final class NodeShares {
 
   /** A node's share, which may be empty. */
   Share of(String node) {
-    return shares.computeIfAbsent(
-        node, _ -> new Share(paces.of(node) * (node.equals(self) ? ownPart : 1)));
+    return shares.computeIfAbsent(node, _ -> new Share(weights.of(node)));
   }
 
   /** The other nodes that have something to read, by name. */

@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.spread;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -12,22 +12,23 @@ import org.orrery.sql.exec.join.JoinBuild;
  * JOIN does. No node can know that alone. So all hold those rows back, the others tell the leader
  * which have found a partner, and the leader gives them last. One thread at a time.
  */
-final class UnfinishedJoins {
+public final class UnfinishedJoins {
   /** From the top of the plan down. */
   private final List<JoinBuild> builds = new ArrayList<>(0);
 
   /** Holds a join's right rows back; before its last reader has ended. */
-  void hold(JoinBuild build) {
+  public void hold(JoinBuild build) {
     build.beginProbe();
     builds.add(build);
   }
 
-  int count() {
+  /** How many joins are held. */
+  public int count() {
     return builds.size();
   }
 
   /** On another node, after its readers have ended. */
-  void write(PortableWriter target) {
+  public void write(PortableWriter target) {
     builds.forEach(build -> target.write(build.matched().toByteArray()));
   }
 

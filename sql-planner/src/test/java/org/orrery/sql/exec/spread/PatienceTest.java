@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.spread;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

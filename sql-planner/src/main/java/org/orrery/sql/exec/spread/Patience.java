@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.spread;
 
 /** How long the leader waits for other nodes' shares of a scan, from their sending. One thread. */
 final class Patience {
@@ -34,10 +34,10 @@ final class Patience {
   /**
    * This node has read its share.
    *
-   * @param ownPart see {@link NodeShares#ownPart}
+   * @param ownPart see {@link NodeWeights#ownPart}
    */
   void noteOwnShare(long nanos, double ownPart) {
-    shareNanos = (long) (2 * nanos / ownPart) + PATIENCE_NANOS;
+    shareNanos = (long) (2 * nanos / Math.min(1, ownPart)) + PATIENCE_NANOS;
   }
 
   /** For a share whose files this node has too. */

@@ -1,4 +1,4 @@
-package org.orrery.sql.exec.operator;
+package org.orrery.sql.exec.spread;
 
 import java.util.List;
 import org.orrery.sql.exec.Operator;
@@ -11,12 +11,12 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
  *
  * @param <T> what becomes of a part
  */
-interface PartReader<T> {
+public interface PartReader<T> {
   /** The operator's own plan over some input, which is what another node runs. */
   PhysicalPlan over(PhysicalPlan input);
 
-  /** Whether other nodes should help, after so many blocks of columns were read here. */
-  default boolean isWorthSharing(long blocksRead) {
+  /** Whether other nodes should help, judged by what this node has done so far. Any thread. */
+  default boolean isWorthSharing(Sample sample) {
     return true;
   }
 
