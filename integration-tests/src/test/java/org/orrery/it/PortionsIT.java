@@ -28,6 +28,11 @@ class PortionsIT extends HypertableSession {
   @BeforeAll
   void load() throws SQLException {
     execute(PortionQueries.statements().toArray(String[]::new));
+    execute(
+        "CREATE TABLE timed (at timestamptz NOT NULL, v int)",
+        "SELECT create_hypertable('timed', by_range('at', interval '15 hours'))",
+        "INSERT INTO timed SELECT timestamptz '2024-10-24' + g * interval '2 minutes', g % 7"
+            + " FROM generate_series(1, 9000) g");
   }
 
   @BeforeEach
@@ -82,6 +87,26 @@ class PortionsIT extends HypertableSession {
       })
   void otherPlansRunAsAWhole(String query) throws SQLException {
     assertThat(isDivided(query)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "time_bucket('1 hour', at)",
+        "time_bucket('50 minutes', at, 'America/St_Johns')",
+        "time_bucket('1 day', at, \"offset\" => interval '5 hours')",
+        "date_bin('7 hours', at, '2024-01-01')",
+        "date_trunc('hour', at)"
+      })
+  void noBucketIsCutInTwo(String bucket) throws SQLException {
+    execute("BEGIN", "SET LOCAL TimeZone = 'Europe/Berlin'");
+    String query =
+        "SELECT " + bucket + ", array_agg(v ORDER BY at) FROM timed GROUP BY 1 ORDER BY 1 DESC";
+    var divided = rows(query);
+
+    assertThat(isDivided(query)).isTrue();
+    execute("SET orrery.portion_rows = 0");
+    assertThat(divided.equals(rows(query))).isTrue();
   }
 
   @Test

@@ -116,6 +116,20 @@ final class HostMetrics implements AutoCloseable {
     scans.put(
         "scan with a filter",
         "SELECT count(*), max(usage_idle) FROM cpu WHERE usage_user + usage_system > 150");
+    scans.put(
+        "steps by a window",
+        """
+        SELECT time_bucket('1 hour', time), sum(abs(step)) FROM (
+          SELECT time, usage_user - lag(usage_user) OVER (PARTITION BY tags_id ORDER BY time) AS step
+          FROM cpu) steps
+        GROUP BY 1 ORDER BY 1
+        """);
+    scans.put(
+        "percentile of each host",
+        """
+        SELECT tags_id, percentile_cont(0.95) WITHIN GROUP (ORDER BY usage_user) FROM cpu
+        GROUP BY 1 ORDER BY 1
+        """);
     return scans;
   }
 

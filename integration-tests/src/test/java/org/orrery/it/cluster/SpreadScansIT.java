@@ -272,6 +272,8 @@ class SpreadScansIT {
             + STEPS
             + ") s JOIN numbered_keys USING (k) GROUP BY 1 ORDER BY 1",
         "SELECT k, percentile_cont(0.9) WITHIN GROUP (ORDER BY v) FROM named GROUP BY 1 ORDER BY 1",
+        "SELECT t / 700, percentile_cont(0.9) WITHIN GROUP (ORDER BY v) FROM named GROUP BY 1 ORDER"
+            + " BY 1",
         "SELECT k, delta(counter_agg(to_timestamp(t), v)) FROM plain GROUP BY 1 ORDER BY 1"
       })
   void othersComputeTheirPortions(String query) throws SQLException {

@@ -119,6 +119,10 @@ public final class PortionQueries {
         "SELECT k, t, lag(v) OVER (PARTITION BY k ORDER BY t, v) AS v FROM %s",
         "SELECT k, t, sum(v) OVER (PARTITION BY v, k ORDER BY t DESC) AS v FROM %s",
         "SELECT k, t, count(*) OVER (PARTITION BY v) AS v FROM %s",
+        "SELECT k, t, count(*) OVER (PARTITION BY " + bucket() + " ORDER BY v) AS v FROM %s",
+        "SELECT (array_agg(k ORDER BY k))[1] AS k, "
+            + bucket()
+            + " AS t, percentile_disc(0.5) WITHIN GROUP (ORDER BY v) AS v FROM %s GROUP BY 2",
         "SELECT k, t / 1500 AS t, "
             + oneOf("sum(v)", "count(DISTINCT v)", "(array_agg(v ORDER BY t, v))[2]")
             + " AS v FROM %s GROUP BY 1, 2",
@@ -129,6 +133,11 @@ public final class PortionQueries {
         "SELECT DISTINCT ON (k, v) k, t, v FROM %s ORDER BY k" + direction() + ", v, -t",
         "SELECT k, t, v FROM (SELECT *, rank() OVER (PARTITION BY k ORDER BY v) AS place FROM %s) r"
             + " WHERE place < 3");
+  }
+
+  /** Buckets that begin with the chunks, that reach across their borders, and that span them. */
+  private String bucket() {
+    return oneOf("t / 1500", "t / 700 * 700", "time_bucket(1100, t, 7)", "t / 6000", "t / -900");
   }
 
   private String direction() {

@@ -5,10 +5,12 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.Portion;
 import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.top.KeyBorders;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
@@ -42,7 +44,8 @@ record CutScan(List<Portion> portions, double rows) {
 
   /** Null if the scan is small, or storage keeps its rows in another order. */
   static @Nullable CutScan of(
-      SeparablePlan plan, ScanSplits splits, long portionRows, TableAccess access) {
+      SeparablePlan plan, ScanSplits splits, long portionRows, ExecutionContext context) {
+    TableAccess access = context.access();
     ScanRequest request = splits.request();
     double rows = manyRows(splits, portionRows, access);
     if (request == null || rows == 0 || !request.lookups().oneOf().isEmpty()) {
@@ -62,13 +65,25 @@ record CutScan(List<Portion> portions, double rows) {
       }
       List<Object> cuts =
           isTime
-              ? List.<Object>copyOf(splits.betweenChunks(portionRows))
+              ? List.<Object>copyOf(
+                  times(key.borders(), splits, portionRows, context.threadCount()))
               : access.cuts(request, splits.all(), position, portionRows);
       if (cuts.size() > (best == null ? CUTS_MIN - 1 : best.portions.size())) {
         best = new CutScan(portions(key, cuts, !isTime), rows);
       }
     }
     return best;
+  }
+
+  private static List<Long> times(
+      @Nullable KeyBorders borders, ScanSplits splits, long portionRows, int threads) {
+    List<Long> cuts = splits.betweenChunks(portionRows);
+    if (borders == null || cuts.isEmpty()) {
+      return cuts;
+    }
+    List<Long> moved = borders.upTo(cuts, splits.all().getFirst().chunk().rangeStart());
+    // A portion has one thread, where the whole has all.
+    return moved.size() < threads ? List.of() : moved;
   }
 
   /** Whether an index finds the keys of a join, which each portion would ask again. */

@@ -61,7 +61,7 @@ public final class GroupTrial implements Operator {
       CutScan found =
           splits == null || splits.hasPieces()
               ? null
-              : CutScan.of(plan, splits, portionRows, context.access());
+              : CutScan.of(plan, splits, portionRows, context);
       if (found != null
           && found.portions().size() >= CutScan.PORTIONS_MIN
           && (context.scannedRows() - scannedBefore) * READ_DIVISOR < found.rows()) {

@@ -14,7 +14,6 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.Portion;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
-import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.cluster.ScanNodes;
 
 /**
@@ -131,7 +130,7 @@ public final class Portioning {
       uncut = scan;
       return null;
     }
-    SeparablePlan separable = SeparablePlan.of(plan);
+    SeparablePlan separable = SeparablePlan.of(plan, factory);
     if (separable == null) {
       return null;
     }
@@ -159,19 +158,19 @@ public final class Portioning {
         || (plan.hasJoins() && !(plan.hasSortedKey() && filters.isEmpty()))) {
       return null;
     }
-    TableAccess access = factory.context().access();
+    ExecutionContext context = factory.context();
     ScanSplits splits = TableScanOperator.splits(plan.scan(), factory);
     if (!plan.hasJoins() && filters.isEmpty()) {
-      CutScan cut = CutScan.of(plan, splits, portionRows, access);
+      CutScan cut = CutScan.of(plan, splits, portionRows, context);
       return cut == null ? null : new SharedPortions(plan, filters, _ -> cut, factory);
     }
-    if (CutScan.manyRows(splits, portionRows, access) == 0) {
+    if (CutScan.manyRows(splits, portionRows, context.access()) == 0) {
       return null;
     }
     // The keys of joins may leave few rows, so these are cut once the keys are known.
     var portions =
         new SharedPortions(
-            plan, filters, left -> CutScan.of(plan, left, portionRows, access), factory);
+            plan, filters, left -> CutScan.of(plan, left, portionRows, context), factory);
     if (filters.isEmpty() || portions.cut()) {
       return portions;
     }

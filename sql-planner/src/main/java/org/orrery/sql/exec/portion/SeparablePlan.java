@@ -8,6 +8,8 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -20,6 +22,7 @@ import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.top.KeyBorders;
 import org.orrery.sql.exec.window.WindowSlices;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -38,8 +41,20 @@ record SeparablePlan(
     PhysicalPlan.TableScan scan,
     List<Key> keys) {
 
-  /** A column of the scan, and the order in which the result has its values. */
-  record Key(int column, boolean isDescending, boolean nullsFirst) {}
+  /**
+   * A column of the scan, and the order in which the result has its values.
+   *
+   * @param borders where a time may be cut of which the plan computes its key; null for anywhere
+   */
+  record Key(int column, boolean isDescending, boolean nullsFirst, @Nullable KeyBorders borders) {
+    static Key of(int column, @Nullable SortKey order, @Nullable KeyBorders borders) {
+      return new Key(
+          column,
+          order != null && order.isDescending(),
+          order != null && order.nullsFirst(),
+          borders);
+    }
+  }
 
   /** The scan of a plan that may be separable; else null. Quick, since each statement asks. */
   static PhysicalPlan.@Nullable TableScan scanOf(PhysicalPlan plan) {
@@ -98,23 +113,39 @@ record SeparablePlan(
   }
 
   /** Null unless a column separates the rows, and any thread may run the plan. */
-  static @Nullable SeparablePlan of(PhysicalPlan plan) {
+  static @Nullable SeparablePlan of(PhysicalPlan plan, Operators factory) {
     List<PhysicalPlan> links = Pipelines.links(plan);
     List<PhysicalPlan> collecting = collecting(links);
     var keys = new ArrayList<Key>();
     int width = collecting.getFirst().types().size();
     for (int column = 0; column < width; column++) {
-      Key key = key(collecting.getFirst(), column, null);
+      Key key = key(collecting.getFirst(), column, null, factory);
       if (key != null) {
         keys.add(key);
       }
     }
-    return keys.isEmpty()
+    SeparablePlan separable = withKeys(links, keys);
+    if (Each.any(keys, key -> key.borders != null) && !separable.gainsByTimes(factory.context())) {
+      separable = withKeys(links, Each.kept(keys, key -> key.borders == null));
+    }
+    return separable.keys.isEmpty()
             || (collecting.getLast() instanceof PhysicalPlan.Window window
                 && window.first() != null)
             || !Each.all(links, SeparablePlan::runsOnAnyThread)
         ? null
-        : withKeys(links, keys);
+        : separable;
+  }
+
+  /**
+   * Whether portions of whole chunks pay. Threads make groups that they can merge faster as a
+   * whole, so these gain only where other nodes could not help otherwise.
+   */
+  private boolean gainsByTimes(ExecutionContext context) {
+    return !(lowest instanceof PhysicalPlan.DistinctOn)
+        && (!(lowest instanceof PhysicalPlan.HashAggregate groups)
+            || !Each.all(
+                groups.calls(), call -> GroupedCall.isMergeable(call, groups.input().types()))
+            || (context.session(ScanSpread.class).nodes() != null && !foldsOnKeepers(context)));
   }
 
   /** A plan that the leader has found separable, and has cut. */
@@ -164,35 +195,42 @@ record SeparablePlan(
    *
    * @param order how the highest node that sorts by the column does so; null for none
    */
-  private static @Nullable Key key(PhysicalPlan node, int column, @Nullable SortKey order) {
+  private static @Nullable Key key(
+      PhysicalPlan node, int column, @Nullable SortKey order, Operators factory) {
     if (column < 0) {
       return null;
     }
     return switch (node) {
       case PhysicalPlan.TableScan scan ->
-          isCut(scan.types().get(column))
-              ? new Key(
-                  column,
-                  order != null && order.isDescending(),
-                  order != null && order.nullsFirst())
-              : null;
-      case PhysicalPlan.Filter filter -> key(filter.input(), column, order);
-      case PhysicalPlan.Project project ->
-          isCut(project.expressions().get(column).type())
-              ? key(project.input(), Pipelines.input(project.expressions().get(column)), order)
-              : null;
-      case PhysicalPlan.Sort sort -> sorted(sort.input(), sort.keys().subList(0, 1), column, order);
-      case PhysicalPlan.Window window -> sorted(window.input(), window.partition(), column, order);
+          isCut(scan.types().get(column)) ? Key.of(column, order, null) : null;
+      case PhysicalPlan.Filter filter -> key(filter.input(), column, order, factory);
+      case PhysicalPlan.Project project -> projected(project, column, order, factory);
+      case PhysicalPlan.Sort sort ->
+          sorted(sort.input(), sort.keys().subList(0, 1), column, order, factory);
+      case PhysicalPlan.Window window ->
+          sorted(window.input(), window.partition(), column, order, factory);
       case PhysicalPlan.HashAggregate groups ->
           KeySources.key(groups, column) >= 0 && groups.groupingSets().getFirst().contains(column)
-              ? key(groups.input(), groups.keys().get(column), order)
+              ? key(groups.input(), groups.keys().get(column), order, factory)
               : null;
       case PhysicalPlan.DistinctOn first ->
-          key(first.input(), KeySources.key(first, column), order);
-      case PhysicalPlan.HashJoin join -> key(join.left(), leftColumn(join, column), order);
-      case GapFill filling -> key(filling.input(), KeySources.key(filling, column), order);
+          key(first.input(), KeySources.key(first, column), order, factory);
+      case PhysicalPlan.HashJoin join -> key(join.left(), leftColumn(join, column), order, factory);
+      case GapFill filling -> key(filling.input(), KeySources.key(filling, column), order, factory);
       default -> null;
     };
+  }
+
+  private static @Nullable Key projected(
+      PhysicalPlan.Project project, int column, @Nullable SortKey order, Operators factory) {
+    Expr value = project.expressions().get(column);
+    if (value instanceof Expr.Call) {
+      KeyBorders borders = KeyBorders.of(project, column, factory);
+      return borders == null ? null : Key.of(borders.timeColumn(), order, borders);
+    }
+    return isCut(value.type())
+        ? key(project.input(), Pipelines.input(value), order, factory)
+        : null;
   }
 
   /** The left column that has the values of a join's column; else -1. */
@@ -213,10 +251,14 @@ record SeparablePlan(
   }
 
   private static @Nullable Key sorted(
-      PhysicalPlan input, List<SortKey> keys, int column, @Nullable SortKey order) {
+      PhysicalPlan input,
+      List<SortKey> keys,
+      int column,
+      @Nullable SortKey order,
+      Operators factory) {
     for (SortKey key : keys) {
       if (key.column() == column) {
-        return key(input, column, order == null ? key : order);
+        return key(input, column, order == null ? key : order, factory);
       }
     }
     return null;
