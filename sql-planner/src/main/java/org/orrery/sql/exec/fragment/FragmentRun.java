@@ -9,7 +9,8 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  *
  * @param parameters the values of the plan's parameters, by number
  * @param ranges what the scan's bounds have come to
- * @param bytesMax the memory that the work may take; the node refuses work that needs more
+ * @param bytesMax the longest answer, and the memory for what is made of pieces; the node refuses
+ *     work that needs more
  * @param isMeasured whether EXPLAIN ANALYZE asks
  */
 public record FragmentRun(

@@ -79,6 +79,9 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   private final AtomicLong addedValues = new AtomicLong();
   private boolean isCounted;
 
+  /** Whether groups or values have gone to partitions, and so are too many to send. */
+  private volatile boolean hasLeftTables;
+
   /** Filters on the keys of the groups, which the input gets too. */
   private final List<KeyFilter> filters;
 
@@ -321,7 +324,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
       return sample.paysForRows(rows * plan.input().types().size());
     }
     long groups = addedGroups.get();
-    return (owner == null || owner.partitions == null)
+    return !hasLeftTables
         && (trial == null || !trial.mayEnd(groups, rows))
         && sample.paysForGroups(groups * plan.types().size() + addedValues.get());
   }
@@ -474,8 +477,13 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     long groups = target.groupCount();
     long values = hasDistinct ? target.distinctCount() : 0;
     target.add(batch);
-    addedGroups.addAndGet(Math.max(0, target.groupCount() - groups));
-    addedValues.addAndGet(hasDistinct ? Math.max(0, target.distinctCount() - values) : 0);
+    long moreGroups = target.groupCount() - groups;
+    long moreValues = hasDistinct ? target.distinctCount() - values : 0;
+    addedGroups.addAndGet(moreGroups);
+    addedValues.addAndGet(moreValues);
+    if (moreGroups < 0 || moreValues < 0) {
+      hasLeftTables = true;
+    }
   }
 
   private BitSet readColumns() {

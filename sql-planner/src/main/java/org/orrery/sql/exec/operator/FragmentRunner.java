@@ -13,6 +13,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.data.ByteSink;
 import org.orrery.data.form.FormatSettings;
@@ -32,6 +33,7 @@ import org.orrery.sql.exec.portion.Portioning;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.MemoryPool;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBound;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -110,37 +112,34 @@ public final class FragmentRunner {
     var head = new PortableReader(request, builtins);
     Fragment fragment = fragments.read(head.read(byte[].class));
     FragmentRun run = head.read(FragmentRun.class);
+    List<RowStore> tables =
+        fragment.tables().stream().map(types -> BatchBytes.readAll(types, request)).toList();
+    Object parts = new PortableReader(request, builtins).read(Object.class);
+    DealtPortions portions = parts instanceof DealtPortions dealt ? dealt : null;
     FormatSettings format = fragment.format().at(run.transactionMicros());
     var session = new FragmentSession(format, run, builtins, clock, isAbandoned);
-    QueryMemory held = memory.query(run.bytesMax(), 1, memory.files());
+    // What is made of pieces has to fit into the answer; a portion's rows come and go.
+    QueryMemory held =
+        portions == null ? memory.query(run.bytesMax(), 1, memory.files()) : memory.query();
     try (var context =
         new ExecutionContext(
             session, null, null, ALL, run.parameters().toArray(), scheduler, held)) {
       if (run.isMeasured()) {
         context.measure(new PlanMeasures());
       }
-      for (int table = 0; table < fragment.tables().size(); table++) {
-        context.store(table, BatchBytes.readAll(fragment.tables().get(table), request), null);
+      for (int table = 0; table < tables.size(); table++) {
+        context.store(table, tables.get(table), null);
       }
-      Object parts = new PortableReader(request, builtins).read(Object.class);
-      List<PhysicalPlan> links = Pipelines.links(fragment.plan());
-      int portioned = parts instanceof DealtPortions dealt ? links.size() - dealt.linkCount() : -1;
+      PhysicalPlan plan = fragment.plan();
       var factory =
           new OperatorFactory(
-              context,
-              parts instanceof DealtPortions dealt
-                  ? Portioning.ofFragment(links.get(portioned), dealt.portions(), dealt.rows())
-                  : Portioning.ofWhole());
+              context, portions == null ? Portioning.ofWhole() : portions.portioning(plan));
       var counters = new ReadCounters();
       var joins = new UnfinishedJoins();
-      factory.readPieces(
-          bound -> splits(fragment.plan(), run, parts, files, bound, counters), joins);
-      try (Operator top =
-          portioned == 0
-              ? new SpreadScanOperator(fragment.plan(), factory)
-              : top(fragment.plan(), factory)) {
-        return answer(
-            (PartReader<?>) top, fragment.plan(), joins, run.bytesMax(), context, counters);
+      factory.readPieces(bound -> splits(plan, run, parts, files, bound, counters), joins);
+      boolean givesRows = portions != null && portions.areAllOf(plan);
+      try (Operator top = givesRows ? new SpreadScanOperator(plan, factory) : top(plan, factory)) {
+        return answer((PartReader<?>) top, plan, joins, run.bytesMax(), context, counters);
       }
     }
   }
@@ -198,7 +197,8 @@ public final class FragmentRunner {
       ExecutionContext context,
       ReadCounters counters) {
     long start = clock.nanos();
-    T result = reader.readAll();
+    // A portion may need blocks of other keepers.
+    T result = ReadWaits.cancellable(context::checkCancelled, reader::readAll);
     if (joins.count()
         != Pipelines.links(plan).stream().filter(FragmentRunner::keepsRight).count()) {
       throw new NotPortable("a joined table is too large");

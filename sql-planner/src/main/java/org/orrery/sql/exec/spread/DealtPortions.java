@@ -8,6 +8,9 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.orrery.base.list.Each;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.portion.Portioning;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.Portion;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.PieceReader;
@@ -33,12 +36,19 @@ public record DealtPortions(
    */
   public record Part(Portion portion, List<Long> chunks, Map<Long, byte[]> unsealed) {}
 
-  /** The portions in their order. */
-  public List<Portion> portions() {
-    return Each.mapped(parts, Part::portion);
+  /** Has the links at the bottom of a fragment run for these portions. */
+  public Portioning portioning(PhysicalPlan fragment) {
+    List<PhysicalPlan> links = Pipelines.links(fragment);
+    return Portioning.ofFragment(
+        links.get(links.size() - linkCount), Each.mapped(parts, Part::portion), rows);
   }
 
-  /** What opens the rows of each of the {@link #portions}, in the order that the leader has. */
+  /** Whether nothing of a fragment is above the portions. */
+  public boolean areAllOf(PhysicalPlan fragment) {
+    return Pipelines.links(fragment).size() == linkCount;
+  }
+
+  /** What opens the rows of each portion, in the order that the leader has. */
   public Function<Portion, List<ScanSplits.Opener>> openers(
       ScanRequest request, List<SqlType> types, PieceReader files) {
     var partOf = new IdentityHashMap<Portion, Part>();
