@@ -116,6 +116,23 @@ class SessionsIT {
   }
 
   @Test
+  void aRangeOfCtidWithoutRowsStillFixesTheirPlaces() throws SQLException {
+    subject().execute("CREATE TABLE parts AS SELECT generate_series(1, 600) AS id");
+    try (Connection reader = subject().connect()) {
+      execute(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ");
+      var rows =
+          new ArrayList<>(RowSet.of(reader, "SELECT id FROM parts WHERE ctid > '(99,0)'").rows());
+      subject().execute("CHECKPOINT");
+      subject().execute("INSERT INTO parts VALUES (0)");
+      subject().execute("CHECKPOINT");
+
+      rows.addAll(RowSet.of(reader, "SELECT id FROM parts WHERE ctid <= '(99,0)'").rows());
+
+      assertThat(rows).hasSize(600).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
   void anIndexThatIsBuiltBesideAnOpenWriterFindsItsRows() throws SQLException {
     subject().execute("CREATE TABLE busy AS SELECT g AS id, g AS v FROM generate_series(1, 99) g");
     try (Connection writer = subject().connect();

@@ -933,3 +933,13 @@ SELECT answer, scans < 50 AS few FROM work_of('SELECT sum(x.at) FROM generate_se
   SELECT at, up FROM stamps JOIN parents p ON p.id = parent WHERE p.id = g ORDER BY at DESC LIMIT 1) x', 'stamps');
 --> (answer text, few bool)
 --> {(26954850)} | t
+
+-- A range of ctid reads only the files and the rows in memory that may lie in it.
+CREATE TABLE exported AS SELECT generate_series(1, 5000) AS id;
+--> 5000 rows
+SELECT answer, rows_read FROM work_of($$SELECT count(*) FROM exported WHERE ctid BETWEEN '(100,0)' AND '(200,0)'$$, 'exported');
+--> (answer text, rows_read int8)
+--> {(0)} | 0
+SELECT answer FROM work_of($$SELECT count(*) FROM exported WHERE ctid < '(100,0)' OR ctid >= '(100,0)'$$, 'exported');
+--> (answer text)
+--> {(5000)}

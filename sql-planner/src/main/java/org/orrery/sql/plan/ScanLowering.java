@@ -53,6 +53,7 @@ import org.orrery.sql.plan.bounds.PartialIndexes;
 import org.orrery.sql.plan.bounds.PathBounds;
 import org.orrery.sql.plan.bounds.TermPaths;
 import org.orrery.sql.rule.PlanContext;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** Lowers scans: prunes columns, takes filters into table scans, and derives bounds from them. */
@@ -276,18 +277,44 @@ final class ScanLowering {
                     all == null ? List.of() : derived.nullColumns(Exprs.conjuncts(all)),
                     ExcludedValues.of(scan, all, context),
                     Alternatives.of(scan, bounds, tested, derived),
-                    tids(scan, condition)),
+                    tids(scan, condition),
+                    tidLimits(scan, all)),
                 optional,
                 expressions,
                 scan.indexes().widths(),
                 null)));
   }
 
+  private static boolean isCtid(Expr value, PhysicalPlan.TableScan scan) {
+    return TupleId.rowIdColumn(value) == scan.columns().size() + 1;
+  }
+
+  /** The limits by which tools read a table in parts. */
+  private List<Bound> tidLimits(PhysicalPlan.TableScan scan, @Nullable Expr condition) {
+    if (condition == null || !scan.withRowIds()) {
+      return List.of();
+    }
+    var limits = new ArrayList<Bound>();
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
+      if (conjunct instanceof Expr.Call(FunctionDef function, List<Expr> sides, var _)
+          && sides.size() == 2
+          && isCtid(sides.getFirst(), scan)
+          && (sides.getLast() instanceof Expr.Constant
+              || sides.getLast() instanceof Expr.Parameter)) {
+        Comparison comparison = context.ordering(function);
+        if (comparison != null) {
+          limits.add(new Bound(ScanRequest.ROW_ID, comparison, sides.getLast()));
+        }
+      }
+    }
+    return limits;
+  }
+
   /**
    * The tid or tids that a condition wants the rows of; else the tids that the scan already has.
    */
   private @Nullable Expr tids(PhysicalPlan.TableScan scan, Expr condition) {
-    Predicate<Expr> isCtid = each -> TupleId.rowIdColumn(each) == scan.columns().size() + 1;
+    Predicate<Expr> isCtid = each -> isCtid(each, scan);
     for (Expr conjunct : scan.withRowIds() ? Exprs.conjuncts(condition) : List.<Expr>of()) {
       Expr tids =
           switch (conjunct) {

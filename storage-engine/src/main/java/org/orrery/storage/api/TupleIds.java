@@ -27,6 +27,14 @@ public final class TupleIds {
   private static final long STAGED_ID = 3L << 46;
   private static final long SEALED_ID = 1L << 46;
 
+  /** The tids from one to another, both included. */
+  public record Range(long low, long high) {
+    /** Whether any of so many rows that are numbered from an id on may have such a tid. */
+    public boolean meets(long firstRowId, int rowCount) {
+      return rowCount > 0 && of(firstRowId) <= high && of(firstRowId + rowCount - 1) >= low;
+    }
+  }
+
   private TupleIds() {}
 
   /**

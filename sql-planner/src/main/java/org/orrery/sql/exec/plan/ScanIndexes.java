@@ -45,7 +45,7 @@ public record ScanIndexes(
 
   /** Indexes that are asked nothing yet. */
   public static ScanIndexes of(List<KeptExpression> kept, Map<Integer, Integer> widths) {
-    var nothing = new Asked(List.of(), List.of(), List.of(), List.of(), null);
+    var nothing = new Asked(List.of(), List.of(), List.of(), List.of(), null, List.of());
     return new ScanIndexes(0, 0, Map.of(), nothing, List.of(), kept, widths, null);
   }
 
@@ -63,14 +63,17 @@ public record ScanIndexes(
    * @param oneOf the branches of an OR; none when there is no such condition
    * @param tids a tid or an array of tids, known at the start, that has the row's {@code ctid};
    *     null for none
+   * @param tidLimits comparisons of the {@code ctid} with constants and parameters
    */
   public record Asked(
       List<TermBound> terms,
       List<Integer> nullColumns,
       List<PhysicalPlan.TableScan.Bound> excluded,
       List<Branch> oneOf,
-      @Nullable Expr tids) {
+      @Nullable Expr tids,
+      List<PhysicalPlan.TableScan.Bound> tidLimits) {
     public Asked {
+      tidLimits = List.copyOf(tidLimits);
       terms = List.copyOf(terms);
       nullColumns = List.copyOf(nullColumns);
       excluded = List.copyOf(excluded);
@@ -121,14 +124,18 @@ public record ScanIndexes(
   public ScanIndexes with(TermBound further) {
     var terms = new ArrayList<>(asked.terms);
     terms.add(further);
-    var more = new Asked(terms, asked.nullColumns, asked.excluded, asked.oneOf, asked.tids);
+    var more =
+        new Asked(
+            terms, asked.nullColumns, asked.excluded, asked.oneOf, asked.tids, asked.tidLimits);
     return new ScanIndexes(
         ofBounds, ofPartial, byFirstColumn, more, optional, kept, widths, firstOf);
   }
 
   /** These indexes, asked for the branches of an OR. */
   public ScanIndexes inOneOf(List<Branch> oneOf) {
-    var more = new Asked(asked.terms, asked.nullColumns, asked.excluded, oneOf, asked.tids);
+    var more =
+        new Asked(
+            asked.terms, asked.nullColumns, asked.excluded, oneOf, asked.tids, asked.tidLimits);
     return new ScanIndexes(
         ofBounds, ofPartial, byFirstColumn, more, optional, kept, widths, firstOf);
   }

@@ -48,6 +48,11 @@ public final class TupleId {
       timestamp = Long.MAX_VALUE;
     }
 
+    /** Fixes the names of a chunk's rows now, for a scan that may leave all of them out. */
+    public void fix(long chunkId, TableAccess tables) {
+      var _ = of(chunkId, tables);
+    }
+
     private LongUnaryOperator of(long chunkId, TableAccess tables) {
       return byChunk.computeIfAbsent(chunkId, id -> tables.lastingIds(id, timestamp));
     }

@@ -31,6 +31,7 @@ import org.orrery.sql.function.time.InverseEdge;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.Branch;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.api.TupleIds;
 
 /** Turns the bounds of a scan into ranges when execution starts. */
 public final class ScanBounds {
@@ -209,6 +210,18 @@ public final class ScanBounds {
       }
       return List.of();
     }
+  }
+
+  /** The range that the rows' tids lie in; null when nothing is known. */
+  static TupleIds.@Nullable Range tids(ScanIndexes.Asked asked, ExpressionCompiler expressions) {
+    List<ColumnRange> ranges =
+        asked.tidLimits().isEmpty() ? null : ranges(asked.tidLimits(), expressions, _ -> {});
+    if (ranges == null || ranges.isEmpty()) {
+      return null;
+    }
+    return new TupleIds.Range(
+        ranges.getFirst().low() instanceof Long low ? low : Long.MIN_VALUE,
+        ranges.getFirst().high() instanceof Long high ? high : Long.MAX_VALUE);
   }
 
   /** The rows that a tid or an array of tids names; null for none. */

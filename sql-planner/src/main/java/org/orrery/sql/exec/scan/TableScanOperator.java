@@ -29,6 +29,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.RowFacts;
@@ -36,6 +37,7 @@ import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.Split;
+import org.orrery.storage.api.TupleIds;
 import org.orrery.storage.api.UnreadValues;
 
 /**
@@ -175,6 +177,12 @@ public final class TableScanOperator implements Operator {
       request = request.inOneOf(oneOf);
     }
     List<Split> splits = factory.context().access().splits(request);
+    TupleIds.Range tids = ScanBounds.tids(scan.indexes().asked(), factory.expressions());
+    if (tids != null) {
+      var names = factory.context().session(TupleId.Names.class);
+      splits.forEach(split -> names.fix(split.chunk().chunkId(), factory.context().access()));
+      request = request.within(tids);
+    }
     FirstOf first = scan.indexes().firstOf();
     if (first != null && ScanSplits.roughRows(splits) >= FIRST_ROWS_MIN) {
       request = request.with(first);

@@ -3,7 +3,9 @@ package org.orrery.storage.chunk.scan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -15,6 +17,7 @@ import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.TupleIds;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
@@ -28,6 +31,7 @@ import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
+import org.orrery.storage.chunk.row.Translation;
 import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.mvcc.StagedRows;
@@ -96,6 +100,9 @@ public final class RowLookup {
   private @Nullable List<Object> rowIds;
   private final boolean isPlain;
 
+  /** The segments into which rows with wanted tids may have moved; null unless that is known. */
+  private @Nullable Set<Integer> heirs;
+
   /** Whether the chunk has several segments, of which at most one has a wanted key. */
   private boolean hasRivals;
 
@@ -128,6 +135,7 @@ public final class RowLookup {
             && oneOf.isEmpty()
             && terms.isEmpty()
             && request.lookups().rowIds() == null
+            && request.lookups().tids() == null
         ? null
         : new RowLookup(keys, oneOf, unindexed, terms, request);
   }
@@ -135,6 +143,8 @@ public final class RowLookup {
   /** Looks for rows that the scan names by former ids where a version of their chunk has them. */
   void follow(ChunkVersion version) {
     hasRivals = version.segments().length + version.pending().length > 1;
+    TupleIds.Range tids = request.lookups().tids();
+    heirs = tids == null ? null : heirs(tids, version.translations());
     List<Object> asked = request.lookups().rowIds();
     if (asked != null && version.translations().length > 0) {
       rowIds =
@@ -155,6 +165,28 @@ public final class RowLookup {
     return new WantedRows(rows, rows.length);
   }
 
+  private static Set<Integer> heirs(TupleIds.Range tids, Translation[] oldestFirst) {
+    var containers = new HashSet<Integer>();
+    for (Translation move : oldestFirst) {
+      long first = move.firstRowId();
+      if (tids.meets(first, move.ordinals().length)
+          || containers.contains(RowIds.container(first))) {
+        containers.add(move.container());
+      }
+    }
+    return containers;
+  }
+
+  /** Whether no row that is numbered from an id on has a wanted tid, or had one before it moved. */
+  private boolean lacksTids(long firstRowId, int rowCount) {
+    TupleIds.Range tids = request.lookups().tids();
+    return tids != null
+        && heirs != null
+        && !RowIds.isStaged(firstRowId)
+        && !tids.meets(firstRowId, rowCount)
+        && !heirs.contains(RowIds.container(firstRowId));
+  }
+
   private static int placeOf(List<Object> ascending, Object value) {
     int place = Collections.binarySearch(ascending, value, PlainOrder::compare);
     return place < 0 ? -place - 1 : place;
@@ -164,6 +196,9 @@ public final class RowLookup {
   @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader, long firstRowId) {
     if (rowIds != null) {
       return named(rowIds, firstRowId, rows.rowCount());
+    }
+    if (lacksTids(firstRowId, rows.rowCount())) {
+      return new WantedRows(new int[0], 0);
     }
     WantedRows points =
         areBranchesPoints() ? inOneOf(oneOf, each -> in(rows, reader, each, true)) : null;
@@ -438,8 +473,12 @@ public final class RowLookup {
 
   /** Candidates among committed rows, for a snapshot; null for all rows. */
   public @Nullable WantedRows in(HotView table, long readTimestamp) {
+    long firstRowId = RowIds.hot(table.firstArrival());
+    if (lacksTids(firstRowId, table.rowCount())) {
+      return new WantedRows(new int[0], 0);
+    }
     return rowIds != null
-        ? named(rowIds, RowIds.hot(table.firstArrival()), table.rowCount())
+        ? named(rowIds, firstRowId, table.rowCount())
         : in(new Hot(table.rows(), table.rowCount(), table.deletes(), readTimestamp));
   }
 
