@@ -318,6 +318,9 @@ class SpreadScansIT {
       assertThat(nodeLines(session, 1, "SELECT * FROM (" + STEPS + ") s WHERE v > 20"))
           .isNotEmpty();
       assertThat(nodeLines(session, 1, STEPS)).isEmpty();
+      String texts = "SELECT k, string_agg(repeat('x', %d), '' ORDER BY t) FROM plain GROUP BY 1";
+      assertThat(nodeLines(session, 1, texts.formatted(1))).isNotEmpty();
+      assertThat(nodeLines(session, 1, texts.formatted(50))).isEmpty();
     }
   }
 

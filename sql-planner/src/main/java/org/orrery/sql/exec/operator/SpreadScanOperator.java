@@ -5,6 +5,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.fragment.NotPortable;
@@ -39,6 +41,9 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   private @Nullable Operator rows;
   private boolean hasBegun;
   private long kept;
+
+  /** What the rows of portions have taken; an aggregate may give all its values as one array. */
+  private long keptBytes;
 
   /** Null unless rows that cannot be among the first of their partitions may be left out. */
   private final FirstRanks.@Nullable Wanted wanted;
@@ -131,7 +136,7 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   @Override
   public boolean isWorthSharing(Sample sample) {
     long passing = leading == null ? kept : Math.min(kept, leading.passingCount());
-    return sample.paysForRows(passing * plan.types().size());
+    return sample.paysForRows(Math.max(passing * plan.types().size(), keptBytes / Long.BYTES));
   }
 
   @Override
@@ -144,12 +149,29 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
       Batch batch = rows.next();
       if (batch != null) {
         kept += batch.size();
+        keptBytes += isOfPortions() ? stringBytes(batch) : 0;
         return batch;
       }
       rows.close();
       rows = remote == null ? null : remote.next(StoredRowsOperator::new);
     }
     return null;
+  }
+
+  private boolean isOfPortions() {
+    return input != null && input.work() instanceof SharedPortions;
+  }
+
+  /** A rough figure, for which no string is read. */
+  private static long stringBytes(Batch batch) {
+    long bytes = 0;
+    for (Vector column : batch.columns()) {
+      bytes +=
+          column instanceof BytesVector
+              ? column.retainedBytes() - Long.BYTES * (long) column.capacity()
+              : 0;
+    }
+    return bytes * batch.size() / batch.rowCount();
   }
 
   @Override
@@ -160,9 +182,7 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   @Override
   public RowStore readAll() {
     input = input == null ? prepare() : input;
-    return input.work() instanceof SharedPortions
-        ? read(input.start())
-        : ParallelParts.read(input, this);
+    return isOfPortions() ? read(input.start()) : ParallelParts.read(input, this);
   }
 
   @Override

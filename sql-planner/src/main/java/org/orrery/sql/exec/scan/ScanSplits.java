@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
@@ -181,7 +182,8 @@ public final class ScanSplits implements SharedWork {
     return request;
   }
 
-  @Nullable ScanBound bound() {
+  /** What leaves out splits and blocks; null for nothing. */
+  public @Nullable ScanBound bound() {
     return bound;
   }
 
@@ -484,6 +486,7 @@ public final class ScanSplits implements SharedWork {
 
   /** Something to read, to be given back to {@link #end}; null when there is nothing left. */
   @Nullable Reading next(ExecutionContext context) {
+    Invariant.check(dealtPortions == null, "dealt portions are read one by one");
     Reading first = opened;
     if (first != null) {
       opened = null;

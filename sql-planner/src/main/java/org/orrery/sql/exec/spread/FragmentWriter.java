@@ -152,6 +152,10 @@ final class FragmentWriter {
   byte[] with(Object parts) {
     var sink = new ByteSink(4096);
     new PortableWriter(sink, builtins, UnaryOperator.identity()).write(parts);
+    if (sink.length() >= HeapGuard.REQUEST_BYTES_MIN) {
+      // The request and its copy.
+      HeapGuard.require(2L * (head.length() + sink.length()));
+    }
     byte[] request = Arrays.copyOf(head.array(), head.length() + sink.length());
     System.arraycopy(sink.array(), 0, request, head.length(), sink.length());
     return request;

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.SharedWork;
+import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.portion.SharedPortions;
 import org.orrery.sql.exec.scan.Portion;
@@ -97,7 +98,8 @@ final class PortionDivision implements Division {
         int first = end;
         end = (int) Math.round(dealt.size() * weightSoFar / ofOthers);
         if (end > first) {
-          shares.add(share(node, dealt.subList(first, end)));
+          List<Portion> own = dealt.subList(first, end);
+          shares.add(NotPortable.ifHeapIsShort(() -> share(node, own)));
         }
       }
       isDealt = true;

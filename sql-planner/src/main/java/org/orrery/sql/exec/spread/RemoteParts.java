@@ -23,7 +23,6 @@ import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.PlanMeasures.NodeWork;
-import org.orrery.sql.exec.fragment.FragmentWork;
 import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.ScanSpread;
@@ -148,16 +147,10 @@ public final class RemoteParts<T> implements AutoCloseable {
     if (!sample.tellsOf(delay)) {
       return false;
     }
-    try {
-      if (!sample.paysAfter(delay)) {
-        throw new NotPortable("sending the joined tables would take too long");
-      }
+    if (sample.paysAfter(delay)) {
       send(others, sample.partOfRest(delay));
-    } catch (NotPortable | OrreryException e) {
-      if (e instanceof OrreryException error && error.state() != SqlState.OUT_OF_MEMORY) {
-        throw error;
-      }
-      note(new NodeWork(null, 0, 0, 0, 0, e.getMessage()));
+    } else {
+      noteAlone("sending the joined tables would take too long");
     }
     return true;
   }
@@ -258,16 +251,39 @@ public final class RemoteParts<T> implements AutoCloseable {
 
   /** Deals the work; see {@link Sample#partOfRest} for the delay. */
   private void send(Set<String> others, double delay) {
-    var fragment = new FragmentWriter(input, reader, request(), spread.builtins(), others.size());
-    double tail = nodes.paces().tailOf(fragment.planHash());
-    var weights = new NodeWeights(nodes.self(), others, nodes.paces(), tail - delay);
-    Division.Deal deal = division.deal(weights);
+    FragmentWriter fragment;
+    NodeWeights weights;
+    Division.Deal deal;
+    try {
+      fragment =
+          NotPortable.ifHeapIsShort(
+              () -> new FragmentWriter(input, reader, request(), spread.builtins(), others.size()));
+      double tail = nodes.paces().tailOf(fragment.planHash());
+      weights = new NodeWeights(nodes.self(), others, nodes.paces(), tail - delay);
+      deal = division.deal(weights);
+    } catch (NotPortable e) {
+      noteAlone(e.getMessage());
+      return;
+    }
     dealt = new Dealt(fragment.planHash(), deal, weights.ownPart(), delay);
     input.holdBack(unfinished);
     sentNanos = context.clock().nanos();
     for (Division.Share share : deal.shares()) {
-      sent.add(new Sent(share, nodes.run(share.node(), fragment.with(share.parts()))));
+      sent.add(new Sent(share, call(share, fragment)));
     }
+  }
+
+  /** A share that cannot be sent is read here, like one that its node has refused. */
+  private CompletableFuture<byte[]> call(Division.Share share, FragmentWriter fragment) {
+    try {
+      return nodes.run(share.node(), NotPortable.ifHeapIsShort(() -> fragment.with(share.parts())));
+    } catch (NotPortable e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private void noteAlone(@Nullable String reason) {
+    note(new NodeWork(null, 0, 0, 0, 0, reason));
   }
 
   /** Waits until a node has answered, is lost or is late. Its disk may hang while it seems well. */
