@@ -274,6 +274,7 @@ class SpreadScansIT {
         "SELECT k, percentile_cont(0.9) WITHIN GROUP (ORDER BY v) FROM named GROUP BY 1 ORDER BY 1",
         "SELECT t / 700, percentile_cont(0.9) WITHIN GROUP (ORDER BY v) FROM named GROUP BY 1 ORDER"
             + " BY 1",
+        "SELECT sum(n * k) FROM (SELECT k, count(*) OVER (PARTITION BY t / 700) n FROM numbered) s",
         "SELECT k, delta(counter_agg(to_timestamp(t), v)) FROM plain GROUP BY 1 ORDER BY 1"
       })
   void othersComputeTheirPortions(String query) throws SQLException {

@@ -88,7 +88,7 @@ final class PortionOperator implements Operator {
     if (!isHelper && begunCount > 0) {
       isOneOfSeveral = portions.share(threads);
     }
-    if (threads > 1 && !isOneOfSeveral && portions.rowsLeft() > 0) {
+    if (threads > 1 && !isOneOfSeveral && portions.countLeft() > 0) {
       round(threads);
     } else {
       Run run = beginNext();

@@ -185,11 +185,11 @@ public final class SharedPortions implements SharedWork {
    * @return whether other readers take portions by themselves
    */
   boolean share(int threads) {
-    if ((look == null && help == null) || rowsLeft() == 0 || !mayShare.getAsBoolean()) {
+    if ((look == null && help == null) || countLeft() == 0 || !mayShare.getAsBoolean()) {
       return isHelped;
     }
     long nanos = factory.context().clock().nanos() - startNanos;
-    if (look != null && look.isSettled(1 - rowsLeft() / rows, nanos)) {
+    if (look != null && look.isSettled(1 - countLeft() / (double) count, nanos)) {
       look = null;
     }
     Runnable action = help;
@@ -273,15 +273,15 @@ public final class SharedPortions implements SharedWork {
     return (long) Math.ceil(rows * portions / Math.max(1, count));
   }
 
-  /** About how many rows the portions have that nobody has begun. */
-  public synchronized long rowsLeft() {
-    return rowsOf(waiting.size());
+  /** How many portions nobody has begun. */
+  public synchronized int countLeft() {
+    return waiting.size();
   }
 
-  /** Takes away a part of the portions that nobody has begun, the last ones, in their order. */
-  public synchronized List<Portion> takeLast(double part) {
+  /** Takes away up to so many of these, the last ones, in their order. */
+  public synchronized List<Portion> takeLast(int wanted) {
     var last = new ArrayList<Portion>();
-    for (long left = (long) Math.ceil(part * waiting.size()); left > 0; left--) {
+    while (last.size() < wanted && !waiting.isEmpty()) {
       last.add(waiting.removeLast());
     }
     return last.reversed();

@@ -54,8 +54,12 @@ interface Division extends AutoCloseable {
    */
   Deal deal(NodeWeights weights);
 
-  /** Has the next reader find no work, after all others have ended. */
-  void reopenEmpty();
+  /**
+   * Has the next reader find only what comes behind all shares, after all others have ended.
+   *
+   * @return whether there is such work; false the second time
+   */
+  boolean reopenLast();
 
   @Override
   void close();

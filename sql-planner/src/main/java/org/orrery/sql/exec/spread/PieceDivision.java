@@ -120,8 +120,9 @@ final class PieceDivision implements Division {
   }
 
   @Override
-  public void reopenEmpty() {
+  public boolean reopenLast() {
     splits.reopen(List.of());
+    return false;
   }
 
   @Override

@@ -16,6 +16,7 @@ import org.orrery.sql.exec.portion.SharedPortions;
 import org.orrery.sql.exec.scan.Portion;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.HeldScan;
+import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.api.Split;
@@ -23,7 +24,8 @@ import org.orrery.storage.api.cluster.ScanNodes;
 
 /**
  * Divides the portions of a plan: each node gets a stretch of them, and this node keeps the first.
- * A portion needs all its rows in one place, so those that are not sealed travel with it.
+ * A portion needs all its rows in one place, so those that are not sealed travel with it. The
+ * newest times may have too many of these, and then stay here too.
  */
 final class PortionDivision implements Division {
   /** Sorting or grouping a value in a portion costs about as much as scanning this many. */
@@ -41,6 +43,11 @@ final class PortionDivision implements Division {
 
   /** The chunks that portions of other nodes read; null for one whose segments cannot be held. */
   private final Map<Long, @Nullable HeldScan> held = new HashMap<>();
+
+  private Map<Long, Long> rowsRead = Map.of();
+
+  /** The portions that stay here although their rows come behind those of other nodes. */
+  private List<Portion> last = List.of();
 
   PortionDivision(SharedPortions portions, ExecutionContext context, ScanNodes nodes) {
     this.portions = portions;
@@ -65,6 +72,7 @@ final class PortionDivision implements Division {
 
   @Override
   public void countInto(Map<Long, Long> rows) {
+    rowsRead = rows;
     portions.countInto(rows);
   }
 
@@ -72,11 +80,20 @@ final class PortionDivision implements Division {
   public void watch(long blocksMin, boolean readsAll, Predicate<Sample> look) {
     portions.afterSome(
         (part, nanos) -> {
-          double blocks = portions.rows() * request().columns().length / Batch.ROWS_MAX;
+          if (blocksOf(portions.rows()) < blocksMin) {
+            return true;
+          }
+          // The first portion may be nearly empty, as that of NULL often is.
+          long rows = rowsRead.values().stream().mapToLong(Long::longValue).sum();
           long valuesMax = (long) (part * FragmentWriter.answerBytesMax(context, 1) / VALUE_BYTES);
-          return blocks * VALUE_COST < blocksMin
-              || look.test(new Sample((long) (part * blocks * VALUE_COST), nanos, part, valuesMax));
+          return 2 * rows >= portions.rowsOf(1)
+              && look.test(new Sample(blocksOf((double) rows), nanos, part, valuesMax));
         });
+  }
+
+  /** How many blocks a scan reads in the time that so many rows take in portions. */
+  private long blocksOf(double rows) {
+    return (long) (rows * request().columns().length * VALUE_COST / Batch.ROWS_MAX);
   }
 
   private ScanRequest request() {
@@ -85,30 +102,74 @@ final class PortionDivision implements Division {
 
   @Override
   public Deal deal(NodeWeights weights) {
-    double ofOthers = weights.ofOthers();
-    List<Portion> dealt = portions.takeLast(ofOthers / (ofOthers + weights.of(weights.self())));
-    long ownRows = portions.rowsLeft();
-    var shares = new ArrayList<Share>();
-    boolean isDealt = false;
+    double part = weights.ofOthers() / (weights.ofOthers() + weights.of(weights.self()));
+    int count = portions.countLeft();
+    List<Portion> unsealed = takeUnsealed();
+    // Where the order counts, this node gets to them only when the others have ended.
+    int together = portions.isUnordered() ? count : count - unsealed.size();
+    List<Portion> dealt = portions.takeLast((int) Math.ceil(part * together));
+    List<Share> shares;
     try {
-      double weightSoFar = 0;
-      int end = 0;
-      for (String node : weights.others()) {
-        weightSoFar += weights.of(node);
-        int first = end;
-        end = (int) Math.round(dealt.size() * weightSoFar / ofOthers);
-        if (end > first) {
-          List<Portion> own = dealt.subList(first, end);
-          shares.add(NotPortable.ifHeapIsShort(() -> share(node, own)));
+      shares = NotPortable.ifHeapIsShort(() -> shares(dealt, weights));
+    } catch (NotPortable e) {
+      portions.putBack(dealt);
+      portions.putBack(unsealed);
+      throw e;
+    }
+    if (portions.isUnordered()) {
+      portions.putBack(unsealed);
+    } else {
+      last = unsealed;
+    }
+    return new Deal(shares, portions.rowsOf(portions.countLeft()));
+  }
+
+  /** Takes away the last portions while their rows are mostly unsealed. */
+  private List<Portion> takeUnsealed() {
+    var taken = new ArrayList<Portion>();
+    List<Portion> next = portions.takeLast(1);
+    for (; !next.isEmpty() && isUnsealed(next.getFirst()); next = portions.takeLast(1)) {
+      taken.addAll(next);
+    }
+    portions.putBack(next);
+    return taken.reversed();
+  }
+
+  private boolean isUnsealed(Portion portion) {
+    long left = portions.rowsOf(1) / ROWS_AN_UNSEALED_ROW;
+    for (Split split : splits().chunksOf(portion)) {
+      try (ScanCursor rows = openUnsealed(portion, split)) {
+        while (rows != null && left >= 0 && rows.next()) {
+          left -= rows.visibleCount();
         }
       }
-      isDealt = true;
-      return new Deal(shares, ownRows);
-    } finally {
-      if (!isDealt) {
-        portions.putBack(dealt);
+    }
+    return left < 0;
+  }
+
+  private @Nullable ScanCursor openUnsealed(Portion portion, Split split) {
+    HeldScan scan = hold(split);
+    return portion.open(
+        request(),
+        narrow -> scan == null ? context.access().open(narrow, split) : scan.openRest(narrow));
+  }
+
+  private List<Share> shares(List<Portion> dealt, NodeWeights weights) {
+    var shares = new ArrayList<Share>();
+    double weightSoFar = 0;
+    int end = 0;
+    for (String node : weights.others()) {
+      weightSoFar += weights.of(node);
+      int first = end;
+      end =
+          node.equals(weights.others().getLast())
+              ? dealt.size()
+              : (int) Math.round(dealt.size() * weightSoFar / weights.ofOthers());
+      if (end > first) {
+        shares.add(share(node, dealt.subList(first, end)));
       }
     }
+    return shares;
   }
 
   private Share share(String node, List<Portion> own) {
@@ -124,14 +185,7 @@ final class PortionDivision implements Division {
         HeldScan scan = hold(split);
         chunks.add(chunkId);
         sealed.putIfAbsent(chunkId, scan == null ? List.of() : scan.pieces());
-        byte[] bytes =
-            unsealed.write(
-                portion.open(
-                    request(),
-                    narrow ->
-                        scan == null
-                            ? context.access().open(narrow, split)
-                            : scan.openRest(narrow)));
+        byte[] bytes = unsealed.write(openUnsealed(portion, split));
         if (bytes != null) {
           ofChunks.put(chunkId, bytes);
         }
@@ -156,8 +210,11 @@ final class PortionDivision implements Division {
   }
 
   @Override
-  public void reopenEmpty() {
-    portions.reopen(List.of());
+  public boolean reopenLast() {
+    List<Portion> left = last;
+    last = List.of();
+    portions.reopen(left);
+    return !left.isEmpty();
   }
 
   @Override

@@ -189,13 +189,13 @@ public final class RemoteParts<T> implements AutoCloseable {
     return Objects.requireNonNull(division.splits().request());
   }
 
-  /** What joins give once all nodes' parts are read; null for nothing, and the second time. */
+  /** What comes once all nodes' parts are read, as from joins; null for nothing, and next time. */
   private @Nullable Operator heldBack() {
-    if (!unfinished.release()) {
+    if (dealt == null) {
       return null;
     }
-    division.reopenEmpty();
-    return input.start();
+    boolean hasLast = division.reopenLast();
+    return unfinished.release() || hasLast ? input.start() : null;
   }
 
   private void noteSpeed(String node, long rows, long nanos) {
