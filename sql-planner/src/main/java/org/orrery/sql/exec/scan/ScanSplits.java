@@ -182,8 +182,7 @@ public final class ScanSplits implements SharedWork {
     return request;
   }
 
-  /** What leaves out splits and blocks; null for nothing. */
-  public @Nullable ScanBound bound() {
+  @Nullable ScanBound bound() {
     return bound;
   }
 

@@ -17,9 +17,6 @@ import org.orrery.storage.api.cluster.ScanNodes;
 
 /** Divides a scan into pieces of segments, each for a node that keeps it. */
 final class PieceDivision implements Division {
-  /** The scan of a top-N that has read more of its rows is not shared. */
-  private static final double BOUNDED_PART_MAX = 0.5;
-
   private final ScanSplits splits;
   private final ExecutionContext context;
   private final ScanNodes nodes;
@@ -75,9 +72,7 @@ final class PieceDivision implements Division {
           double part =
               (context.scannedRows() - rowsBefore) / Math.max(1.0, (double) splits.rows());
           long nanos = context.clock().nanos() - startNanos;
-          // Other nodes would begin without the bound that this one has found.
-          return (splits.bound() != null && part > BOUNDED_PART_MAX)
-              || look.test(new Sample(blocks, nanos, Math.min(1, part), Long.MAX_VALUE));
+          return look.test(new Sample(blocks, nanos, Math.min(1, part), Long.MAX_VALUE));
         });
   }
 
