@@ -14,6 +14,7 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.Portion;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.storage.api.cluster.ChunkPlacement;
 import org.orrery.storage.api.cluster.ScanNodes;
 
 /**
@@ -21,9 +22,6 @@ import org.orrery.storage.api.cluster.ScanNodes;
  * GroupTrial} has a factory of its own.
  */
 public final class Portioning {
-  /** With more other nodes, none keeps all chunks. */
-  private static final int OTHER_KEEPERS = 2;
-
   private final @Nullable Supplier<Operator> given;
   private final @Nullable GroupTrial trial;
   private final @Nullable Dealt dealt;
@@ -143,7 +141,7 @@ public final class Portioning {
     }
     if (nodes != null
         && (foldsOnKeepers || separable.maySift())
-        && nodes.others().size() > OTHER_KEEPERS) {
+        && 1 + nodes.others().size() > ChunkPlacement.COPIES_MIN) {
       // Portions would have to fetch what the keepers can read beside the data.
       return null;
     }
