@@ -56,6 +56,14 @@ public interface Accumulator {
   /** Writes the results of {@code count} groups from {@code firstGroup} on to rows from 0 on. */
   void results(int firstGroup, int count, Vector target);
 
+  /** Whether a state may grow with each row of its group, as an array does. */
+  default boolean grows() {
+    return false;
+  }
+
+  /** Frees the state of a group that is not used any more, if states {@linkplain #grows grow}. */
+  default void forget(int group) {}
+
   /** Bytes of heap held, roughly. Asked after each batch, so it must not walk over the groups. */
   long retainedBytes();
 

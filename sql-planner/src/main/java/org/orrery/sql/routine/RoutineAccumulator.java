@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
@@ -90,6 +91,7 @@ final class RoutineAccumulator implements RowAccumulator {
       isStarted = Arrays.copyOf(isStarted, capacity);
       counts = inverse == null ? counts : Arrays.copyOf(counts, capacity);
       Arrays.fill(states, before, capacity, initial);
+      stateBytes += (capacity - before) * bytes(initial);
     }
   }
 
@@ -233,6 +235,16 @@ final class RoutineAccumulator implements RowAccumulator {
       finisher.kernel().evaluate(context, given, null, 1, result);
       target.copyFrom(result, 0, row);
     }
+  }
+
+  @Override
+  public boolean grows() {
+    return transition.result().kind() == PhysicalKind.BYTES;
+  }
+
+  @Override
+  public void forget(int group) {
+    put(group, null);
   }
 
   @Override

@@ -117,6 +117,11 @@ final class CallValues implements AutoCloseable {
     }
   }
 
+  /** Whether {@link #finish} may find more rows than fit into memory. */
+  boolean hasFiles() {
+    return few.hasFiles();
+  }
+
   /** The rows that a merge would have to look up one by one. */
   long heldCount() {
     return few.heldCount();

@@ -33,7 +33,8 @@ import org.orrery.sql.exec.rows.SpillFile;
  *
  * <p>The last partition groups its rows at once, as a sample. The others wait until their rows take
  * more memory than its groups. If few keys repeat, that is never, and only the tables of the
- * partitions being read exist. When memory is short, rows of new groups wait in a file.
+ * partitions being read exist. When memory is short, rows of new groups wait in a file, and all
+ * rows if states grow.
  *
  * <p>Any thread may add. Afterwards one thread reads, through {@link FinishedGroups}.
  */
@@ -222,7 +223,11 @@ public final class GroupPartitions implements AutoCloseable {
     }
 
     private void addOrWrite(Batch rows) {
-      table().addKnown(rows, others -> filed.add(write(others)));
+      if (table().grows()) {
+        filed.add(write(rows));
+      } else {
+        table().addKnown(rows, others -> filed.add(write(others)));
+      }
     }
 
     private void countTable() {

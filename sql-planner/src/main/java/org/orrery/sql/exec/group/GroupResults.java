@@ -73,7 +73,7 @@ public final class GroupResults implements Operator {
       memory.set(Math.max(0, sets.retainedBytes() - before));
     }
     for (Grouping grouping : all) {
-      grouping.finish();
+      grouping.finish(sets::recount);
       for (SpillFile file : grouping.finishOverflow()) {
         if (file.rowCount() > 0) {
           overflows.add(new Overflow(grouping.maker(), file, level + 1));

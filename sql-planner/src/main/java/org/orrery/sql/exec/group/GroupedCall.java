@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.list.Each;
@@ -26,19 +25,28 @@ import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.KeyRuns;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Counter;
 import org.orrery.sql.function.Extreme;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.RankAccumulator;
+import org.orrery.sql.function.UnsortedAccumulator;
 
 /** One aggregate call over all groups: FILTER, DISTINCT and ORDER BY before its accumulator. */
 public final class GroupedCall implements AutoCloseable {
 
   private final AggregateCall call;
+  private final List<SqlType> inputTypes;
   private final ExecutionContext context;
-  private final Supplier<Accumulator> fresh;
+  private final AggregateFunction aggregate;
+  private final List<SqlType> argumentTypes;
+
+  /** The aggregate, or another form of it. */
+  private AggregateFunction form;
+
   private Accumulator accumulator;
   private int groupCount;
   private final Vector[] arguments;
@@ -46,13 +54,19 @@ public final class GroupedCall implements AutoCloseable {
   private int[] selection = new int[0];
   private int[] filteredGroups = new int[0];
 
+  /** The input's columns that follow the group in a kept row: arguments, then further keys. */
+  private final List<Integer> rowColumns;
+
   /** Rows of group, arguments and ORDER BY. */
   private final @Nullable CallValues distinct;
 
-  /** Such rows, those kept for ORDER BY. */
-  private final @Nullable RowStore buffered;
+  /** Such rows, those kept for ORDER BY or since memory is short. */
+  private @Nullable CallRows waiting;
 
-  /** These rows in their order, once there are no more. */
+  /** Whether the accumulator has got rows before others began to wait. */
+  private boolean isBegun;
+
+  /** The waiting rows in their order, once there are no more. */
   private @Nullable OrderedGroups ordered;
 
   /** Another node's {@link #distinct} rows. */
@@ -67,42 +81,64 @@ public final class GroupedCall implements AutoCloseable {
   GroupedCall(
       AggregateCall call, List<SqlType> inputTypes, boolean isExact, ExecutionContext context) {
     if (!(call.function().implementation()
-        instanceof FunctionDef.Implementation.Aggregate(var aggregate))) {
+        instanceof FunctionDef.Implementation.Aggregate(var function))) {
       throw Invariant.broken(call.function().name() + " is not an aggregate");
     }
     this.call = call;
+    this.inputTypes = inputTypes;
     this.context = context;
-    List<SqlType> types = new ArrayList<>(call.arguments().size());
-    for (int argument : call.arguments()) {
-      types.add(inputTypes.get(argument));
-    }
+    this.aggregate = function;
+    List<SqlType> types = Each.mapped(call.arguments(), inputTypes::get);
+    this.argumentTypes = types;
     AggregateFunction unsorted = unsorted(call, inputTypes);
-    AggregateFunction form = unsorted == null && isExact ? aggregate.exact() : unsorted;
-    this.fresh = () -> (form == null ? aggregate : form).accumulator(context, types, call.type());
-    this.accumulator = fresh.get();
+    AggregateFunction other = unsorted == null && isExact ? function.exact() : unsorted;
+    this.form = other == null ? function : other;
+    this.accumulator = form.accumulator(context, types, call.type());
     this.arguments = new Vector[types.size()];
     this.one = Vector.allocate(types.isEmpty() ? PhysicalKind.LONG : types.getFirst().kind(), 1);
-    if (!call.isDistinct() && (call.order().isEmpty() || unsorted != null)) {
-      this.distinct = null;
-      this.buffered = null;
-      return;
+    this.rowColumns = call.order().isEmpty() ? call.arguments() : rowColumns(call);
+    this.distinct =
+        call.isDistinct() ? new CallValues(rowTypes(), 1 + types.size(), context) : null;
+    if ((!call.order().isEmpty() && unsorted == null) || accumulator instanceof RankAccumulator) {
+      this.waiting = newCallRows();
     }
-    var rowTypes = new ArrayList<SqlType>();
-    rowTypes.add(BuiltinTypes.INT8);
-    rowTypes.addAll(types);
-    call.order().forEach(key -> rowTypes.add(inputTypes.get(key.column())));
+  }
 
-    this.distinct = call.isDistinct() ? new CallValues(rowTypes, 1 + types.size(), context) : null;
-    this.buffered = call.order().isEmpty() ? null : new RowStore(rowTypes);
+  private static List<Integer> rowColumns(AggregateCall call) {
+    var columns = new ArrayList<>(call.arguments());
+    for (SortKey key : call.order()) {
+      if (!columns.contains(key.column())) {
+        columns.add(key.column());
+      }
+    }
+    return columns;
+  }
+
+  private List<SqlType> rowTypes() {
+    var types = new ArrayList<>(List.of(BuiltinTypes.INT8));
+    rowColumns.forEach(column -> types.add(inputTypes.get(column)));
+    return types;
+  }
+
+  private CallRows newCallRows() {
+    var keys = new ArrayList<>(call.moved(column -> 1 + rowColumns.indexOf(column)).order());
+    // Integers are ordered without their operator.
+    keys.addFirst(new SortKey(0, call.function(), false, false));
+    return new CallRows(
+        rowTypes(), keys, accumulator instanceof RankAccumulator ? arguments.length : -1, context);
+  }
+
+  private Accumulator newAccumulator() {
+    return form.accumulator(context, argumentTypes, call.type());
   }
 
   /** See {@link Grouping#mayPartitionValues}. */
   void mayPartitionValues(LongSupplier inputRows) {
-    if (distinct != null && buffered == null) {
+    if (distinct != null && waiting == null) {
       distinct.mayPartition(
           inputRows,
           () -> {
-            accumulator = fresh.get();
+            accumulator = newAccumulator();
             accumulator.ensureGroups(groupCount);
           });
     }
@@ -110,7 +146,7 @@ public final class GroupedCall implements AutoCloseable {
 
   void ensureGroups(int count) {
     groupCount = count;
-    if (buffered == null) {
+    if (waiting == null || isBegun) {
       accumulator.ensureGroups(count);
     }
   }
@@ -153,7 +189,7 @@ public final class GroupedCall implements AutoCloseable {
 
   /** Whether the rows that pass FILTER go straight to the accumulator. */
   boolean takesRuns() {
-    return distinct == null && buffered == null;
+    return distinct == null && waiting == null;
   }
 
   /**
@@ -244,16 +280,15 @@ public final class GroupedCall implements AutoCloseable {
   }
 
   private void addFiltered(Batch batch, int @Nullable [] rows, int count, int[] groups) {
-    if (distinct == null && buffered == null) {
+    if (distinct == null && waiting == null) {
       accumulator.add(arguments(batch), rows, count, groups);
       return;
     }
     setGroups(rows, count, groups);
-    var columns = new Vector[1 + arguments.length + call.order().size()];
+    var columns = new Vector[1 + rowColumns.size()];
     columns[0] = groupVector;
-    System.arraycopy(arguments(batch), 0, columns, 1, arguments.length);
-    for (int i = 0; i < call.order().size(); i++) {
-      columns[1 + arguments.length + i] = batch.column(call.order().get(i).column());
+    for (int i = 1; i < columns.length; i++) {
+      columns[i] = batch.column(rowColumns.get(i - 1));
     }
     var chosen = new Batch(columns, Selections.extent(rows, count));
     chosen.select(rows, count);
@@ -273,8 +308,8 @@ public final class GroupedCall implements AutoCloseable {
     if (rows.size() == 0) {
       return;
     }
-    if (buffered != null) {
-      buffered.append(rows);
+    if (waiting != null) {
+      waiting.add(rows);
       return;
     }
     accumulate(rows);
@@ -290,22 +325,88 @@ public final class GroupedCall implements AutoCloseable {
     accumulator.add(arguments, rows.selection(), groups.length, groups);
   }
 
-  /** Ends the input. The rows of a call with ORDER BY are sorted. */
-  void finish() {
-    if (distinct != null) {
-      distinct.finish(this::deliver);
+  /** Whether memory grows with the rows, in the states or in rows that wait. */
+  boolean grows() {
+    return waiting != null || (distinct == null && accumulator.grows());
+  }
+
+  /** Lets the rows that wait for ORDER BY go to files. */
+  void spill() {
+    if (waiting != null) {
+      waiting.spill();
     }
-    if (buffered == null) {
+  }
+
+  /**
+   * Whether the states grow, and {@link #stopGrowing} helps. A single state would be as large in
+   * the end.
+   */
+  boolean mayStopGrowing(boolean hasKeys) {
+    return takesRuns()
+        && accumulator.grows()
+        && (hasKeys || accumulator instanceof UnsortedAccumulator);
+  }
+
+  /**
+   * Has all further rows wait in files. No states are merged afterwards.
+   *
+   * @param recount is run when states have given memory back
+   */
+  void stopGrowing(Runnable recount) {
+    if (!(accumulator instanceof UnsortedAccumulator unsorted)) {
+      isBegun = true;
+      waiting = newCallRows();
+      waiting.spill();
       return;
     }
-    var keys = new ArrayList<SortKey>();
-    for (int i = 0; i < call.order().size(); i++) {
-      SortKey key = call.order().get(i);
-      keys.add(
-          new SortKey(
-              1 + arguments.length + i, key.lessThan(), key.isDescending(), key.nullsFirst()));
+    form = aggregate;
+    accumulator = newAccumulator();
+    waiting = newCallRows();
+    waiting.spill();
+    Vector[] columns = VectorCopy.allocate(rowTypes(), Batch.ROWS_MAX);
+    Vector[] given = Arrays.copyOfRange(columns, 1, columns.length);
+    for (int group = 0; group < groupCount; group++) {
+      for (int count; (count = unsorted.takeRows(group, given, Batch.ROWS_MAX)) > 0; ) {
+        context.checkCancelled();
+        Arrays.fill(((LongVector) columns[0]).values(), 0, count, group);
+        waiting.add(new Batch(columns, count));
+        Arrays.stream(given).forEach(Vector::clear);
+      }
     }
-    ordered = new OrderedGroups(buffered, keys, arguments.length, fresh, context);
+    recount.run();
+  }
+
+  /**
+   * Ends the input. The rows that wait are sorted.
+   *
+   * @param recount is run whenever the states have grown while results are made
+   */
+  void finish(Runnable recount) {
+    if (distinct != null) {
+      if (distinct.hasFiles()) {
+        spill();
+      }
+      distinct.finish(this::deliver);
+    }
+    if (waiting != null) {
+      ordered =
+          new OrderedGroups(
+              waiting,
+              arguments.length,
+              this::newAccumulator,
+              isBegun ? accumulator : null,
+              isBegun
+                  ? () -> {
+                    context.checkCancelled();
+                    recount.run();
+                  }
+                  : context::checkCancelled);
+    }
+  }
+
+  /** How many of some groups may have their results in one batch: at least one. */
+  int groupsTogether(int first, int countMax) {
+    return waiting == null ? countMax : waiting.groupsTogether(first, countMax);
   }
 
   /**
@@ -327,12 +428,8 @@ public final class GroupedCall implements AutoCloseable {
     var renumbered = new int[rows.size()];
     Arrays.setAll(renumbered, i -> groups[(int) ofOther[rows.position(i)]]);
     setGroups(rows.selection(), rows.size(), renumbered);
-    Vector[] columns = Arrays.copyOf(rows.columns(), 1 + arguments.length + call.order().size());
+    Vector[] columns = rows.columns().clone();
     columns[0] = groupVector;
-    for (int i = 0; i < call.order().size(); i++) {
-      int argument = call.arguments().indexOf(call.order().get(i).column());
-      columns[1 + arguments.length + i] = columns[1 + argument];
-    }
     var values = new Batch(columns, Selections.extent(rows.selection(), rows.size()));
     values.select(rows.selection(), rows.size());
     Objects.requireNonNull(distinct).add(values, this::deliver);
@@ -449,7 +546,7 @@ public final class GroupedCall implements AutoCloseable {
   /** Bytes of heap held, roughly; without DISTINCT, which counts its own. */
   long retainedBytes() {
     return accumulator.retainedBytes()
-        + (buffered == null ? 0 : buffered.retainedBytes())
+        + (waiting == null ? 0 : waiting.retainedBytes())
         + (received == null ? 0 : received.retainedBytes());
   }
 
@@ -457,6 +554,9 @@ public final class GroupedCall implements AutoCloseable {
   public void close() {
     if (distinct != null) {
       distinct.close();
+    }
+    if (waiting != null) {
+      waiting.close();
     }
   }
 

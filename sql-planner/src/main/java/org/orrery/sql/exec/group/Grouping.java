@@ -34,7 +34,8 @@ import org.orrery.storage.api.RowFacts;
 
 /**
  * The groups of one grouping set and the states of all aggregates over them. Once it admits no more
- * groups, rows of others go to files.
+ * groups, rows of others go to files. If states grow with their rows, those of its own groups may
+ * have to wait in files too.
  */
 public final class Grouping {
 
@@ -65,6 +66,10 @@ public final class Grouping {
   private int[] runStarts = new int[0];
   private final List<GroupedCall> calls = new ArrayList<>();
   private @Nullable SpillPartitions overflow;
+
+  /** Rows of known groups that no call has got yet. Further rows go to the last file. */
+  private final List<SpillFile> deferred = new ArrayList<>(0);
+
   private @Nullable NewKeys newKeys;
   private boolean wantsPartitions;
 
@@ -173,6 +178,24 @@ public final class Grouping {
     return overflow != null;
   }
 
+  /** Whether memory grows with the rows of known groups. */
+  boolean grows() {
+    return Each.any(calls, GroupedCall::grows);
+  }
+
+  /** From now on rows of known groups take no memory, as far as that helps. */
+  void stopGrowing() {
+    calls.forEach(GroupedCall::spill);
+    if (!defers() && Each.any(calls, call -> call.mayStopGrowing(table != null))) {
+      deferred.add(context.memory().files().create(plan.input().types()));
+    }
+  }
+
+  /** Whether rows of known groups go to files. */
+  boolean defers() {
+    return !deferred.isEmpty();
+  }
+
   private SpillPartitions newOverflow(int level) {
     List<Integer> keys = keyIndexes.stream().map(plan.keys()::get).toList();
     return new SpillPartitions(context.memory().files(), plan.input().types(), keys, level);
@@ -193,10 +216,18 @@ public final class Grouping {
 
   /** Adds the selected rows of an input batch. */
   public void add(Batch batch) {
-    if (table == null) {
-      calls.forEach(call -> call.addToGroup(batch, 0));
-    } else if (overflow != null) {
+    if (overflow != null) {
       addKnown(batch, overflow::add);
+    } else {
+      admit(batch);
+    }
+  }
+
+  private void admit(Batch batch) {
+    if (defers()) {
+      deferred.getLast().append(batch);
+    } else if (table == null) {
+      calls.forEach(call -> call.addToGroup(batch, 0));
     } else if (batch.size() > 0) {
       takeKeys(batch);
       aggregate(batch, table);
@@ -242,7 +273,7 @@ public final class Grouping {
       others.accept(batch.at(otherRows, otherCount));
     }
     if (knownCount > 0) {
-      aggregate(batch.at(knownRows, knownCount), known);
+      admit(batch.at(knownRows, knownCount));
     }
   }
 
@@ -311,8 +342,13 @@ public final class Grouping {
    * one of them did not admit may be in the table of another, so the files are gone through again.
    *
    * @param isLast whether neither rows nor groups will be added afterwards
+   * @param recount is run when rows from files have been added
    */
-  public void merge(List<Grouping> others, boolean isLast) {
+  void merge(List<Grouping> others, boolean isLast, Runnable recount) {
+    for (Grouping other : others) {
+      deferred.addAll(other.deferred);
+      other.deferred.clear();
+    }
     var all = new ArrayList<>(others);
     all.add(this);
     List<SpillPartitions> overflows =
@@ -320,7 +356,11 @@ public final class Grouping {
     // With all keys known, the states grow once.
     List<int[]> numbers = others.stream().map(other -> new int[other.groupCount()]).toList();
     if (table != null) {
-      addKeys(table, Each.mapped(others, Grouping::table), isLast && overflows.isEmpty(), numbers);
+      addKeys(
+          table,
+          Each.mapped(others, Grouping::table),
+          isLast && overflows.isEmpty() && !defers(),
+          numbers);
     }
     for (int other = 0; other < others.size(); other++) {
       addStates(others.get(other), others.get(other).allGroups(), numbers.get(other));
@@ -328,7 +368,8 @@ public final class Grouping {
     if (!overflows.isEmpty()) {
       try (SpillPartitions _ = overflow) {
         overflow = newOverflow(0);
-        overflows.forEach(each -> each.finish().forEach(file -> readAndClose(file, this::add)));
+        Consumer<Batch> taker = this::add;
+        overflows.forEach(each -> readAndClose(each.finish(), taker.andThen(_ -> recount.run())));
       }
     }
   }
@@ -400,15 +441,29 @@ public final class Grouping {
   /** Hands on the rows that went to files. */
   void takeOverflow(Consumer<Batch> taker) {
     if (overflow != null) {
-      overflow.finish().forEach(file -> readAndClose(file, taker));
+      readAndClose(overflow.finish(), taker);
+    }
+    takeDeferred(taker);
+  }
+
+  private void takeDeferred(Consumer<Batch> taker) {
+    List<SpillFile> files = List.copyOf(deferred);
+    deferred.clear();
+    try {
+      files.forEach(SpillFile::finish);
+      readAndClose(files, taker);
+    } finally {
+      files.forEach(SpillFile::close);
     }
   }
 
-  private void readAndClose(SpillFile file, Consumer<Batch> taker) {
-    try (var rows = new SpillScanOperator(file)) {
-      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-        context.checkCancelled();
-        taker.accept(batch);
+  private void readAndClose(List<SpillFile> files, Consumer<Batch> taker) {
+    for (SpillFile file : files) {
+      try (var rows = new SpillScanOperator(file)) {
+        for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+          context.checkCancelled();
+          taker.accept(batch);
+        }
       }
     }
   }
@@ -519,24 +574,42 @@ public final class Grouping {
   /** Removes the files that are left. */
   public void close() {
     calls.forEach(GroupedCall::close);
+    deferred.forEach(SpillFile::close);
     if (overflow != null) {
       overflow.close();
     }
   }
 
-  /** Ends the input. */
-  public void finish() {
-    calls.forEach(GroupedCall::finish);
+  /**
+   * Ends the input.
+   *
+   * @param recount is run whenever {@link #retainedBytes} has changed, also while results are made
+   */
+  public void finish(Runnable recount) {
+    if (defers()) {
+      for (GroupedCall call : calls) {
+        if (call.mayStopGrowing(table != null)) {
+          call.stopGrowing(recount);
+        }
+      }
+      Consumer<Batch> taker = this::admit;
+      takeDeferred(taker.andThen(_ -> recount.run()));
+    }
+    calls.forEach(call -> call.finish(recount));
   }
 
   /** Output rows of the groups from {@code firstGroup} on, at most a batch; null past the end. */
   public @Nullable Batch results(int firstGroup) {
-    int count = Math.min(Batch.ROWS_MAX, groupCount() - firstGroup);
+    int offset = RowStore.positionOf(firstGroup);
+    int count = Math.min(Batch.ROWS_MAX - offset, groupCount() - firstGroup);
     if (count <= 0) {
       return null;
     }
+    for (GroupedCall call : calls) {
+      count = call.groupsTogether(firstGroup, count);
+    }
     var columns = new Vector[outputTypes.size()];
-    Vector[] page = table == null ? keyColumns : table.keyPage(firstGroup);
+    Vector[] page = table == null ? keyColumns : keys(firstGroup, count);
     int keyCount = plan.keys().size();
     for (int column = 0; column < columns.length; column++) {
       int inSet = keyIndexes.indexOf(column);
@@ -554,5 +627,19 @@ public final class Grouping {
       Arrays.fill(numbers.values(), setNumber);
     }
     return new Batch(columns, count);
+  }
+
+  /** The keys of some groups of one page, from row 0 on. */
+  private Vector[] keys(int firstGroup, int count) {
+    int offset = RowStore.positionOf(firstGroup);
+    Vector[] page = table().keyPage(firstGroup - offset);
+    if (offset == 0) {
+      return page;
+    }
+    Vector[] keys = VectorCopy.allocate(table().types(), count);
+    for (int column = 0; column < keys.length; column++) {
+      VectorCopy.gather(page[column], null, offset, count, keys[column], 0);
+    }
+    return keys;
   }
 }

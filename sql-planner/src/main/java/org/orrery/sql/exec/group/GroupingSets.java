@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowScatter;
@@ -136,14 +137,50 @@ public final class GroupingSets {
       var _ = completed();
       others.forEach(GroupingSets::completed);
     }
+    for (GroupingSets other : others) {
+      // States that grow count here from now on, so that they can give their memory back one by
+      // one.
+      if (other.share != null && grows()) {
+        other.share.set(0);
+      }
+    }
     for (Grouping set : direct) {
-      set.merge(others.stream().map(other -> other.all.get(set.setNumber())).toList(), isLast);
+      set.merge(
+          others.stream().map(other -> other.all.get(set.setNumber())).toList(),
+          isLast,
+          this::recountGrowth);
+    }
+    if (grows()) {
+      for (GroupingSets other : others) {
+        other.close();
+        other.all = List.of();
+        other.direct = other.all;
+      }
+      recount();
     }
   }
 
+  private void recountGrowth() {
+    if (share != null && grows()) {
+      count(share, 0);
+    }
+  }
+
+  /** Tells the last share anew what the sets hold. */
+  void recount() {
+    if (share != null) {
+      share.set(retainedBytes());
+    }
+  }
+
+  private boolean grows() {
+    return Each.any(direct, Grouping::grows);
+  }
+
   /**
-   * Tells a share what the sets hold. Once that is too much, rows of new groups go to files. Sets
-   * wait only while each could still become as large as all that have the rows.
+   * Tells a share what the sets hold. Once that is too much, rows of new groups go to files, and
+   * all rows if states grow. Sets wait only while each could still become as large as all that have
+   * the rows.
    *
    * @param level how often the rows have been partitioned
    */
@@ -155,14 +192,19 @@ public final class GroupingSets {
     }
     share = memory;
     memory.set(bytes);
-    if (scatter == null && memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
+    boolean stops = !memory.mayDouble() && grows();
+    if (stops) {
+      direct.forEach(Grouping::stopGrowing);
+      recount();
+    }
+    if (scatter == null && (stops || memory.isTight()) && level < SpillPartitions.LEVELS_MAX) {
       completed().forEach(set -> set.admitNoMore(level));
     }
   }
 
-  /** Whether rows of new groups go to files. */
+  /** Whether some rows go to files. */
   public boolean overflows() {
-    return direct.stream().anyMatch(Grouping::overflows);
+    return Each.any(direct, set -> set.overflows() || set.defers());
   }
 
   /** The groups in memory. */

@@ -95,7 +95,7 @@ final class WholeLists implements Operator {
         groups.add(batch);
         slice.holds(groups.retainedBytes());
       }
-      groups.finish();
+      groups.finish(() -> slice.holds(groups.retainedBytes()));
       var rows = new RowStore(ofAll.types());
       for (Batch batch = groups.results(0);
           batch != null;

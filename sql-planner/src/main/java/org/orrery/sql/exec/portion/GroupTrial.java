@@ -54,7 +54,7 @@ public final class GroupTrial implements Operator {
   public boolean endsAt(long groupCount, long rowCount, QueryMemory.Share memory) {
     boolean isLarge =
         plan.scan().indexes().firstOf() == null
-            && memory.bytes() >= portionRows * BYTES_A_PORTION_ROW;
+            && (memory.bytes() >= portionRows * BYTES_A_PORTION_ROW || !memory.mayDouble());
     if ((isLarge || areMany(groupCount, rowCount)) && !HelpingThreads.isHelping() && !isDecided) {
       isDecided = true;
       ExecutionContext context = factory.context();

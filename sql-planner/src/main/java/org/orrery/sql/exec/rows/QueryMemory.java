@@ -150,6 +150,15 @@ public final class QueryMemory {
           && freeBytes() - (newBytes - held) < pool.queryBytesMax() / LEFT_DIVISOR;
     }
 
+    /**
+     * Whether states that all grow in step may double once more, and still leave some memory to
+     * others. {@code work_mem} does not count.
+     */
+    public boolean mayDouble() {
+      return held <= pool.queryBytesMax() / SPILL_DIVISOR_MAX
+          || freeBytes() - bytes.get() >= pool.queryBytesMax() / LEFT_DIVISOR;
+    }
+
     /** Says that the operator holds these rows now. They go to a file once memory is short. */
     public void hold(RowStore rows) {
       if (isTight()) {

@@ -1,115 +1,133 @@
 package org.orrery.sql.exec.sort;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
-import org.orrery.sql.exec.rows.VectorCopy;
 
-/** Sorted runs in files as one. Among equal rows, the earlier run's rows come first. */
+/**
+ * Sorted runs in files as one. Among equal rows, the earlier run's rows come first.
+ *
+ * <p>Each run has a batch in memory. No unread row comes before the end of the batch that ends
+ * first, so all rows up to there are taken together. Sorting these by their ranks costs less than
+ * comparing them one by one.
+ */
 final class MergedRuns {
+  /** Rows are taken until they are so many, or have so many bytes, and then sorted. */
+  private static final int ROUND_ROWS = 4 * Batch.ROWS_MAX;
+
+  static final int ROUND_BYTES = 256 << 10;
 
   private final List<SqlType> types;
   private final RowOrder order;
-  private final PriorityQueue<Run> runs;
+  private final ExecutionContext context;
 
-  /** The run that gave the last rows. */
-  private int lastNumber = -1;
+  /** The runs that have rows left, in their order. */
+  private final List<Run> runs = new ArrayList<>();
 
-  MergedRuns(List<SpillFile> files, RowOrder order) {
-    this.order = order;
-    types = files.getFirst().types();
-    runs = new PriorityQueue<>(files.size(), (a, b) -> compare(a, a.row, b));
-    for (int i = 0; i < files.size(); i++) {
-      var run = new Run(i, files.get(i).reader());
-      if (run.advance(0)) {
-        runs.add(run);
-      }
-    }
-  }
-
-  private int compare(Run run, int row, Run other) {
-    int compared = order.compare(run.columns, row, other.columns, other.row);
-    return compared != 0 ? compared : Integer.compare(run.number, other.number);
-  }
+  private @Nullable SortedRows round;
 
   /** Where the merge is in a run. */
   private static final class Run {
-    private final int number;
     private final SpillFile.Reader reader;
-    private Vector[] columns = new Vector[0];
-    private int rowCount;
+    private Batch batch;
     private int row;
 
-    Run(int number, SpillFile.Reader reader) {
-      this.number = number;
+    Run(SpillFile.Reader reader, Batch first) {
       this.reader = reader;
+      this.batch = first;
     }
 
-    boolean advance(int count) {
-      row += count;
-      if (row < rowCount) {
+    /** Reads on if the batch is used up; false at the end. */
+    boolean hasRows() {
+      if (row < batch.size()) {
         return true;
       }
-      Batch batch = reader.next();
-      if (batch == null) {
+      Batch next = reader.next();
+      if (next == null) {
         return false;
       }
-      columns = batch.columns();
-      rowCount = batch.rowCount();
+      batch = next;
       row = 0;
       return true;
     }
   }
 
-  /** The next rows, at most so many; null at the end. */
-  @Nullable Batch next(int rowsMax) {
-    if (runs.isEmpty()) {
-      return null;
-    }
-    Vector[] target = VectorCopy.allocate(types, rowsMax);
-    int count = 0;
-    while (count < rowsMax) {
-      Run first = runs.poll();
-      if (first == null) {
-        break;
-      }
-      // Runs that take turns row by row are spared the search.
-      int length = first.number == lastNumber ? leadingRows(first, rowsMax - count) : 1;
-      lastNumber = first.number;
-      for (int column = 0; column < target.length; column++) {
-        if (length == 1) {
-          target[column].copyFrom(first.columns[column], first.row, count);
-        } else {
-          VectorCopy.gather(first.columns[column], null, first.row, length, target[column], count);
-        }
-      }
-      count += length;
-      if (first.advance(length)) {
-        runs.add(first);
+  MergedRuns(List<SpillFile> files, RowOrder order, ExecutionContext context) {
+    this.types = files.getFirst().types();
+    this.order = order;
+    this.context = context;
+    for (SpillFile file : files) {
+      SpillFile.Reader reader = file.reader();
+      Batch first = reader.next();
+      if (first != null) {
+        runs.add(new Run(reader, first));
       }
     }
-    return new Batch(target, count);
   }
 
-  /**
-   * How many of the first run's rows come before those of all others; searched in growing steps.
-   */
-  private int leadingRows(Run first, int countMax) {
-    Run second = runs.peek();
-    int low = 1;
-    int high = Math.min(countMax, first.rowCount - first.row);
-    while (second != null && low < high) {
-      int at = low + Math.min(low - 1, (high - low) / 2);
-      if (compare(first, first.row + at, second) < 0) {
+  /** The next rows, at most so many; null at the end. */
+  @Nullable Batch next(int rowsMax) {
+    Batch batch = round == null ? null : round.next(rowsMax);
+    if (batch != null || runs.isEmpty()) {
+      return batch;
+    }
+    round = null;
+    var rows = new RowStore(types);
+    boolean isSorted = true;
+    while (!runs.isEmpty() && rows.rowCount() < ROUND_ROWS && rows.retainedBytes() < ROUND_BYTES) {
+      isSorted &= take(rows) == 1;
+      runs.removeIf(run -> !run.hasRows());
+    }
+    round =
+        isSorted
+            ? new SortedRows(rows, IntStream.range(0, rows.rowCount()).toArray())
+            : SortedRows.sort(rows, order, context);
+    return round.next(rowsMax);
+  }
+
+  /** Takes the rows up to the end of the batch that ends first; returns how many runs gave some. */
+  private int take(RowStore target) {
+    int first = 0;
+    for (int i = 1; i < runs.size(); i++) {
+      Batch batch = runs.get(i).batch;
+      first = compareWithEnd(batch, batch.size() - 1, runs.get(first).batch) < 0 ? i : first;
+    }
+    Batch bound = runs.get(first).batch;
+    int givers = 0;
+    for (int i = 0; i < runs.size(); i++) {
+      Run run = runs.get(i);
+      int end = i == first ? bound.size() : endBefore(run, bound, i < first);
+      if (end > run.row) {
+        target.append(run.batch, run.row, end - run.row);
+        run.row = end;
+        givers++;
+      }
+    }
+    return givers;
+  }
+
+  private int compareWithEnd(Batch batch, int row, Batch other) {
+    return order.compare(batch.columns(), row, other.columns(), other.size() - 1);
+  }
+
+  /** A run's first row that comes after the last of a batch; searched in growing steps. */
+  private int endBefore(Run run, Batch bound, boolean takesEqual) {
+    int low = run.row;
+    int high = run.batch.size();
+    while (low < high) {
+      int at = low + Math.min(low - run.row, (high - low) / 2);
+      if (compareWithEnd(run.batch, at, bound) < (takesEqual ? 1 : 0)) {
         low = at + 1;
       } else {
         high = at;
       }
     }
-    return high;
+    return low;
   }
 }

@@ -115,13 +115,13 @@ public final class Aggregates {
 
   private static void bindOrderedSets(Bindings to) {
     to.aggregate(
-        new Percentile(OrderedSetAccumulator.Result.CONTINUOUS),
+        new Percentile(true),
         "percentile_cont(float8,float8)",
         "percentile_cont(float8,interval)",
         "percentile_cont(_float8,float8)",
         "percentile_cont(_float8,interval)");
     to.aggregate(
-        new Percentile(OrderedSetAccumulator.Result.DISCRETE),
+        new Percentile(false),
         "percentile_disc(float8,anyelement)",
         "percentile_disc(_float8,anyelement)");
     to.aggregate(
@@ -129,11 +129,11 @@ public final class Aggregates {
         "mode(anyelement)");
   }
 
-  private record Percentile(OrderedSetAccumulator.Result result) implements AggregateFunction {
+  private record Percentile(boolean isContinuous) implements AggregateFunction {
     @Override
     public Accumulator accumulator(
         EvaluationContext context, List<SqlType> types, SqlType resultType) {
-      return new OrderedSetAccumulator(result, types);
+      return new OrderedSetAccumulator(new Percentiles(isContinuous, types.getLast()));
     }
 
     @Override
@@ -143,8 +143,7 @@ public final class Aggregates {
 
     @Override
     public @Nullable AggregateFunction unsorted(SqlType valueType, boolean isDescending) {
-      var percentiles =
-          new Percentiles(result == OrderedSetAccumulator.Result.CONTINUOUS, valueType);
+      var percentiles = new Percentiles(isContinuous, valueType);
       return PercentileAccumulator.suits(valueType)
           ? (_, _, _) -> new PercentileAccumulator(percentiles, isDescending)
           : null;

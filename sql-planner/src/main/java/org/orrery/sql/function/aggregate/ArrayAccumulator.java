@@ -64,8 +64,10 @@ final class ArrayAccumulator implements RowAccumulator {
     for (int i : sources) {
       ByteSink more = ((ArrayAccumulator) other).arrays[i];
       if (more != null) {
-        ArrayElementWriter.appendAll(more, array(groups[i]));
-        count(more.length());
+        ByteSink array = array(groups[i]);
+        int before = array.array().length;
+        ArrayElementWriter.appendAll(more, array);
+        count(array.array().length - before);
       }
     }
   }
@@ -81,6 +83,18 @@ final class ArrayAccumulator implements RowAccumulator {
         ((BytesVector) target).setBytes(row, array.array(), 0, array.length());
       }
     }
+  }
+
+  @Override
+  public boolean grows() {
+    return true;
+  }
+
+  @Override
+  public void forget(int group) {
+    ByteSink array = arrays[group];
+    retained -= array == null ? 0 : SINK_BYTES + array.array().length;
+    arrays[group] = null;
   }
 
   @Override

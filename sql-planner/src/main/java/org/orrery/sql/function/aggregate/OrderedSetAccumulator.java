@@ -3,66 +3,76 @@ package org.orrery.sql.function.aggregate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Vector;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.RankAccumulator;
 import org.orrery.sql.function.RowAccumulator;
 
 /**
  * {@code percentile_cont} and {@code percentile_disc} of rows that come in the order of WITHIN
- * GROUP. The first argument is the fraction or array of fractions, the last the sorted value. NULL
- * values do not count.
+ * GROUP. The first argument is the fraction or array of fractions, the second the sorted value.
+ * NULL values do not count.
  */
-final class OrderedSetAccumulator implements RowAccumulator {
+final class OrderedSetAccumulator implements RowAccumulator, RankAccumulator {
+  private static final int GROUP_BYTES = 48;
 
-  /** The aggregate that is computed from the sorted values. */
-  enum Result {
-    CONTINUOUS,
-    DISCRETE
+  private final Percentiles percentiles;
+  private IntToLongFunction valueCounts = _ -> 0;
+  private @Nullable Object[] results = new Object[0];
+
+  /**
+   * Of the group whose rows are coming: its fractions, and the places that they name, ascending.
+   */
+  private @Nullable Object fraction;
+
+  private long[] places = new long[0];
+
+  /** The values at the first of these places. */
+  private final List<Object> picked = new ArrayList<>();
+
+  /** The place of the group's next value. */
+  private long place;
+
+  OrderedSetAccumulator(Percentiles percentiles) {
+    this.percentiles = percentiles;
   }
 
-  private final Result result;
-  private final SqlType valueType;
-
-  private @Nullable List<Object>[] values = lists(0);
-  private @Nullable Object[] firstArguments = new Object[0];
-  private long valueCount;
-
-  OrderedSetAccumulator(Result result, List<SqlType> argumentTypes) {
-    this.result = result;
-    this.valueType = argumentTypes.getLast();
-  }
-
-  @SuppressWarnings({"unchecked", "rawtypes"})
-  private static @Nullable List<Object>[] lists(int count) {
-    return (@Nullable List<Object>[]) new List[count];
+  @Override
+  public void expect(IntToLongFunction counts) {
+    valueCounts = counts;
   }
 
   @Override
   public void ensureGroups(int count) {
-    if (count > values.length) {
-      int size = Accumulator.grown(values.length, count);
-      values = Arrays.copyOf(values, size);
-      firstArguments = Arrays.copyOf(firstArguments, size);
+    if (count > results.length) {
+      results = Arrays.copyOf(results, Accumulator.grown(results.length, count));
     }
   }
 
   @Override
   public void addRow(Vector[] arguments, int row, int group) {
-    Object value = arguments[arguments.length - 1].get(row);
-    if (value == null) {
+    if (arguments[1].isNull(row)) {
       return;
     }
-    List<Object> list = values[group];
-    if (list == null) {
-      list = new ArrayList<>();
-      values[group] = list;
-      firstArguments[group] = arguments.length == 2 ? arguments[0].get(row) : null;
+    long count = valueCounts.applyAsLong(group);
+    Invariant.check(place < count, "the values were counted");
+    if (place == 0) {
+      fraction = arguments[0].get(row);
+      places = percentiles.places(count, fraction);
     }
-    list.add(value);
-    valueCount++;
+    if (picked.size() < places.length && places[picked.size()] == place) {
+      picked.add(Objects.requireNonNull(arguments[1].get(row)));
+    }
+    if (++place == count) {
+      results[group] =
+          percentiles.of(count, at -> picked.get(Arrays.binarySearch(places, at)), fraction);
+      picked.clear();
+      place = 0;
+    }
   }
 
   @Override
@@ -73,17 +83,12 @@ final class OrderedSetAccumulator implements RowAccumulator {
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      List<Object> list = values[firstGroup + row];
-      target.set(row, list == null ? null : result(list, firstArguments[firstGroup + row]));
+      target.set(row, results[firstGroup + row]);
     }
-  }
-
-  private @Nullable Object result(List<Object> list, @Nullable Object fraction) {
-    return new Percentiles(result == Result.CONTINUOUS, valueType).of(list, fraction);
   }
 
   @Override
   public long retainedBytes() {
-    return 16L * values.length + valueCount * 32;
+    return (long) GROUP_BYTES * results.length;
   }
 }

@@ -1,8 +1,7 @@
 package org.orrery.sql.function.aggregate;
 
-import java.util.AbstractList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.DoubleVector;
@@ -13,13 +12,14 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.RowAccumulator;
+import org.orrery.sql.function.UnsortedAccumulator;
 
 /**
  * Percentiles of values that compare as longs or doubles. Rows come in any order, so threads can
  * share them; a value takes a long, and only the places that the fractions name are searched for.
  * The first argument is the fraction or array of fractions, the second the value.
  */
-final class PercentileAccumulator implements RowAccumulator {
+final class PercentileAccumulator implements RowAccumulator, UnsortedAccumulator {
 
   private static final long[] NONE = new long[0];
   private static final int GROUP_BYTES = 48;
@@ -100,7 +100,7 @@ final class PercentileAccumulator implements RowAccumulator {
         System.arraycopy(from.values[i], 0, values[group], counts[group], more);
         counts[group] = total;
         fractions[group] = from.fractions[i];
-        from.values[i] = NONE;
+        from.forget(i);
       }
     }
   }
@@ -109,27 +109,56 @@ final class PercentileAccumulator implements RowAccumulator {
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
       int group = firstGroup + row;
-      target.set(row, counts[group] == 0 ? null : percentiles.of(sorted(group), fractions[group]));
+      target.set(
+          row,
+          counts[group] == 0
+              ? null
+              : percentiles.of(counts[group], sorted(group), fractions[group]));
     }
   }
 
-  private List<Object> sorted(int group) {
+  private LongFunction<Object> sorted(int group) {
     int count = counts[group];
     var unsorted = new UnsortedValues(values[group], count);
-    return new AbstractList<>() {
-      @Override
-      public Object get(int index) {
-        long value = unsorted.at(isDescending ? count - 1 - index : index);
-        return isDouble
-            ? (Object) Double.longBitsToDouble(DoubleVector.flipNegative(value))
-            : (Object) value;
-      }
-
-      @Override
-      public int size() {
-        return count;
-      }
+    return place -> {
+      long value = unsorted.at((int) (isDescending ? count - 1 - place : place));
+      return isDouble ? (Object) toDouble(value) : (Object) value;
     };
+  }
+
+  private static double toDouble(long value) {
+    return Double.longBitsToDouble(DoubleVector.flipNegative(value));
+  }
+
+  @Override
+  public int takeRows(int group, Vector[] arguments, int rowsMax) {
+    int count = Math.min(rowsMax, counts[group]);
+    counts[group] -= count;
+    for (int row = 0; row < count; row++) {
+      long value = values[group][counts[group] + row];
+      arguments[0].set(row, fractions[group]);
+      if (isDouble) {
+        ((DoubleVector) arguments[1]).setDouble(row, toDouble(value));
+      } else {
+        ((LongVector) arguments[1]).setLong(row, value);
+      }
+    }
+    if (counts[group] == 0) {
+      forget(group);
+    }
+    return count;
+  }
+
+  @Override
+  public boolean grows() {
+    return true;
+  }
+
+  @Override
+  public void forget(int group) {
+    valueBytes -= 8L * values[group].length;
+    values[group] = NONE;
+    counts[group] = 0;
   }
 
   @Override

@@ -76,8 +76,23 @@ final class StateAccumulator implements RowAccumulator {
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      state(firstGroup + row).result(target, row);
+      State state = state(firstGroup + row);
+      long before = state.retainedBytes();
+      state.result(target, row);
+      stateBytes += state.retainedBytes() - before;
     }
+  }
+
+  @Override
+  public boolean grows() {
+    return true;
+  }
+
+  @Override
+  public void forget(int group) {
+    State state = states[group];
+    stateBytes -= state == null ? 0 : state.retainedBytes();
+    states[group] = null;
   }
 
   @Override

@@ -95,6 +95,17 @@ final class StringAccumulator extends ColumnAccumulator {
   }
 
   @Override
+  public boolean grows() {
+    return true;
+  }
+
+  @Override
+  public void forget(int group) {
+    textBytes -= bytes(texts[group]);
+    texts[group] = null;
+  }
+
+  @Override
   public long retainedBytes() {
     return 16L * texts.length + textBytes;
   }

@@ -109,6 +109,17 @@ final class JsonAccumulator implements RowAccumulator {
   }
 
   @Override
+  public boolean grows() {
+    return true;
+  }
+
+  @Override
+  public void forget(int group) {
+    textBytes -= bytes(texts[group]);
+    texts[group] = null;
+  }
+
+  @Override
   public long retainedBytes() {
     return 8L * texts.length + textBytes;
   }

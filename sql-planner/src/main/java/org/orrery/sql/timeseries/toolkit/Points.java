@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.storage.kernel.RadixSort;
 
 /** Points of a series, which may come in any order. */
@@ -24,12 +25,16 @@ final class Points {
 
   void add(long time, double value) {
     if (count == times.length) {
-      times = Arrays.copyOf(times, 2 * count);
-      values = Arrays.copyOf(values, 2 * count);
+      resize(2 * count);
     }
     isSorted &= count == 0 || times[count - 1] <= time;
     times[count] = time;
     values[count++] = value;
+  }
+
+  private void resize(int capacity) {
+    times = HeapGuard.allocate(8L * capacity, () -> Arrays.copyOf(times, capacity));
+    values = HeapGuard.allocate(8L * capacity, () -> Arrays.copyOf(values, capacity));
   }
 
   void addAll(Points other) {
@@ -37,8 +42,7 @@ final class Points {
       return;
     }
     if (count + other.count > times.length) {
-      times = Arrays.copyOf(times, count + Math.max(count / 2, other.count));
-      values = Arrays.copyOf(values, times.length);
+      resize(count + Math.max(count / 2, other.count));
     }
     isSorted &= other.isSorted && (count == 0 || times[count - 1] <= other.times[0]);
     System.arraycopy(other.times, 0, times, count, other.count);

@@ -90,6 +90,7 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
     var from = (SummaryAccumulator<S>) other;
     for (int i : sources) {
       S more = from.groups.get(i);
+      from.forget(i);
       S known = groups.get(groupOfOther[i]);
       if (more != null && known == null) {
         groups.set(groupOfOther[i], more);
@@ -109,9 +110,22 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
       if (summary == null) {
         target.setNull(row);
       } else {
+        bytes -= summary.retainedBytes();
         target.set(row, summary.encode());
+        bytes += summary.retainedBytes();
       }
     }
+  }
+
+  @Override
+  public boolean grows() {
+    return true;
+  }
+
+  @Override
+  public void forget(int group) {
+    S summary = groups.set(group, null);
+    bytes -= summary == null ? 0 : summary.retainedBytes();
   }
 
   @Override
@@ -128,6 +142,11 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
     Portable(Function<ByteBuffer, S> resume, Step<S> step) {
       super(step);
       this.resume = resume;
+    }
+
+    @Override
+    public boolean grows() {
+      return false;
     }
 
     @Override
