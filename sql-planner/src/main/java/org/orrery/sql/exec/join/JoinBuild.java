@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
@@ -16,7 +18,6 @@ import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.rows.PagedColumn;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.rows.SpillPartitions;
 
 /**
  * The right input of a hash join: its rows and their {@link JoinTable}s, or files when they hold
@@ -79,17 +80,27 @@ public final class JoinBuild implements AutoCloseable {
       Function<Function<Operator, RowStore>, List<RowStore>> input) {
     var build = new JoinBuild(join, factory, level);
     build.rowsLeft.set(rowsMax);
+    var _ =
+        build.filledBy(
+            () -> {
+              List<RowStore> parts = input.apply(build::read);
+              if (!build.isGivenUp()) {
+                build.index(parts);
+              }
+              return !build.isGivenUp();
+            });
+    return build;
+  }
+
+  /** This build; null, and closed, if filling it gives false. A failure closes it too. */
+  private @Nullable JoinBuild filledBy(BooleanSupplier filling) {
     boolean isBuilt = false;
     try {
-      List<RowStore> parts = input.apply(build::read);
-      if (!build.isGivenUp()) {
-        build.index(parts);
-        isBuilt = true;
-      }
-      return build;
+      isBuilt = filling.getAsBoolean();
+      return isBuilt ? this : null;
     } finally {
       if (!isBuilt) {
-        build.close();
+        close();
       }
     }
   }
@@ -100,18 +111,30 @@ public final class JoinBuild implements AutoCloseable {
    */
   public static @Nullable JoinBuild ifItFits(HashJoin join, Operators factory) {
     var build = new JoinBuild(join, factory, 0);
-    boolean isBuilt = false;
-    try {
-      if (RowsByKey.read(() -> factory.create(join.right()), build::fits)) {
-        build.index(List.of(build.rows));
-        isBuilt = build.servesSeveralRuns();
-      }
-      return isBuilt ? build : null;
-    } finally {
-      if (!isBuilt) {
-        build.close();
-      }
+    return build.filledBy(
+        () -> {
+          if (!RowsByKey.read(() -> factory.create(join.right()), build::fits)) {
+            return false;
+          }
+          build.index(List.of(build.rows));
+          return build.servesSeveralRuns();
+        });
+  }
+
+  /** Reads as many right rows as memory holds, for a {@link JoinInPieces}; null if none is left. */
+  static @Nullable JoinBuild ofPiece(
+      HashJoin join, Operators factory, Supplier<@Nullable Batch> input) {
+    var build = new JoinBuild(join, factory, 0);
+    return build.filledBy(() -> build.readPiece(input));
+  }
+
+  private boolean readPiece(Supplier<@Nullable Batch> input) {
+    for (Batch batch; memory.mayDouble() && (batch = input.get()) != null; ) {
+      bytes += append(batch, rows);
+      memory.set(bytes);
     }
+    index(List.of(rows));
+    return rows.rowCount() > 0;
   }
 
   private boolean fits(Batch batch) {
@@ -162,11 +185,7 @@ public final class JoinBuild implements AutoCloseable {
       if (partitioned == null) {
         bytes += more;
         memory.set(bytes);
-        boolean maySpill =
-            join.alternatives().size() == 1
-                && !join.alternatives().getFirst().right().isEmpty()
-                && level < SpillPartitions.LEVELS_MAX;
-        if (!maySpill || !memory.isTight()) {
+        if (!(PartitionedJoin.isDivisible(join) ? memory.isTight() : memory.isNearlyFull(bytes))) {
           return false;
         }
         partitioned = new PartitionedJoin(join, factory, level);

@@ -15,7 +15,8 @@ import org.orrery.sql.exec.spool.SpillScanOperator;
 
 /**
  * A hash join whose inputs are in files by the hash of their keys (a grace hash join: Kitsuregawa
- * et al., 1983). Rows that match are in partitions of one number.
+ * et al., 1983). Rows that match are in partitions of one number. A partition that a hash cannot
+ * make smaller is a {@link JoinInPieces}.
  */
 public final class PartitionedJoin implements Operator {
 
@@ -26,6 +27,7 @@ public final class PartitionedJoin implements Operator {
   private final SpillPartitions right;
   private @Nullable Iterator<SpillFile> leftFiles;
   private @Nullable Iterator<SpillFile> rightFiles;
+  private long rightRowCount;
   private @Nullable JoinBuild build;
   private @Nullable Operator current;
 
@@ -34,9 +36,17 @@ public final class PartitionedJoin implements Operator {
     this.factory = factory;
     this.level = level;
     SpillFiles files = factory.context().memory().files();
-    PhysicalPlan.HashJoin.Keys keys = join.alternatives().getFirst();
+    PhysicalPlan.HashJoin.Keys keys =
+        isDivisible(join)
+            ? join.alternatives().getFirst()
+            : new PhysicalPlan.HashJoin.Keys(List.of(), List.of());
     this.left = new SpillPartitions(files, join.left().types(), keys.left(), level);
     this.right = new SpillPartitions(files, join.right().types(), keys.right(), level);
+  }
+
+  /** Whether all partners are equal in one key. Else all rows are in one partition. */
+  static boolean isDivisible(PhysicalPlan.HashJoin join) {
+    return join.alternatives().size() == 1 && !join.alternatives().getFirst().right().isEmpty();
   }
 
   /** Puts all left rows into the files, and closes their operator. */
@@ -63,7 +73,9 @@ public final class PartitionedJoin implements Operator {
   public @Nullable Batch next() {
     if (leftFiles == null || rightFiles == null) {
       leftFiles = left.finish().iterator();
-      rightFiles = right.finish().iterator();
+      List<SpillFile> files = right.finish();
+      rightRowCount = files.stream().mapToLong(SpillFile::rowCount).sum();
+      rightFiles = files.iterator();
     }
     while (true) {
       if (current != null) {
@@ -76,21 +88,27 @@ public final class PartitionedJoin implements Operator {
       if (!leftFiles.hasNext()) {
         return null;
       }
-      SpillFile leftFile = leftFiles.next();
-      SpillFile rightFile = rightFiles.next();
-      build =
-          JoinBuild.of(
-              join,
-              factory,
-              level + 1,
-              reader -> List.of(reader.apply(new SpillScanOperator(rightFile))));
-      PartitionedJoin finer = build.partitioned();
-      current =
-          finer == null
-              ? new HashJoinOperator(
-                  build, factory, _ -> new SpillScanOperator(leftFile), false, null)
-              : finer.withLeft(new SpillScanOperator(leftFile));
+      current = start(leftFiles.next(), rightFiles.next());
     }
+  }
+
+  private Operator start(SpillFile leftFile, SpillFile rightFile) {
+    // So few rows are left out of such a partition that nearly all have one key.
+    boolean isStuck =
+        (rightRowCount - rightFile.rowCount()) * SpillPartitions.COUNT < rightRowCount;
+    if (isStuck || level + 1 == SpillPartitions.LEVELS_MAX) {
+      return new JoinInPieces(join, factory, leftFile, rightFile);
+    }
+    build =
+        JoinBuild.of(
+            join,
+            factory,
+            level + 1,
+            reader -> List.of(reader.apply(new SpillScanOperator(rightFile))));
+    PartitionedJoin finer = build.partitioned();
+    return finer == null
+        ? new HashJoinOperator(build, factory, _ -> new SpillScanOperator(leftFile), false, null)
+        : finer.withLeft(new SpillScanOperator(leftFile));
   }
 
   private void closeCurrent() {

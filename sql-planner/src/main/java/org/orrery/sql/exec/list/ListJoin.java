@@ -64,16 +64,6 @@ record ListJoin(
 
   /** The same join with its sides exchanged. */
   ListJoin turned() {
-    JoinKind other =
-        switch (kind) {
-          case INNER, FULL -> kind;
-          case LEFT -> JoinKind.RIGHT;
-          case RIGHT -> JoinKind.LEFT;
-          case SEMI -> JoinKind.RIGHT_SEMI;
-          case ANTI -> JoinKind.RIGHT_ANTI;
-          case RIGHT_SEMI -> JoinKind.SEMI;
-          case RIGHT_ANTI -> JoinKind.ANTI;
-        };
     int width = leftTypes.size() + rightTypes.size();
     UnaryOperator<Expr> moved =
         leaf ->
@@ -81,7 +71,7 @@ record ListJoin(
                 ? new Expr.Input((index + rightTypes.size()) % width, type)
                 : leaf;
     return new ListJoin(
-        other,
+        kind.turned(),
         /* leftTypes= */ rightTypes,
         /* rightTypes= */ leftTypes,
         new HashJoin.Keys(/* left= */ keys.right(), /* right= */ keys.left()),

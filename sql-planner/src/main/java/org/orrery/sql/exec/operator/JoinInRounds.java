@@ -22,6 +22,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.NestedLoop;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.TurnedJoins;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.stream.FilterOperator;
@@ -100,20 +101,9 @@ final class JoinInRounds implements Operator {
 
   /** A right join as a left one, whose first round gives enough rows; other joins as they are. */
   private static HashJoin turned(HashJoin join) {
-    if (join.kind() != JoinKind.RIGHT || join.residual() != null) {
-      return join;
-    }
-    List<HashJoin.Keys> keys =
-        join.alternatives().stream()
-            .map(each -> new HashJoin.Keys(/* left= */ each.right(), /* right= */ each.left()))
-            .toList();
-    return new HashJoin(
-        JoinKind.LEFT,
-        /* left= */ join.right(),
-        /* right= */ join.left(),
-        keys,
-        join.nullsMatch(),
-        null);
+    return join.kind() == JoinKind.RIGHT && join.residual() == null
+        ? TurnedJoins.ofAny(join)
+        : join;
   }
 
   /** Whether a plan is such a join, maybe below projections. */

@@ -437,6 +437,19 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
     /** Right rows without a partner; right columns only. */
     RIGHT_ANTI;
 
+    /** The kind that gives the same rows when the inputs are exchanged. */
+    public JoinKind turned() {
+      return switch (this) {
+        case INNER, FULL -> this;
+        case LEFT -> RIGHT;
+        case RIGHT -> LEFT;
+        case SEMI -> RIGHT_SEMI;
+        case ANTI -> RIGHT_ANTI;
+        case RIGHT_SEMI -> SEMI;
+        case RIGHT_ANTI -> ANTI;
+      };
+    }
+
     /** Whether each result row has the columns of both sides. */
     public boolean givesPairs() {
       return switch (this) {

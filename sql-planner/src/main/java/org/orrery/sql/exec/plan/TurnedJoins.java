@@ -5,7 +5,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
-import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 
 /** Hash joins with their inputs exchanged, so that the left rows are the ones in memory. */
 public final class TurnedJoins {
@@ -14,27 +13,29 @@ public final class TurnedJoins {
 
   /** The turned join; null when it would mark the rows in memory, or tests a subquery. */
   public static @Nullable HashJoin of(HashJoin join) {
-    JoinKind kind =
-        switch (join.kind()) {
-          case INNER -> JoinKind.INNER;
-          case RIGHT -> JoinKind.LEFT;
-          case RIGHT_SEMI -> JoinKind.SEMI;
-          case RIGHT_ANTI -> JoinKind.ANTI;
-          case LEFT, FULL, SEMI, ANTI -> null;
-        };
+    return join.kind().turned().keepsRight()
+            || (join.residual() != null && Exprs.hasSubquery(join.residual()))
+        ? null
+        : ofAny(join);
+  }
+
+  /** The turned join, whatever that costs. */
+  public static HashJoin ofAny(HashJoin join) {
     Expr residual =
         join.residual() == null
             ? null
-            : Exprs.withInputs(join.residual(), input -> moved(join, input.index(), input.type()));
-    if (kind == null || (residual == null && join.residual() != null)) {
-      return null;
-    }
+            : Exprs.withLeaves(
+                join.residual(),
+                leaf ->
+                    leaf instanceof Expr.Input(int index, var type)
+                        ? moved(join, index, type)
+                        : leaf);
     List<HashJoin.Keys> keys =
         join.alternatives().stream()
             .map(each -> new HashJoin.Keys(/* left= */ each.right(), /* right= */ each.left()))
             .toList();
     return new HashJoin(
-        kind,
+        join.kind().turned(),
         /* left= */ join.right(),
         /* right= */ join.left(),
         keys,

@@ -5,15 +5,28 @@ import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.rows.SpillFile;
 
-/** Reads a temporary file once, which goes away when this closes. */
+/** Reads a temporary file once. */
 public final class SpillScanOperator implements Operator {
 
   private final SpillFile file;
   private final SpillFile.Reader reader;
 
+  private final boolean removesFile;
+
+  /** The file goes away when this closes. */
   public SpillScanOperator(SpillFile file) {
+    this(file, true);
+  }
+
+  private SpillScanOperator(SpillFile file, boolean removesFile) {
     this.file = file;
     this.reader = file.reader();
+    this.removesFile = removesFile;
+  }
+
+  /** A reader that leaves the file for further readers. */
+  public static SpillScanOperator keeping(SpillFile file) {
+    return new SpillScanOperator(file, false);
   }
 
   @Override
@@ -23,6 +36,8 @@ public final class SpillScanOperator implements Operator {
 
   @Override
   public void close() {
-    file.close();
+    if (removesFile) {
+      file.close();
+    }
   }
 }

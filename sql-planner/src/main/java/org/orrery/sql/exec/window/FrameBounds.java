@@ -76,11 +76,11 @@ final class FrameBounds {
     }
     int row = rows.first() + position;
     boolean isAlone = frame.exclusion() == Exclusion.CURRENT_ROW;
-    addPart(position, 0, isAlone ? row : rows.peerStarts()[row]);
+    addPart(position, 0, isAlone ? row : rows.peerStarts()[position]);
     if (frame.exclusion() == Exclusion.TIES) {
       addPart(position, row, row + 1);
     }
-    addPart(position, isAlone ? row + 1 : rows.peerEnds()[row], Integer.MAX_VALUE);
+    addPart(position, isAlone ? row + 1 : rows.peerEnds()[position], Integer.MAX_VALUE);
     return partCount;
   }
 

@@ -56,7 +56,7 @@ final class FrameEdge {
     } else if (unit == Unit.ROWS) {
       byRows(edges);
     } else if (kind == BoundKind.CURRENT_ROW) {
-      System.arraycopy(peers(), rows.first(), edges, 0, count);
+      System.arraycopy(peers(), 0, edges, 0, count);
     } else if (unit == Unit.GROUPS) {
       byGroups(edges);
     } else {
@@ -80,16 +80,15 @@ final class FrameEdge {
   /** An end is where the next group begins. */
   private void byGroups(int[] edges) {
     int[] peerStarts = rows.peerStarts();
-    int[] peerEnds = rows.peerEnds();
     for (int i = 0; i < rows.count(); i++) {
-      if (peerStarts[rows.first() + i] == rows.first() + i) {
+      if (peerStarts[i] == rows.first() + i) {
         groupsAhead++;
         if (rows.partitionStarts()[i] == rows.first() + i) {
           last = rows.first() + i;
           groupsAhead = distance + (isStart ? 0 : 1);
         }
         for (; groupsAhead > 0 && last < rows.partitionEnds()[i]; groupsAhead--) {
-          last = peerEnds[last];
+          last = rows.peerEnd(last);
         }
       }
       edges[i] = last;
@@ -107,7 +106,7 @@ final class FrameEdge {
     Vector own = rows.page()[column];
     Vector limit = rows.page()[limits.get(isStart ? 1 : 2)];
     for (int i = 0; i < rows.count(); i++) {
-      edges[i] = own.isNull(i) ? peers()[rows.first() + i] : search(column, key, order, limit, i);
+      edges[i] = own.isNull(i) ? peers()[i] : search(column, key, order, limit, i);
     }
   }
 

@@ -41,7 +41,7 @@ final class WindowRanks implements WindowEvaluator {
     int[] starts = rows.partitionStarts();
     int[] peers = rows.peerStarts();
     for (int i = 0; i < rows.count(); i++) {
-      target[i] = peers[rows.first() + i] - starts[i] + 1L;
+      target[i] = peers[i] - starts[i] + 1L;
     }
   }
 
@@ -50,7 +50,7 @@ final class WindowRanks implements WindowEvaluator {
     int[] peers = rows.peerStarts();
     for (int i = 0; i < rows.count(); i++) {
       int row = rows.first() + i;
-      denseRank = starts[i] == row ? 1 : denseRank + (peers[row] == row ? 1 : 0);
+      denseRank = starts[i] == row ? 1 : denseRank + (peers[i] == row ? 1 : 0);
       target[i] = denseRank;
     }
   }
@@ -60,7 +60,7 @@ final class WindowRanks implements WindowEvaluator {
     int[] starts = rows.partitionStarts();
     int[] ends = rows.partitionEnds();
     for (int i = 0; i < rows.count(); i++) {
-      double before = borders[rows.first() + i] - starts[i];
+      double before = borders[i] - starts[i];
       target[i] = before / Math.max(1, ends[i] - starts[i] - leftOut);
     }
   }

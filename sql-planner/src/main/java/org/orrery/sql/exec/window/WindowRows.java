@@ -1,7 +1,8 @@
 package org.orrery.sql.exec.window;
 
+import java.util.Arrays;
 import java.util.BitSet;
-import org.orrery.base.limit.HeapGuard;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.rows.RowStore;
@@ -21,9 +22,13 @@ final class WindowRows {
   private final int[] starts;
   private final int[] ends;
 
-  /** Empty until a call asks for peers; row numbers, LAG and frames of ROWS do not. */
-  private int[] peerStarts = {};
+  /** Null until a call asks for peers; row numbers, LAG and frames of ROWS do not. */
+  private @Nullable BitSet peerBorders;
 
+  /** The first row of the page whose peers were found last; -1 for none. */
+  private int peersFirst = -1;
+
+  private int[] peerStarts = {};
   private int[] peerEnds = {};
   private Vector[] page = {};
   private int first;
@@ -91,40 +96,60 @@ final class WindowRows {
     return ends;
   }
 
-  /** By row, its first peer. */
+  /** By position, the row's first peer. */
   int[] peerStarts() {
     findPeers();
     return peerStarts;
   }
 
-  /** By row, the row after its last peer. */
+  /** By position, the row after the row's last peer. */
   int[] peerEnds() {
     findPeers();
     return peerEnds;
   }
 
-  private void findPeers() {
-    int rowCount = rows.rowCount();
-    if (peerEnds.length == rowCount) {
-      return;
-    }
-    peerStarts = HeapGuard.allocate((long) Integer.BYTES * rowCount, () -> new int[rowCount]);
-    peerEnds = HeapGuard.allocate((long) Integer.BYTES * rowCount, () -> new int[rowCount]);
-    BitSet changes = order.runs(rows);
-    changes.or(borders);
-    long[] words = changes.toLongArray();
-    for (int row = 0, start = 0; row < rowCount; row++) {
-      start = (words[row >> 6] & 1L << row) == 0 ? start : row;
-      peerStarts[row] = start;
-    }
-    for (int row = rowCount - 1, end = rowCount; row >= 0; row--) {
-      peerEnds[row] = end;
-      end = peerStarts[row] == row ? row : end;
-    }
+  /** The row after the last peer of any row. */
+  int peerEnd(int row) {
+    return peerBorders().nextSetBit(row + 1);
   }
 
-  /** Bytes of heap that the places of so many rows take, besides the rows. */
+  private BitSet peerBorders() {
+    if (peerBorders == null) {
+      peerBorders = order.runs(rows);
+      peerBorders.or(borders);
+    }
+    return peerBorders;
+  }
+
+  private void findPeers() {
+    if (peersFirst == first) {
+      return;
+    }
+    BitSet changes = peerBorders();
+    if (peersFirst < 0) {
+      peerStarts = new int[pageRowsMax()];
+      peerEnds = new int[pageRowsMax()];
+    }
+    // Peers that reach beyond a page are searched for only once.
+    int last = peerEnds.length - 1;
+    boolean goesOn = peerEnds[last] > first;
+    int start = goesOn ? peerStarts[last] : changes.previousSetBit(first);
+    int end = peerEnds[last] >= first + count ? peerEnds[last] : peerEnd(first + count - 1);
+    long[] words =
+        Arrays.copyOf(changes.get(first, first + count).toLongArray(), count / Long.SIZE + 1);
+    for (int position = 0; position < count; position++) {
+      start = (words[position >> 6] & 1L << position) == 0 ? start : first + position;
+      peerStarts[position] = start;
+    }
+    for (int position = count - 1; position >= 0; position--) {
+      peerEnds[position] = end;
+      end = peerStarts[position] == first + position ? first + position : end;
+    }
+    peersFirst = first;
+  }
+
+  /** Bytes of heap that the borders among so many rows take, and finding them. */
   static long bytes(int rowCount) {
-    return (2L * Integer.BYTES + 1) * rowCount;
+    return 3L * rowCount / Byte.SIZE;
   }
 }
