@@ -15,7 +15,6 @@ import static org.orrery.sql.exec.Lab.op;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
@@ -256,6 +254,19 @@ class SpillTest {
         new PhysicalPlan.Window(scan, List.of(), order, calls), 4_000_000, false);
   }
 
+  @Test
+  void aWindowKeepsOnlyBitsForRowsInFiles() {
+    var numbers = new PhysicalPlan.Project(table(1, 40, 150_000), List.of(in(0, INT)));
+    List<SortKey> order = List.of(key(0, INT, false, false));
+    List<WindowCall> calls =
+        List.of(
+            window("rank()", BIGINT, WindowFrame.byDefault()),
+            window("count(any)", BIGINT, WindowFrame.byDefault(), 0));
+
+    assertSameWithLittleMemory(
+        new PhysicalPlan.Window(numbers, List.of(), order, calls), 1_000_000, true);
+  }
+
   private static WindowCall window(
       String signature, SqlType type, WindowFrame<Expr> frame, Integer... arguments) {
     return new WindowCall(Lab.function(signature), List.of(arguments), -1, List.of(), frame, type);
@@ -318,21 +329,97 @@ class SpillTest {
     assertSameWithLittleMemory(join, 2_500_000, false);
   }
 
+  @ParameterizedTest
+  @EnumSource(JoinKind.class)
+  void rowsThatNoHashDividesAreJoinedInPieces(JoinKind kind) {
+    PhysicalPlan left = withOneKey(table(1, 12_000, 9_000));
+    PhysicalPlan right = withOneKey(table(2, 12_000, 12_000));
+    Expr same = op(in(1, INT), "=", in(4, INT));
+    var ofAll = new Keys(List.of(0), List.of(0));
+    var ofNone = new Keys(List.of(), List.of());
+    var either = List.of(new Keys(List.of(1), List.of(1)), new Keys(List.of(2), List.of(2)));
+    Expr oneOfThem = new Expr.Or(List.of(same, op(in(2, Lab.DOUBLE), "=", in(5, Lab.DOUBLE))));
+
+    for (List<Keys> keys : List.of(List.of(ofAll), List.of(ofNone), either)) {
+      var join =
+          new PhysicalPlan.HashJoin(
+              kind, left, right, keys, false, keys.size() > 1 ? oneOfThem : same);
+      assertSameWithLittleMemory(join, 400_000, false);
+      if (kind == JoinKind.FULL) {
+        assertFailuresLeaveNothing(join, 400_000);
+      }
+    }
+  }
+
+  private static PhysicalPlan withOneKey(PhysicalPlan table) {
+    return new PhysicalPlan.Project(table, List.of(Lab.lit(1), in(0, INT), in(4, Lab.DOUBLE)));
+  }
+
   @Test
-  void oneKeyThatDoesNotFitIsRefused() {
-    TableSchema table = FakeTables.schema(5, "t", List.of("a"), List.of(INT));
-    lab.fill(table, List.of(INT), Collections.nCopies(ROWS, "1"), 1000);
-    PhysicalPlan scan = Lab.scan(table, List.of(INT), null);
-    var join =
-        new PhysicalPlan.HashJoin(
-            JoinKind.SEMI, scan, scan, List.of(new Keys(List.of(0), List.of(0))), false, null);
+  void rowsOfAggregatesWithAnOrderAreSortedInFiles() {
+    PhysicalPlan scan = table(1, 5_000);
+    var joined =
+        new AggregateCall(
+            Lab.function("string_agg(text,text)"),
+            List.of(1, 1),
+            -1,
+            false,
+            List.of(key(2, BuiltinTypes.NUMERIC, true, false)),
+            TEXT);
+
+    for (List<Integer> keys : List.of(List.<Integer>of(), List.of(3), List.of(0))) {
+      assertSameWithLittleMemory(group(scan, keys, joined), 1_000_000, false);
+    }
+    assertFailuresLeaveNothing(group(scan, List.of(3), joined), 1_000_000);
+  }
+
+  @Test
+  void statesThatGrowAreCompletedOneAfterTheOther() {
+    PhysicalPlan plan =
+        group(
+            table(1, 40, 120_000),
+            List.of(3),
+            agg("string_agg(text,text)", TEXT, 1, 1),
+            agg("json_agg(anyelement)", BuiltinTypes.JSON, 2),
+            agg("sum(int4)", BIGINT, 0));
+
+    assertSameWithLittleMemory(plan, 2_000_000, false);
+    assertFailuresLeaveNothing(plan, 2_000_000);
+  }
+
+  @Test
+  void oneStateThatDoesNotFitIsRefused() {
+    PhysicalPlan plan = group(table(1, 40), List.of(), agg("string_agg(text,text)", TEXT, 1, 1));
     lab.memory = Lab.pool(100_000).query();
 
-    assertThatThrownBy(() -> lab.run(join))
-        .isInstanceOf(OrreryException.class)
-        .hasMessage("out of memory");
-    assertThat(lab.memory.files().bytes()).isZero();
+    assertThatThrownBy(() -> lab.run(plan)).hasMessage("out of memory");
+
+    assertThat(lab.memory.files().created()).isZero();
     assertThat(lab.memory.bytes()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+  void percentilesTakeMoreValuesThanFit(boolean isContinuous, boolean isDescending) {
+    List<Expr> columns =
+        List.of(in(3, TYPES.get(3)), Lab.lit(Lab.DOUBLE, "0.37"), in(4, Lab.DOUBLE));
+    var rows = new PhysicalPlan.Project(table(1, 700, 90_000), columns);
+    var percentile =
+        new AggregateCall(
+            Lab.function(
+                isContinuous
+                    ? "percentile_cont(float8,float8)"
+                    : "percentile_disc(float8,anyelement)"),
+            List.of(1, 2),
+            -1,
+            false,
+            List.of(key(2, Lab.DOUBLE, isDescending, isDescending)),
+            Lab.DOUBLE);
+
+    for (List<Integer> keys : List.of(List.<Integer>of(), List.of(0))) {
+      assertSameWithLittleMemory(group(rows, keys, percentile), 600_000, false);
+      assertFailuresLeaveNothing(group(rows, keys, percentile), 600_000);
+    }
   }
 
   @Test

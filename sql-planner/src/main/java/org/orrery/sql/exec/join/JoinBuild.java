@@ -184,8 +184,10 @@ public final class JoinBuild implements AutoCloseable {
     try {
       if (partitioned == null) {
         bytes += more;
-        memory.set(bytes);
-        if (!(PartitionedJoin.isDivisible(join) ? memory.isTight() : memory.isNearlyFull(bytes))) {
+        if (!(PartitionedJoin.isDivisible(join)
+            ? memory.isTightWith(bytes)
+            : memory.isNearlyFull(bytes))) {
+          memory.set(bytes);
           return false;
         }
         partitioned = new PartitionedJoin(join, factory, level);

@@ -21,7 +21,7 @@ final class MergedRuns {
   /** Rows are taken until they are so many, or have so many bytes, and then sorted. */
   private static final int ROUND_ROWS = 4 * Batch.ROWS_MAX;
 
-  static final int ROUND_BYTES = 256 << 10;
+  private static final int ROUND_BYTES = 256 << 10;
 
   private final List<SqlType> types;
   private final RowOrder order;

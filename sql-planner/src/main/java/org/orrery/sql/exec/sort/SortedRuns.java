@@ -114,7 +114,7 @@ final class SortedRuns implements AutoCloseable {
   @Nullable Batch next() {
     if (merged == null) {
       mergeSurplus();
-      memory.set(mergeBytes(0) + MergedRuns.ROUND_BYTES);
+      memory.set(mergeBytes(0));
       merged = new MergedRuns(files(0), order, context);
     }
     return merged.next(Math.clamp(MERGED_BATCH_BYTES / rowBytes, 1, Batch.ROWS_MAX));
