@@ -75,6 +75,7 @@ class SmallHeapIT {
         "delta(counter_agg(time, value)), avg(value), count(DISTINCT value > 600)",
         "average(time_weight('linear', time, value) FILTER (WHERE value <> 7))",
         "duration_in(state_agg(time, (value / 300)::bigint), 2)",
+        "uptime(heartbeat_agg(time, '2026-01-01', '9 days', '10 s') FILTER (WHERE value < 400))",
         "md5(lttb(time, value, 50)::text)",
         "percentile_cont('{0.1, 0.995}'::float8[]) WITHIN GROUP (ORDER BY value DESC)",
         "percentile_disc(0.3) WITHIN GROUP (ORDER BY value::numeric)",

@@ -526,7 +526,7 @@ public final class Grouping {
 
   /** Writes the keys and the states. */
   public void write(PortableWriter target) {
-    if (overflow != null) {
+    if (overflow != null || defers()) {
       throw new NotPortable("too many groups");
     }
     target.sink().writeInt(groupCount());

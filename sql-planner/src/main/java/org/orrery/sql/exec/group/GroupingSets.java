@@ -137,10 +137,10 @@ public final class GroupingSets {
       var _ = completed();
       others.forEach(GroupingSets::completed);
     }
+    boolean grows = grows() || Each.any(others, GroupingSets::grows);
     for (GroupingSets other : others) {
-      // States that grow count here from now on, so that they can give their memory back one by
-      // one.
-      if (other.share != null && grows()) {
+      // Counted here, the states can give their memory back one by one.
+      if (other.share != null && grows) {
         other.share.set(0);
       }
     }
@@ -150,7 +150,7 @@ public final class GroupingSets {
           isLast,
           this::recountGrowth);
     }
-    if (grows()) {
+    if (grows) {
       for (GroupingSets other : others) {
         other.close();
         other.all = List.of();

@@ -155,8 +155,10 @@ public final class QueryMemory {
      * others. {@code work_mem} does not count.
      */
     public boolean mayDouble() {
+      long left = pool.queryBytesMax() / LEFT_DIVISOR;
       return held <= pool.queryBytesMax() / SPILL_DIVISOR_MAX
-          || freeBytes() - bytes.get() >= pool.queryBytesMax() / LEFT_DIVISOR;
+          || (2 * bytes.get() + left <= pool.queryBytesMax()
+              && 2 * pool.bytes() + left <= pool.bytesMax());
     }
 
     /** Says that the operator holds these rows now. They go to a file once memory is short. */

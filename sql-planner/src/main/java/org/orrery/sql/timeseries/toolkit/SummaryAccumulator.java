@@ -34,6 +34,10 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
   private final Step<S> step;
   private final List<@Nullable S> groups = new ArrayList<>();
   private long bytes;
+
+  /** Whether a row has made a summary larger. Some kinds always have one size. */
+  private boolean hasGrown;
+
   private int[] counting = new int[0];
 
   SummaryAccumulator(Step<S> step) {
@@ -55,9 +59,9 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
       }
     }
     S before = groups.get(group);
-    bytes -= before == null ? 0 : before.retainedBytes();
+    long bytesBefore = bytesOf(before);
     S after = step.add(before, arguments, row);
-    bytes += after.retainedBytes();
+    count(bytesBefore, after);
     if (before == null) {
       groups.set(group, after);
     }
@@ -76,18 +80,29 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
       }
     }
     S summary = groups.get(group);
-    bytes -= summary == null ? 0 : summary.retainedBytes();
+    long bytesBefore = bytesOf(summary);
     for (int i = 0; i < left; i++) {
       summary = step.add(summary, arguments, rows == null ? i : rows[i]);
     }
-    bytes += summary == null ? 0 : summary.retainedBytes();
+    count(bytesBefore, summary);
     groups.set(group, summary);
+  }
+
+  private long bytesOf(@Nullable S summary) {
+    return summary == null ? 0 : summary.retainedBytes();
+  }
+
+  private void count(long bytesBefore, @Nullable S summary) {
+    long more = bytesOf(summary) - bytesBefore;
+    bytes += more;
+    hasGrown |= more > 0 && bytesBefore > 0;
   }
 
   @Override
   public void merge(Accumulator other, int[] sources, int[] groupOfOther) {
     @SuppressWarnings("unchecked") // Of the same call.
     var from = (SummaryAccumulator<S>) other;
+    hasGrown |= from.hasGrown;
     for (int i : sources) {
       S more = from.groups.get(i);
       from.forget(i);
@@ -96,9 +111,9 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
         groups.set(groupOfOther[i], more);
         bytes += more.retainedBytes();
       } else if (more != null && known != null) {
-        bytes -= known.retainedBytes();
+        long bytesBefore = known.retainedBytes();
         known.merge(more);
-        bytes += known.retainedBytes();
+        count(bytesBefore, known);
       }
     }
   }
@@ -124,8 +139,7 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
 
   @Override
   public void forget(int group) {
-    S summary = groups.set(group, null);
-    bytes -= summary == null ? 0 : summary.retainedBytes();
+    bytes -= bytesOf(groups.set(group, null));
   }
 
   @Override
@@ -146,7 +160,7 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
 
     @Override
     public boolean grows() {
-      return false;
+      return super.hasGrown;
     }
 
     @Override
