@@ -6,14 +6,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import org.orrery.data.LongVector;
 import org.orrery.storage.codec.BlockLimits;
 import org.orrery.storage.codec.ColumnDecoder;
 import org.orrery.storage.codec.DecodeCursor;
 
 /**
- * Where a segment's blocks are and what is known about them. Pages are decoded when first touched
- * and then kept. Safe for use by several threads.
+ * Where a segment's blocks are and what is known about them. Pages are decoded when first touched,
+ * and kept until they are {@linkplain #forgetStatistics forgotten}. Safe for use by several
+ * threads.
  */
 final class BlockDirectory {
 
@@ -46,6 +48,8 @@ final class BlockDirectory {
 
   /** Blocks whose statistics are kept, each column's counted. */
   private volatile int loadedBlocks;
+
+  private volatile LongConsumer watch = _ -> {};
 
   /** Ordinal of each block's first row, and the row count. */
   private final long[] blockStarts;
@@ -105,12 +109,31 @@ final class BlockDirectory {
     return Arrays.copyOf(starts, blocks + 1);
   }
 
-  /** Bytes of heap held, roughly. */
+  /** Bytes of heap held, roughly, without the statistics. */
   long retainedBytes() {
     return OPEN_BYTES
         + COLUMN_BYTES * columns.size()
-        + (long) Long.BYTES * (parts.length + blockStarts.length)
-        + STATISTICS_BYTES * loadedBlocks;
+        + (long) Long.BYTES * (parts.length + blockStarts.length);
+  }
+
+  long statisticsBytes() {
+    return STATISTICS_BYTES * loadedBlocks;
+  }
+
+  void watchStatistics(LongConsumer newWatch) {
+    watch = newWatch;
+  }
+
+  void forgetStatistics() {
+    decoding.lock();
+    try {
+      for (int index = 0; index < statistics.length(); index++) {
+        statistics.set(index, null);
+      }
+      loadedBlocks = 0;
+    } finally {
+      decoding.unlock();
+    }
   }
 
   int blockCount() {
@@ -132,7 +155,16 @@ final class BlockDirectory {
   ColumnStatistics statistics(int column, int page) {
     int index = page * columns.size() + column;
     ColumnStatistics known = statistics.get(index);
-    return known == null ? load(column, page, index) : known;
+    if (known == null) {
+      known = load(column, page, index);
+      watch.accept(STATISTICS_BYTES * blocksOf(page));
+    }
+    return known;
+  }
+
+  private int blocksOf(int page) {
+    return Math.min(
+        SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - page * SegmentFormat.PAGE_BLOCKS_MAX);
   }
 
   private MemorySegment bytes() {
@@ -152,9 +184,7 @@ final class BlockDirectory {
         return known;
       }
       int part = page * (columns.size() + 1) + 1 + column;
-      int entries =
-          Math.min(
-              SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - page * SegmentFormat.PAGE_BLOCKS_MAX);
+      int entries = blocksOf(page);
       MemorySegment at = bytes().asSlice(parts[part], parts[part + 1] - parts[part]);
       ColumnStatistics loaded =
           decoders.lend(each -> ColumnStatistics.decode(columns.get(column), entries, at, each));

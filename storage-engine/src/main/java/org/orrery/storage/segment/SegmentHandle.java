@@ -70,6 +70,16 @@ public final class SegmentHandle {
     return true;
   }
 
+  /** Lets go of the statistics of blocks, unless a scan is at work; returns their bytes. */
+  public long forgetStatistics() {
+    if (references.get() > 1) {
+      return 0;
+    }
+    long bytes = reader.statisticsBytes();
+    reader.forgetStatistics();
+    return bytes;
+  }
+
   /** Gives a reference back. */
   public void release() {
     int left = references.decrementAndGet();

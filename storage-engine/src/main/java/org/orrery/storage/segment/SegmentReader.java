@@ -422,7 +422,22 @@ public final class SegmentReader implements AutoCloseable {
     return block % SegmentFormat.PAGE_BLOCKS_MAX;
   }
 
-  /** Bytes of heap held, roughly. */
+  /** Bytes of heap that the decoded statistics of blocks hold, roughly. */
+  public long statisticsBytes() {
+    return contents.directory().statisticsBytes();
+  }
+
+  /** Tells of each growth of {@link #statisticsBytes}; on any thread. */
+  public void watchStatistics(LongConsumer watch) {
+    contents.directory().watchStatistics(watch);
+  }
+
+  /** Has the statistics decoded again when they are next wanted. Any thread. */
+  void forgetStatistics() {
+    contents.directory().forgetStatistics();
+  }
+
+  /** Bytes of heap held, roughly, without {@link #statisticsBytes}. */
   public long retainedBytes() {
     return contents.directory().retainedBytes()
         + longBlocks.values().stream().mapToLong(LongBlock::retainedBytes).sum()

@@ -33,14 +33,14 @@ public final class SetOperationOperator implements Operator {
   private final List<Integer> allColumns;
   private final Queue<Part> parts = new ArrayDeque<>();
   private KeyTable rows;
-  private int[] leftCounts = new int[16];
-  private int[] rightCounts = new int[16];
+  private long[] leftCounts = new long[16];
+  private long[] rightCounts = new long[16];
   private int level;
   private @Nullable SpillPartitions left;
   private @Nullable SpillPartitions right;
   private boolean isCounted;
   private int nextKey;
-  private int given;
+  private long given;
 
   /** Rows of both sides of one hash, partitioned {@code level} times. */
   private record Part(SpillFile left, SpillFile right, int level) {}
@@ -89,13 +89,13 @@ public final class SetOperationOperator implements Operator {
     return new Batch(columns, rowCount);
   }
 
-  private int copies(int key) {
-    int inLeft = leftCounts[key];
-    int inRight = rightCounts[key];
+  private long copies(int key) {
+    long inLeft = leftCounts[key];
+    long inRight = rightCounts[key];
     if (operation.isExcept()) {
       return operation.isAll() ? Math.max(0, inLeft - inRight) : inLeft > 0 && inRight == 0 ? 1 : 0;
     }
-    int both = Math.min(inLeft, inRight);
+    long both = Math.min(inLeft, inRight);
     return operation.isAll() ? both : Math.min(both, 1);
   }
 
@@ -118,8 +118,8 @@ public final class SetOperationOperator implements Operator {
     nextKey = 0;
     given = 0;
     rows = new KeyTable(operation.types());
-    leftCounts = new int[16];
-    rightCounts = new int[16];
+    leftCounts = new long[16];
+    rightCounts = new long[16];
     try (part.right) {
       count(new SpillScanOperator(part.left), true);
       count(new SpillScanOperator(part.right), false);
@@ -143,7 +143,7 @@ public final class SetOperationOperator implements Operator {
           addUnknown(batch, numbers, others);
         }
         grow();
-        int[] counts = isLeft ? leftCounts : rightCounts;
+        long[] counts = isLeft ? leftCounts : rightCounts;
         for (int i = 0; i < batch.size(); i++) {
           if (numbers[i] >= 0) {
             counts[numbers[i]]++;
@@ -170,7 +170,7 @@ public final class SetOperationOperator implements Operator {
 
   /** Says what is held, and sees to it that it does not grow when memory is short. */
   private void remember() {
-    memory.set(rows.retainedBytes() + 2L * Integer.BYTES * leftCounts.length);
+    memory.set(rows.retainedBytes() + 2L * Long.BYTES * leftCounts.length);
     if (left == null && memory.isTight() && level < SpillPartitions.LEVELS_MAX) {
       var files = factory.context().memory().files();
       left = new SpillPartitions(files, operation.types(), allColumns, level);
@@ -181,7 +181,7 @@ public final class SetOperationOperator implements Operator {
   private void grow() {
     if (rows.count() > leftCounts.length) {
       int size = Math.max(rows.count(), leftCounts.length * 2);
-      HeapGuard.require(2L * Integer.BYTES * size);
+      HeapGuard.require(2L * Long.BYTES * size);
       leftCounts = Arrays.copyOf(leftCounts, size);
       rightCounts = Arrays.copyOf(rightCounts, size);
     }

@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
@@ -21,6 +23,9 @@ public final class RowStore implements AutoCloseable {
   /** In the place of a row's number, for NULL. */
   public static final int NO_ROW = -1;
 
+  /** More rows can only be read one after the other. */
+  private static final int NUMBERED_ROWS_MAX = 2_000_000_000;
+
   private static final int ROWS = Batch.ROWS_MAX;
 
   private static final int GROWTH = 4;
@@ -36,7 +41,7 @@ public final class RowStore implements AutoCloseable {
   private @Nullable Page[] cached = new Page[1];
   private final QueryMemory.@Nullable Share share;
   private @Nullable SpillFile file;
-  private int rowCount;
+  private long rowCount;
   private int capacity;
   private int weighedPages;
   private long weighedBytes;
@@ -84,9 +89,24 @@ public final class RowStore implements AutoCloseable {
     return types;
   }
 
-  /** Rows held. */
+  /**
+   * Rows held.
+   *
+   * @throws OrreryException {@code 54000} when they are too many to have numbers
+   */
   public int rowCount() {
-    return rowCount;
+    return numbered(rowCount);
+  }
+
+  /** A row's number, or a count of rows; {@code 54000} if that is too large for random access. */
+  public static int numbered(long row) {
+    if (row > NUMBERED_ROWS_MAX) {
+      throw OrreryException.of(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "a step of the query needs more than %d rows at once",
+          NUMBERED_ROWS_MAX);
+    }
+    return (int) row;
   }
 
   /**
@@ -104,7 +124,7 @@ public final class RowStore implements AutoCloseable {
     int done = first;
     while (done < end) {
       Vector[] page = pageForAppend(end - done);
-      int start = rowCount % ROWS;
+      int start = (int) (rowCount % ROWS);
       int count = Math.min(ROWS - start, end - done);
       for (int column = 0; column < page.length; column++) {
         VectorCopy.append(batch, column, done, count, page[column], start);
@@ -124,12 +144,12 @@ public final class RowStore implements AutoCloseable {
     }
     var all = new RowStore(parts.getFirst().types);
     for (RowStore part : parts) {
-      all.pages.addAll(part.pages.subList(0, part.rowCount / ROWS));
+      all.pages.addAll(part.pages.subList(0, part.rowCount() / ROWS));
     }
-    all.rowCount = all.pages.size() * ROWS;
+    all.rowCount = (long) all.pages.size() * ROWS;
     for (RowStore part : parts) {
-      if (part.rowCount % ROWS > 0) {
-        all.append(new Batch(part.pageOf(part.rowCount - 1), part.rowCount % ROWS));
+      if (part.rowCount() % ROWS > 0) {
+        all.append(new Batch(part.pageOf(part.rowCount() - 1), part.rowCount() % ROWS));
       }
     }
     return all;
@@ -139,22 +159,24 @@ public final class RowStore implements AutoCloseable {
   public PagedColumn paged(int column) {
     var vectors = new Vector[pages.size()];
     Arrays.setAll(vectors, number -> page(number)[column]);
-    return new PagedColumn(vectors, rowCount);
+    return new PagedColumn(vectors, rowCount());
   }
 
   /** Appends one row, which is at {@code position} of a batch; returns its number. */
   public int appendRow(Vector[] source, int position) {
     Vector[] page = pageForAppend(1);
-    int row = rowCount % ROWS;
+    int number = rowCount();
+    int row = number % ROWS;
     for (int column = 0; column < page.length; column++) {
       page[column].copyFrom(source[column], position, row);
     }
-    return rowCount++;
+    rowCount++;
+    return number;
   }
 
   /** The page of the next row, with room for {@code wanted} rows or up to its end. */
   private Vector[] pageForAppend(int wanted) {
-    int used = rowCount % ROWS;
+    int used = (int) (rowCount % ROWS);
     if (used == 0 && rowCount / ROWS == pages.size()) {
       capacity = pages.isEmpty() ? Math.min(ROWS, wanted) : ROWS;
       if (!pages.isEmpty()) {
@@ -196,7 +218,7 @@ public final class RowStore implements AutoCloseable {
 
   /** Appends rows without a copy, behind full pages. No rows may follow a page that is not full. */
   public void adopt(Vector[] page, int count) {
-    Invariant.check(rowCount == pages.size() * ROWS, "the earlier pages are full");
+    Invariant.check(rowCount == (long) pages.size() * ROWS, "the earlier pages are full");
     addPage(page);
     capacity = count;
     rowCount += count;
@@ -341,11 +363,11 @@ public final class RowStore implements AutoCloseable {
 
     /** The next rows, or null at the end. */
     public @Nullable Batch next() {
-      int start = nextPage * ROWS;
+      long start = (long) nextPage * ROWS;
       if (start >= rowCount) {
         return null;
       }
-      return new Batch(page(nextPage++), Math.min(ROWS, rowCount - start));
+      return new Batch(page(nextPage++), (int) Math.min(ROWS, rowCount - start));
     }
   }
 }

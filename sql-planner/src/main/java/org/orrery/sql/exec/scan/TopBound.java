@@ -29,6 +29,10 @@ public final class TopBound implements ScanBound {
 
   private final int column;
   private final boolean isOfLongs;
+
+  /** Whether keys of one rank are equal. Numerics are ranked by their nearest doubles. */
+  private final boolean isExact;
+
   private final boolean isTimeColumn;
   private final boolean isDescending;
   private final boolean nullsFirst;
@@ -51,6 +55,7 @@ public final class TopBound implements ScanBound {
     SqlType type = scan.columnTypes().get(column);
     this.column = column;
     this.isOfLongs = TypeOrder.isOfLongs(type);
+    this.isExact = isOfLongs || type.kind() == PhysicalKind.DOUBLE;
     this.isTimeColumn =
         table.partitioning() != null
             && table.indexOf(table.partitioning().timeColumnId()) == scan.columns().get(column);
@@ -140,7 +145,7 @@ public final class TopBound implements ScanBound {
    */
   public void testRows(boolean isOnlyKey) {
     testsRows = isOfLongs;
-    dropsTies = isOfLongs && isOnlyKey;
+    dropsTies = isExact && isOnlyKey;
   }
 
   /** Begins with a rank that no row is known to have. Too few rows may reach it. */

@@ -200,7 +200,7 @@ public final class CursorRows implements AutoCloseable {
 
   private static void give(RowStore rows, long number, @Nullable RowStore output) {
     if (output != null) {
-      int row = (int) number - 1;
+      int row = RowStore.numbered(number - 1);
       int _ = output.appendRow(rows.pageOf(row), RowStore.positionOf(row));
     }
   }
@@ -251,7 +251,7 @@ public final class CursorRows implements AutoCloseable {
       return last[number][part];
     }
     int column = names.get(number).column() + part;
-    int row = (int) position - 1;
+    int row = RowStore.numbered(position - 1);
     return (Long) rows.columnOf(row, column).get(RowStore.positionOf(row));
   }
 

@@ -60,7 +60,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
     } else if (target.length != buckets + 2) {
       throw Errors.invalidParameter("number of buckets must not change between calls");
     }
-    target[index(value, min, max, buckets)]++;
+    add(target, index(value, min, max, buckets), 1);
   }
 
   /** Bounds that all rows share are checked once. */
@@ -86,8 +86,15 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
     for (int i = first + 1; i < count; i++) {
       int row = selection == null ? i : selection[i];
       if (!values.isNull(row)) {
-        target[index(values.getDouble(row), min, max, target.length - 2)]++;
+        add(target, index(values.getDouble(row), min, max, target.length - 2), 1);
       }
+    }
+  }
+
+  private static void add(int[] buckets, int bucket, int count) {
+    buckets[bucket] += count;
+    if (buckets[bucket] < 0) {
+      throw OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "overflow in histogram");
     }
   }
 
@@ -145,7 +152,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
         throw Errors.invalidParameter("number of buckets must not change between calls");
       }
       for (int bucket = 0; bucket < source.length; bucket++) {
-        target[bucket] += source[bucket];
+        add(target, bucket, source[bucket]);
       }
     }
   }

@@ -101,10 +101,19 @@ final class BestRows {
 
   /** Whether a key has a row with a better time than this one, at each end. */
   boolean beats(int key, boolean isNull, long time) {
+    return beatsAtOwnEnd(key, isNull, time) && (least == null || least.beats(key, isNull, time));
+  }
+
+  /** Like {@link #beats}; of both ends only the greatest times count. */
+  boolean beatsAtOwnEnd(int key, boolean isNull, long time) {
     return key < heads.length
         && heads[key] != NOBODY
-        && compare(isNull, time, areNull[key], times[key]) > 0
-        && (least == null || least.beats(key, isNull, time));
+        && compare(isNull, time, areNull[key], times[key]) > 0;
+  }
+
+  /** The rows whose own end is the wanted one. */
+  BestRows ofEnd(boolean isGreatest) {
+    return isGreatest || least == null ? this : least;
   }
 
   /** Whether a key has a row whose time is at least as good as this one, at each end. */

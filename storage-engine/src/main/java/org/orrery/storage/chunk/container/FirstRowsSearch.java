@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk.container;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -67,32 +68,43 @@ public final class FirstRowsSearch {
    * @param deleted the rows that a snapshot at {@code timestamp} does not see; it sees all others
    */
   public FirstRows find(long timestamp, @Nullable DeletedRows deleted) {
-    int blockCount = Math.ceilDiv(segment.rowCount(), Batch.ROWS_MAX);
-    for (int i = 0; i < blockCount; i++) {
-      int block = isDescending ? blockCount - 1 - i : i;
-      Long time = isOfBothEnds ? null : bestTime(block);
-      if (time == null || !isOneKeyBeaten(block, time)) {
-        readKeys(block);
-        if (time == null || !isDictionaryBeaten(time)) {
-          add(block, deleted);
-        }
-      }
-      if (best.isFull()) {
-        return FirstRows.NONE;
-      }
+    var added = new BitSet();
+    search(isOfBothEnds || isDescending, added, deleted);
+    if (isOfBothEnds) {
+      search(false, added, deleted);
+    }
+    if (best.isFull()) {
+      return FirstRows.NONE;
     }
     // Where no row was deleted, older snapshots have the same first rows.
     return new FirstRows(deleted == null ? Long.MIN_VALUE : timestamp, best.rows());
   }
 
-  private @Nullable Long bestTime(int block) {
+  /** Adds the blocks that may have better rows at one end, unless they were added before. */
+  private void search(boolean isGreatest, BitSet added, @Nullable DeletedRows deleted) {
+    BestRows ofEnd = best.ofEnd(isGreatest);
+    int blockCount = Math.ceilDiv(segment.rowCount(), Batch.ROWS_MAX);
+    for (int i = 0; i < blockCount && !best.isFull(); i++) {
+      int block = isGreatest ? blockCount - 1 - i : i;
+      Long time = bestTime(block, isGreatest);
+      if (!added.get(block) && (time == null || !isOneKeyBeaten(block, time, ofEnd))) {
+        readKeys(block);
+        if (time == null || !isDictionaryBeaten(time, ofEnd)) {
+          add(block, deleted);
+          added.set(block);
+        }
+      }
+    }
+  }
+
+  private @Nullable Long bestTime(int block, boolean isGreatest) {
     BlockStatistics order = segment.statistics(orderColumnId, block);
-    return order != null && (isDescending ? order.max() : order.min()) instanceof Long time
+    return order != null && (isGreatest ? order.max() : order.min()) instanceof Long time
         ? time
         : null;
   }
 
-  private boolean isOneKeyBeaten(int block, long time) {
+  private boolean isOneKeyBeaten(int block, long time, BestRows ofEnd) {
     for (int i = 0; i < keys.size(); i++) {
       BlockStatistics key = segment.statistics(keys.get(i).columnId(), block);
       // The bounds of numerics do not tell 1.0 from 1.00.
@@ -106,7 +118,7 @@ public final class FirstRowsSearch {
       values.get(i).clear();
       values.get(i).set(0, key.min());
     }
-    return best.beats(numbers.of(values, 0, 1)[0], false, time);
+    return ofEnd.beatsAtOwnEnd(numbers.of(values, 0, 1)[0], false, time);
   }
 
   private void readKeys(int block) {
@@ -116,7 +128,7 @@ public final class FirstRowsSearch {
   }
 
   /** Whether the keys that were read are a dictionary's values, which all have better rows. */
-  private boolean isDictionaryBeaten(long time) {
+  private boolean isDictionaryBeaten(long time, BestRows ofEnd) {
     Dictionary dictionary =
         values.size() == 1 && values.getFirst() instanceof BytesVector key && !key.mayHaveNulls()
             ? key.dictionary()
@@ -127,7 +139,7 @@ public final class FirstRowsSearch {
     entries.setCodes(dictionary, ALL_CODES, dictionary.size());
     int[] ofEntries = numbers.of(List.of(entries), 0, dictionary.size());
     for (int entry = 0; entry < dictionary.size(); entry++) {
-      if (!best.beats(ofEntries[entry], false, time)) {
+      if (!ofEnd.beatsAtOwnEnd(ofEntries[entry], false, time)) {
         return false;
       }
     }

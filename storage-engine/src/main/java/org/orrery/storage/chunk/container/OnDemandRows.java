@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.container;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
@@ -10,6 +11,7 @@ import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.SegmentHandle;
 import org.orrery.storage.segment.SegmentMeta;
 
 /**
@@ -119,9 +121,14 @@ public final class OnDemandRows implements SealedRows {
     }
   }
 
-  /** Bytes of heap held while the file is open, roughly. */
+  /** Bytes of heap held while the file is open, roughly, without the statistics of its blocks. */
   public long retainedBytes() {
     return opened instanceof SegmentRows rows ? rows.retainedBytes() : 0;
+  }
+
+  /** The file and its indexes, as far as they are open. */
+  Stream<SegmentHandle> handles() {
+    return opened instanceof SegmentRows rows ? rows.handles() : Stream.empty();
   }
 
   /** Lets go of what was kept of the open file to read it faster. */

@@ -3,20 +3,27 @@ package org.orrery.storage.chunk.container;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.orrery.storage.segment.DecodedBlocks;
 import org.orrery.storage.segment.DerivedBlocks;
+import org.orrery.storage.segment.SegmentHandle;
 
 /**
  * The open segments of all shards of a node. When there are too many, idle segments are closed by
  * the clock algorithm: each takes heap and one of the process's limited file handles. Any thread.
+ *
+ * <p>The statistics of blocks grow with the rows, and are quickly decoded again. So they have a
+ * limit of their own, and go without the segment, whose first rows of keys cost far more.
  */
 public final class OpenSegments {
 
   /** The heap is looked at when so many were opened, or an eighth of the open segments. */
   private static final int WEIGHED_EVERY = 64;
+
+  /** Statistics that are too many give up this part of their limit at once. */
+  private static final int FREED_DIVISOR = 8;
 
   private final int max;
   private final long heapBytesMax;
@@ -29,8 +36,11 @@ public final class OpenSegments {
   /** What sums of runs, sorted times and pages have taken since all were forgotten. */
   private final AtomicLong keptBytes = new AtomicLong();
 
+  /** What the statistics of blocks take; too much after segments were closed. */
+  private final AtomicLong statisticsBytes = new AtomicLong();
+
   @GuardedBy("lock")
-  private final Set<OnDemandRows> open = new LinkedHashSet<>();
+  private final SequencedSet<OnDemandRows> open = new LinkedHashSet<>();
 
   /** Since the heap was looked at. */
   @GuardedBy("lock")
@@ -40,7 +50,7 @@ public final class OpenSegments {
    * Keeps segments open, more only while they are read.
    *
    * @param max how many
-   * @param heapBytesMax heap for what is known of their blocks
+   * @param heapBytesMax heap for the segments, and as much again for the statistics of their blocks
    */
   public OpenSegments(int max, long heapBytesMax) {
     this.max = max;
@@ -142,6 +152,42 @@ public final class OpenSegments {
       } finally {
         lock.unlock();
       }
+    }
+  }
+
+  /**
+   * Takes note of heap that statistics of blocks take from now on. Idle segments give theirs up in
+   * turn.
+   */
+  void decodedStatistics(long bytes) {
+    if (statisticsBytes.addAndGet(bytes) <= heapBytesMax || !lock.tryLock()) {
+      return;
+    }
+    try {
+      long wanted = heapBytesMax - heapBytesMax / FREED_DIVISOR;
+      long held = weighStatistics();
+      for (int looks = open.size(); looks > 0 && held > wanted; looks--) {
+        OnDemandRows oldest = open.removeFirst();
+        open.add(oldest);
+        held -= oldest.handles().mapToLong(SegmentHandle::forgetStatistics).sum();
+      }
+      // If scans hold more, looking again at once would find nothing.
+      statisticsBytes.set(Math.min(held, wanted));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Bytes of heap that the statistics of blocks hold, roughly. */
+  long weighStatistics() {
+    lock.lock();
+    try {
+      return open.stream()
+          .flatMap(OnDemandRows::handles)
+          .mapToLong(file -> file.reader().statisticsBytes())
+          .sum();
+    } finally {
+      lock.unlock();
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -140,6 +141,11 @@ public final class SegmentIndexes {
         + firstRowsWithin.retainedBytes();
   }
 
+  /** The files that are open. */
+  Stream<SegmentHandle> handles() {
+    return known.values().stream().flatMap(Optional::stream).map(SegmentIndex::handle);
+  }
+
   /** See {@link KeySieve#of}. */
   KeySieve sieve(List<Integer> columnIds, List<ColumnSchema> key) {
     KeySieve sieve = sieves.get(columnIds);
@@ -221,11 +227,9 @@ public final class SegmentIndexes {
   }
 
   private SegmentIndex opened(List<Integer> columnIds, Path path) {
-    return SegmentIndex.of(
-        SegmentHandle.open(files.files(), path, files.decoders()),
-        segment,
-        columnIds,
-        files.decoders());
+    SegmentHandle handle = SegmentHandle.open(files.files(), path, files.decoders());
+    handle.reader().watchStatistics(files.openSegments()::decodedStatistics);
+    return SegmentIndex.of(handle, segment, columnIds, files.decoders());
   }
 
   private Path path(List<Integer> columnIds) {

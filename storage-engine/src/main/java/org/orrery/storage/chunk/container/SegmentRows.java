@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -62,6 +63,7 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     handle = SegmentHandle.open(files.files(), files.path(file.fileName()), files.decoders());
     segment = handle.reader();
     segment.keepPages(files.openSegments()::keeps);
+    segment.watchStatistics(files.openSegments()::decodedStatistics);
     if (segment.rowCount() != file.rowCount()) {
       handle.release();
       throw OrreryException.of(SqlState.DATA_CORRUPTED, "number of rows");
@@ -198,6 +200,11 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
   /** Bytes of heap held, roughly. */
   long retainedBytes() {
     return segment.retainedBytes() + indexes.retainedBytes();
+  }
+
+  /** The file, and the open files of its indexes. */
+  Stream<SegmentHandle> handles() {
+    return Stream.concat(Stream.of(handle), indexes.handles());
   }
 
   /** Lets go of the sums, sorted times and pages of the file that were kept. */

@@ -74,6 +74,11 @@ public final class SegmentIndex {
     return new SegmentIndex(handle, decoders);
   }
 
+  /** The file; the caller holds no reference. */
+  public SegmentHandle handle() {
+    return handle;
+  }
+
   /** Whether a file is a segment's index by some columns. One by terms does not name its column. */
   public static boolean isOf(SegmentReader file, SegmentFile segment, List<Integer> columnIds) {
     if (!file.meta().segmentId().equals(idOf(segment)) || file.columnIndex(ORDINAL) < 0) {
