@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.cluster.owner.OwnerErrors;
 import org.orrery.cluster.placement.ChunkIndex;
@@ -121,9 +121,9 @@ final class TableCopy {
       return;
     }
     staged.numbers().keep();
-    for (int from = 0; from < staged.rowCount(); from += DELETED_AT_ONCE) {
-      int to = Math.min(staged.rowCount(), from + DELETED_AT_ONCE);
-      long[] ids = IntStream.range(from, to).mapToLong(RowIds::staged).toArray();
+    for (long from = 0; from < staged.rowCount(); from += DELETED_AT_ONCE) {
+      long to = Math.min(staged.rowCount(), from + DELETED_AT_ONCE);
+      long[] ids = LongStream.range(from, to).map(RowIds::staged).toArray();
       int _ = transaction.delete(heir, own, chunk.info().chunkId(), ids, ids.length);
     }
   }

@@ -33,7 +33,7 @@ public final class LogBodies {
   /** Keeps the bodies of parts whose rows were all appended to a table from {@code firstRow} on. */
   static void copy(StagedRows.Part[] parts, HotRows target, int firstRow) {
     for (StagedRows.Part part : parts) {
-      int offset = firstRow + part.first() - parts[0].first();
+      int offset = firstRow + (int) (part.first() - parts[0].first());
       for (HotRows.Body body : part.rows().bodies()) {
         target.keep(new HotRows.Body(offset + body.firstRow(), body.rowCount(), body.bytes()));
       }

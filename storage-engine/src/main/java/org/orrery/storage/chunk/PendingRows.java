@@ -31,7 +31,7 @@ final class PendingRows {
   /** The numbers of the segments that frozen parts become; they last from round to round. */
   private Map<Plan, Integer> planned = Map.of();
 
-  private record Plan(long transactionId, int firstRow, boolean isSorted) {}
+  private record Plan(long transactionId, long firstRow, boolean isSorted) {}
 
   /** A transaction has ended. */
   void ended(StagedRows staged, long index) {
@@ -85,7 +85,7 @@ final class PendingRows {
     }
     StagedRows[] staged = version.staged().clone();
     for (int i = 0; i < staged.length; i++) {
-      int rows = staged[i].rowCount() - staged[i].sealedRows();
+      int rows = staged[i].rowsInMemory();
       if (rows > 0 && toSeal.isWanted(rows, staged[i].bytes())) {
         staged[i] = staged[i].freeze(index);
       }

@@ -63,14 +63,15 @@ final class ReplayBounds {
    *
    * @param sealedRows how many of the transaction's staged rows are in pending segments
    */
-  long[] presentIds(ChunkVersion version, long chunkId, long index, long[] rowIds, int sealedRows) {
+  long[] presentIds(
+      ChunkVersion version, long chunkId, long index, long[] rowIds, long sealedRows) {
     long[] current = new long[rowIds.length];
     int count = 0;
     for (long rowId : rowIds) {
       boolean isSealed =
           RowIds.isHot(rowId)
               ? RowIds.arrival(rowId) < sealedArrivals
-              : !RowIds.isStaged(rowId) || RowIds.ordinal(rowId) < sealedRows;
+              : !RowIds.isStaged(rowId) || RowIds.number(rowId) < sealedRows;
       if (isSealed && index <= deletesIndex) {
         continue;
       }

@@ -56,13 +56,13 @@ final class StagedCommit {
   /** Rows that the transaction has undone or deleted itself, by ordinal. */
   private static RoaringBitmap gone(PendingSegment segment, StagedRows staged) {
     var gone = new RoaringBitmap();
-    int first = segment.first();
+    long first = segment.first();
     staged.forHidden(
         (from, to) -> {
-          int low = Math.max(from, first);
-          int high = Math.min(to, segment.end());
+          long low = Math.max(from, first);
+          long high = Math.min(to, segment.end());
           if (low < high) {
-            gone.add((long) low - first, (long) high - first);
+            gone.add(low - first, high - first);
           }
         });
     gone.or(staged.deletes().within(RowIds.staged(first), segment.rows().rowCount()));
@@ -152,8 +152,8 @@ final class StagedCommit {
   }
 
   private static @Nullable BitSet lacking(StagedRows staged, TableSchema schema, long rowId) {
-    int row = RowIds.ordinal(rowId);
+    long row = RowIds.number(rowId);
     StagedRows.Part part = Objects.requireNonNull(staged.partOf(row));
-    return part.rows().lacking(schema, row + 1 - part.first());
+    return part.rows().lacking(schema, (int) (row + 1 - part.first()));
   }
 }

@@ -31,7 +31,7 @@ public final class StagedRowIds {
   /** Whether a transaction has staged a row in a sub-transaction or a later one. */
   public static boolean isSince(Chunk chunk, long transactionId, long rowId, int sub) {
     StagedRows staged = RowIds.isStaged(rowId) ? chunk.version().stagedOf(transactionId) : null;
-    return staged != null && staged.subOf(RowIds.ordinal(rowId)) >= sub;
+    return staged != null && staged.subOf(RowIds.number(rowId)) >= sub;
   }
 
   /** The ids of the rows that a transaction has staged last in a chunk, at most a batch. */
@@ -43,7 +43,7 @@ public final class StagedRowIds {
     }
     long[] rowIds = new long[count];
     for (int i = 0; i < count; i++) {
-      int row = staged.rowCount() - count + i;
+      long row = staged.rowCount() - count + i;
       boolean isSealed = row < staged.sealedRows();
       rowIds[i] =
           RowIds.staged(isSealed ? version.pendingOf(transactionId, row).numberOf(row) : row);

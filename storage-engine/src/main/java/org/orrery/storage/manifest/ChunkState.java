@@ -69,7 +69,7 @@ public record ChunkState(
    */
   public record Intents(
       long transactionId,
-      int sealedRows,
+      long sealedRows,
       long sealedIndex,
       List<SegmentFile> pending,
       List<StagedRows.Run> runs,

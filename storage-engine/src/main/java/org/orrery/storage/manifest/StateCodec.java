@@ -20,13 +20,14 @@ import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.mvcc.StagedDeletes;
+import org.orrery.storage.mvcc.StagedNumbers;
 import org.orrery.storage.mvcc.StagedRows;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Chunk states as bytes, big-endian, in the order of the records' components. A list is a u32 count
  * and its elements, a string or bitmap a u32 length and its bytes (UTF-8; Roaring's portable
- * format), a kind its name.
+ * format), a kind its name. {@link StagedNumbers#write} writes the numbers of staged rows.
  */
 final class StateCodec {
 
@@ -101,7 +102,7 @@ final class StateCodec {
 
   private static void encodeIntents(ChunkState.Intents intents, ByteSink sink) {
     sink.writeLong(intents.transactionId());
-    sink.writeInt(intents.sealedRows());
+    StagedNumbers.write(intents.sealedRows(), sink);
     sink.writeLong(intents.sealedIndex());
     sink.writeInt(intents.pending().size());
     for (SegmentFile file : intents.pending()) {
@@ -109,7 +110,7 @@ final class StateCodec {
     }
     sink.writeInt(intents.runs().size());
     for (StagedRows.Run run : intents.runs()) {
-      sink.writeInt(run.end());
+      StagedNumbers.write(run.end(), sink);
       sink.writeInt(run.sub());
       sink.writeLong(run.firstIndex());
     }
@@ -128,7 +129,7 @@ final class StateCodec {
 
   private static ChunkState.Intents decodeIntents(ByteBuffer source) {
     long transactionId = source.getLong();
-    int sealedRows = source.getInt();
+    long sealedRows = StagedNumbers.read(source);
     long sealedIndex = source.getLong();
     var pending = new ArrayList<SegmentFile>();
     for (int left = source.getInt(); left > 0; left--) {
@@ -136,7 +137,7 @@ final class StateCodec {
     }
     var runs = new ArrayList<StagedRows.Run>();
     for (int left = source.getInt(); left > 0; left--) {
-      runs.add(new StagedRows.Run(source.getInt(), source.getInt(), source.getLong()));
+      runs.add(new StagedRows.Run(StagedNumbers.read(source), source.getInt(), source.getLong()));
     }
     return new ChunkState.Intents(
         transactionId,

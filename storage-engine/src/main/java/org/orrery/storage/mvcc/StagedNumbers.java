@@ -1,7 +1,9 @@
 package org.orrery.storage.mvcc;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import org.orrery.data.ByteSink;
 
 /**
  * Whether the rows that a transaction has staged in a chunk must keep their numbers. Until the
@@ -9,6 +11,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * thread.
  */
 public final class StagedNumbers {
+
+  /** Stands before a number that has more than 32 bits. */
+  private static final long WIDE = 0xFFFF_FFFFL;
 
   /** Held while rows get other numbers. Taken after the shard's lock. */
   private final ReentrantLock renumbering = new ReentrantLock();
@@ -28,6 +33,20 @@ public final class StagedNumbers {
         renumbering.unlock();
       }
     }
+  }
+
+  /** Writes a row's number as a u32, or as the greatest u32 and an i64. */
+  public static void write(long number, ByteSink sink) {
+    sink.writeInt((int) Math.min(number, WIDE));
+    if (number >= WIDE) {
+      sink.writeLong(number);
+    }
+  }
+
+  /** Reads what {@link #write} has written. */
+  public static long read(ByteBuffer source) {
+    long number = Integer.toUnsignedLong(source.getInt());
+    return number == WIDE ? source.getLong() : number;
   }
 
   /** Whether {@link #keep} was called. */

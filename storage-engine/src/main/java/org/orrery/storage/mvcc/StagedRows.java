@@ -37,10 +37,10 @@ public final class StagedRows {
    * @param schema what the slabs hold
    */
   public record Part(
-      int first, HotRows rows, int count, long firstIndex, long frozenIndex, TableSchema schema) {
+      long first, HotRows rows, int count, long firstIndex, long frozenIndex, TableSchema schema) {
 
     /** Number of the row behind the last. */
-    public int end() {
+    public long end() {
       return first + count;
     }
 
@@ -57,7 +57,7 @@ public final class StagedRows {
    * @param sub the sub-transaction; -1 when it was rolled back
    * @param firstIndex log index of the entry that brought the first
    */
-  public record Run(int end, int sub, long firstIndex) {
+  public record Run(long end, int sub, long firstIndex) {
 
     private Run of(int newSub) {
       return new Run(end, newSub, firstIndex);
@@ -66,7 +66,7 @@ public final class StagedRows {
 
   private final long transactionId;
   private final StagedNumbers numbers;
-  private final int sealedRows;
+  private final long sealedRows;
   private final long sealedIndex;
   private final Part[] parts;
   private final StagedRuns runs;
@@ -75,7 +75,7 @@ public final class StagedRows {
   private StagedRows(
       long transactionId,
       StagedNumbers numbers,
-      int sealedRows,
+      long sealedRows,
       long sealedIndex,
       Part[] parts,
       StagedRuns runs,
@@ -109,7 +109,11 @@ public final class StagedRows {
    * @param runs the runs of these rows
    */
   public static StagedRows recovered(
-      long transactionId, int sealedRows, long sealedIndex, List<Run> runs, StagedDeletes deletes) {
+      long transactionId,
+      long sealedRows,
+      long sealedIndex,
+      List<Run> runs,
+      StagedDeletes deletes) {
     return new StagedRows(
         transactionId,
         new StagedNumbers(),
@@ -257,7 +261,7 @@ public final class StagedRows {
   /** These and rows that came in a pending segment, not in the log. No rows may be in memory. */
   public StagedRows withSegment(int sub, long index, int count) {
     Invariant.check(parts.length == 0, "rows in pending segments come first");
-    int end = sealedRows + count;
+    long end = sealedRows + count;
     return new StagedRows(
         transactionId,
         numbers,
@@ -269,7 +273,7 @@ public final class StagedRows {
   }
 
   /** How many rows are in pending segments. */
-  public int sealedRows() {
+  public long sealedRows() {
     return sealedRows;
   }
 
@@ -306,7 +310,7 @@ public final class StagedRows {
   }
 
   /** The part that has a row; null when it is in a pending segment or none at all. */
-  public @Nullable Part partOf(int row) {
+  public @Nullable Part partOf(long row) {
     for (Part part : parts) {
       if (row >= part.first() && row < part.end()) {
         return part;
@@ -316,13 +320,13 @@ public final class StagedRows {
   }
 
   /** The number of staged rows, including hidden rows and rows in pending segments. */
-  public int rowCount() {
+  public long rowCount() {
     return parts.length == 0 ? sealedRows : parts[parts.length - 1].end();
   }
 
   /** Rows that are not in pending segments. */
   public int rowsInMemory() {
-    return rowCount() - sealedRows;
+    return (int) (rowCount() - sealedRows);
   }
 
   /** Heap that the rows take. */
@@ -350,17 +354,17 @@ public final class StagedRows {
   }
 
   /** Whether a row was undone by a rollback to a savepoint. */
-  public boolean isHidden(int row) {
+  public boolean isHidden(long row) {
     return subOf(row) == HIDDEN;
   }
 
   /** Whether {@link #LATE} has staged a row. */
-  public boolean isLate(int row) {
+  public boolean isLate(long row) {
     return subOf(row) == LATE;
   }
 
   /** The sub-transaction that has staged a row; negative for a hidden or late one. */
-  public int subOf(int row) {
+  public int subOf(long row) {
     return runs.through(row).last().sub;
   }
 
@@ -368,12 +372,14 @@ public final class StagedRows {
    * Sets bit {@code row - from} of {@code mask} for each row of {@code [from, to)} that is not
    * hidden; other bits are left as they are.
    */
-  public void mark(int from, int to, long[] mask) {
+  public void mark(long from, long to, long[] mask) {
     for (StagedRuns each = runs.through(to - 1); each.last().end > from; each = each.before()) {
       Run run = each.last();
       if (run.sub != HIDDEN) {
         VersionRuns.setRange(
-            mask, Math.max(each.start(), from) - from, Math.min(run.end, to) - from);
+            mask,
+            (int) (Math.max(each.start(), from) - from),
+            (int) (Math.min(run.end, to) - from));
       }
     }
   }
@@ -389,6 +395,6 @@ public final class StagedRows {
 
   /** Sees rows {@code [from, to)}. */
   public interface RangeVisitor {
-    void visit(int from, int to);
+    void visit(long from, long to);
   }
 }

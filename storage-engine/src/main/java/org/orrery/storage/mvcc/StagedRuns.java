@@ -77,12 +77,12 @@ final class StagedRuns {
   }
 
   /** Number of the last run's first row. */
-  int start() {
+  long start() {
     return before().last.end();
   }
 
   /** These and one more, which prolongs the last if it can; sealed rows keep runs of their own. */
-  StagedRuns with(Run run, int sealedRows) {
+  StagedRuns with(Run run, long sealedRows) {
     return last.sub() == run.sub() && last.end() != sealedRows
         ? new StagedRuns(before(), new Run(run.end(), run.sub(), last.firstIndex()))
         : new StagedRuns(this, run);
@@ -93,7 +93,7 @@ final class StagedRuns {
    *
    * @param firstSub the change leaves runs of earlier ones as they are
    */
-  StagedRuns changed(int firstSub, UnaryOperator<Run> change, int sealedRows) {
+  StagedRuns changed(int firstSub, UnaryOperator<Run> change, long sealedRows) {
     var taken = new ArrayDeque<Run>();
     StagedRuns next = takeWhile(each -> each.subMax >= firstSub, taken);
     for (Run run : taken) {
@@ -103,7 +103,7 @@ final class StagedRuns {
   }
 
   /** The same rows, with a run that ends before {@code row}. */
-  StagedRuns splitAt(int row) {
+  StagedRuns splitAt(long row) {
     var taken = new ArrayDeque<Run>();
     StagedRuns kept = takeWhile(each -> each.last.end() > row, taken);
     if (!taken.isEmpty() && kept.last.end() < row) {
@@ -129,7 +129,7 @@ final class StagedRuns {
   }
 
   /** The runs up to the one that has a row; all when none has it. */
-  StagedRuns through(int row) {
+  StagedRuns through(long row) {
     StagedRuns at = this;
     while (at.count > 1 && at.start() > row) {
       at = at.jump.last.end() > row && !at.jump.isEmpty() ? at.jump : at.before();

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.FileStore;
@@ -57,13 +58,21 @@ public final class ShardDouble {
     this(store, log, openMax, Tables.INFO);
   }
 
+  /** As the other, with these limits for open segments. */
+  public ShardDouble(FileStore store, OpenSegments open) {
+    this(store, new TreeMap<>(), open, Tables.INFO);
+  }
+
   /** As the other, of any chunk. */
   ShardDouble(
       FileStore store, NavigableMap<Long, Consumer<Chunk>> log, int openMax, ChunkInfo info) {
+    this(store, log, new OpenSegments(openMax, 1 << 20), info);
+  }
+
+  private ShardDouble(
+      FileStore store, NavigableMap<Long, Consumer<Chunk>> log, OpenSegments open, ChunkInfo info) {
     this.log = log;
-    files =
-        new SegmentFiles(
-            store, SEGMENTS, new OpenSegments(openMax, 1 << 20), new Quarantine(() -> 0));
+    files = new SegmentFiles(store, SEGMENTS, open, new Quarantine(() -> 0));
     sealer = new Sealer(files, horizon);
     createDirectories(store);
     manifest = Manifest.open(store, MANIFEST.resolve("shard"));

@@ -2,13 +2,17 @@ package org.orrery.storage.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.data.ByteSink;
+import org.orrery.storage.chunk.row.RowIds;
 
 class StagedRowsTest {
 
@@ -45,7 +49,7 @@ class StagedRowsTest {
       long[] mask = new long[subs.size() / Long.SIZE + 1];
       rows.mark(from, to, mask);
       var hidden = new BitSet();
-      rows.forHidden(hidden::set);
+      rows.forHidden((low, high) -> hidden.set((int) low, (int) high));
       var undone = new BitSet();
       for (int row = 0; row < subs.size(); row++) {
         undone.set(row, subs.get(row) == UNDONE);
@@ -56,6 +60,37 @@ class StagedRowsTest {
       assertThat(BitSet.valueOf(mask)).isEqualTo(seen);
       assertThat(rows.isHidden(from)).isEqualTo(undone.get(from));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {(1L << 31) - 3, 3_000_000_000L, (1L << 32) - 3, 9_000_000_000L})
+  void rowsHaveNumbersBeyond32Bits(long first) {
+    StagedRows rows = StagedRows.begin(7);
+    while (rows.rowCount() < first) {
+      rows = rows.withSegment(0, 1, (int) Math.min(1 << 30, first - rows.rowCount()));
+    }
+    long[] deleted = {RowIds.staged(1), RowIds.staged(first + 1), RowIds.staged(first + 4)};
+
+    rows = rows.withSegment(1, 2, 2).withSegment(2, 3, 2).hide(2, 4).withSegment(3, 5, 2);
+    rows = rows.withDeletes(3, 6, deleted);
+
+    long[] seen = new long[1];
+    rows.mark(first, first + 6, seen);
+    assertThat(seen[0]).isEqualTo(0b110011);
+    assertThat(rows.rowCount()).isEqualTo(first + 6);
+    assertThat(rows.subOf(RowIds.number(deleted[2]))).isEqualTo(3);
+    assertThat(rows.deletes().within(RowIds.staged(first), 6).toArray()).containsExactly(1, 4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,4", "2147483648,4", "4294967294,4", "4294967295,12", "9000000000,12"})
+  void aNumberTakesFourBytesWhileItFits(long number, int bytes) {
+    var sink = new ByteSink(16);
+
+    StagedNumbers.write(number, sink);
+
+    assertThat(sink.length()).isEqualTo(bytes);
+    assertThat(StagedNumbers.read(ByteBuffer.wrap(sink.toByteArray()))).isEqualTo(number);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -98,5 +99,24 @@ class RowStoreTest {
         RowStore.of(List.of(filled(5, model), filled(0, model), filled(7, model)))) {
       assertThat(read(all).stream().sorted().toList()).isEqualTo(model.stream().sorted().toList());
     }
+  }
+
+  @Test
+  void billionsOfRowsAreReadInOrderButHaveNoNumbers() {
+    var rows = new RowStore(List.of());
+    long pages = (1L << 31) / Batch.ROWS_MAX + 5;
+    var page = new Batch(new Vector[0], Batch.ROWS_MAX);
+    for (long i = 0; i < pages; i++) {
+      rows.append(page);
+    }
+
+    long read = 0;
+    RowStore.Reader reader = rows.reader();
+    for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
+      read += batch.size();
+    }
+
+    assertThat(read).isEqualTo(pages * Batch.ROWS_MAX);
+    assertThatThrownBy(rows::rowCount).hasMessageContaining("more than 2000000000 rows");
   }
 }

@@ -121,7 +121,7 @@ public record ChunkVersion(
   }
 
   /** The pending segment with a row that a transaction staged. */
-  public PendingSegment pendingOf(long transactionId, int row) {
+  public PendingSegment pendingOf(long transactionId, long row) {
     for (PendingSegment each : pending) {
       if (each.transactionId() == transactionId && each.contains(row)) {
         return each;
@@ -191,7 +191,7 @@ public record ChunkVersion(
       if (own != null && own.deletes().isLate(rowId)) {
         return new DeleteConflict.Deleted(Long.MIN_VALUE);
       }
-      int row = RowIds.ordinal(rowId);
+      long row = RowIds.number(rowId);
       boolean isThere =
           own != null
               && row < own.rowCount()

@@ -15,21 +15,21 @@ import org.orrery.storage.manifest.SegmentFile;
  *     for rows in the order of their arrival, and after a restart
  */
 public record PendingSegment(
-    long transactionId, int first, SegmentFile file, SealedRows rows, int[] lastOrdinals) {
+    long transactionId, long first, SegmentFile file, SealedRows rows, int[] lastOrdinals) {
 
   /** Number of the row behind the last. */
-  public int end() {
+  public long end() {
     return first + rows.rowCount();
   }
 
   /** The number of a row that came among the last, by the number that it had at first. */
-  public int numberOf(int arrival) {
+  public long numberOf(long arrival) {
     return lastOrdinals.length == 0
         ? arrival
-        : first + lastOrdinals[lastOrdinals.length - (end() - arrival)];
+        : first + lastOrdinals[lastOrdinals.length - (int) (end() - arrival)];
   }
 
-  boolean contains(int row) {
+  boolean contains(long row) {
     return row >= first && row < end();
   }
 }

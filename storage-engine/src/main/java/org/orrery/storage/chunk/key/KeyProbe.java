@@ -360,7 +360,7 @@ public final class KeyProbe implements AutoCloseable {
      */
     private void findStaged(StagedRows staged, KeyIndex[] parts, int index, int hash) {
       for (int i = 0; i < parts.length; i++) {
-        int first = staged.parts()[i].first();
+        long first = staged.parts()[i].first();
         int row = parts[i].find(wanted, hash);
         while (row >= 0 && !staged(staged, index, first + row)) {
           boolean isUndone = staged.isHidden(first + row);
@@ -378,7 +378,7 @@ public final class KeyProbe implements AutoCloseable {
      * Counts a staged row; false when its transaction has undone it, or deleted it and is the one
      * that asks. For others a deleted row holds its key: a rollback to a savepoint brings it back.
      */
-    private boolean staged(StagedRows staged, int index, int row) {
+    private boolean staged(StagedRows staged, int index, long row) {
       boolean isOwn = staged.transactionId() == transactionId;
       if (staged.isHidden(row) || (isOwn && staged.deletes().contains(RowIds.staged(row)))) {
         return false;

@@ -125,7 +125,12 @@ public final class SegmentJob {
     long transactionId = source.getLong();
     var part =
         new StagedRows.Part(
-            source.getInt(), rows, source.getInt(), source.getLong(), source.getLong(), schema);
+            StagedNumbers.read(source),
+            rows,
+            source.getInt(),
+            source.getLong(),
+            source.getLong(),
+            schema);
     StagedNumbers numbers = source.get() == 0 ? null : new StagedNumbers();
     var frozen = new FrozenStaged(chunkId, container, transactionId, part, numbers);
     return _ -> {

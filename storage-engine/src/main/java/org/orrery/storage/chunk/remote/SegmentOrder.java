@@ -25,6 +25,7 @@ import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.manifest.SchemaCodec;
 import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.mvcc.DeletedRows;
+import org.orrery.storage.mvcc.StagedNumbers;
 import org.orrery.storage.mvcc.StagedRows;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -93,7 +94,7 @@ final class SegmentOrder implements Supplier<byte @Nullable []> {
     StagedRows.Part part = frozen.part();
     ByteSink head = head(STAGED, frozen.chunkId(), frozen.container(), part.schema());
     head.writeLong(frozen.transactionId());
-    head.writeInt(part.first());
+    StagedNumbers.write(part.first(), head);
     head.writeInt(part.count());
     head.writeLong(part.firstIndex());
     head.writeLong(part.frozenIndex());

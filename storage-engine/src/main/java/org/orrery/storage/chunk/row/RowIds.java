@@ -26,7 +26,7 @@ public final class RowIds {
     return HOT | arrival;
   }
 
-  public static long staged(int row) {
+  public static long staged(long row) {
     return STAGED | row;
   }
 
@@ -42,10 +42,16 @@ public final class RowIds {
     return rowId & ~HOT;
   }
 
+  /** The number of a staged row. */
+  public static long number(long rowId) {
+    return rowId & ~STAGED;
+  }
+
   public static int container(long rowId) {
     return (int) (rowId >>> 32);
   }
 
+  /** The place of a sealed row in its segment. */
   public static int ordinal(long rowId) {
     return (int) rowId;
   }

@@ -364,7 +364,7 @@ public final class ChunkScan {
     }
   }
 
-  private static @Nullable DeletedRows hidden(StagedDeletes own, int firstRow, int rows) {
+  private static @Nullable DeletedRows hidden(StagedDeletes own, long firstRow, int rows) {
     return hidden(DeleteSet.EMPTY, Long.MIN_VALUE, own, RowIds.staged(firstRow), rows);
   }
 
@@ -379,7 +379,7 @@ public final class ChunkScan {
     return new ChunkCursor(
         request,
         sources,
-        Math.min(Batch.ROWS_MAX, staged.rowCount() - staged.sealedRows()),
+        Math.min(Batch.ROWS_MAX, staged.rowsInMemory()),
         staged,
         new Stripes(sources),
         null);

@@ -53,8 +53,8 @@ final class GatheredSource extends BlockSource {
     int[] rows = found.toArray();
     int count = 0;
     for (int row : rows) {
-      int ordinal = part.first() + row;
-      if (!own.deletes().contains(RowIds.staged(ordinal)) && !own.isHidden(ordinal)) {
+      long number = part.first() + row;
+      if (!own.deletes().contains(RowIds.staged(number)) && !own.isHidden(number)) {
         rows[count++] = row;
       }
     }

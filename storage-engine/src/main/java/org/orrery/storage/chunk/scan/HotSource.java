@@ -82,7 +82,7 @@ abstract class HotSource extends BlockSource {
   /** A part of the reader's own rows. */
   static final class Staged extends HotSource {
     private final StagedRows staged;
-    private final int first;
+    private final long first;
 
     Staged(
         StagedRows staged,

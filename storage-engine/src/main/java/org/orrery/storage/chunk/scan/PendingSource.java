@@ -13,7 +13,7 @@ import org.orrery.storage.mvcc.StagedRows;
 final class PendingSource extends SegmentSource {
 
   private final StagedRows staged;
-  private final int first;
+  private final long first;
 
   /** Rows of {@code pending}; closes {@code reader}. */
   PendingSource(

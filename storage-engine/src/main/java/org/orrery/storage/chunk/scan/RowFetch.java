@@ -123,7 +123,7 @@ public final class RowFetch implements AutoCloseable {
     long id = version.translate(rowId);
     if (RowIds.isStaged(id)) {
       StagedRows own = snapshot.isKept() ? version.stagedOf(snapshot.transactionId()) : null;
-      return own == null || !own.isLate(RowIds.ordinal(id));
+      return own == null || !own.isLate(RowIds.number(id));
     }
     if (RowIds.isHot(id)) {
       HotView table = hot(version, RowIds.arrival(id));
@@ -156,7 +156,7 @@ public final class RowFetch implements AutoCloseable {
   private boolean copy(long[] ids, int[] order, int from, int end, @Nullable StagedRows own) {
     long id = ids[order[from]];
     if (RowIds.isStaged(id)) {
-      return copyStaged(RowIds.ordinal(id), own, order[from]);
+      return copyStaged(RowIds.number(id), own, order[from]);
     } else if (RowIds.isHot(id)) {
       HotView table = hot(version, RowIds.arrival(id));
       copyHot(table.rows(), (int) (RowIds.arrival(id) - table.firstArrival()), order[from]);
@@ -196,20 +196,20 @@ public final class RowFetch implements AutoCloseable {
     }
   }
 
-  private boolean copyStaged(int row, @Nullable StagedRows own, int to) {
+  private boolean copyStaged(long row, @Nullable StagedRows own, int to) {
     if (own == null) {
       throw Invariant.broken("a staged row of nobody");
     }
     StagedRows.Part part = own.partOf(row);
     if (part != null) {
-      copyHot(part.rows(), row - part.first(), to);
+      copyHot(part.rows(), (int) (row - part.first()), to);
       return true;
     }
     PendingSegment pending = version.pendingOf(own.transactionId(), row);
     if (!open(pending.file(), pending.rows())) {
       return false;
     }
-    int ordinal = row - pending.first();
+    int ordinal = (int) (row - pending.first());
     for (int i = 0; i < target.length; i++) {
       Vector values = column(i, pending.rows(), ordinal / Batch.ROWS_MAX, null);
       copy(values, ordinal % Batch.ROWS_MAX, i, to);

@@ -213,8 +213,8 @@ public final class Sealing {
     return open;
   }
 
-  private static boolean isSealed(long rowId, int sealedRows) {
-    return RowIds.isStaged(rowId) ? RowIds.ordinal(rowId) < sealedRows : !RowIds.isHot(rowId);
+  private static boolean isSealed(long rowId, long sealedRows) {
+    return RowIds.isStaged(rowId) ? RowIds.number(rowId) < sealedRows : !RowIds.isHot(rowId);
   }
 
   /** The version that a restart begins with, before the log is replayed. */
@@ -231,7 +231,7 @@ public final class Sealing {
         translations.addAll(opener.formerIds(each));
       }
       for (ChunkState.Intents each : state.intents()) {
-        int first = 0;
+        long first = 0;
         for (SegmentFile file : each.pending()) {
           SealedRows rows = opener.reopen(chunkId, file);
           pending.add(new PendingSegment(each.transactionId(), first, file, rows, new int[0]));
