@@ -29,6 +29,12 @@ record CutScan(List<Portion> portions, double rows) {
   /** Fewer portions would leave threads idle, and save little memory. */
   private static final int CUTS_MIN = 3;
 
+  /** So many portions of time for each thread keep all threads busy. */
+  private static final int TIMES_A_THREAD = 8;
+
+  /** Such portions may be so many times as large as those of series, which visit every chunk. */
+  private static final int TIME_WORTH = 8;
+
   /** So many series have enough rows for portions of whole chunks, which repeat no look-up. */
   private static final int SERIES_MIN = 16;
 
@@ -52,6 +58,7 @@ record CutScan(List<Portion> portions, double rows) {
       return null;
     }
     CutScan best = null;
+    int bestWorth = CUTS_MIN - 1;
     for (SeparablePlan.Key key : plan.keys()) {
       int position = request.columns()[key.column()];
       boolean isTime = plan.scan().table().isTime(position);
@@ -68,7 +75,11 @@ record CutScan(List<Portion> portions, double rows) {
               ? List.<Object>copyOf(
                   times(key.borders(), splits, portionRows, context.threadCount()))
               : access.cuts(request, splits.all(), position, portionRows);
-      if (cuts.size() > (best == null ? CUTS_MIN - 1 : best.portions.size())) {
+      boolean areManyTimes = isTime && cuts.size() >= TIMES_A_THREAD * context.threadCount();
+      int worth = cuts.size() * (areManyTimes ? TIME_WORTH : 1);
+      if (worth > bestWorth
+          && (areManyTimes || key.borders() == null || plan.gainsByTimes(context))) {
+        bestWorth = worth;
         best = new CutScan(portions(key, cuts, !isTime), rows);
       }
     }

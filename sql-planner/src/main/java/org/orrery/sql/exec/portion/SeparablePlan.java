@@ -125,7 +125,8 @@ record SeparablePlan(
       }
     }
     SeparablePlan separable = withKeys(links, keys);
-    if (Each.any(keys, key -> key.borders != null) && !separable.gainsByTimes(factory.context())) {
+    if (Each.any(keys, key -> key.borders != null)
+        && !separable.mayGainByTimes(factory.context())) {
       separable = withKeys(links, Each.kept(keys, key -> key.borders == null));
     }
     return separable.keys.isEmpty()
@@ -137,10 +138,19 @@ record SeparablePlan(
   }
 
   /**
-   * Whether portions of whole chunks pay. Threads make groups that they can merge faster as a
-   * whole, so these gain only where other nodes could not help otherwise.
+   * Whether portions of many chunks could pay: once groups prove many, or in the place of series.
    */
-  private boolean gainsByTimes(ExecutionContext context) {
+  private boolean mayGainByTimes(ExecutionContext context) {
+    return gainsByTimes(context)
+        || (lowest instanceof PhysicalPlan.HashAggregate
+            && (folds() || Each.any(keys, key -> key.borders == null)));
+  }
+
+  /**
+   * Whether even few portions of whole chunks pay. Threads make groups that they can merge faster
+   * as a whole, so these gain only where other nodes could not help otherwise.
+   */
+  boolean gainsByTimes(ExecutionContext context) {
     return !(lowest instanceof PhysicalPlan.DistinctOn)
         && (!(lowest instanceof PhysicalPlan.HashAggregate groups)
             || !Each.all(
