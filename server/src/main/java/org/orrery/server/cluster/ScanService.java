@@ -20,6 +20,7 @@ import org.orrery.cluster.raft.Member;
 import org.orrery.cluster.replica.ClusterMember;
 import org.orrery.cluster.replica.KeptLines;
 import org.orrery.cluster.replica.NodeCalls;
+import org.orrery.server.config.ProcessLimits;
 import org.orrery.sql.exec.operator.FragmentRunner;
 import org.orrery.sql.exec.rows.MemoryPool;
 import org.orrery.sql.exec.rows.SpillFiles;
@@ -44,8 +45,8 @@ final class ScanService implements ScanNodes, NodeCalls.Handler {
   /** How long a fragment waits for the journal to bring a file. */
   private static final long FILES_NANOS_MAX = 1_000_000_000L;
 
-  /** The engine's share of the file handles stays free, for this node may lead next. */
-  private static final int OPEN_SEGMENTS_MAX = 256;
+  /** Fragments keep this part of the segments open that an engine does: this node may lead next. */
+  private static final int OPEN_DIVISOR = 2;
 
   private static final int HEAP_DIVISOR = 8;
 
@@ -68,7 +69,9 @@ final class ScanService implements ScanNodes, NodeCalls.Handler {
     this.files =
         new PieceFiles(
             member.keeping().readOnlyFiles(),
-            new OpenSegments(OPEN_SEGMENTS_MAX, HeapGuard.divisibleBytes() / HEAP_DIVISOR));
+            new OpenSegments(
+                ProcessLimits.nodeOptions().openSegmentsMax() / OPEN_DIVISOR,
+                HeapGuard.divisibleBytes() / HEAP_DIVISOR));
     this.build = setup.build().getBytes(StandardCharsets.UTF_8);
   }
 

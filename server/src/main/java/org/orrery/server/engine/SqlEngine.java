@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
@@ -34,6 +33,7 @@ import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.tls.ServerTls;
 import org.orrery.server.cluster.Engine;
 import org.orrery.server.config.LoginSecret;
+import org.orrery.server.config.ProcessLimits;
 import org.orrery.server.config.ServerConfig;
 import org.orrery.server.http.EngineFigures;
 import org.orrery.sql.builtin.BuiltinFunctions;
@@ -179,10 +179,7 @@ public final class SqlEngine implements Engine {
   }
 
   private static NodeOptions nodeOptions(ServerConfig config, KeyTexts keys) {
-    return NodeOptions.DEFAULT
-        .forServer(REST_NANOS, volumeBytes(config), keys)
-        .withHeap(HeapGuard.divisibleBytes())
-        .withFileHandles(FileHandles.max(new SystemMachineFiles()));
+    return ProcessLimits.nodeOptions().forServer(REST_NANOS, volumeBytes(config), keys);
   }
 
   private static long volumeBytes(ServerConfig config) {
