@@ -124,13 +124,18 @@ final class BlockDirectory {
     watch = newWatch;
   }
 
-  void forgetStatistics() {
-    decoding.lock();
+  /** Returns the bytes that are free now; none while a page is read, which may take long. */
+  long forgetStatistics() {
+    if (!decoding.tryLock()) {
+      return 0;
+    }
     try {
+      long bytes = statisticsBytes();
       for (int index = 0; index < statistics.length(); index++) {
         statistics.set(index, null);
       }
       loadedBlocks = 0;
+      return bytes;
     } finally {
       decoding.unlock();
     }

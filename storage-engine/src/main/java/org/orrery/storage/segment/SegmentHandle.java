@@ -72,12 +72,7 @@ public final class SegmentHandle {
 
   /** Lets go of the statistics of blocks, unless a scan is at work; returns their bytes. */
   public long forgetStatistics() {
-    if (references.get() > 1) {
-      return 0;
-    }
-    long bytes = reader.statisticsBytes();
-    reader.forgetStatistics();
-    return bytes;
+    return references.get() > 1 ? 0 : reader.forgetStatistics();
   }
 
   /** Gives a reference back. */

@@ -432,9 +432,9 @@ public final class SegmentReader implements AutoCloseable {
     contents.directory().watchStatistics(watch);
   }
 
-  /** Has the statistics decoded again when they are next wanted. Any thread. */
-  void forgetStatistics() {
-    contents.directory().forgetStatistics();
+  /** Has the statistics decoded again when they are next wanted; returns their bytes. */
+  long forgetStatistics() {
+    return contents.directory().forgetStatistics();
   }
 
   /** Bytes of heap held, roughly, without {@link #statisticsBytes}. */

@@ -141,7 +141,11 @@ public final class Grouping {
 
   /** Whether the groups should move to {@link GroupPartitions}. */
   boolean wantsPartitions(QueryMemory.Share memory) {
-    return wantsPartitions && GroupPartitions.fit(retainedBytes(), memory, context);
+    // A group with rows in a file must not get further ones in a partition.
+    return wantsPartitions
+        && overflow == null
+        && !defers()
+        && GroupPartitions.fit(retainedBytes(), memory, context);
   }
 
   /** Whether a column of the input is a key or an argument. */
@@ -283,7 +287,6 @@ public final class Grouping {
     wantsPartitions =
         newKeys != null
             && newKeys.areManyAfter(batch, runGroups, runs, groupCount)
-            && overflow == null
             && (table.isHashed()
                 || (newKeys.comeByChance() && retainedBytes() / groupCount > LARGE_GROUP_BYTES));
     boolean isByRun = runs * RUN_ROWS_MIN <= batch.size();
