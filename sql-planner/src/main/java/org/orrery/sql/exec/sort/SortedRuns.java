@@ -23,16 +23,16 @@ final class SortedRuns implements AutoCloseable {
   /** Bytes of such a batch, roughly, so that many merges at a time fit a small heap. */
   private static final int RUN_BATCH_BYTES = 8 << 10;
 
+  /** Batches of longer rows still have so many, as far as these fit into so many bytes. */
   private static final int RUN_BATCH_ROWS_MIN = 16;
+
+  private static final int LONG_BATCH_BYTES = 256 << 10;
 
   /** Bytes of a batch of merged rows, at most about. */
   private static final int MERGED_BATCH_BYTES = 8 << 20;
 
-  /**
-   * What a merge holds of a run for each byte of a batch: the batch as it is read, decoded and
-   * taken.
-   */
-  private static final int RUN_BATCH_COPIES = 4;
+  /** What a merge holds of a run for each byte of a batch: decoded, taken, and sorted. */
+  private static final int RUN_BATCH_COPIES = 3;
 
   private final List<SqlType> types;
   private final RowOrder order;
@@ -100,7 +100,8 @@ final class SortedRuns implements AutoCloseable {
   }
 
   private void write(IntFunction<@Nullable Batch> rows, int level) {
-    int batchRows = Math.clamp(RUN_BATCH_BYTES / rowBytes, RUN_BATCH_ROWS_MIN, Batch.ROWS_MAX);
+    int rowsMin = Math.clamp(LONG_BATCH_BYTES / rowBytes, 1, RUN_BATCH_ROWS_MIN);
+    int batchRows = Math.clamp(RUN_BATCH_BYTES / rowBytes, rowsMin, Batch.ROWS_MAX);
     SpillFile file = context.memory().files().create(types);
     runs.add(new Run(file, level));
     for (Batch batch = rows.apply(batchRows); batch != null; batch = rows.apply(batchRows)) {
