@@ -1,14 +1,12 @@
 package org.orrery.sql.function.aggregate;
 
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
-import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayElementWriter;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.GroupBuffers;
 import org.orrery.sql.function.RowAccumulator;
 
 /**
@@ -16,11 +14,8 @@ import org.orrery.sql.function.RowAccumulator;
  * grows in the form that its result has.
  */
 final class ArrayAccumulator implements RowAccumulator {
-  private static final int SINK_BYTES = 32;
-
   private final SqlType elementType;
-  private @Nullable ByteSink[] arrays = new ByteSink[0];
-  private long retained;
+  private final GroupBuffers arrays = new GroupBuffers();
 
   ArrayAccumulator(SqlType elementType) {
     this.elementType = elementType;
@@ -28,46 +23,29 @@ final class ArrayAccumulator implements RowAccumulator {
 
   @Override
   public void ensureGroups(int count) {
-    if (count > arrays.length) {
-      arrays = Arrays.copyOf(arrays, Accumulator.grown(arrays.length, count));
-    }
+    arrays.ensureGroups(count);
   }
 
   @Override
   public void addRow(Vector[] arguments, int row, int group) {
     ByteSink array = array(group);
-    int before = array.array().length;
     ArrayElementWriter.append(elementType, arguments[0], row, array);
-    count(array.array().length - before);
+    arrays.keep(group, array);
   }
 
   private ByteSink array(int group) {
-    ByteSink array = arrays[group];
-    if (array == null) {
-      array = ArrayElementWriter.begin(elementType);
-      arrays[group] = array;
-      count(SINK_BYTES + array.array().length);
-    }
-    return array;
-  }
-
-  /** One batch may bring many long values, of which none asks the heap by itself. */
-  private void count(int bytes) {
-    retained += bytes;
-    if (retained / HeapGuard.REQUEST_BYTES_MIN > (retained - bytes) / HeapGuard.REQUEST_BYTES_MIN) {
-      HeapGuard.require(HeapGuard.REQUEST_BYTES_MIN);
-    }
+    ByteSink array = arrays.of(group);
+    return array == null ? ArrayElementWriter.begin(elementType) : array;
   }
 
   @Override
   public void merge(Accumulator other, int[] sources, int[] groups) {
     for (int i : sources) {
-      ByteSink more = ((ArrayAccumulator) other).arrays[i];
+      ByteSink more = ((ArrayAccumulator) other).arrays.of(i);
       if (more != null) {
         ByteSink array = array(groups[i]);
-        int before = array.array().length;
         ArrayElementWriter.appendAll(more, array);
-        count(array.array().length - before);
+        arrays.keep(groups[i], array);
       }
     }
   }
@@ -75,7 +53,7 @@ final class ArrayAccumulator implements RowAccumulator {
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      ByteSink array = arrays[firstGroup + row];
+      ByteSink array = arrays.of(firstGroup + row);
       if (array == null) {
         target.setNull(row);
       } else {
@@ -92,13 +70,11 @@ final class ArrayAccumulator implements RowAccumulator {
 
   @Override
   public void forget(int group) {
-    ByteSink array = arrays[group];
-    retained -= array == null ? 0 : SINK_BYTES + array.array().length;
-    arrays[group] = null;
+    arrays.forget(group);
   }
 
   @Override
   public long retainedBytes() {
-    return 8L * arrays.length + retained;
+    return arrays.retainedBytes();
   }
 }

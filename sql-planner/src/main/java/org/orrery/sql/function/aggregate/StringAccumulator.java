@@ -6,22 +6,22 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.GroupBuffers;
 
 /**
  * {@code string_agg}: values in the order they come, the row's delimiter before each but the first.
  */
 final class StringAccumulator extends ColumnAccumulator {
 
-  private @Nullable ByteSink[] texts = new ByteSink[0];
-  private long textBytes;
+  private final GroupBuffers texts = new GroupBuffers();
 
   /** Bytes of the first value's delimiter, which only a merge behind other values needs. */
   private byte[][] firstDelimiters = new byte[0][];
 
   @Override
   void grow(int count) {
-    int from = texts.length;
-    texts = Arrays.copyOf(texts, count);
+    int from = firstDelimiters.length;
+    texts.ensureGroups(count);
     firstDelimiters = Arrays.copyOf(firstDelimiters, count);
     Arrays.fill(firstDelimiters, from, count, new byte[0]);
   }
@@ -44,48 +44,41 @@ final class StringAccumulator extends ColumnAccumulator {
     var value = (BytesVector) arguments[0];
     var delimiter = (BytesVector) arguments[1];
     boolean hasDelimiter = !delimiter.isNull(row);
-    ByteSink text = texts[group];
-    long before = bytes(text);
+    ByteSink text = texts.of(group);
     if (text == null) {
       text = new ByteSink(Math.max(16, value.lengths()[row]));
-      texts[group] = text;
       firstDelimiters[group] = hasDelimiter ? delimiter.getBytes(row) : new byte[0];
     } else if (hasDelimiter) {
       delimiter.writeTo(row, text);
     }
     value.writeTo(row, text);
-    textBytes += bytes(text) - before;
-  }
-
-  private static long bytes(@Nullable ByteSink text) {
-    return text == null ? 0 : 32L + text.array().length;
+    texts.keep(group, text);
   }
 
   @Override
   public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (StringAccumulator) other;
     for (int i : sources) {
-      ByteSink more = from.texts[i];
+      ByteSink more = from.texts.of(i);
       if (more == null) {
         continue;
       }
-      ByteSink text = texts[groups[i]];
-      long before = bytes(text);
+      ByteSink text = texts.of(groups[i]);
       if (text == null) {
-        texts[groups[i]] = more;
+        text = more;
         firstDelimiters[groups[i]] = from.firstDelimiters[i];
       } else {
         text.writeBytes(from.firstDelimiters[i], 0, from.firstDelimiters[i].length);
         text.writeBytes(more.array(), 0, more.length());
       }
-      textBytes += bytes(texts[groups[i]]) - before;
+      texts.keep(groups[i], text);
     }
   }
 
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
-      ByteSink text = texts[firstGroup + row];
+      ByteSink text = texts.of(firstGroup + row);
       if (text == null) {
         target.setNull(row);
       } else {
@@ -101,12 +94,11 @@ final class StringAccumulator extends ColumnAccumulator {
 
   @Override
   public void forget(int group) {
-    textBytes -= bytes(texts[group]);
-    texts[group] = null;
+    texts.forget(group);
   }
 
   @Override
   public long retainedBytes() {
-    return 16L * texts.length + textBytes;
+    return 8L * firstDelimiters.length + texts.retainedBytes();
   }
 }

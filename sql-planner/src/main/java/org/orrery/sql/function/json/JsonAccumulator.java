@@ -1,8 +1,6 @@
 package org.orrery.sql.function.json;
 
-import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -10,6 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.GroupBuffers;
 import org.orrery.sql.function.RowAccumulator;
 
 /**
@@ -22,8 +21,7 @@ final class JsonAccumulator implements RowAccumulator {
   private final List<SqlType> types;
   private final boolean isBinary;
   private final String separator;
-  private @Nullable ByteSink[] texts = new ByteSink[0];
-  private long textBytes;
+  private final GroupBuffers texts = new GroupBuffers();
 
   /** An array of one argument's values, or an object of the first one's keys. */
   JsonAccumulator(EvaluationContext context, List<SqlType> types, boolean isBinary) {
@@ -40,18 +38,14 @@ final class JsonAccumulator implements RowAccumulator {
 
   @Override
   public void ensureGroups(int count) {
-    if (count > texts.length) {
-      texts = Arrays.copyOf(texts, Accumulator.grown(texts.length, count));
-    }
+    texts.ensureGroups(count);
   }
 
   @Override
   public void addRow(Vector[] arguments, int row, int group) {
-    ByteSink text = texts[group];
-    long before = bytes(text);
+    ByteSink text = texts.of(group);
     if (text == null) {
       text = new ByteSink(32);
-      texts[group] = text;
     } else {
       text.writeString(arguments[0].isNull(row) ? ", " : separator);
     }
@@ -63,30 +57,25 @@ final class JsonAccumulator implements RowAccumulator {
       text.writeString(" : ");
     }
     printer.write(types.getLast(), arguments[types.size() - 1], row, text);
-    textBytes += bytes(text) - before;
-  }
-
-  private static long bytes(@Nullable ByteSink text) {
-    return text == null ? 0 : 32L + text.array().length;
+    texts.keep(group, text);
   }
 
   @Override
   public void merge(Accumulator other, int[] sources, int[] groups) {
     var from = (JsonAccumulator) other;
     for (int i : sources) {
-      ByteSink more = from.texts[i];
+      ByteSink more = from.texts.of(i);
       if (more == null) {
         continue;
       }
-      ByteSink text = texts[groups[i]];
-      long before = bytes(text);
+      ByteSink text = texts.of(groups[i]);
       if (text == null) {
-        texts[groups[i]] = more;
+        text = more;
       } else {
         text.writeString(separator);
         text.writeBytes(more.array(), 0, more.length());
       }
-      textBytes += bytes(texts[groups[i]]) - before;
+      texts.keep(groups[i], text);
     }
   }
 
@@ -94,7 +83,7 @@ final class JsonAccumulator implements RowAccumulator {
   public void results(int firstGroup, int count, Vector target) {
     var whole = new ByteSink(64);
     for (int row = 0; row < count; row++) {
-      ByteSink text = texts[firstGroup + row];
+      ByteSink text = texts.of(firstGroup + row);
       if (text == null) {
         target.setNull(row);
         continue;
@@ -115,12 +104,11 @@ final class JsonAccumulator implements RowAccumulator {
 
   @Override
   public void forget(int group) {
-    textBytes -= bytes(texts[group]);
-    texts[group] = null;
+    texts.forget(group);
   }
 
   @Override
   public long retainedBytes() {
-    return 8L * texts.length + textBytes;
+    return texts.retainedBytes();
   }
 }
