@@ -282,7 +282,7 @@ public final class LocalNode implements AutoCloseable {
           maintenance,
           compaction,
           scrubbing,
-          new LocalTables(context, maintenance, compaction, quarantine, scheduler),
+          new LocalTables(context, maintenance, compaction, quarantine, files, scheduler),
           hasFailed);
     }
 

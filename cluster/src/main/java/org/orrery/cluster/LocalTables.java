@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
@@ -13,6 +14,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.owner.OwnerErrors;
@@ -48,6 +50,7 @@ import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.FirstRowsScan;
 import org.orrery.storage.chunk.LastingIds;
 import org.orrery.storage.chunk.container.Quarantine;
+import org.orrery.storage.chunk.scan.ChunkScan;
 import org.orrery.storage.chunk.scan.HeldSegments;
 import org.orrery.storage.chunk.scan.KeyCuts;
 import org.orrery.storage.resource.DiskWatch;
@@ -71,13 +74,18 @@ final class LocalTables implements TableAccess {
   private final Compaction compaction;
   private final Quarantine quarantine;
   private final Scheduler scheduler;
+  private final FileStore files;
+  private final Scouts scouts;
 
   LocalTables(
       ClusterContext context,
       Maintenance maintenance,
       Compaction compaction,
       Quarantine quarantine,
+      FileStore files,
       Scheduler scheduler) {
+    this.files = files;
+    this.scouts = new Scouts(scheduler);
     this.context = context;
     this.maintenance = maintenance;
     this.compaction = compaction;
@@ -450,6 +458,25 @@ final class LocalTables implements TableAccess {
   @Override
   public ScanCursor open(ScanRequest request, Split split) {
     return chunk(split).cursor(request.in(split.chunk()));
+  }
+
+  @Override
+  public long awayReads() {
+    return files.awayReads();
+  }
+
+  @Override
+  public void prepare(
+      ScanRequest request, Split split, boolean readsBlocks, BooleanSupplier isStillWanted) {
+    Chunk chunk = written(split.chunk().chunkId());
+    if (chunk != null && ChunkScan.isAway(chunk.version())) {
+      scouts.send(
+          () -> {
+            if (isStillWanted.getAsBoolean()) {
+              ChunkScan.prepare(chunk.version(), request.in(split.chunk()), readsBlocks);
+            }
+          });
+    }
   }
 
   @Override

@@ -245,6 +245,11 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
   }
 
   @Override
+  public long awayReads() {
+    return service.awayReads();
+  }
+
+  @Override
   public Optional<EngineFigures> engine() {
     return service.engine() instanceof SqlEngine own
         ? Optional.of(own.figures())

@@ -1,11 +1,13 @@
 package org.orrery.cluster.keepers;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
+import static org.orrery.cluster.keepers.AwayPages.PAGE_BYTES;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +16,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.seam.AwayBytes.Range;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.ReadWaits;
+import org.orrery.cluster.keepers.AwayPages.Page;
 import org.orrery.cluster.keepers.KeeperMessages.Span;
 import org.orrery.storage.chunk.container.SegmentFiles;
 
@@ -30,8 +33,13 @@ import org.orrery.storage.chunk.container.SegmentFiles;
  */
 final class AwayReads implements KeptHandle.Elsewhere {
 
-  private static final int PAGE_BYTES = 64 << 10;
-  private static final int PAGES_MAX = 512;
+  /** So many bytes at most are on their way that nobody has waited for. */
+  private static final long EXPECTED_BYTES_MAX = 8 << 20;
+
+  /** Each call takes a thread of the other node. */
+  private static final int EXPECTED_CALLS_MAX = 64;
+
+  private static final int CALL_PAGES_MAX = KeeperMessages.READ_BYTES_MAX / PAGE_BYTES;
 
   /** No further node is asked for a read that has taken this long. */
   private static final long READ_NANOS_MAX = 15_000_000_000L;
@@ -44,20 +52,19 @@ final class AwayReads implements KeptHandle.Elsewhere {
 
   private static final long SHUNNED_NANOS = 30_000_000_000L;
 
-  private record Page(Stub stub, long index) {}
-
   private final PlacementFile placement;
   private final KeeperNodes nodes;
   private final Clock clock;
   private final Map<String, Long> shunnedUntil = new ConcurrentHashMap<>();
   private final AtomicLong asked = new AtomicLong();
-  private final ReentrantLock lock = new ReentrantLock();
+  private final AwayPages pages;
+  private final long expectedPagesMax;
+  private final AtomicLong expectedPages = new AtomicLong();
+  private final AtomicLong expectedCalls = new AtomicLong();
 
-  /** The page that was used last is at the end. */
-  @GuardedBy("lock")
-  private final LinkedHashMap<Page, byte[]> pages = new LinkedHashMap<>(16, 0.75f, true);
-
-  AwayReads(PlacementFile placement, KeeperNodes nodes, Clock clock) {
+  AwayReads(PlacementFile placement, KeeperNodes nodes, Clock clock, long heapBytesMax) {
+    this.pages = new AwayPages(heapBytesMax);
+    this.expectedPagesMax = Math.min(EXPECTED_BYTES_MAX, heapBytesMax / 2) / PAGE_BYTES;
     this.placement = placement;
     this.nodes = nodes;
     this.clock = clock;
@@ -98,12 +105,9 @@ final class AwayReads implements KeptHandle.Elsewhere {
     long end = Math.min(length, offset + target.remaining());
     for (long at = offset; at < end; ) {
       long start = at - at % PAGE_BYTES;
-      byte[] bytes = kept(new Page(stub, start / PAGE_BYTES));
+      byte[] bytes = kept(stub, start / PAGE_BYTES);
       if (bytes == null) {
-        long stop = Math.min(length, Math.ceilDiv(end, PAGE_BYTES) * PAGE_BYTES);
-        int count = (int) Math.min(stop - start, KeeperMessages.READ_BYTES_MAX);
-        bytes = ask(new Span(stub, start, count));
-        keep(stub, start / PAGE_BYTES, bytes);
+        bytes = fetch(stub, start / PAGE_BYTES, Math.ceilDiv(end, PAGE_BYTES));
       }
       int count = (int) (Math.min(end, start + bytes.length) - at);
       target.put(bytes, (int) (at - start), count);
@@ -112,8 +116,133 @@ final class AwayReads implements KeptHandle.Elsewhere {
     return (int) (end - offset);
   }
 
-  /** How often bytes were asked for. */
-  long count() {
+  /** The bytes of a page that has come or is on its way; else null. */
+  private byte @Nullable [] kept(Stub stub, long index) throws IOException {
+    Page page = pages.use(stub, index);
+    if (page != null && ReadWaits.isCancelledBefore(page.bytes())) {
+      throw unreachable(stub.file(), Map.of(nodes.self(), "the reader was cancelled"));
+    }
+    return page == null ? null : page.bytes().join();
+  }
+
+  /**
+   * Fetches the pages {@code [first, end)}, or the first of them. Behind pages that are at hand it
+   * takes as many again, so that a reader of small pieces asks ever more seldom.
+   */
+  private byte[] fetch(Stub stub, long first, long end) throws IOException {
+    int before = 0;
+    while (before < CALL_PAGES_MAX && pages.has(stub, first - before - 1)) {
+      before++;
+    }
+    long count = Math.min(CALL_PAGES_MAX, Math.max(end - first, before));
+    byte[] bytes = ask(new Span(stub, List.of(rangeOf(stub, first, first + count))));
+    for (int at = 0; at < bytes.length; at += PAGE_BYTES) {
+      Page page = pages.claim(stub, first + at / PAGE_BYTES);
+      if (page != null) {
+        pages.fill(page, Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + PAGE_BYTES)));
+      }
+    }
+    return bytes;
+  }
+
+  /** The bytes of the pages {@code [first, end)}, as far as the file goes. */
+  private static Range rangeOf(Stub stub, long first, long end) {
+    long offset = first * PAGE_BYTES;
+    return new Range(offset, Math.min(stub.print().bytes(), end * PAGE_BYTES) - offset);
+  }
+
+  @Override
+  public boolean areAtHand(Stub stub, long offset, long count) {
+    for (long index = offset / PAGE_BYTES; index * PAGE_BYTES < offset + count; index++) {
+      if (!pages.has(stub, index)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void expect(Stub stub, List<Range> ranges) {
+    var claimed = new ArrayList<Page>();
+    try {
+      for (Range range : ranges) {
+        long end = Math.ceilDiv(Math.min(range.end(), stub.print().bytes()), PAGE_BYTES);
+        for (long index = Math.max(0, range.offset()) / PAGE_BYTES; index < end; index++) {
+          if (expectedPages.get() + claimed.size() >= expectedPagesMax
+              || expectedCalls.get() >= EXPECTED_CALLS_MAX) {
+            return;
+          }
+          Page page = pages.claim(stub, index);
+          if (page != null) {
+            claimed.add(page);
+          }
+          if (claimed.size() == CALL_PAGES_MAX) {
+            send(stub, claimed);
+          }
+        }
+      }
+    } finally {
+      send(stub, claimed);
+    }
+  }
+
+  /** Takes all pages out of a list and asks one node for them. If it fails, their readers ask. */
+  private void send(Stub stub, List<Page> claimed) {
+    if (claimed.isEmpty()) {
+      return;
+    }
+    List<Page> sent = claimed.stream().sorted(Comparator.comparingLong(Page::index)).toList();
+    claimed.clear();
+    var span = new Span(stub, rangesOf(stub, sent));
+    List<String> sources = sources(stub.file());
+    String node = sources.isEmpty() ? nodes.self() : sources.getFirst();
+    long begin = clock.nanos();
+    CompletableFuture<byte[]> answer = span.send(nodes, node);
+    asked.incrementAndGet();
+    expectedCalls.incrementAndGet();
+    expectedPages.addAndGet(sent.size());
+    var _ =
+        answer.whenComplete(
+            (bytes, failure) -> {
+              expectedCalls.decrementAndGet();
+              expectedPages.addAndGet(-sent.size());
+              if (failure != null) {
+                failed(node, begin);
+              }
+              fill(sent, failure == null && bytes.length == span.bytes() ? bytes : null);
+            });
+  }
+
+  private static List<Range> rangesOf(Stub stub, List<Page> ascending) {
+    var ranges = new ArrayList<Range>();
+    int first = 0;
+    for (int next = 1; next <= ascending.size(); next++) {
+      long end = ascending.get(next - 1).index() + 1;
+      if (next == ascending.size() || ascending.get(next).index() != end) {
+        ranges.add(rangeOf(stub, ascending.get(first).index(), end));
+        first = next;
+      }
+    }
+    return ranges;
+  }
+
+  /** Only the last of the pages can be short. No reader may wait for ever, whatever fails. */
+  private void fill(List<Page> ascending, byte @Nullable [] bytes) {
+    int filled = 0;
+    try {
+      for (; bytes != null && filled < ascending.size(); filled++) {
+        int at = filled * PAGE_BYTES;
+        pages.fill(
+            ascending.get(filled),
+            Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + PAGE_BYTES)));
+      }
+    } finally {
+      ascending.subList(filled, ascending.size()).forEach(page -> pages.fill(page, null));
+    }
+  }
+
+  @Override
+  public long count() {
     return asked.get();
   }
 
@@ -175,43 +304,13 @@ final class AwayReads implements KeptHandle.Elsewhere {
     return error;
   }
 
-  private byte @Nullable [] kept(Page page) {
-    lock.lock();
-    try {
-      return pages.get(page);
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /** Keeps the first and the last page of a read; the pages between them were read whole. */
-  private void keep(Stub stub, long first, byte[] bytes) {
-    int last = (bytes.length - 1) / PAGE_BYTES;
-    lock.lock();
-    try {
-      if (last == 0) {
-        pages.put(new Page(stub, first), bytes);
-      } else {
-        pages.put(new Page(stub, first), Arrays.copyOf(bytes, PAGE_BYTES));
-        pages.put(
-            new Page(stub, first + last),
-            Arrays.copyOfRange(bytes, last * PAGE_BYTES, bytes.length));
-      }
-      while (pages.size() > PAGES_MAX) {
-        pages.pollFirstEntry();
-      }
-    } finally {
-      lock.unlock();
-    }
+  /** Drops the pages that have long been idle. To be called once a minute. */
+  void sweep() {
+    pages.sweep();
   }
 
   /** Forgets the pages of a file, which may have come from a damaged copy. */
   void forget(Path file) {
-    lock.lock();
-    try {
-      pages.keySet().removeIf(page -> page.stub().file().equals(file));
-    } finally {
-      lock.unlock();
-    }
+    pages.forget(file);
   }
 }

@@ -42,6 +42,7 @@ final class Keeper implements Runnable {
   private final KeptFiles files;
   private final PlacementFile placement;
   private final KeeperDesk desk;
+  private final AwayReads reads;
   private final Fetcher fetcher;
   private final Shedding shedding;
   private final Scrubber scrubber;
@@ -70,6 +71,7 @@ final class Keeper implements Runnable {
       KeptFiles files,
       PlacementFile placement,
       KeeperDesk desk,
+      AwayReads reads,
       Fetcher fetcher,
       KeeperNodes nodes,
       Keeping.Options options,
@@ -79,6 +81,7 @@ final class Keeper implements Runnable {
     this.files = files;
     this.placement = placement;
     this.desk = desk;
+    this.reads = reads;
     this.fetcher = fetcher;
     this.shedding = new Shedding(files, placement, desk, nodes, clock);
     this.scrubber = new Scrubber(files, desk, nodes, rng);
@@ -122,6 +125,7 @@ final class Keeper implements Runnable {
       if (clock.nanos() - minuteNanos >= 0) {
         minuteNanos = clock.nanos() + MINUTE_NANOS;
         tell();
+        reads.sweep();
         scrubber.round();
       }
       placement.refresh();

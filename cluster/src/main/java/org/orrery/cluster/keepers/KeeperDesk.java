@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.orrery.base.list.Each;
+import org.orrery.base.seam.AwayBytes.Range;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
@@ -48,7 +50,8 @@ final class KeeperDesk {
     if (kept == null || kept.away() != null) {
       throw new IOException("it has no copy");
     }
-    if (span.offset() < 0 || span.bytes() <= 0 || span.bytes() > KeeperMessages.READ_BYTES_MAX) {
+    if (span.bytes() > KeeperMessages.READ_BYTES_MAX
+        || Each.any(span.ranges(), range -> !isWithin(range, span.stub()))) {
       throw new IOException("no such bytes are shared");
     }
     try {
@@ -62,14 +65,23 @@ final class KeeperDesk {
     }
   }
 
+  private static boolean isWithin(Range range, Stub stub) {
+    return range.offset() >= 0
+        && range.count() > 0
+        && range.offset() <= stub.print().bytes() - range.count();
+  }
+
   private byte[] bytesOf(Span span) throws IOException {
     try (StoredFile file = files.disk().open(span.stub().file(), FileStore.Mode.READ)) {
-      var bytes = new byte[span.bytes()];
-      if (!Fingerprint.of(file).equals(span.stub().print())
-          || file.read(span.offset(), ByteBuffer.wrap(bytes)) != bytes.length) {
-        throw new IOException("its copy is another file");
+      ByteBuffer bytes = ByteBuffer.allocate((int) span.bytes());
+      boolean isSame = Fingerprint.of(file).equals(span.stub().print());
+      for (Range range : span.ranges()) {
+        bytes.limit(bytes.position() + (int) range.count());
+        if (!isSame || file.read(range.offset(), bytes) != range.count()) {
+          throw new IOException("its copy is another file");
+        }
       }
-      return bytes;
+      return bytes.array();
     } catch (NoSuchFileException e) {
       throw new IOException("it has no copy", e);
     }

@@ -3,9 +3,11 @@ package org.orrery.cluster.keepers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.orrery.base.seam.AwayBytes.Range;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Wire;
 
@@ -165,8 +167,22 @@ final class KeeperMessages {
     }
   }
 
-  /** Asks for bytes of the file that a stub stands for. A node without that file refuses. */
-  record Span(Stub stub, long offset, int bytes) {
+  /**
+   * Asks for bytes of the file that a stub stands for. A node without that file refuses. The answer
+   * has the ranges one after the other; an older node sends only the first.
+   */
+  record Span(Stub stub, List<Range> ranges) {
+    Span(Stub stub, long offset, int bytes) {
+      this(stub, List.of(new Range(offset, bytes)));
+    }
+
+    long offset() {
+      return ranges.getFirst().offset();
+    }
+
+    long bytes() {
+      return ranges.stream().mapToLong(Range::count).sum();
+    }
 
     CompletableFuture<byte[]> send(KeeperNodes nodes, String node) {
       byte[] request =
@@ -174,21 +190,33 @@ final class KeeperMessages {
               sink -> {
                 writePath(stub.file(), sink);
                 stub.print().write(sink);
-                sink.writeLong(offset);
-                sink.writeInt(bytes);
+                writeRange(ranges.getFirst(), sink);
+                Wire.writeList(ranges.subList(1, ranges.size()), Span::writeRange, sink);
               });
       return nodes.ask(node, KeeperNodes.Call.READ, request);
+    }
+
+    private static void writeRange(Range range, ByteSink sink) {
+      sink.writeLong(range.offset());
+      sink.writeInt(Math.toIntExact(range.count()));
+    }
+
+    private static Range readRange(ByteBuffer source) {
+      return new Range(source.getLong(), source.getInt());
     }
 
     static Span decode(byte[] bytes) {
       return Wire.decode(
           bytes,
           "request for bytes",
-          source ->
-              new Span(
-                  new Stub(readPath(source), Fingerprint.read(source)),
-                  source.getLong(),
-                  source.getInt()));
+          source -> {
+            var stub = new Stub(readPath(source), Fingerprint.read(source));
+            var ranges = new ArrayList<>(List.of(readRange(source)));
+            if (source.hasRemaining()) {
+              ranges.addAll(Wire.readList(source, Span::readRange));
+            }
+            return new Span(stub, ranges);
+          });
     }
   }
 

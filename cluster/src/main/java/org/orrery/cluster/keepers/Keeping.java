@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
@@ -28,6 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class Keeping implements ChunkPlacement {
 
   private static final Logger LOG = LoggerFactory.getLogger(Keeping.class);
+
+  /** The pages of files that are away may take this part of the divisible heap. */
+  private static final int PAGES_HEAP_DIVISOR = 16;
 
   /** Where the placement is among the shared files. Nodes of older versions replicate it too. */
   public static final Path PLACEMENT = Path.of("manifest", "placement");
@@ -77,11 +81,13 @@ public final class Keeping implements ChunkPlacement {
     this.clock = clock;
     this.rng = rng;
     this.placement = new PlacementFile(disk, PLACEMENT);
-    this.reads = new AwayReads(placement, nodes, clock);
+    this.reads =
+        new AwayReads(placement, nodes, clock, HeapGuard.divisibleBytes() / PAGES_HEAP_DIVISOR);
     this.files = new KeptFiles(disk, directories, clock, reads, nodes::distrustFiles);
     this.fetcher = new Fetcher(files, reads, nodes, clock);
     this.desk = new KeeperDesk(files, placement, fetcher, nodes, clock);
-    this.keeper = new Keeper(files, placement, desk, fetcher, nodes, options, threads, clock, rng);
+    this.keeper =
+        new Keeper(files, placement, desk, reads, fetcher, nodes, options, threads, clock, rng);
     this.everywhere = new EverywherePlacement(nodes::members);
     files.tidy();
     placement.refresh();
@@ -110,11 +116,6 @@ public final class Keeping implements ChunkPlacement {
   /** See {@link HangingReads#isAny}. */
   public boolean hasHangingRead() {
     return files.reads().isAny();
-  }
-
-  /** How often this node has asked others for bytes of files that are away. */
-  public long awayReads() {
-    return reads.count();
   }
 
   /** Has other nodes asked for bytes before this one, for a while. */

@@ -204,6 +204,11 @@ public final class KeptFiles implements FileStore {
   }
 
   @Override
+  public long awayReads() {
+    return elsewhere.count();
+  }
+
+  @Override
   public StoredFile open(Path path, Mode mode) throws IOException {
     if (!isOurs(path)) {
       return disk.open(path, mode);

@@ -2,7 +2,11 @@ package org.orrery.cluster.keepers;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.seam.AwayBytes;
+import org.orrery.base.seam.AwayBytes.Range;
 import org.orrery.base.seam.StoredFile;
 
 /**
@@ -10,12 +14,25 @@ import org.orrery.base.seam.StoredFile;
  * is repaired, so an open handle neither fails then nor holds the space of a copy that was given
  * up.
  */
-final class KeptHandle implements StoredFile {
+final class KeptHandle implements StoredFile, AwayBytes {
 
   /** Reads files that are away. */
   interface Elsewhere {
     /** As {@link StoredFile#read}. */
     int read(Stub stub, long offset, ByteBuffer target) throws IOException;
+
+    /** As {@link AwayBytes#areAtHand}. */
+    default boolean areAtHand(Stub stub, long offset, long count) {
+      return false;
+    }
+
+    /** As {@link AwayBytes#expect}. */
+    default void expect(Stub stub, List<Range> ranges) {}
+
+    /** How often other nodes were asked. */
+    default long count() {
+      return 0;
+    }
   }
 
   /** Where the bytes are. */
@@ -67,6 +84,23 @@ final class KeptHandle implements StoredFile {
         }
         target.position(start);
       }
+    }
+  }
+
+  @Override
+  public @Nullable AwayBytes away() {
+    return source instanceof Away ? this : null;
+  }
+
+  @Override
+  public boolean areAtHand(long offset, long count) {
+    return !(source instanceof Away(Stub stub)) || elsewhere.areAtHand(stub, offset, count);
+  }
+
+  @Override
+  public void expect(List<Range> ranges) {
+    if (source instanceof Away(Stub stub)) {
+      elsewhere.expect(stub, ranges);
     }
   }
 

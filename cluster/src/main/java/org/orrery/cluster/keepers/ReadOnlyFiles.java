@@ -45,6 +45,11 @@ final class ReadOnlyFiles implements FileStore {
     return files.isAway(file);
   }
 
+  @Override
+  public long awayReads() {
+    return files.awayReads();
+  }
+
   /**
    * Only the engine can hold a file. Once it has given up waiting for a reader, a merge may remove
    * what that reader still wants, which is no damage.

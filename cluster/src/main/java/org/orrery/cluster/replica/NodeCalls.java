@@ -44,6 +44,11 @@ public interface NodeCalls {
       return method;
     }
 
+    /** Whether its requests or answers may take a link for long. */
+    public boolean isBulky() {
+      return this == RUN_FRAGMENT || this == WRITE_SEGMENT || this == READ_SEGMENT;
+    }
+
     /** How long a caller waits for the answer. */
     public long deadlineMillis() {
       return deadlineMillis;

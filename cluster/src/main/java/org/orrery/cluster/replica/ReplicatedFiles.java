@@ -170,6 +170,11 @@ final class ReplicatedFiles implements FileStore {
   }
 
   @Override
+  public long awayReads() {
+    return local.awayReads();
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return Math.min(local.freeBytes(), agreement.room().scaledBytes());
   }

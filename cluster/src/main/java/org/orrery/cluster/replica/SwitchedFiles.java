@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.seam.AwayBytes;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 
@@ -203,6 +204,11 @@ public final class SwitchedFiles implements FileStore {
   }
 
   @Override
+  public long awayReads() {
+    return current.awayReads();
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return current.freeBytes();
   }
@@ -258,6 +264,11 @@ public final class SwitchedFiles implements FileStore {
     @Override
     public void passCache() {
       file.passCache();
+    }
+
+    @Override
+    public @Nullable AwayBytes away() {
+      return file.away();
     }
 
     @Override

@@ -33,7 +33,7 @@ final class CallLine extends ClientCall.Listener<ByteBuffer> implements NodeCall
   CallLine(NodeChannels channels, Peer peer, NodeCalls.Service service, Scheduler scheduler) {
     MethodDescriptor<ByteBuffer, ByteBuffer> method =
         NodeMethods.lineOf(service).toBuilder().setResponseMarshaller(answers).build();
-    this.call = channels.call(peer, method, CallOptions.DEFAULT);
+    this.call = channels.call(peer, service, method, CallOptions.DEFAULT);
     this.deadlineNanos = TimeUnit.MILLISECONDS.toNanos(service.deadlineMillis());
     this.scheduler = scheduler;
   }

@@ -20,8 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.replica.NodeCalls;
+import org.orrery.cluster.replica.NodeCalls.Service;
 
-/** This node's connections to other nodes, one for each node, made when first used. Any thread. */
+/**
+ * This node's connections to other nodes, made when first used. Calls with long messages have a
+ * connection of their own, so that heartbeats and commits do not wait behind them. Any thread.
+ */
 final class NodeChannels implements AutoCloseable {
 
   /** Bytes of a connection or a call that may be under way; a tunnel has {@link #windowBytes}. */
@@ -46,6 +50,7 @@ final class NodeChannels implements AutoCloseable {
   private final @Nullable NodeTls tls;
   private final int windowBytes;
   private final Map<Peer, ManagedChannel> channels = new ConcurrentHashMap<>();
+  private final Map<Peer, ManagedChannel> bulkChannels = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
 
   NodeChannels(EventLoopGroup loops, @Nullable NodeTls tls, long sessionsMax) {
@@ -71,13 +76,29 @@ final class NodeChannels implements AutoCloseable {
   /** A call that has not started. After a failed connection the next is tried without a pause. */
   <T> ClientCall<T, ByteBuffer> call(
       Peer peer, MethodDescriptor<T, ByteBuffer> method, CallOptions options) {
-    ManagedChannel channel = channels.computeIfAbsent(peer, this::open);
+    return channel(channels, peer).newCall(method, options);
+  }
+
+  /** As {@link #call}, for a service. Until its own connection stands, it takes the other. */
+  ClientCall<ByteBuffer, ByteBuffer> call(
+      Peer peer,
+      Service service,
+      MethodDescriptor<ByteBuffer, ByteBuffer> method,
+      CallOptions options) {
+    ManagedChannel bulk = service.isBulky() ? channel(bulkChannels, peer) : null;
+    return bulk != null && bulk.getState(/* requestConnection= */ true) == ConnectivityState.READY
+        ? bulk.newCall(method, options)
+        : call(peer, method, options);
+  }
+
+  private ManagedChannel channel(Map<Peer, ManagedChannel> known, Peer peer) {
+    ManagedChannel channel = known.computeIfAbsent(peer, this::open);
     if (isClosed) {
       var _ = channel.shutdownNow();
     } else if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
     }
-    return channel.newCall(method, options);
+    return channel;
   }
 
   private ManagedChannel open(Peer peer) {
@@ -94,6 +115,7 @@ final class NodeChannels implements AutoCloseable {
         .maxInboundMessageSize(MESSAGE_BYTES_MAX)
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS)
+        .keepAliveWithoutCalls(true)
         .build();
   }
 
@@ -128,5 +150,6 @@ final class NodeChannels implements AutoCloseable {
   public void close() {
     isClosed = true;
     channels.values().forEach(ManagedChannel::shutdownNow);
+    bulkChannels.values().forEach(ManagedChannel::shutdownNow);
   }
 }

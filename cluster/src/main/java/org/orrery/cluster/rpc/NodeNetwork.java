@@ -225,7 +225,10 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     MethodDescriptor<ByteBuffer, ByteBuffer> method = NodeMethods.of(service);
     ClientCall<ByteBuffer, ByteBuffer> call =
         channels.call(
-            peer, method, CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS));
+            peer,
+            service,
+            method,
+            CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS));
     var answer = new CompletableFuture<byte[]>();
     call.start(
         new ClientCall.Listener<>() {

@@ -56,8 +56,7 @@ class KeeperDeskTest {
   /** Runs once, after node y has answered. */
   private Runnable afterY = () -> {};
 
-  private final class Machine implements KeeperNodes {
-    private final String name;
+  private final class Machine extends NodesDouble {
     private final SimFileStore disk = new SimFileStore();
     private final Keeping keeping;
     private long appliedIndex = 5;
@@ -71,7 +70,7 @@ class KeeperDeskTest {
     private @Nullable CompletableFuture<byte[]> hanging;
 
     Machine(String name) throws IOException {
-      this.name = name;
+      super(name, NAMES);
       disk.createDirectories(DIRECTORY);
       disk.createDirectories(Keeping.PLACEMENT.resolveSibling(""));
       AtomicFiles.replace(disk, FILE, ByteBuffer.wrap(CONTENT));
@@ -103,23 +102,8 @@ class KeeperDeskTest {
     }
 
     @Override
-    public String self() {
-      return name;
-    }
-
-    @Override
-    public List<String> members() {
-      return NAMES;
-    }
-
-    @Override
     public boolean isSilent(String node) {
       return clock.nanos() - at(node).frozenNanos > SECOND_NANOS;
-    }
-
-    @Override
-    public boolean leads() {
-      return false;
     }
 
     @Override
@@ -128,27 +112,9 @@ class KeeperDeskTest {
     }
 
     @Override
-    public boolean isStopped() {
-      return false;
-    }
-
-    @Override
     public long appliedIndex() {
       return appliedIndex;
     }
-
-    @Override
-    public long horizonIndex() {
-      return appliedIndex;
-    }
-
-    @Override
-    public boolean awaitApplied(long index) {
-      return appliedIndex >= index;
-    }
-
-    @Override
-    public void distrustFiles() {}
 
     @Override
     public CompletableFuture<byte[]> ask(String node, Call call, byte[] request) {

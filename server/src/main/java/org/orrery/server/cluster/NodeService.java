@@ -306,6 +306,12 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
     return node == null ? 0 : node.workshop().writtenSegments();
   }
 
+  /** How often this node has asked others for bytes of segments that it does not keep. */
+  public long awayReads() {
+    ClusterNode node = cluster;
+    return node == null ? 0 : node.member().keeping().files().awayReads();
+  }
+
   @Override
   public void addNodes(List<String> peers, Runnable checkCancel) {
     List<Peer> newcomers = Peers.parse(String.join(",", peers), SqlState.INVALID_PARAMETER_VALUE);

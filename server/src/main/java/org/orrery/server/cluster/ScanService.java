@@ -97,11 +97,6 @@ final class ScanService implements ScanNodes, NodeCalls.Handler {
   }
 
   @Override
-  public long awayReads() {
-    return member.keeping().awayReads();
-  }
-
-  @Override
   public void askLast(String node) {
     member.keeping().askLast(node);
   }

@@ -35,6 +35,11 @@ public interface NodeProbe {
     return 0;
   }
 
+  /** How often this node has asked others for bytes of segments that it does not keep. */
+  default long awayReads() {
+    return 0;
+  }
+
   /** The figures of the engine that runs in this process now; empty when none does. */
   Optional<EngineFigures> engine();
 }

@@ -68,6 +68,8 @@ final class Scrape {
         "cluster_written_segments_total",
         "Segments sealed or merged for leaders",
         probe.writtenSegments());
+    counter(
+        "cluster_away_reads_total", "Requests for bytes that other nodes keep", probe.awayReads());
     gauge("storage_disk_free_bytes", "Free on the data's volume", self.freeBytes());
     gauge("storage_disk_size_bytes", "Size of the data's volume", self.volumeBytes());
   }

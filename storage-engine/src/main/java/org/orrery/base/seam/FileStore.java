@@ -79,6 +79,11 @@ public interface FileStore {
     return false;
   }
 
+  /** How often other nodes were asked for bytes of such files, for all readers together. */
+  default long awayReads() {
+    return 0;
+  }
+
   /** Bytes that may still be written to the volume. */
   long freeBytes() throws IOException;
 

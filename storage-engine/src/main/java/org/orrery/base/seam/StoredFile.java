@@ -2,6 +2,7 @@ package org.orrery.base.seam;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open file of a {@link FileStore}. Safe for concurrent positional reads; one writer at a time.
@@ -23,6 +24,11 @@ public interface StoredFile extends AutoCloseable {
    * have had its name from its opening until this returns.
    */
   default void passCache() {}
+
+  /** The file's bytes while it {@linkplain FileStore#isAway is away}; else null. */
+  default @Nullable AwayBytes away() {
+    return null;
+  }
 
   /** Makes content and length durable (fdatasync). After an error the file must not be used. */
   void sync() throws IOException;

@@ -2,6 +2,7 @@ package org.orrery.storage.api;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,21 @@ public interface TableAccess extends ChunkLookup {
 
   /** Opens a split of {@link #splits}. The snapshot of the request must stay in use meanwhile. */
   ScanCursor open(ScanRequest request, Split split);
+
+  /** How often this node has asked others for bytes of segments, for all statements together. */
+  default long awayReads() {
+    return 0;
+  }
+
+  /**
+   * Says that a split will soon be opened. What only other nodes have of it is then fetched in the
+   * background. Never waits or fails.
+   *
+   * @param readsBlocks false if statistics may be enough
+   * @param isStillWanted is asked on another thread
+   */
+  default void prepare(
+      ScanRequest request, Split split, boolean readsBlocks, BooleanSupplier isStillWanted) {}
 
   /**
    * Opens the splits of one scan that has {@link ScanRequest#firstOf}, in any thread. A split may

@@ -108,7 +108,7 @@ public final class BlockDecoder {
     /**
      * Reads a block, and those behind it when the last one read was the one before.
      *
-     * @param entries blocks of the page
+     * @param entries no block of the page from this one on is read
      */
     void fill(SegmentBytes file, ColumnStatistics page, int entries, int block) {
       int wanted = block == end ? 2 * (end - first) : 1;

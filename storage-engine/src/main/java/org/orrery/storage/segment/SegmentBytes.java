@@ -6,11 +6,14 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.AwayBytes;
+import org.orrery.base.seam.AwayBytes.Range;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.storage.codec.RemoteBytes;
 
@@ -85,6 +88,19 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
 
   MemorySegment held() {
     return held;
+  }
+
+  /** Null unless the bytes have to come from another node. */
+  @Nullable AwayBytes away() {
+    return isHeld() ? null : file.away();
+  }
+
+  /** Says that some bytes will soon be read. */
+  void expect(List<Range> ranges) {
+    AwayBytes away = away();
+    if (away != null) {
+      away.expect(ranges);
+    }
   }
 
   /** Some bytes, in the heap. */
@@ -163,7 +179,7 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
   /** As {@link #read}, from pages that are kept: a call to the operating system costs more. */
   void readKept(long offset, byte[] target, int at, int count) {
     LongConsumer told = watch;
-    if (told == null) {
+    if (told == null || away() != null) {
       read(offset, target, at, count);
       return;
     }

@@ -8,6 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
+import org.orrery.base.seam.AwayBytes.Range;
 import org.orrery.storage.codec.ColumnDecoder;
 import org.orrery.storage.codec.DecodeCursor;
 
@@ -39,6 +41,10 @@ record SegmentContents(
   }
 
   private static final class Parser {
+    /** The sections of most files lie within so many of their last bytes, or within this part. */
+    private static final int END_BYTES_MIN = 8 << 10;
+
+    private static final int END_DIVISOR = 128;
 
     private final SegmentBytes source;
     private final DecoderPool decoders;
@@ -52,6 +58,9 @@ record SegmentContents(
 
     SegmentContents parse() {
       long size = source.size();
+      long endBytes = Math.min(size, Math.max(END_BYTES_MIN, size / END_DIVISOR));
+      source.expect(
+          List.of(new Range(0, SegmentFormat.HEADER_BYTES), new Range(size - endBytes, endBytes)));
       SegmentMeta header = parseHeader();
       try {
         return parseSections(header, size);
@@ -114,6 +123,7 @@ record SegmentContents(
     }
 
     private Map<Integer, SectionEntry> checkSections(List<SectionEntry> entries) {
+      source.expect(Each.mapped(entries, entry -> new Range(entry.offset(), entry.bytes())));
       var table = new HashMap<Integer, SectionEntry>();
       for (SectionEntry entry : entries) {
         boolean isKnown = entry.type() >= 1 && entry.type() <= SegmentFormat.SECTION_VERSIONS;

@@ -11,6 +11,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.AwayBytes;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.data.BytesVector;
@@ -39,6 +40,9 @@ public final class SegmentReader implements AutoCloseable {
   /** A block of strings that takes more in the file is costly to unpack for a few of them. */
   private static final int LONG_STRINGS_BYTES_MIN = 64 << 10;
 
+  /** The strings of a longer block may well stay unread. */
+  private static final int SHORT_STRINGS_BYTES_MAX = 1 << 20;
+
   /** So many rows of such a block are few. */
   private static final int FEW_STRINGS_MAX = 32;
 
@@ -53,6 +57,9 @@ public final class SegmentReader implements AutoCloseable {
 
   /** Is replaced to void what decoders have read ahead, which a repair does not reach. */
   private volatile Object edition = new Object();
+
+  /** Null until the file is read while it is away. */
+  private volatile @Nullable BlocksAhead ahead;
 
   private SegmentReader(SegmentBytes source, SegmentContents contents) {
     this.source = source;
@@ -215,6 +222,32 @@ public final class SegmentReader implements AutoCloseable {
     return values;
   }
 
+  /** Whether only other nodes have the file. */
+  public boolean isAway() {
+    return source.away() != null;
+  }
+
+  /** A reader will, or only may, begin with some ascending blocks of some columns. */
+  public void expect(int[] columns, int[] blocks, boolean areSure) {
+    AwayBytes away = source.away();
+    try {
+      if (away != null) {
+        ahead().expect(away, columns, blocks, areSure);
+      }
+    } catch (OrreryException e) {
+      throw named(e);
+    }
+  }
+
+  private BlocksAhead ahead() {
+    BlocksAhead known = ahead;
+    if (known == null) {
+      known = new BlocksAhead(contents.directory(), columnIds.length);
+      ahead = known;
+    }
+    return known;
+  }
+
   /**
    * Decodes a block into rows [0, {@link #blockRows}) of {@code target}.
    *
@@ -246,6 +279,10 @@ public final class SegmentReader implements AutoCloseable {
     }
     ColumnDecoder columns = decoder.columns();
     try {
+      AwayBytes away = source.away();
+      if (away != null && isReadWhole(column, block, padded, wanted)) {
+        ahead().reads(away, column, block, offset, padded);
+      }
       if (!source.isHeld() && padded > BlockDecoder.AHEAD_BYTES_MAX) {
         // Long strings that no reader wants are never read, once their block is verified.
         LongBlock known = longBlocks.get(numberOf(column, block));
@@ -262,7 +299,7 @@ public final class SegmentReader implements AutoCloseable {
           BlockDecoder.Window window = decoder.window(edition, column);
           if (!window.has(block)) {
             int entries = Math.min(SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - block + entry);
-            window.fill(source, statistics, entries, block);
+            window.fill(source, statistics, away == null ? entries : entry + 1, block);
           }
           bytes = window.bytes();
           at -= window.start();
@@ -276,6 +313,12 @@ public final class SegmentReader implements AutoCloseable {
     if (columns.rows() != blockRows(block)) {
       throw damaged("rows of a block");
     }
+  }
+
+  /** Whether all bytes of a block are likely to be read. */
+  private boolean isReadWhole(int column, int block, long bytes, @Nullable RowSelection wanted) {
+    return bytes <= (wanted == null ? SHORT_STRINGS_BYTES_MAX : BlockDecoder.AHEAD_BYTES_MAX)
+        || !longBlocks.containsKey(numberOf(column, block));
   }
 
   /**

@@ -112,6 +112,10 @@ public final class ScanSplits implements SharedWork {
   private long timedFromNanos;
   private BooleanSupplier mayShareCostly = () -> false;
   private boolean hasBegun;
+
+  /** Is shared with the readers of {@link #takeRest}. */
+  private @Nullable SplitsAhead ahead;
+
   private volatile boolean isClosed;
 
   /** What one operator reads; it alone moves the cursor. */
@@ -299,6 +303,9 @@ public final class ScanSplits implements SharedWork {
 
   /** The only reader there is has decoded a block of a column; readers who help may say so too. */
   void hasLoaded() {
+    if (ahead != null) {
+      ahead.readsBlocks();
+    }
     if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP) {
       askForHelp();
     }
@@ -424,6 +431,7 @@ public final class ScanSplits implements SharedWork {
 
   private ScanSplits alone(Split split) {
     var part = new ScanSplits(request, List.of(split), null, reads);
+    part.ahead = ahead;
     part.hasBegun = true;
     return part;
   }
@@ -498,6 +506,9 @@ public final class ScanSplits implements SharedWork {
     }
     Split split = nextSplit();
     if (split != null) {
+      if (ordered.size() > 2 || ahead != null) {
+        lookAhead(context.access());
+      }
       return begin(new Reading(split.chunk().chunkId(), open(split, context.access())));
     }
     for (Opener piece = nextPiece(); piece != null; piece = nextPiece()) {
@@ -513,6 +524,18 @@ public final class ScanSplits implements SharedWork {
       }
     }
     return null;
+  }
+
+  private synchronized void lookAhead(TableAccess access) {
+    if (ahead == null) {
+      ahead =
+          new SplitsAhead(
+              access,
+              Objects.requireNonNull(request),
+              ordered,
+              split -> bound == null || !bound.excludes(split.chunk()));
+    }
+    ahead.tookOne();
   }
 
   private ScanCursor open(Split split, TableAccess access) {

@@ -57,12 +57,12 @@ final class PieceDivision implements Division {
     if (request == null || !request.lookups().terms().isEmpty()) {
       return;
     }
-    long readsBefore = nodes.awayReads();
+    long readsBefore = context.access().awayReads();
     long rowsBefore = context.scannedRows();
     long startNanos = context.clock().nanos();
     splits.onVeryMuch(
         blocksMin,
-        readsAll ? () -> nodes.awayReads() - readsBefore : null,
+        readsAll ? () -> context.access().awayReads() - readsBefore : null,
         () -> {
           long blocks = splits.blocksRead();
           if (request.firstOf() != null) {

@@ -12,6 +12,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.scan.LookupBudget;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.SplitsAhead;
 import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.IndexOrder;
@@ -37,6 +38,7 @@ final class OrderedChunks implements Operator {
   private final ScanRequest request;
   private final IndexOrder order;
   private final Iterator<List<Split>> groups;
+  private final SplitsAhead ahead;
   private final LookupBudget budget;
   private @Nullable OrderedScan opened;
   private @Nullable Operator chunk;
@@ -48,6 +50,7 @@ final class OrderedChunks implements Operator {
       ScanRequest request,
       IndexOrder order,
       Iterator<List<Split>> groups,
+      SplitsAhead ahead,
       LookupBudget budget) {
     this.sort = sort;
     this.factory = factory;
@@ -55,6 +58,7 @@ final class OrderedChunks implements Operator {
     this.request = request;
     this.order = order;
     this.groups = groups;
+    this.ahead = ahead;
     this.budget = budget;
   }
 
@@ -75,7 +79,14 @@ final class OrderedChunks implements Operator {
     } else {
       groups = (order.isDescending() ? overlapping(all).reversed() : overlapping(all)).iterator();
     }
-    var chunks = new OrderedChunks(sort, factory, reads, request, order, groups, budget);
+    var ahead =
+        new SplitsAhead(
+            factory.context().access(),
+            request,
+            order.isDescending() ? all.reversed() : all,
+            _ -> true);
+    ahead.readsBlocks();
+    var chunks = new OrderedChunks(sort, factory, reads, request, order, groups, ahead, budget);
     return !all.isEmpty() && chunks.openNext() ? chunks : null;
   }
 
@@ -150,6 +161,7 @@ final class OrderedChunks implements Operator {
   /** Turns to the next chunks; false when they have not the order at hand, or are too many. */
   private boolean openNext() {
     List<Split> splits = groups.next();
+    splits.forEach(_ -> ahead.tookOne());
     opened =
         splits.size() > MERGED_MAX
             ? null

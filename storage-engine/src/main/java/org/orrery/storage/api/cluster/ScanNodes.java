@@ -15,9 +15,6 @@ public interface ScanNodes {
   /** The other nodes that answer and keep up now. */
   Set<String> others();
 
-  /** How often this node has asked others for bytes of segments, for all statements together. */
-  long awayReads();
-
   /** A node is late: for a while, other keepers are asked for bytes before it. */
   void askLast(String node);
 

@@ -190,6 +190,11 @@ public final class OnDemandRows implements SealedRows {
   }
 
   @Override
+  public boolean isAway() {
+    return files.isAway(file.fileName());
+  }
+
+  @Override
   public SegmentIndexes indexes() {
     return rows().indexes();
   }

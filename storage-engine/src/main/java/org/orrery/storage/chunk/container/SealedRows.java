@@ -1,6 +1,7 @@
 package org.orrery.storage.chunk.container;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
@@ -8,6 +9,7 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.UnreadValues;
+import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.SegmentMeta;
@@ -39,6 +41,11 @@ public interface SealedRows {
 
   /** Whether damage was found in the file, of which nothing is read any more. Any thread. */
   boolean isDamaged();
+
+  /** Whether only other nodes have the file; does not open it. Any thread. */
+  default boolean isAway() {
+    return false;
+  }
 
   /** Its rows by other columns than they are sorted by. Any thread. */
   SegmentIndexes indexes();
@@ -87,6 +94,16 @@ public interface SealedRows {
      * Copies few rows of such a block to the rows of a vector that are listed from {@code from} on.
      */
     void copy(int columnId, int block, RowSelection rows, Vector target, int[] places, int from);
+
+    /** As {@link SealedRows#isAway}, and cheaper. */
+    boolean isAway();
+
+    /**
+     * Has the first of some blocks fetched from another node, for the columns that the file has.
+     *
+     * @param areSure false if a filter or a LIMIT may leave them unread; fewer are fetched then
+     */
+    void expect(List<ColumnSchema> columns, IntStream ascendingBlocks, boolean areSure);
 
     /** Lets {@link #read} and {@link #copy} leave long strings in the file. */
     void leaveUnread(UnreadValues values);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -19,6 +20,7 @@ import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.TimeSpan;
 import org.orrery.storage.api.UnreadValues;
+import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.codec.RemoteBytes;
 import org.orrery.storage.manifest.AtomicFiles;
@@ -43,6 +45,11 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
 
   /** A file that goes away during its repair is then read from a keeper, whose copy may be bad. */
   private static final int REPAIR_ATTEMPTS = 3;
+
+  /** So many blocks are looked at when a reader says what it may read, and what it will read. */
+  private static final int GUESSED_BLOCKS_MAX = 64;
+
+  private static final int SURE_BLOCKS_MAX = 1024;
 
   private final SegmentFiles files;
   private final SegmentIndexes indexes;
@@ -289,6 +296,33 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     private @Nullable BlockDecoder decoder;
     private @Nullable LaterReads later;
     private boolean isClosed;
+
+    @Override
+    public boolean isAway() {
+      return segment.isAway();
+    }
+
+    @Override
+    public void expect(List<ColumnSchema> columns, IntStream ascendingBlocks, boolean areSure) {
+      int[] indexes =
+          columns.stream()
+              .mapToInt(column -> segment.columnIndex(column.columnId()))
+              .filter(index -> index >= 0)
+              .toArray();
+      int[] blocks =
+          ascendingBlocks.limit(areSure ? SURE_BLOCKS_MAX : GUESSED_BLOCKS_MAX).toArray();
+      try {
+        segment.expect(indexes, blocks, areSure);
+      } catch (OrreryException e) {
+        boolean _ =
+            afterRepair(
+                e,
+                () -> {
+                  segment.expect(indexes, blocks, areSure);
+                  return true;
+                });
+      }
+    }
 
     @Override
     public void leaveUnread(UnreadValues values) {

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.key;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -214,6 +215,10 @@ final class SegmentKeys implements AutoCloseable {
       }
     }
     SortKernels.sort(visits, visitCount);
+    if (visitCount > 0 && reader != null && reader.isAway()) {
+      IntStream blocks = IntStream.range(0, visitCount).map(this::blockOf).distinct();
+      reader.expect(List.of(columns), blocks, /* areSure= */ true);
+    }
     BlockKeys hashed = null;
     for (int at = 0; at < visitCount; ) {
       int block = blockOf(at);

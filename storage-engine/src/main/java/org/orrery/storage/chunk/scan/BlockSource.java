@@ -8,6 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.UnreadValues;
+import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.mvcc.DeletedRows;
 
@@ -115,6 +116,9 @@ abstract class BlockSource implements AutoCloseable {
    * @param wanted rows whose values have to be there; null for all
    */
   abstract void read(int columnId, int block, @Nullable RowSelection wanted, Vector target);
+
+  /** Some columns are going to be read from a block on. */
+  void expect(ColumnSchema[] columns, int block) {}
 
   /** Lets {@link #read} leave long strings in their file. */
   void leaveUnread(UnreadValues values) {}

@@ -35,6 +35,9 @@ final class ChunkCursor implements ScanCursor {
   private final @Nullable Sharing sharing;
   private int nextSource;
 
+  /** The last container of which a column was read. */
+  private int readSource = -1;
+
   /** Stripes of the containers before the next one. */
   private int stripesBefore;
 
@@ -79,15 +82,20 @@ final class ChunkCursor implements ScanCursor {
     this.sources = sources;
     this.visibility = new BlockVisibility(vectorRows);
     this.rowIds = new long[vectorRows];
-    int[] wanted = request.columns();
-    this.columns = new ColumnSchema[wanted.length];
-    for (int i = 0; i < wanted.length; i++) {
-      columns[i] = request.schema().columns().get(wanted[i]);
+    this.columns = columnsOf(request);
+    this.vectors = new @Nullable Vector[columns.length];
+    this.missing = new @Nullable Vector[columns.length];
+    this.late = new DoubleVector.@Nullable Late[columns.length];
+    this.isLoaded = new boolean[columns.length];
+  }
+
+  /** The columns that a scan wants. */
+  static ColumnSchema[] columnsOf(ScanRequest request) {
+    var columns = new ColumnSchema[request.columns().length];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = request.schema().columns().get(request.columns()[i]);
     }
-    this.vectors = new @Nullable Vector[wanted.length];
-    this.missing = new @Nullable Vector[wanted.length];
-    this.late = new DoubleVector.@Nullable Late[wanted.length];
-    this.isLoaded = new boolean[wanted.length];
+    return columns;
   }
 
   @Override
@@ -190,6 +198,10 @@ final class ChunkCursor implements ScanCursor {
     }
     Vector vector = vector(index);
     if (!isLoaded[index]) {
+      if (readSource != nextSource) {
+        readSource = nextSource;
+        current().expect(columns, block);
+      }
       current().read(column.columnId(), block, wanted, vector);
       isLoaded[index] = wanted == null;
     }

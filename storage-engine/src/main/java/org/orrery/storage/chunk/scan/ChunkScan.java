@@ -121,6 +121,38 @@ public final class ChunkScan {
     }
   }
 
+  /** Whether only other nodes have one of a version's segments. */
+  public static boolean isAway(ChunkVersion version) {
+    return Arrays.stream(version.segments()).anyMatch(segment -> segment.rows().isAway());
+  }
+
+  /**
+   * Opens the segments that are away and searches their indexes, as a scan soon will. The request's
+   * snapshot need not be in use any more.
+   *
+   * @param readsBlocks false if statistics may be enough for the rows that no index has found
+   */
+  public static void prepare(ChunkVersion version, ScanRequest request, boolean readsBlocks) {
+    // First rows are mostly known without indexes and blocks.
+    boolean isWhole = request.firstOf() == null;
+    RowLookup lookup = isWhole ? RowLookup.of(request) : null;
+    if (lookup != null) {
+      lookup.follow(version);
+    }
+    for (SegmentView segment : version.segments()) {
+      try (SealedRows.Reader reader = segment.rows().isAway() ? segment.rows().open() : null) {
+        if (reader != null && isWhole) {
+          long first = RowIds.sealed(segment.file().container(), 0);
+          WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader, first);
+          if (readsBlocks || found != null) {
+            new SegmentSource(segment, reader, Long.MAX_VALUE, request, null, found)
+                .expect(ChunkCursor.columnsOf(request), 0);
+          }
+        }
+      }
+    }
+  }
+
   /** Narrows the sources of segments, which come first, to the rows of a short time. */
   private static void lookUpTimes(
       SegmentView[] segments,

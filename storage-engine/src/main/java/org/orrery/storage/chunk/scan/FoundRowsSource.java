@@ -1,12 +1,15 @@
 package org.orrery.storage.chunk.scan;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.UnreadValues;
+import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.index.WantedRows;
@@ -95,6 +98,15 @@ final class FoundRowsSource extends BlockSource {
         positions[end - from] = rows[first + places[end]] % Batch.ROWS_MAX;
       }
       reader.copy(columnId, number, new RowSelection(positions, end - from), target, places, from);
+    }
+  }
+
+  @Override
+  void expect(ColumnSchema[] columns, int block) {
+    if (reader.isAway()) {
+      IntStream rest = Arrays.stream(rows, block * Batch.ROWS_MAX, rows.length);
+      reader.expect(
+          List.of(columns), rest.map(row -> row / Batch.ROWS_MAX).distinct(), /* areSure= */ false);
     }
   }
 

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.scan;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -163,8 +164,12 @@ public final class RowFetch implements AutoCloseable {
       return true;
     }
     SegmentView view = segment(version, RowIds.container(id));
+    boolean isFirst = reader == null || container != view.file().container();
     if (!open(view.file(), view.rows())) {
       return false;
+    }
+    if (isFirst) {
+      expect(ids, order, from);
     }
     int[] positions = new int[end - from];
     Arrays.setAll(positions, i -> RowIds.ordinal(ids[order[from + i]]) % Batch.ROWS_MAX);
@@ -179,6 +184,19 @@ public final class RowFetch implements AutoCloseable {
       }
     }
     return true;
+  }
+
+  /** Has the blocks of the open segment's rows fetched together, if it is away. */
+  private void expect(long[] ids, int[] order, int from) {
+    if (reader != null && reader.isAway()) {
+      long first = RowIds.sealed(container, 0);
+      long end = RowIds.sealed(container + 1, 0);
+      IntStream blocks =
+          Arrays.stream(order, from, order.length)
+              .takeWhile(each -> ids[each] >= first && ids[each] < end)
+              .map(each -> RowIds.ordinal(ids[each]) / Batch.ROWS_MAX);
+      reader.expect(columns, blocks.distinct(), /* areSure= */ true);
+    }
   }
 
   private void copyBlock(

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
@@ -244,6 +246,22 @@ class SegmentSource extends BlockSource {
   @Override
   void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
     reader.read(columnId, block, wanted, target);
+  }
+
+  @Override
+  void expect(ColumnSchema[] columns, int block) {
+    if (reader.isAway()) {
+      WantedRows found = wantedAgain();
+      IntUnaryOperator next =
+          from -> found == null ? nextUnpruned(from) : found.nextBlock(from, blockCount());
+      reader.expect(
+          List.of(columns),
+          IntStream.iterate(
+              next.applyAsInt(block),
+              each -> each < blockCount(),
+              each -> next.applyAsInt(each + 1)),
+          /* areSure= */ false);
+    }
   }
 
   @Override

@@ -46,6 +46,9 @@ final class SortedLookup {
     if (blocks == null) {
       return null;
     }
+    if (reader.isAway()) {
+      reader.expect(wanted.columns(), Arrays.stream(blocks), /* areSure= */ true);
+    }
     var found = new int[1];
     int count = 0;
     var keys = new Vector[wanted.columns().size()];

@@ -1,0 +1,73 @@
+package org.orrery.cluster;
+
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.Scheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Threads that open chunks on other nodes before scans get to them. They mostly wait for these
+ * nodes, and no scan depends on them. Safe for all threads.
+ */
+final class Scouts {
+  private static final Logger LOG = LoggerFactory.getLogger(Scouts.class);
+
+  private static final int THREADS_MAX = 32;
+
+  /** Further errands are dropped. */
+  private static final int WAITING_MAX = 1024;
+
+  private static final long IDLE_SECONDS = 2;
+
+  private final Scheduler scheduler;
+  private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
+  private final Semaphore threads = new Semaphore(THREADS_MAX);
+  private final AtomicInteger idleCount = new AtomicInteger();
+
+  Scouts(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** Has an errand run soon, unless too many wait. */
+  void send(Runnable errand) {
+    if (waiting.offer(errand) && waiting.size() > idleCount.get() && threads.tryAcquire()) {
+      var _ = scheduler.spawn("scout", this::work);
+    }
+  }
+
+  private void work() {
+    try {
+      for (Runnable errand = next(); errand != null; errand = next()) {
+        attempt(errand);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      threads.release();
+    }
+  }
+
+  private static void attempt(Runnable errand) {
+    try {
+      errand.run();
+    } catch (OrreryException e) {
+      // The scan meets the same error, if it gets that far.
+      LOG.debug("scout.failed", e);
+    }
+  }
+
+  private @Nullable Runnable next() throws InterruptedException {
+    idleCount.incrementAndGet();
+    try {
+      return waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS);
+    } finally {
+      idleCount.decrementAndGet();
+    }
+  }
+}
